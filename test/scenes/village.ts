@@ -37,7 +37,7 @@ export async function found(
   association: string,
   memberCount: number,
   acting: readonly Officer[] = Object.keys(officers) as Officer[],
-  { currency, invoiceTolerance } = { currency: 'ETB', invoiceTolerance: '0.02' },
+  { currency = 'ETB', invoiceTolerance = '0.02', timeZone = 'Africa/Addis_Ababa' } = {},
 ): Promise<Village> {
   const subject = (who: string): string => `${who}@${association}`;
   const operator = await Client.of(server, 'operator', association);
@@ -45,7 +45,7 @@ export async function found(
     associationId: association,
     name: 'Village',
     currency,
-    timeZone: 'Africa/Addis_Ababa',
+    timeZone,
     coordinator: { name: 'Almaz', login: { subject: subject('coordinator') } },
     officers: acting
       .filter((who) => who !== 'coordinator')

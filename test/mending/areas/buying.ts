@@ -51,6 +51,10 @@ export const buying: Area = {
   EndSupplierInterest: by('StateSupplierInterest'),
 
   OpenOrderRound: by('CorrectEntry', 'ChangeRoundDeadline', 'ChangeRoundCollection', 'CancelOrderRound'),
+  RepeatRounds: sentAgain('StopRepeatingRounds'),
+  StopRepeatingRounds: by('RepeatRounds'),
+  SkipRoundDate: by('RestoreRoundDate'),
+  RestoreRoundDate: by('SkipRoundDate'),
   ChangeRoundDeadline: sentAgain(),
   ChangeRoundCollection: sentAgain(),
   SetRoundPlaces: sentAgain(),

@@ -9,6 +9,7 @@ import { payIn } from './payments';
 import { correctBasket } from './round-correcting';
 import { otherPapers } from './round-papers';
 import { assignPlace, choosePlaces } from './round-places';
+import { repeatForSomeWeeks } from './round-repeating';
 import { afterBilling, afterReceipt, handOut, invoiceAndBill, receive, roundOf } from './round-settling';
 
 const articles = [
@@ -81,12 +82,18 @@ function order(play: Play, roundId: string): void {
     play.officer(domain.PlaceRoundOrder, { roundId });
 }
 
+/** The rounds that open by themselves go on like any other. */
+function repeat(play: Play, roundId: string): void {
+  for (const opened of repeatForSomeWeeks(play, roundOf(play, roundId).agreementId)) advance(play, round, opened, 1);
+}
+
 const whileOpen: Detours = {
   'a member leaves the association': leave,
   'it is called off': ending((play, roundId) => play.officer(domain.CancelOrderRound, { roundId, reason })),
   'a member empties its basket': (play, roundId) =>
     play.member(domain.SetBasket, { roundId, enterpriseId: play.dice.pick(members), lines: [] }),
   'members choose among several places': choosePlaces,
+  'the next rounds open by themselves': repeat,
   'a member orders by phone': (play, roundId) => {
     const enterpriseId = play.dice.pick(members.toReversed());
     play.officer(domain.RecordPhoneOrder, { roundId, enterpriseId, lines: basketLines({ FLOUR: 5, OIL: 6 }) });

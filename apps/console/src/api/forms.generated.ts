@@ -1854,6 +1854,15 @@ export const forms = {
     { name: 'reason', type: 'String', isRequired: true },
     { name: 'yearEndsAt', type: 'DateTime', isRequired: true },
   ] as Fields,
+  repeatRounds: [
+    { name: 'agreementId', type: 'ID', isRequired: true },
+    { name: 'closesAt', type: 'DateTime', isRequired: true },
+    { name: 'clusterId', type: 'ID' },
+    { name: 'daysOpen', type: 'Int', isRequired: true },
+    { name: 'deliveryAt', type: 'DateTime' },
+    { name: 'everyWeeks', type: 'Int', isRequired: true },
+    { name: 'pickUp', type: 'String' },
+  ] as Fields,
   replaceMemberInvoice: [
     { name: 'invoiceId', type: 'ID', isRequired: true },
   ] as Fields,
@@ -1944,6 +1953,10 @@ export const forms = {
     { name: 'onConflict', type: 'OnConflict', isRequired: true, codes: OnConflict },
     { name: 'purpose', type: 'String' },
     { name: 'start', type: 'DateTime', isRequired: true },
+  ] as Fields,
+  restoreRoundDate: [
+    { name: 'agreementId', type: 'ID', isRequired: true },
+    { name: 'closesAt', type: 'DateTime', isRequired: true },
   ] as Fields,
   resumeProgramKey: [
     { name: 'programKeyId', type: 'ID', isRequired: true },
@@ -2099,6 +2112,10 @@ export const forms = {
     { name: 'shares', type: 'Int', isRequired: true },
     { name: 'statutesVersion', type: 'Int', isRequired: true },
   ] as Fields,
+  skipRoundDate: [
+    { name: 'agreementId', type: 'ID', isRequired: true },
+    { name: 'closesAt', type: 'DateTime', isRequired: true },
+  ] as Fields,
   stateConflictOfInterest: [
     { name: 'purchaseId', type: 'ID', isRequired: true },
     { name: 'reason', type: 'String', isRequired: true },
@@ -2112,6 +2129,9 @@ export const forms = {
   stateSupplierInterest: [
     { name: 'agreementId', type: 'ID', isRequired: true },
     { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  stopRepeatingRounds: [
+    { name: 'agreementId', type: 'ID', isRequired: true },
   ] as Fields,
   transferShare: [
     { name: 'assetId', type: 'ID', isRequired: true },

@@ -72,7 +72,7 @@ const dueBy = ({ t }: MemberVisit, day: string): string => withFullStop(t('messa
 function writeStep(visit: MemberVisit, waiting: Waiting): Paragraph | undefined {
   const { t, format } = visit;
   const { command, subject, dueAt } = waiting;
-  if (subject?.__typename !== 'BulkPurchase' && subject?.__typename !== 'OrderRound') return undefined;
+  if (!['BulkPurchase', 'OrderRound', 'SupplyAgreement'].includes(subject?.__typename ?? '')) return undefined;
   const text = t.optional(`step.${command}.message`, { title: nameSubject(waiting) ?? '' });
   if (!text) return undefined;
   // The other dates are those on which goods or payments are expected.

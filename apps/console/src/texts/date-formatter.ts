@@ -4,7 +4,7 @@ import { days } from '@jointly/kernel';
 import { writtenDay } from '@jointly/tables';
 import type { Unclear } from '@jointly/console-contract';
 import { cachedFormat } from './cached-format';
-import { lastMomentBefore, shift } from './moments';
+import { lastMomentBefore } from './moments';
 import { unclear } from './typed';
 
 interface Span {
@@ -116,9 +116,15 @@ export class DateFormatter {
     cachedFormat(Intl.DateTimeFormat, 'sv-SE', { timeZone: this.timeZone }).format(new Date(at)),
   );
 
+  /** The same time of day so many days later, also if the clocks change in between. */
+  daysAfter(at: string, count: number): string {
+    const moved = Temporal.Instant.from(at).toZonedDateTimeISO(this.timeZone).add({ days: count });
+    return new Date(moved.epochMilliseconds).toISOString();
+  }
+
   /** The day that is so many days from now, for a date field. */
   fieldInDays(count: number): string {
-    return this.field(shift(this.now, days(count)));
+    return this.field(this.daysAfter(this.now, count));
   }
 
   /** A moment in the form that a field for a date and time needs. */

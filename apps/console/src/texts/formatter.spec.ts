@@ -6,6 +6,15 @@ const english = formatterFor('en-GB', 'Africa/Addis_Ababa', '2026-01-28T08:00:00
 const french = formatterFor('fr-FR', 'Africa/Addis_Ababa', '2026-01-28T08:00:00.000Z');
 
 describe('The formatter', () => {
+  it.each([
+    ['2026-03-22T22:30:00.000Z', '2026-03-29T23:30'],
+    ['2026-10-18T22:30:00.000Z', '2026-10-26T00:30'],
+  ])('counts a week from %s in local days when the clocks change', (now, weekLater) => {
+    const berlin = formatterFor('en-GB', 'Europe/Berlin', now);
+    expect(berlin.timeField(berlin.daysAfter(now, 7))).toBe(weekLater);
+    expect(berlin.fieldInDays(7)).toBe(weekLater.slice(0, 10));
+  });
+
   it('writes amounts exactly, or rounds them up or down as asked', () => {
     const money = { amount: '20838.87', currency: 'ETB' };
     expect(english.exact(money)).toBe('20,838.87');

@@ -1,8 +1,8 @@
 // Tells what people did from what followed by itself.
 import { systemActor, type RecordedEvent } from '@jointly/kernel';
 
-/** The system records these, but they say what a meeting did. */
-const decidedByPeople = new Set(['DecisionTaken', 'VotesCounted']);
+/** The system records these, but they say what a meeting did, or what a coordinator has set to repeat. */
+const decidedByPeople = new Set(['DecisionTaken', 'VotesCounted', 'OrderRoundOpened']);
 
 /** A person's command records these, but they only carry out what another event says. */
 const consequences = new Set([
@@ -28,6 +28,7 @@ const consequences = new Set([
   'PrepaymentChanged',
   'PurchaseOrderCorrected',
   'RoundBillingFinished',
+  'RoundFellDue',
   'RoundMemberBilled',
   'RunCostShared',
   'SharesIssued',

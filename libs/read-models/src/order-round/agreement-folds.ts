@@ -65,7 +65,14 @@ export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEv
     agreements.put(id, { ...known, versions: [version, ...known.versions] });
   },
   RoundOrderCounted: documentsUnchanged,
+  RoundDateSkipped: documentsUnchanged,
+  RoundDateRestored: documentsUnchanged,
+  RoundFellDue: documentsUnchanged,
+  DueRoundNumbered: documentsUnchanged,
+  DueRoundDropped: documentsUnchanged,
   ...changeFolds(update)({
+    RoundRhythmSet: () => ({ repeats: true }),
+    RoundRhythmStopped: () => ({ repeats: false }),
     SupplyTermsApproved: (event, known) => {
       const { version, approvalsOutstanding } = event.data;
       const isInForce = approvalsOutstanding === 0;

@@ -165,11 +165,18 @@ export const orderRoundShape = defineDocument('OrderRound', 'One order of many a
 });
 
 export type PriceListDocument = ListedDocumentOf<typeof priceListShape>;
-export type SupplyAgreementDocument = ListedDocumentOf<typeof supplyAgreementShape>;
+
+export interface SupplyAgreementDocument extends ListedDocumentOf<typeof supplyAgreementShape> {
+  /** Whether its rounds open by themselves. The rhythm is read from its stream. */
+  readonly repeats?: boolean;
+}
 
 export interface OrderRoundDocument extends ListedDocumentOf<typeof orderRoundShape> {
   /** Whether an officer has a step to take, now or when the goods arrive. */
   readonly work: 'WAITS' | 'NONE';
+  /** The dates with which it was opened. They stay when its deadline or its delivery is moved. */
+  readonly firstClosesAt: Instant;
+  readonly firstDeliveryAt: Instant | null;
 }
 
 /** That a member has answered in a round. `since` is that of the round. */

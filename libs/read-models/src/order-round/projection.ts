@@ -20,7 +20,7 @@ const folds: FoldsInto<RoundTables, Event> = { ...agreementFolds, ...roundFolds 
 /** The read model of price lists, supply agreements and order rounds. */
 export const orderRounds = defineProjection({
   name: 'order-rounds',
-  foldVersion: 11,
+  foldVersion: 12,
   categories: [priceList.category, supplyAgreement.category, orderRound.category],
   tables,
   fold(event: Recorded<Event>, tables) {

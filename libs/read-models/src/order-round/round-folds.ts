@@ -65,6 +65,8 @@ function openRound(event: Event<'OrderRoundOpened'>, { rounds, agreements }: Rou
     phase: 'OPEN',
     work: 'NONE',
     openedAt: event.occurredAt,
+    firstClosesAt: round.closesAt,
+    firstDeliveryAt: round.deliveryAt ?? null,
     progress: round.terms.minimumOrder?.minor ? 0 : null,
     orderedAt: null,
     receivedAt: null,

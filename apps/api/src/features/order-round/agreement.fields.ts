@@ -1,34 +1,19 @@
 // Finds supply agreements and price lists, for officers.
-import { Type } from '@sinclair/typebox';
-import {
-  collectionPlaceSchema,
-  codeIn,
-  editedRowsSchema,
-  idSchema,
-  instantSchema,
-  nameSchema,
-  OpenOrderRound,
-  orderedInLastYear,
-  supplyAgreement,
-  articleSchema,
-} from '@jointly/domain';
+import { codeIn, editedRowsSchema, orderedInLastYear, supplyAgreement, articleSchema } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { days, daysAfter, described, money, moneySchema, nullable, type Instant } from '@jointly/kernel';
+import { described, money, moneySchema } from '@jointly/kernel';
 import {
   defineDocument,
   orderRounds,
   priceListShape,
   supplyAgreementShape,
-  type OrderRoundDocument,
   type SupplyAgreementDocument,
 } from '@jointly/read-models';
 import { connectionType } from '../../core/graphql/types/connection';
-import { userError, userErrorShape } from '../../core/graphql/types/mutation-payload';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { filterAsync } from '../../core/queries/filter-async';
-import { refusalNow } from '../../core/queries/refusal';
 import type { Viewer } from '../../core/rights/viewer';
 import { actionsOn } from '../joint-actions/actions-on';
 import { viewerActionShape } from '../joint-actions/viewer-actions.fields';
@@ -127,53 +112,5 @@ export const agreementActions = defineField(supplyAgreementShape, 'viewerActions
     // The list is unknown until the form is filled in. Any complete list of the supplier stands for it.
     const [{ versions }] = (await models.orderRounds.agreementsById([id])) as [SupplyAgreementDocument];
     return actionsOn(target, { agreementId: id, supplierId, priceListId: versions[0]!.priceListId }, viewer, models);
-  },
-});
-
-const nextRoundShape = defineDocument('NextRound', 'The input of `openOrderRound`, filled in as last time.', {
-  number: described(Type.Integer(), 'The number that `openOrderRound` expects next.'),
-  clusterId: nullable(idSchema, 'The cluster of the last round, or else the first cluster.'),
-  closesAt: described(
-    instantSchema,
-    'The same weekday and time as last time, at least a day from now. At first: in a week.',
-  ),
-  deliveryAt: nullable(instantSchema, 'As long after the deadline as last time.'),
-  pickUp: nullable(nameSchema, 'As last time.'),
-  deliveryAddress: nullable(nameSchema, 'As last time.'),
-  places: described(Type.Array(collectionPlaceSchema), 'The places to collect, which the round takes over by itself.'),
-  refusal: nullable(userErrorShape, 'Why the viewer can’t open it like this. Null if they can.'),
-});
-
-/** The last round's dates, moved by whole weeks until the deadline is at least a day away. */
-function nextDates(lastRound: OrderRoundDocument | undefined, now: Instant) {
-  if (!lastRound) return { closesAt: daysAfter(now, 7), deliveryAt: null };
-  const weeks = Math.max(1, Math.ceil((Date.parse(now) + days(1) - Date.parse(lastRound.closesAt)) / days(7)));
-  const moved = (at: Instant): Instant => daysAfter(at, 7 * weeks);
-  return { closesAt: moved(lastRound.closesAt), deliveryAt: lastRound.deliveryAt ? moved(lastRound.deliveryAt) : null };
-}
-
-export const nextRound = defineField(supplyAgreementShape, 'nextRound', {
-  description: 'The next round, filled in as last time.',
-  type: nextRoundShape,
-  cost: 50,
-  waitsFor,
-  async answer(viewer, { id: agreementId }, models) {
-    const [lastRound] = (await models.orderRounds.rounds({ first: 1 }, { agreement: agreementId })).entries;
-    const round = { number: (lastRound?.number ?? 0) + 1, ...nextDates(lastRound, models.clock.now()) };
-    const clusterId = lastRound?.clusterId ?? (await models.directory.clusters({ first: 1 })).entries[0]?.id;
-    const refusal = await refusalNow(
-      OpenOrderRound,
-      { agreementId, ...round, ...(clusterId && { clusterId }) },
-      viewer,
-      models,
-    );
-    return {
-      ...round,
-      clusterId: clusterId ?? null,
-      pickUp: lastRound?.pickUp ?? null,
-      places: lastRound?.places ?? [],
-      deliveryAddress: lastRound?.deliveryAddress ?? null,
-      refusal: refusal ? userError(refusal) : null,
-    };
   },
 });

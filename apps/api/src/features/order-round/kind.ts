@@ -2,6 +2,7 @@
 import { orderDueAt, type RoundPhase } from '@jointly/domain';
 import type { OrderRoundDocument } from '@jointly/read-models';
 import type { ActionStage, Kind } from '../joint-actions/kind';
+import { findRhythmsWithoutPrices } from './rhythm.fields';
 import { roundList } from './round.fields';
 import { findBasketsToFill, findRoundSteps, roundCommands } from './tasks';
 
@@ -23,5 +24,5 @@ export const roundKind: Kind = {
   supplierOf: async ({ supplierId }: OrderRoundDocument) => supplierId,
   dueAt: (round: OrderRoundDocument) =>
     ({ OPEN: round.closesAt, CLOSED: orderDueAt(round) })[round.phase as string] ?? null,
-  tasks: [findRoundSteps, findBasketsToFill],
+  tasks: [findRoundSteps, findBasketsToFill, findRhythmsWithoutPrices],
 };

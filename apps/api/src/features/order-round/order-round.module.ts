@@ -15,10 +15,12 @@ import * as comparisonFields from './comparison.fields';
 import * as confirmationFields from './confirmation.fields';
 import { roundKind } from './kind';
 import * as listChangesFields from './list-changes.fields';
+import * as nextRoundFields from './next-round.fields';
 import * as nextStepFields from './next-step.fields';
 import * as orderFields from './order.fields';
 import * as papersFields from './papers.fields';
 import * as placesFields from './places.fields';
+import * as rhythmFields from './rhythm.fields';
 import { agreementReturns, returns, roundMutations } from './round.mutations';
 import * as roundFields from './round.fields';
 import { roundsShownTo } from './round.fields';
@@ -39,11 +41,13 @@ import { PapersModule } from '../papers/papers.module';
       confirmationFields,
       knownArticlesFields,
       listChangesFields,
+      nextRoundFields,
       nextStepFields,
       orderFields,
       papersFields,
       placesFields,
       priceListColumnsFields,
+      rhythmFields,
       roundFields,
     ),
   ],

@@ -1,7 +1,6 @@
 // The review of the money: all that left the books in a period, the largest first, with marks on what deserves a look.
 import { sumBy } from 'es-toolkit';
 import type { VariablesOf } from 'gql.tada';
-import { days, instant, later } from '@jointly/kernel';
 import { graphql, type ResultField } from '../../api/graphql';
 import { loadPage, Notice, Table, type TableColumns } from '../../components';
 import { PeriodForm, readPeriod, type UsualDays } from '../../parts/pickers/period';
@@ -87,7 +86,7 @@ type Line = NonNullable<ResultField<typeof document, 'auditAccess'>['fullReview'
 /** The period of the permit, or else the last twelve months. */
 export function getUsualDays({ access: { start, end }, format }: AuditVisit): UsualDays {
   const until = end ? lastMomentBefore(end) : format.now;
-  return { from: format.field(start ?? later(instant(until), -days(365))), until: format.field(until) };
+  return { from: format.field(start ?? format.daysAfter(until, -365)), until: format.field(until) };
 }
 
 type Selection = Pick<VariablesOf<typeof document>, 'isMarked' | 'isRoutine' | 'group' | 'routine'>;

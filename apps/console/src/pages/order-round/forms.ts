@@ -37,9 +37,13 @@ export const orderRoundForms = [
   defineForm('recordRoundHandOut', { checks: [requireQuantity], questions: [showCorrection], replacesRecord: true }),
   defineForm('recordRoundInvoice', { checks: [citeEarlierPaper, followCorrectedPrice], questions: [showCorrection] }),
   defineForm('recordRoundReceipt', { questions: [showCorrectedCount], replacesRecord: true }),
+  defineForm('repeatRounds', { replacesRecord: true }),
+  defineForm('restoreRoundDate'),
   defineForm('setBasket', { checks: [refuseEmptyBasket, forgetUnsaved, sendAsPhoneOrder] }),
   defineForm('setBaskets'),
   defineForm('setRoundPlaces', { checks: [dropRemovedPlaces], replacesRecord: true }),
+  defineForm('skipRoundDate'),
   defineForm('stateSupplierInterest'),
+  defineForm('stopRepeatingRounds'),
   defineForm('voidRoundInvoice'),
 ];

@@ -1,6 +1,4 @@
-import { days } from '@jointly/kernel';
 import type { PageContent } from '../../frame';
-import { shift } from '../../texts/moments';
 import { firmShown, isStaff, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { assetDocument } from './asset.query';
@@ -29,7 +27,7 @@ export async function asset(member: MemberVisit, id: string, tab?: string): Prom
   const firm = firmShown(member);
   // How many weeks later than now the shown week begins.
   const later = Math.min(12, Math.max(0, Number(member.address.searchParams.get('later')) || 0));
-  const inWeeks = (count: number): string => shift(member.format.now, days(7 * count));
+  const inWeeks = (count: number): string => member.format.daysAfter(member.format.now, 7 * count);
   const from = inWeeks(later);
   const data = await member.query(assetDocument, {
     id,

@@ -1,6 +1,4 @@
-import { days } from '@jointly/kernel';
 import { Card, Facts, Form, LinkButton, SignedPaperInput, Stack } from '../../components';
-import { shift } from '../../texts/moments';
 import { withParameter, useVisit, type Firm, type MemberVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
 import { isOverdue } from './downtime';
@@ -25,7 +23,7 @@ function listDays({ format }: MemberVisit, asset: Asset, from: string): ShownDay
   // A booking can go on into the next day, so free times of several days are joined.
   const freeTimes = joined(ahead.flatMap((day) => day.free));
   // Nobody can book later than this.
-  const horizon = shift(format.now, days(asset.rules.horizonDays));
+  const horizon = format.daysAfter(format.now, asset.rules.horizonDays);
   return ahead.slice(0, daysShown).flatMap((day): ShownDay | [] => {
     const choices = listChoices(day.free, freeTimes, asset);
     if (choices.length > 0) return { day, choices };

@@ -24,6 +24,12 @@ const document = graphql(`
         versions {
           status
         }
+        rhythm {
+          dates {
+            opensAt
+            status
+          }
+        }
         nextRound {
           number
           closesAt
@@ -66,7 +72,8 @@ export async function loadNextRounds(visit: MemberVisit) {
   const next = ready.filter(({ code }) => !inBook?.some(({ reference }) => reference.startsWith(`${code}-`)));
   return { next, hasAgreements: all.length > 0 };
 }
-type Agreement = Awaited<ReturnType<typeof loadNextRounds>>['next'][number];
+type NextAgreement = Awaited<ReturnType<typeof loadNextRounds>>['next'][number];
+type Agreement = Omit<NextAgreement, 'rhythm'>;
 
 export function formToOpen({ t, linkTo }: MemberVisit, { id, code, nextRound: { number } }: Agreement, values = {}) {
   return {
@@ -88,15 +95,24 @@ export function NewerPricesWait({ agreement }: { readonly agreement: Agreement }
   );
 }
 
-function NextRound({ agreement }: { readonly agreement: Agreement }) {
+function NextRound({ agreement }: { readonly agreement: NextAgreement }) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   const { closesAt, deliveryAt, pickUp, deliveryAddress, cluster } = agreement.nextRound;
   const usual = { closesAt, clusterId: cluster?.id, ...omitBy({ deliveryAt, pickUp, deliveryAddress }, isNull) };
+  const planned = agreement.rhythm?.dates.find(({ status }) => status === 'PLANNED');
   const note = (
     <>
       {joinWithDots(t('round.closes', { time: format.shortDayAndTime(closesAt) }), cluster?.name, pickUp)}
       {' · '}
+      {planned && (
+        <>
+          <a href={linkTo('rounds', agreement.id)}>
+            {t('round.rhythm.opensByItself', { time: format.shortDayAndTime(planned.opensAt) })}
+          </a>
+          {' · '}
+        </>
+      )}
       <a href={linkTo('rounds', agreement.id, 'open')}>{t('round.open.edit')}</a>
       {' · '}
       <a href={`${linkTo('rounds', 'import')}?supplier=${agreement.supplier?.id}`}>{t('round.open.newPrices')}</a>
@@ -105,12 +121,12 @@ function NextRound({ agreement }: { readonly agreement: Agreement }) {
   );
   return (
     <Task icon="basket" title={format.name(agreement.supplier)} note={note}>
-      <Form {...formToOpen(visit, agreement, usual)} />
+      <Form {...formToOpen(visit, agreement, usual)} look={planned ? 'plain' : 'primary'} />
     </Task>
   );
 }
 
-export function NextRounds({ all }: { readonly all: readonly Agreement[] }) {
+export function NextRounds({ all }: { readonly all: readonly NextAgreement[] }) {
   const { t } = useMemberVisit();
   return (
     <TaskCard title={t('round.list.next')} empty={false}>

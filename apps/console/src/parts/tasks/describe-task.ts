@@ -24,6 +24,7 @@ type Proposal = Extract<Waiting['subject'], { __typename: 'Proposal' }>;
 export function nameSubject({ subject }: Waiting): string | undefined {
   if (subject?.__typename === 'Booking') return subject.asset?.title;
   if (subject?.__typename === 'Cluster') return subject.name;
+  if (subject?.__typename === 'SupplyAgreement') return subject.code;
   if (!subject || !('title' in subject)) return undefined;
   return titleWithBook(subject);
 }
@@ -66,6 +67,8 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
       return { title: t('task.dispute'), as: subject.action?.title, path: ['disputes', id] };
     case 'Meeting':
       return { ...words, path: ['meetings', id] };
+    case 'SupplyAgreement':
+      return { ...words, path: ['rounds', id] };
     case 'Booking':
       return { ...words, path: ['equipment', subject.asset?.id ?? '', ...(command === 'upholdUse' ? ['uses'] : [])] };
     case 'Cluster':

@@ -138,6 +138,9 @@ export const toDoFields = graphql(
             title
           }
         }
+        ... on SupplyAgreement {
+          code
+        }
         ... on Cluster {
           name
         }

@@ -27,6 +27,7 @@ const icons: Readonly<Partial<Record<string, IconName>>> = {
   Proposal: 'paper',
   QualityMark: 'audit',
   SharedAsset: 'equipment',
+  SupplyAgreement: 'basket',
 };
 
 /** Tasks of these sorts are shown as one entry with their number. */

@@ -165,7 +165,12 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   ClusterCorrected: withCorrectedCluster,
   TitleCorrected: withCorrectedTitle,
   TextEdited: unchanged,
-  RoundDeadlineChanged: (round, { data: { closesAt } }) => ({ ...round, status: 'OPEN', closesAt }),
+  RoundDeadlineChanged: (round, { data: { closesAt } }) => ({
+    ...round,
+    status: 'OPEN',
+    closesAt,
+    firstClosesAt: round.firstClosesAt ?? round.closesAt,
+  }),
   RoundCollectionChanged: (round, { data }) => ({ ...round, ...data }),
   RoundPlacesSet: (round, { data }) => ({ ...omit(round, ['places', 'pickUp']), ...data }),
   RoundPlaceChosen: unchanged,

@@ -109,4 +109,11 @@ export const agreementFacts: FactTable<AgreementState, AgreementEvent> = without
   'SupplierInterestStated',
   'SupplierInterestEnded',
   'RoundOrderCounted',
+  'RoundRhythmSet',
+  'RoundRhythmStopped',
+  'RoundDateSkipped',
+  'RoundDateRestored',
+  'RoundFellDue',
+  'DueRoundNumbered',
+  'DueRoundDropped',
 );

@@ -27,6 +27,8 @@ export * from './price-list/aliases';
 export * from './price-list/article';
 export * from './price-list/price-list';
 export { refusal as roundRefusal } from './refusals';
+export * from './repeating/commands';
+export * from './repeating/rhythm';
 export { billDifferences, billsIn, borneIn } from './rules/billing';
 export type { BasketCorrection } from './rules/corrected-basket';
 export * from './rules/invoice';

@@ -65,6 +65,26 @@ export const roundRefusals = {
     'number',
     'REFRESH',
   ],
+  RHYTHM_TOO_FAR_AHEAD: ['Rounds are planned one year ahead at most. Choose an earlier deadline.', 'closesAt'],
+  ROUNDS_WOULD_OVERLAP: [
+    'A round would open before the last one has closed. Let it open at most {most} days before its deadline.',
+    'daysOpen',
+  ],
+  DELIVERY_NOT_AFTER_DEADLINE: [
+    'The delivery has to be after the deadline, and within a year of it. Correct the day, or leave it out.',
+    'deliveryAt',
+  ],
+  FIRST_ROUND_NEEDS_CLUSTER: [
+    'This agreement has had no round yet. Say for whose members the first one is.',
+    'clusterId',
+  ],
+  ROUNDS_DO_NOT_REPEAT: ['The rounds of this agreement don’t repeat. Load the page again.', 'agreementId', 'REFRESH'],
+  NOT_A_COMING_DATE: [
+    'No round is planned with this deadline. It has passed, or the rhythm was changed. Load the page again.',
+    'closesAt',
+    'REFRESH',
+  ],
+  ROUND_OPENED_ALREADY: ['The round of this week has opened already. Call it off on its own page.', 'closesAt'],
 
   ROUND_CALLED_OFF: 'This round was cancelled, or was not ordered in time. Open a new one.',
   BASKETS_CLOSED: [

@@ -88,6 +88,8 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   readonly status: RoundPhase;
   /** No member knows this id, so it can shift the steps of `progress`. */
   readonly openedIn: EventId;
+  /** The deadline with which it was opened. Absent if it has not been moved. */
+  readonly firstClosesAt?: Instant;
   readonly words: UnconfirmedCommands;
   /** When the orders by phone among the `words` bind, by their ids. Only those of which the member was told. */
   readonly phoneOrdersBindAt?: Map<string, Instant>;

@@ -107,6 +107,24 @@ export const agreementDocument = graphql(
             currency
           }
         }
+        rhythm {
+          everyWeeks
+          daysOpen
+          pickUp
+          cluster {
+            id
+          }
+          dates {
+            opensAt
+            closesAt
+            deliveryAt
+            status
+            round {
+              id
+              title
+            }
+          }
+        }
         interests {
           reason
           person {

@@ -15,6 +15,7 @@ import { Interests, type AgreementProps } from './interests';
 import { openPage } from './open';
 import { articlesTable } from './price-list';
 import { MissingProof, ProofToCheck } from './proof';
+import { RhythmCard, rhythmPage } from './rhythm';
 import { TermsFacts } from './terms';
 import { withHeader } from '../../../parts/page-content';
 
@@ -126,6 +127,7 @@ export const agreementPage: Page = async (visit, id = '', part) => {
   const agreement = answer.supplyAgreement;
   if (!agreement) return undefined;
   if (part === 'article') return articlePage(visit, agreement);
+  if (part === 'repeat') return rhythmPage(visit, agreement);
   if (part) return part === 'open' ? openPage(visit, agreement) : undefined;
   const proposal = unlessWithheld(() => answer.proposals)?.find(({ subject }) => subject?.id === id);
   const actions = isCoordinator(visit) && (
@@ -135,6 +137,9 @@ export const agreementPage: Page = async (visit, id = '', part) => {
       </LinkButton>
       {(versionWith(agreement, 'PROPOSED') ?? versionWith(agreement, 'CURRENT')) && (
         <LinkButton href={linkTo('rounds', id, 'article')}>{t('round.oneArticle.title')}</LinkButton>
+      )}
+      {!agreement.rhythm && maySend(agreement, 'repeatRounds') && (
+        <LinkButton href={linkTo('rounds', id, 'repeat')}>{t('round.rhythm.start')}</LinkButton>
       )}
       {versionWith(agreement, 'CURRENT') && (
         <LinkButton href={linkTo('rounds', id, 'open')} look="primary">
@@ -154,6 +159,7 @@ export const agreementPage: Page = async (visit, id = '', part) => {
     <>
       {agreement.hasEnded && <Notice title={`${t('round.agreement.ended')}.`}>{agreement.endReason}</Notice>}
       {await proposedVersion(visit, agreement, proposal)}
+      <RhythmCard agreement={agreement} />
       <Columns>
         <CurrentTerms agreement={agreement} />
         <Versions agreement={agreement} />

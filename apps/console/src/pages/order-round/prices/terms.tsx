@@ -4,6 +4,7 @@ import { median } from 'es-toolkit';
 import { graphql } from '../../../api/graphql';
 import { Checkbox, Facts, FieldGroup, Form, Input, Notice } from '../../../components';
 import type { PageContent } from '../../../frame';
+import { lastMomentBefore } from '../../../texts/moments';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Terms } from '../fields.query';
 import { versionWith, type Agreement } from './agreement.query';
@@ -34,7 +35,7 @@ export function TermsFacts({ terms }: { readonly terms: Terms }) {
 /**
  * The suggested validity. It is a little under the limit of one year, since the form sends the end of the chosen day.
  */
-const usualValidity = 363 * 86_400_000;
+const usualDaysValid = 363;
 
 const pricesDocument = graphql(`
   query UsualPrices($id: ID!) {
@@ -69,13 +70,13 @@ function TermsFields({ terms, slipFrom }: { readonly terms: Terms | undefined; r
     currency: who.association!.currency,
     value: terms?.[name],
   });
-  const now = Date.parse(format.now);
-  const lastMoment = terms && Date.parse(terms.expiresAt) > now ? Date.parse(terms.expiresAt) - 1 : now + usualValidity;
+  const isValid = terms && Date.parse(terms.expiresAt) > Date.parse(format.now);
+  const lastDay = isValid ? format.field(lastMomentBefore(terms.expiresAt)) : format.fieldInDays(usualDaysValid);
   const payments = t.labels('round.terms.pay', ['BEFORE_LOADING', 'ON_DELIVERY', 'IN_30_DAYS', 'IN_60_DAYS']);
   return (
     <>
       <Input {...money('ceiling')} label={t('round.terms.ceiling')} hint={t('round.terms.ceilingHint')} size={14} />
-      <Input name="terms.expiresAt" day="end" text={format.field(new Date(lastMoment).toISOString())} />
+      <Input name="terms.expiresAt" day="end" text={lastDay} />
       <Input {...money('freight')} label={t('round.terms.freight')} hint={t('round.terms.freightHint')} />
       <Input name="terms.payment" options={payments} value={terms?.payment ?? 'IN_30_DAYS'} />
       <FieldGroup label={t('round.terms.optional')}>

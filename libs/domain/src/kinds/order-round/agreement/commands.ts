@@ -4,24 +4,19 @@ import { accept, described, money, recordAs, type Aggregate, type StreamState } 
 import { isNotClusterAgent, requiresRole } from '../../../authority';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, personIdSchema, reasonSchema } from '../../../framework/schemas';
-import { orderRoundStream, supplyAgreementStream } from '../../../framework/streams';
+import { orderRoundStream } from '../../../framework/streams';
 import { systemOnly } from '../../../framework/system-only';
-import { commandsOn, type ActionRule } from '../../../joint-action/commands-on';
+import type { ActionRule } from '../../../joint-action/commands-on';
 import { hasNoConflict, isStatedByAnother, officersWhoChoose } from '../../../parts/conflict';
 import { refusal } from '../refusals';
+import { RepeatRounds, RestoreRoundDate, SkipRoundDate, StopRepeatingRounds } from '../repeating/commands';
+import { acceptWithDueRound, rhythmDeadlines, roundDueBy } from '../repeating/deadlines';
+import { NumberDueRound } from '../repeating/opening';
 import type { RoundState } from '../state';
+import { approval, command } from './agreement-command';
 import { versionNumberSchema, type AgreementEvent } from './events';
 import { lapsedTermsEvents, ProposeSupplyTerms } from './propose';
 import { evolveAgreement, type Agreement, type AgreementState } from './state';
-
-const { command, approval } = commandsOn<Agreement, AgreementEvent, 'agreementId'>({
-  id: 'agreementId',
-  idDescription: 'The agreement, as `supplyAgreements` lists it.',
-  stream: supplyAgreementStream,
-  notFound: noSuch('supply agreement', 'agreementId'),
-  // New terms can be proposed for an agreement that has ended.
-  isUnderway: ({ status, proposed }) => (status === 'ACTIVE' || proposed ? undefined : refusal('AGREEMENT_ENDED')),
-});
 
 type VersionRule = ActionRule<Agreement, { readonly version: number }>;
 
@@ -44,9 +39,10 @@ export const [ApproveSupplyTerms, RejectSupplyTerms] = approval({
     description:
       'A person other than the proposer approves a version of a supply agreement, with its prices alone. After the last approval, new rounds use it. It takes two people.',
     rules: [isTheNamedVersion, canBeApproved],
-    decide: ({ data }, { supplierId, proposed }) => {
-      const approvalsOutstanding = proposed!.approvalsOutstanding - 1;
-      return accept({ type: 'SupplyTermsApproved', data: { ...data, supplierId, approvalsOutstanding } });
+    decide: (sent, agreement) => {
+      const { supplierId, proposed } = agreement;
+      const data = { ...sent.data, supplierId, approvalsOutstanding: proposed!.approvalsOutstanding - 1 };
+      return acceptWithDueRound({ type: 'SupplyTermsApproved', data }, agreement, sent);
     },
   },
   reject: {
@@ -125,5 +121,12 @@ export const supplyAgreement: Aggregate<AgreementState, AgreementEvent> = {
     StateSupplierInterest,
     EndSupplierInterest,
     CountRoundOrder,
+    RepeatRounds,
+    StopRepeatingRounds,
+    SkipRoundDate,
+    RestoreRoundDate,
+    NumberDueRound,
   ],
+  deadlines: rhythmDeadlines,
+  passDeadline: (state, _deadline, now) => roundDueBy(state, now),
 };

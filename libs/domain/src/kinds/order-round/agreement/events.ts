@@ -20,6 +20,8 @@ import { evidenceAbout } from '../../../parts/evidence';
 import { paymentTimeSchema } from '../../../parts/tiers';
 import { articleCodeSchema } from '../price-list/article';
 
+export * from '../repeating/events';
+
 const freightBasisSchema = enumSchema('FreightBasis', 'How freight is shared among the members.', {
   VALUE: 'By the value of their goods.',
   WEIGHT: 'By the weight of their goods.',

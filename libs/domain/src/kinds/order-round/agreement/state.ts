@@ -5,6 +5,8 @@ import { daysAfter, ifSet, partId, type Instant, type PersonId, type StreamState
 import { evolveByType } from '../../../framework/fold-table';
 import { bookOf, ownedId } from '../../../framework/streams';
 import type { BaselineBasis } from '../../../parts/baseline';
+import { rhythmFolds, withResumedRhythm } from '../repeating/evolve';
+import type { Rhythm } from '../repeating/rhythm';
 import type { AgreementEvent, PriceProof, SupplyTerms } from './events';
 import type { Absent } from '../../../framework/existing';
 
@@ -34,6 +36,8 @@ export interface Agreement {
   readonly conflicts: readonly PersonId[];
   /** Goods and freight of each round's order, in minor units. */
   readonly orders: Map<string, { readonly orderedAt: Instant; readonly minor: number }>;
+  /** Present while its rounds open by themselves. */
+  readonly rhythm?: Rhythm | undefined;
 }
 export type AgreementState = Agreement | Absent;
 export type AgreementLookups = { readonly agreement: StreamState<AgreementState> };
@@ -52,6 +56,10 @@ export const versionIdOf = (of: { readonly agreementId: string; readonly version
 /** What the orders of the last 365 days cost, in minor units. */
 export const orderedInLastYear = ({ orders }: Agreement, now: Instant): number =>
   sumBy([...orders.values()], ({ orderedAt, minor }) => (daysAfter(orderedAt, 365) > now ? minor : 0));
+
+/** Whether a round with this deadline can be opened under the approved version. */
+export const hasPricesUntil = ({ approved }: Agreement, closesAt: Instant): boolean =>
+  approved !== undefined && closesAt <= approved.terms.expiresAt;
 
 const withoutProposal = (agreement: Agreement): Agreement => ({ ...agreement, proposed: undefined });
 
@@ -75,12 +83,14 @@ export const evolveAgreement = evolveByType<AgreementState, AgreementEvent>({
       return { ...(state.status === 'ABSENT' ? first : state), versions: version, proposed };
     },
   },
-  SupplyTermsApproved: (agreement, { data: { approvalsOutstanding }, metadata: { actor } }) => {
+  SupplyTermsApproved: (agreement, event) => {
+    const { approvalsOutstanding } = event.data;
+    const { actor } = event.metadata;
     const proposed = agreement.proposed!;
     const version = { ...proposed, approvalsOutstanding, approvedBy: [...proposed.approvedBy, actor] };
     return approvalsOutstanding > 0
       ? { ...agreement, proposed: version }
-      : { ...withoutProposal(agreement), status: 'ACTIVE', approved: version };
+      : { ...withResumedRhythm(withoutProposal(agreement), event), status: 'ACTIVE', approved: version };
   },
   SupplyTermsRejected: withoutProposal,
   SupplyTermsLapsed: withoutProposal,
@@ -97,4 +107,5 @@ export const evolveAgreement = evolveByType<AgreementState, AgreementEvent>({
     ...agreement,
     orders: agreement.orders.set(roundId, { orderedAt, minor: amount.minor }),
   }),
+  ...rhythmFolds,
 });

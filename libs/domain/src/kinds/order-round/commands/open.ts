@@ -1,10 +1,12 @@
 // Opens a round, changes its deadline and its collection, and cancels it.
 import type { Static } from '@sinclair/typebox';
-import { pickBy } from 'es-toolkit';
+import { pick, pickBy } from 'es-toolkit';
 import {
   accept,
   defineCommand,
   described,
+  firstRefusal,
+  ifSet,
   optional,
   type Instant,
   type Policy,
@@ -23,6 +25,7 @@ import { withCluster } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
 import { instantSchema, nameSchema, objectSchema, reasonSchema } from '../../../framework/schemas';
 import { orderRoundStream, supplyAgreementStream } from '../../../framework/streams';
+import { systemOnly } from '../../../framework/system-only';
 import type { SupplyTerms } from '../agreement/events';
 import { roundIdOf, type AgreementLookups } from '../agreement/state';
 import type { RoundEvent } from '../events';
@@ -60,6 +63,8 @@ const hasTheNextNumber: Rule = ({ data }, { status }, { previous }) =>
     ? undefined
     : refusal('NOT_THE_NEXT_ROUND');
 
+const openingRules = [bookOwnerCanAct, clusterExists, hasAgreedPrices, hasTheNextNumber];
+
 export const OpenOrderRound = defineCommand<Opening, RoundState, Lookups, RoundEvent>({
   type: 'OpenOrderRound',
   description:
@@ -71,7 +76,7 @@ export const OpenOrderRound = defineCommand<Opening, RoundState, Lookups, RoundE
     previous: orderRoundStream(association, roundIdOf(data.agreementId, data.number - 1)),
   }),
   input: opening,
-  policies: [requiresRole('COORDINATOR'), bookOwnerCanAct, clusterExists, hasAgreedPrices, hasTheNextNumber],
+  policies: [requiresRole('COORDINATOR'), ...openingRules],
   decide: ({ data }, _state, known) => {
     const { currency, rules } = requireExisting(known.association.state);
     const { disclosure, purchaseFee = '0', salesTax = '0' } = rules;
@@ -93,6 +98,20 @@ export const OpenOrderRound = defineCommand<Opening, RoundState, Lookups, RoundE
     const round = { roundId: roundIdOf(data.agreementId, data.number), title: reference, ...data };
     const places = placesOf(known.previous.state);
     return accept({ type: 'OrderRoundOpened', data: { ...round, ...agreed, ...frozen, ...places } });
+  },
+});
+
+/** Records nothing where a coordinator would be refused, such as when the round exists. So it can be sent again. */
+export const OpenDueRound = defineCommand<Opening, RoundState, Lookups, RoundEvent>({
+  ...OpenOrderRound,
+  type: 'OpenDueRound',
+  description: 'The system opens a round that repeats, with the collection of the last one.',
+  policies: [systemOnly],
+  decide: (command, state, known) => {
+    if (firstRefusal(openingRules, command, state, known)) return accept();
+    const { state: last } = known.previous;
+    const collection = last.status !== 'ABSENT' && ifSet(pick(last, ['pickUp', 'deliveryAddress']));
+    return OpenOrderRound.decide({ ...command, data: { ...collection, ...command.data } }, state, known);
   },
 });
 

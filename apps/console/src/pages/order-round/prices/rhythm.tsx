@@ -1,0 +1,140 @@
+// Rounds that open by themselves: their next dates, and the form that sets their rhythm.
+import { range } from 'es-toolkit';
+import { maySend } from '../../../api/mutations';
+import { Card, Form, Input, LinkButton, Notice, Row, Table } from '../../../components';
+import type { PageContent } from '../../../frame';
+import { formPage } from '../../../parts/page-content';
+import { loadClusters } from '../../../parts/pickers/clusters';
+import { joinWithDots } from '../../../texts/join';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
+import type { AgreementProps } from './interests';
+
+type Agreement = AgreementProps['agreement'];
+type Rhythm = NonNullable<Agreement['rhythm']>;
+type RoundDate = Rhythm['dates'][number];
+
+const tones = { PLANNED: undefined, OPENED: 'good', SKIPPED: 'wait', NO_PRICES: 'bad' } as const;
+
+function SkipButton({ agreement, date: { status, closesAt } }: AgreementProps & { readonly date: RoundDate }) {
+  const { t } = useMemberVisit();
+  const mutation = status === 'SKIPPED' ? 'restoreRoundDate' : 'skipRoundDate';
+  if (status === 'OPENED' || !maySend(agreement, mutation)) return null;
+  const submit = t(status === 'SKIPPED' ? 'round.rhythm.restore' : 'round.rhythm.skip');
+  return <Form mutation={mutation} values={{ agreementId: agreement.id, closesAt }} submit={submit} look="plain" />;
+}
+
+function NextDates({ agreement, rhythm }: AgreementProps & { readonly rhythm: Rhythm }) {
+  const { t, format, linkTo } = useMemberVisit();
+  const describe = ({ status, opensAt, deliveryAt }: RoundDate) =>
+    status !== 'SKIPPED' &&
+    status !== 'OPENED' &&
+    joinWithDots(
+      opensAt > format.now && t('round.rhythm.opens', { time: format.shortDayAndTime(opensAt) }),
+      deliveryAt && t('round.rhythm.delivery', { day: format.weekday(deliveryAt) }),
+    );
+  return (
+    <Table
+      id="dates"
+      name={t('round.rhythm.dates')}
+      rows={rhythm.dates}
+      columns={{
+        deadline: {
+          label: t('round.deadline'),
+          cell: ({ closesAt }) => `${format.weekday(closesAt)}, ${format.time(closesAt)}`,
+          href: ({ round }) => round && linkTo('rounds', round.id),
+          note: (date) => date.round?.title ?? describe(date),
+        },
+        status: {
+          label: t('common.status'),
+          cell: ({ status }) => t(`round.rhythm.status.${status}`),
+          tone: ({ status }) => tones[status],
+          place: 'key',
+        },
+        skip: {
+          label: t('round.rhythm.skip'),
+          cell: (date) => <SkipButton agreement={agreement} date={date} />,
+          place: 'end',
+        },
+      }}
+    />
+  );
+}
+
+function MissingPrices({ agreement, rhythm }: AgreementProps & { readonly rhythm: Rhythm }) {
+  const { t, format } = useMemberVisit();
+  const unpriced = rhythm.dates.find(({ status }) => status === 'NO_PRICES');
+  if (!unpriced) return null;
+  const text = agreement.hasEnded ? 'round.rhythm.agreementEnded' : 'round.rhythm.pricesEnd';
+  return <Notice tone="wait">{t(text, { day: format.day(unpriced.closesAt) })}</Notice>;
+}
+
+export function RhythmCard({ agreement }: AgreementProps) {
+  const { t, linkTo } = useMemberVisit();
+  const { id, rhythm } = agreement;
+  if (!rhythm) return null;
+  return (
+    <Card title={t('round.rhythm.title')} note={t('round.rhythm.every', { count: rhythm.everyWeeks })}>
+      <MissingPrices agreement={agreement} rhythm={rhythm} />
+      <NextDates agreement={agreement} rhythm={rhythm} />
+      <Row>
+        {maySend(agreement, 'repeatRounds') && (
+          <LinkButton href={linkTo('rounds', id, 'repeat')}>{t('round.rhythm.change')}</LinkButton>
+        )}
+        {maySend(agreement, 'stopRepeatingRounds') && (
+          <Form
+            mutation="stopRepeatingRounds"
+            values={{ agreementId: id }}
+            submit={t('round.rhythm.stop')}
+            look="plain"
+          />
+        )}
+      </Row>
+    </Card>
+  );
+}
+
+/** Only the first round of an agreement needs a cluster and a place. Later ones follow the round before. */
+export async function rhythmPage(visit: MemberVisit, agreement: Agreement): Promise<PageContent | undefined> {
+  if (!maySend(agreement, 'repeatRounds')) return undefined;
+  const { t, format, linkTo } = visit;
+  const { id: agreementId, rhythm, nextRound } = agreement;
+  const { closesAt, deliveryAt } = rhythm?.dates.find(({ status }) => status !== 'OPENED') ?? nextRound;
+  const isFirst = nextRound.number === 1;
+  const clusters = isFirst ? await loadClusters(visit) : [];
+  const clusterId = rhythm?.cluster?.id ?? nextRound.cluster?.id;
+  const intervals = Object.fromEntries(range(1, 13).map((count) => [count, t('round.rhythm.every', { count })]));
+  const back = linkTo('rounds', agreementId);
+  return formPage(
+    { title: t(rhythm ? 'round.rhythm.change' : 'round.rhythm.start'), back: [back, format.name(agreement.supplier)] },
+    <Form
+      mutation="repeatRounds"
+      values={{ agreementId, ...(clusters.length === 1 && { clusterId }) }}
+      submit={t('round.rhythm.save')}
+      then={back}
+      cancel={back}
+    >
+      <p>{t('round.rhythm.about')}</p>
+      <Input name="everyWeeks" label={t('round.rhythm.interval')} options={intervals} value={rhythm?.everyWeeks ?? 1} />
+      <Input name="closesAt" label={t('round.rhythm.next')} hint={t('round.rhythm.nextHint')} value={closesAt} />
+      <Input
+        name="daysOpen"
+        label={t('round.rhythm.daysOpen')}
+        hint={t('round.rhythm.daysOpenHint')}
+        value={rhythm?.daysOpen ?? 7}
+        expected={null}
+      />
+      <Input
+        name="deliveryAt"
+        label={t('round.open.deliveryAt')}
+        hint={t('round.rhythm.deliveryHint')}
+        value={deliveryAt}
+      />
+      {clusters.length > 1 && (
+        <Input name="clusterId" label={t('round.open.cluster')} options={clusters} value={clusterId} />
+      )}
+      {isFirst && (
+        <Input name="pickUp" label={t('round.pickUp')} hint={t('round.open.pickUpHint')} value={rhythm?.pickUp} />
+      )}
+    </Form>,
+  );
+}

@@ -1,0 +1,106 @@
+// A coordinator lets the rounds of an agreement repeat, skips a week, and stops them.
+import { accept, daysAfter, described, later, lookUpFurther, recordAs, type Instant } from '@jointly/kernel';
+import { bookOwnerCanAct, requiresRole, type AssociationLookups } from '../../../authority';
+import { requireExisting, type Absent } from '../../../framework/existing';
+import { noSuch } from '../../../framework/refusals';
+import { instantSchema, type FieldValues } from '../../../framework/schemas';
+import { clusterStream, orderRoundStream } from '../../../framework/streams';
+import type { ActionRule } from '../../../joint-action/commands-on';
+import { command } from '../agreement/agreement-command';
+import { roundIdOf, type Agreement } from '../agreement/state';
+import { refusal } from '../refusals';
+import { acceptWithDueRound } from './deadlines';
+import { rhythmFields } from './events';
+import { datesAfter, isSkipped } from './rhythm';
+
+type RhythmRule = ActionRule<Agreement, FieldValues<typeof rhythmFields>, AssociationLookups>;
+
+/** A rhythm begins, and a week is skipped, at most so many days ahead. */
+const daysAhead = 366;
+
+const hasApprovedPrices: RhythmRule = ({ status, approved }) => {
+  if (status === 'ENDED') return refusal('AGREEMENT_ENDED');
+  return approved ? undefined : refusal('NO_AGREED_PRICES');
+};
+
+const hasPossibleDates: RhythmRule = (_agreement, { data: { closesAt, everyWeeks, daysOpen, deliveryAt }, now }) => {
+  if (closesAt <= now) return refusal('DEADLINE_PASSED', { field: 'closesAt' });
+  if (closesAt > daysAfter(now, daysAhead)) return refusal('RHYTHM_TOO_FAR_AHEAD');
+  if (daysOpen > 7 * everyWeeks) return refusal('ROUNDS_WOULD_OVERLAP', { most: 7 * everyWeeks });
+  const isDeliveryOff = deliveryAt && (deliveryAt < closesAt || deliveryAt > daysAfter(closesAt, daysAhead));
+  return isDeliveryOff ? refusal('DELIVERY_NOT_AFTER_DEADLINE') : undefined;
+};
+
+/** The first round has no earlier one whose cluster it could take. */
+const hasCluster: RhythmRule = ({ agreementId }, { association, data: { clusterId } }, known) => {
+  const source = clusterId
+    ? clusterStream(association, clusterId)
+    : orderRoundStream(association, roundIdOf(agreementId, 1));
+  const found = lookUpFurther<Absent | { readonly status: string }>(known, { source });
+  if (found['source']?.state.status !== 'ABSENT') return undefined;
+  return clusterId ? noSuch('cluster', 'clusterId') : refusal('FIRST_ROUND_NEEDS_CLUSTER');
+};
+
+/** One rule, so that `viewerActions` leaves out both parts while the form is not filled in. */
+const isPossible: RhythmRule = (...asked) => hasPossibleDates(...asked) ?? hasCluster(...asked);
+
+export const RepeatRounds = command({
+  type: 'RepeatRounds',
+  description:
+    'A coordinator lets the rounds of a supply agreement open by themselves, or changes their rhythm. Each has the newest approved version, and the cluster and the collection of the last round. Skipped weeks stay skipped. One person is enough: it binds no member that does not agree.',
+  fields: rhythmFields,
+  allowed: [requiresRole('COORDINATOR'), bookOwnerCanAct],
+  rules: [hasApprovedPrices, isPossible],
+  decide: (sent, agreement, { association }) => {
+    const { timeZone } = requireExisting(association.state);
+    return acceptWithDueRound({ type: 'RoundRhythmSet', data: { ...sent.data, timeZone } }, agreement, sent);
+  },
+});
+
+const repeats: ActionRule<Agreement, unknown> = ({ rhythm }) => (rhythm ? undefined : refusal('ROUNDS_DO_NOT_REPEAT'));
+
+export const StopRepeatingRounds = command({
+  type: 'StopRepeatingRounds',
+  description:
+    'A coordinator stops the rounds of a supply agreement from opening by themselves. Open rounds go on. One person is enough: nobody owes more because of it.',
+  allowed: [requiresRole('COORDINATOR')],
+  rules: [repeats],
+  allowedWhenClosed: true,
+  decide: recordAs('RoundRhythmStopped'),
+});
+
+const isComingDate: ActionRule<Agreement, { readonly closesAt: Instant }> = ({ rhythm }, { data, now }) => {
+  if (!rhythm) return refusal('ROUNDS_DO_NOT_REPEAT');
+  const { closesAt } = data;
+  if (closesAt > daysAfter(now, daysAhead)) return refusal('RHYTHM_TOO_FAR_AHEAD');
+  const isInRhythm = closesAt > now && datesAfter(rhythm, later(closesAt, -1)).next().value.closesAt === closesAt;
+  if (!isInRhythm) return refusal('NOT_A_COMING_DATE');
+  return rhythm.lastDue && closesAt <= rhythm.lastDue.closesAt ? refusal('ROUND_OPENED_ALREADY') : undefined;
+};
+
+const onComingDate = {
+  fields: { closesAt: described(instantSchema, 'The deadline, as `rhythm.dates` of the agreement lists it.') },
+  allowed: [requiresRole('COORDINATOR')],
+  rules: [isComingDate],
+  allowedWhenClosed: true,
+} as const;
+
+export const SkipRoundDate = command({
+  ...onComingDate,
+  type: 'SkipRoundDate',
+  description:
+    'A coordinator skips a week, so that no round opens by itself for it. One person is enough: nobody owes more because of it.',
+  decide: ({ data }, { rhythm }) =>
+    rhythm && isSkipped(rhythm, data) ? accept() : accept({ type: 'RoundDateSkipped', data }),
+});
+
+export const RestoreRoundDate = command({
+  ...onComingDate,
+  type: 'RestoreRoundDate',
+  description:
+    'A coordinator takes back the skip of a week. If its round would be open by now, it opens at once. One person is enough: it binds no member that does not agree.',
+  decide: (sent, agreement) =>
+    agreement.rhythm && isSkipped(agreement.rhythm, sent.data)
+      ? acceptWithDueRound({ type: 'RoundDateRestored', data: sent.data }, agreement, sent)
+      : accept(),
+});

@@ -1,0 +1,57 @@
+// Opens a round that fell due. The agreement first gives it a number, since the round's stream follows from that.
+import { range } from 'es-toolkit';
+import { accept, ifSet, lookUpFurther, type AssociationId } from '@jointly/kernel';
+import { bookOwnerCanAct, type AssociationLookups } from '../../../authority';
+import { defineProcessManager } from '../../../framework/process-manager';
+import { instantSchema } from '../../../framework/schemas';
+import { orderRoundStream } from '../../../framework/streams';
+import { systemOnly } from '../../../framework/system-only';
+import { command } from '../agreement/agreement-command';
+import type { AgreementEvent } from '../agreement/events';
+import { roundIdOf, type Agreement } from '../agreement/state';
+import type { Round, RoundState } from '../state';
+import { roundsCompared, standsFor } from './rhythm';
+
+/** The agreement's newest rounds, the oldest first. It has at least as many rounds as it has counted orders. */
+function newestRounds({ agreementId, orders }: Agreement, association: AssociationId, known: AssociationLookups) {
+  const rounds: Round[] = [];
+  for (let from = Math.max(1, orders.size - roundsCompared + 1); ; from += roundsCompared) {
+    const ids = range(from, from + roundsCompared).map((number) => roundIdOf(agreementId, number));
+    const streams = Object.fromEntries(ids.map((id) => [id, orderRoundStream(association, id)]));
+    for (const { state } of Object.values(lookUpFurther<RoundState>(known, streams))) {
+      if (state.status === 'ABSENT') return rounds.slice(-roundsCompared);
+      rounds.push(state);
+    }
+  }
+}
+
+/** Records nothing unless this round still waits, so it can be sent again. */
+export const NumberDueRound = command({
+  type: 'NumberDueRound',
+  description:
+    'The system gives a round that fell due the next number, unless its week has a round or its deadline has passed.',
+  fields: { closesAt: instantSchema },
+  allowed: [systemOnly],
+  allowedWhenClosed: true,
+  decide: (sent, agreement, known: AssociationLookups) => {
+    const { data, now, association } = sent;
+    const { rhythm, agreementId } = agreement;
+    if (!rhythm?.lastDue?.isWaiting || rhythm.lastDue.closesAt !== data.closesAt) return accept();
+    if (bookOwnerCanAct(sent, agreement, known)) return accept({ type: 'RoundRhythmStopped', data: { agreementId } });
+    const rounds = newestRounds(agreement, association, known);
+    if (rounds.some((round) => round.status !== 'CANCELLED' && standsFor(round, data, rhythm.timeZone)))
+      return accept({ type: 'DueRoundDropped', data: { ...data, ground: 'WEEK_HAS_ROUND' } });
+    if (data.closesAt <= now) return accept({ type: 'DueRoundDropped', data: { ...data, ground: 'TOO_LATE' } });
+    const last = rounds.at(-1);
+    const clusterId = last?.clusterId ?? rhythm.clusterId;
+    if (!clusterId) throw new Error(`The rhythm of ${agreementId} has no cluster for its first round.`);
+    const collection = ifSet({ deliveryAt: rhythm.lastDue.deliveryAt, pickUp: last ? undefined : rhythm.pickUp });
+    const number = (last?.number ?? 0) + 1;
+    return accept({ type: 'DueRoundNumbered', data: { ...data, number, clusterId, ...collection } });
+  },
+});
+
+export const repeatingRoundsProcess = defineProcessManager<AgreementEvent>('repeating-rounds', {
+  RoundFellDue: ({ data: { agreementId, closesAt } }) => [{ type: 'NumberDueRound', data: { agreementId, closesAt } }],
+  DueRoundNumbered: ({ data }) => [{ type: 'OpenDueRound', data }],
+});

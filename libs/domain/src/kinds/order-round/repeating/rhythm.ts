@@ -1,0 +1,73 @@
+// The dates of rounds that repeat. They are counted in local days, so that a change of the clocks moves none.
+import { days, ifSet, latest, millisecondsBetween, type Instant } from '@jointly/kernel';
+import { calendarLater, localTime } from '../../../parts/time-zone';
+
+export interface RoundDates {
+  readonly closesAt: Instant;
+  readonly deliveryAt?: Instant;
+}
+
+/** The first dates, and how they repeat. */
+interface Series extends RoundDates {
+  readonly everyWeeks: number;
+  readonly timeZone: string;
+}
+
+export interface Rhythm extends Series {
+  readonly daysOpen: number;
+  readonly clusterId?: string;
+  readonly pickUp?: string;
+  /** The deadlines whose weeks are skipped. */
+  readonly skipped: readonly Instant[];
+  /** When it was set, a skip was taken back, or prices were approved. Nothing is made up for the time before that. */
+  readonly resumedAt: Instant;
+  /** The round that fell due last. It waits until it is numbered or dropped. */
+  readonly lastDue?: RoundDates & { readonly isWaiting: boolean };
+  /** The revision of the event that changed it last. */
+  readonly revision: number;
+}
+
+/** The dates whose deadline is after this time, without an end. Each is counted from the first, so that none drifts. */
+export function* datesAfter(series: Series, after: Instant): Generator<RoundDates, never> {
+  const { closesAt, deliveryAt, everyWeeks, timeZone } = series;
+  const passed = Math.floor(millisecondsBetween(closesAt, after) / days(7 * everyWeeks));
+  for (let count = Math.max(0, passed); ; count++) {
+    const moved = (at: Instant) => calendarLater(at, { days: 7 * everyWeeks * count }, timeZone);
+    const dates = { closesAt: moved(closesAt), ...ifSet({ deliveryAt: deliveryAt && moved(deliveryAt) }) };
+    if (dates.closesAt > after) yield dates;
+  }
+}
+
+/** The dates that have not fallen due, from this time on. Skipped ones are among them. */
+export const comingDates = (rhythm: Rhythm, from: Instant) =>
+  datesAfter(rhythm, latest(from, rhythm.lastDue?.closesAt ?? from));
+
+export const openingOf = ({ daysOpen, timeZone }: Rhythm, { closesAt }: RoundDates): Instant =>
+  calendarLater(closesAt, { days: -daysOpen }, timeZone);
+
+const dayOf = (at: Instant, timeZone: string) => localTime(at, timeZone).toPlainDate();
+
+/** Weeks begin on Monday. */
+export function isSameWeek(one: Instant, other: Instant, timeZone: string): boolean {
+  if (Math.abs(millisecondsBetween(one, other)) > days(8)) return false;
+  const [first, second] = [dayOf(one, timeZone), dayOf(other, timeZone)];
+  return first.weekOfYear === second.weekOfYear;
+}
+
+/** A skip is for a week, so it stays if the weekday or the time is changed. */
+export const isSkipped = ({ skipped, timeZone }: Rhythm, { closesAt }: RoundDates): boolean =>
+  skipped.some((at) => isSameWeek(at, closesAt, timeZone));
+
+interface OpenedRound {
+  readonly closesAt: Instant;
+  /** The deadline with which it was opened. Absent if it has not been moved. */
+  readonly firstClosesAt?: Instant | undefined;
+}
+
+/** Whether a round takes the place of this date: it was opened for the same week, or was moved to the same day. */
+export const standsFor = (round: OpenedRound, { closesAt }: RoundDates, timeZone: string): boolean =>
+  isSameWeek(round.firstClosesAt ?? round.closesAt, closesAt, timeZone) ||
+  dayOf(round.closesAt, timeZone).equals(dayOf(closesAt, timeZone));
+
+/** How many of an agreement's newest rounds are compared with a date. */
+export const roundsCompared = 12;
