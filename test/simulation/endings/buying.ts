@@ -1,8 +1,9 @@
 import * as domain from '@jointly/domain';
-import { etb, kg, paper, supplierId, testAssociation } from '@jointly/domain/testing';
+import { etb, kg, paper, supplierId } from '@jointly/domain/testing';
 import { purchase } from '../moves/purchase';
 import { purchaseOf } from '../moves/purchase-settling';
 import { round } from '../moves/round';
+import { articlesOf, billRound as bill } from '../moves/round-billing';
 import { invoiceAndBill, receive, roundOf } from '../moves/round-settling';
 import type { Play } from '../play';
 import { reason, type Ending } from './ending';
@@ -38,26 +39,19 @@ export const purchaseEnding: Ending = {
   callOff: (play, purchaseId) => play.officer(domain.CancelBulkPurchase, { purchaseId, reason }),
 };
 
-function awaitsInvoice(play: Play, roundId: string): boolean {
-  const state = roundOf(play, roundId);
-  const stream = domain.priceListStream(testAssociation, state.priceListId);
-  return domain.awaitsInvoice(state, play.world.state<domain.SupplierPriceList>(stream).articles);
-}
+const awaitsInvoice = (play: Play, roundId: string): boolean =>
+  domain.awaitsInvoice(roundOf(play, roundId), articlesOf(play, roundId));
 
 /** Officers follow the advice of a refused billing. */
 function billRound(play: Play, roundId: string): void {
-  const { refusal } = play.officer(domain.BillRound, { roundId, isBeforeInvoice: true });
+  const { refusal } = bill(play, roundId);
   const code = refusal && play.refusals.get(domain.BillRound.type)?.code;
   if (code === 'INVOICE_ABOVE_RECEIPT')
     for (const invoiceId of play.ids(roundId, 'invoiceId'))
       play.officer(domain.VoidRoundInvoice, { roundId, invoiceId, reason });
-  if (code === 'MORE_THAN_RECEIVED')
-    for (const { enterpriseId } of domain.takersIn(roundOf(play, roundId))) {
-      const handedOut = roundOf(play, roundId).handOuts.get(enterpriseId)?.keys() ?? [];
-      const lines = [...new Set(['FLOUR', ...handedOut])].map((article) => ({ article, quantity: '0' }));
-      const members = [{ enterpriseId, lines }];
-      play.officer(domain.RecordRoundHandOut, { roundId, members, evidence: paper });
-    }
+  if (code === 'SAME_PERSON')
+    for (const { key } of domain.figuresToAccept(roundOf(play, roundId), articlesOf(play, roundId)))
+      play.officer(domain.AcceptRoundFigures, { roundId, accepts: [key] });
 }
 
 function settleRound(play: Play, roundId: string): void {

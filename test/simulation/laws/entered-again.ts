@@ -1,6 +1,7 @@
 // Law 3 for a supplier's invoice that is voided and entered again.
 import { sumBy } from 'es-toolkit';
 import { BillRound } from '@jointly/domain';
+import { billRound } from '../moves/round-billing';
 import { listInvoices, listItems, listPostings } from '../books';
 import { Dice } from '../dice';
 import { members } from '../founding';
@@ -43,7 +44,7 @@ function catchUp(play: Play, actionId: string): void {
 function hasOutdatedBills(play: Play, actionId: string): boolean {
   if (play.progress.get(actionId)?.kind === 'orderRound') {
     const trial = play.fork();
-    const { refusal } = trial.officer(BillRound, { roundId: actionId, isBeforeInvoice: true });
+    const { refusal } = billRound(trial, actionId);
     const code = refusal && trial.refusals.get(BillRound.type)?.code;
     return roundOf(play, actionId).hasLateGoods === true || code === 'INVOICE_ABOVE_RECEIPT';
   }

@@ -144,6 +144,12 @@ export const roundMistakes: Mistakes = {
     spoil: moreFreight,
     correction: corrects('invoiceId'),
   }),
+  'goods that are not listed have too high a price': mistakeIn(domain.RecordRoundExtra, {
+    episode: inRound('a member takes goods that are not listed'),
+    spoil: () => ({ unitPrice: price('600') }),
+    correct: ({ play, recorded }, { enterpriseId: _member, quantity: _quantity, ...right }) =>
+      play.officer(domain.RecordRoundExtra, { ...right, corrects: recorded('code') }),
+  }),
   'returned empties are miscounted': mistakeIn(domain.RecordRoundEmpties, {
     episode: inRound('a member returns empties'),
     spoil: (_right, factor) => ({ lines: [{ article: 'OIL', quantity: String(Math.ceil(4 * factor)) }] }),

@@ -4,6 +4,7 @@ import * as domain from '@jointly/domain';
 import type { RecordedEvent } from '@jointly/kernel';
 import type { Deed, Play } from '../play';
 import { reason } from './course';
+import { billRound } from './round-billing';
 
 type RoundPaper = Parameters<typeof domain.RecordRoundInvoice.decide>[0]['data'];
 
@@ -12,7 +13,7 @@ const isPurchase = (actionId: string): boolean => actionId.startsWith('purchase_
 /** A purchase bills by itself, unless its cost is above a member's maximum. */
 export function billMembers(play: Play, actionId: string): void {
   if (isPurchase(actionId)) play.officer(domain.AbsorbExcessCost, { purchaseId: actionId, asLoss: true });
-  else play.officer(domain.BillRound, { roundId: actionId, isBeforeInvoice: true });
+  else billRound(play, actionId);
 }
 
 /** A round's invoice covers all that was received, unless it says otherwise. So it must name the goods that came after it. */
@@ -26,7 +27,15 @@ function withoutLaterGoods({ world }: Play, entry: Deed, invoiceId: string) {
   const receipts = world.log
     .slice(place)
     .filter(({ type, data }) => type === 'RoundReceiptRecorded' && data['roundId'] === roundId);
-  const later = difference(uniq(receipts.flatMap(articlesIn)), world.log.slice(place, place + 1).flatMap(articlesIn));
+  const extras = world.log
+    .slice(place)
+    .flatMap(({ type, data }) =>
+      type === 'RoundExtraSet' && data['roundId'] === roundId && data['received'] ? (data['code'] as string) : [],
+    );
+  const later = difference(
+    uniq([...receipts.flatMap(articlesIn), ...extras]),
+    world.log.slice(place, place + 1).flatMap(articlesIn),
+  );
   return { lines: [...lines, ...later.map((article) => ({ article, quantity: '0' }))] };
 }
 

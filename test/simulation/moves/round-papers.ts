@@ -1,11 +1,11 @@
 // Suppliers' papers that change what members are charged in a round.
 import * as domain from '@jointly/domain';
-import { etb, paper, testAssociation } from '@jointly/domain/testing';
+import { etb, paper } from '@jointly/domain/testing';
 import { money } from '@jointly/kernel';
 import { buyerId } from '../founding';
 import type { Play } from '../play';
 import type { Detours } from './course';
-import { roundOf } from './round-settling';
+import { articlesOf, billRound, roundOf } from './round-billing';
 
 const nextNumber = (play: Play, roundId: string): string => `paper-${play.ids(roundId, 'invoiceId').length}`;
 
@@ -13,15 +13,14 @@ function recordDriversBill(play: Play, roundId: string): void {
   const freeLines = [{ name: 'Transport', amount: etb(10), taxRate: '0', borneBy: 'MEMBERS' as const }];
   const bill = { roundId, supplierId: buyerId, number: nextNumber(play, roundId), lines: [], freeLines };
   play.officer(domain.RecordRoundInvoice, { ...bill, freight: etb(0), total: etb(10), evidence: paper });
-  play.officer(domain.BillRound, { roundId, isBeforeInvoice: true });
+  billRound(play, roundId);
 }
 
 /** The tax takes bills above the most of their baskets. */
 function recordHigherTax(play: Play, roundId: string): void {
   const round = roundOf(play, roundId);
   if (!round.receipt) return;
-  const stream = domain.priceListStream(testAssociation, round.priceListId);
-  const expected = domain.uninvoiced(round, play.world.state<domain.SupplierPriceList>(stream).articles);
+  const expected = domain.uninvoiced(round, articlesOf(play, roundId));
   const taxed = { ...expected, lines: expected.lines.map((line) => ({ ...line, taxRate: '0.25' })) };
   play.officer(domain.RecordRoundInvoice, {
     roundId,

@@ -1,15 +1,15 @@
 // An order round after its order.
 import * as domain from '@jointly/domain';
-import { etb, paper, price, testAssociation } from '@jointly/domain/testing';
+import { etb, paper, price } from '@jointly/domain/testing';
 import { money } from '@jointly/kernel';
 import { members } from '../founding';
 import { created, type Play } from '../play';
 import { reason, type Detours } from './course';
 import { enterAgain } from './entering-again';
 import { settleAction } from './payments';
+import { articlesOf, billRound, roundOf } from './round-billing';
 
-export const roundOf = ({ world }: Play, roundId: string): domain.Round =>
-  world.state(domain.orderRoundStream(testAssociation, roundId));
+export { roundOf };
 
 export function receive(play: Play, roundId: string): void {
   const round = roundOf(play, roundId);
@@ -28,9 +28,7 @@ export function receive(play: Play, roundId: string): void {
 function invoice(play: Play, roundId: string, flourPrice: string, credited?: domain.Round['invoices'][number]): void {
   const round = roundOf(play, roundId);
   if (!round.receipt) return;
-  const { articles } = play.world.state<domain.SupplierPriceList>(
-    domain.priceListStream(testAssociation, round.priceListId),
-  );
+  const articles = articlesOf(play, roundId);
   const pallet = { name: 'Pallet', amount: etb(15), taxRate: '0', borneBy: play.dice.pick(['MEMBERS', 'ASSOCIATION']) };
   const lines = [{ article: 'FLOUR', unitPrice: price(flourPrice) }];
   const stated = { lines, freeLines: play.dice.oneIn(5) ? [pallet] : [] };
@@ -55,14 +53,12 @@ function invoice(play: Play, roundId: string, flourPrice: string, credited?: dom
   });
 }
 
-const bill = (play: Play, roundId: string) => play.officer(domain.BillRound, { roundId, isBeforeInvoice: true });
-
 /** The treasurer mostly bills at once what has changed. */
-const billing =
+export const billing =
   (change: Detours[string]): Detours[string] =>
   (play, roundId) => {
     change(play, roundId);
-    if (!play.dice.oneIn(8)) bill(play, roundId);
+    if (!play.dice.oneIn(8)) billRound(play, roundId);
   };
 
 export const invoiceAndBill = billing((play, roundId) => invoice(play, roundId, play.dice.pick(['8', '12', '7.5'])));
@@ -115,7 +111,7 @@ export const afterReceipt: Detours = {
   'members take other quantities': handOut,
   'another person confirms a hand-out': confirmHandOut,
   'a basket is moved to another member': moveBasket,
-  'members are billed before the invoice': bill,
+  'members are billed before the invoice': billRound,
 };
 
 export const afterBilling: Detours = {

@@ -10,6 +10,7 @@ import { correctBasket } from './round-correcting';
 import { otherPapers } from './round-papers';
 import { assignPlace, choosePlaces } from './round-places';
 import { repeatForSomeWeeks } from './round-repeating';
+import { extrasAfterBilling, sellFromShelfOnly, withExtras } from './round-extras';
 import { afterBilling, afterReceipt, handOut, invoiceAndBill, receive, roundOf } from './round-settling';
 
 const articles = [
@@ -90,6 +91,7 @@ function repeat(play: Play, roundId: string): void {
 const whileOpen: Detours = {
   'a member leaves the association': leave,
   'it is called off': ending((play, roundId) => play.officer(domain.CancelOrderRound, { roundId, reason })),
+  'nothing is ordered, and a member buys from the shelf': ending(sellFromShelfOnly),
   'a member empties its basket': (play, roundId) =>
     play.member(domain.SetBasket, { roundId, enterpriseId: play.dice.pick(members), lines: [] }),
   'members choose among several places': choosePlaces,
@@ -143,12 +145,16 @@ export const round: Course = {
       {
         'an unsigned excess stays unpaid': leaveUnsignedUnpaid,
         ...afterReceipt,
+        ...withExtras,
         ...otherPapers,
         'an officer enters where a member collects': assignPlace,
         'a basket is corrected after the delivery': correctBasket,
         'a basket is taken out after the delivery': takeOutDeliveredBasket,
       },
     ],
-    [invoiceAndBill, { ...afterBilling, 'a basket is taken out after the bills': takeOutDeliveredBasket }],
+    [
+      invoiceAndBill,
+      { ...afterBilling, ...extrasAfterBilling, 'a basket is taken out after the bills': takeOutDeliveredBasket },
+    ],
   ],
 };

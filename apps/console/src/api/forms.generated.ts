@@ -447,6 +447,7 @@ const ArticleQuantityInput: Fields = [
   { name: 'article', type: 'String', isRequired: true },
   { name: 'quantity', type: 'Decimal', isRequired: true },
 ];
+const ExtraSource = ['DELIVERY', 'LEFTOVERS', 'SHELF'];
 const HandOutInput: Fields = [
   { name: 'enterpriseId', type: 'ID', isRequired: true },
   { name: 'lines', type: 'ArticleQuantityInput', isRequired: true, isList: true, fields: ArticleQuantityInput },
@@ -517,6 +518,10 @@ export const forms = {
   absorbExcessCost: [
     { name: 'asLoss', type: 'Boolean' },
     { name: 'purchaseId', type: 'ID', isRequired: true },
+  ] as Fields,
+  acceptRoundFigures: [
+    { name: 'accepts', type: 'ID', isRequired: true, isList: true },
+    { name: 'roundId', type: 'ID', isRequired: true },
   ] as Fields,
   addAgendaItems: [
     { name: 'agenda', type: 'MotionInput', isRequired: true, isList: true, fields: MotionInput },
@@ -593,6 +598,13 @@ export const forms = {
     { name: 'markId', type: 'ID', isRequired: true },
     { name: 'reply', type: 'String', isRequired: true },
   ] as Fields,
+  answerRoundTaking: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'isAccepted', type: 'Boolean', isRequired: true },
+    { name: 'roundId', type: 'ID', isRequired: true },
+    { name: 'total', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  ] as Fields,
   answerSaleDate: [
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
@@ -625,6 +637,7 @@ export const forms = {
     { name: 'reason', type: 'String' },
   ] as Fields,
   billRound: [
+    { name: 'accepts', type: 'ID', isList: true },
     { name: 'isBeforeInvoice', type: 'Boolean' },
     { name: 'roundId', type: 'ID', isRequired: true },
   ] as Fields,
@@ -1700,7 +1713,25 @@ export const forms = {
     { name: 'lines', type: 'ArticleQuantityInput', isRequired: true, isList: true, fields: ArticleQuantityInput },
     { name: 'roundId', type: 'ID', isRequired: true },
   ] as Fields,
+  recordRoundExtra: [
+    { name: 'asksMember', type: 'Boolean' },
+    { name: 'basedOn', type: 'String' },
+    { name: 'corrects', type: 'String' },
+    { name: 'deposit', type: 'UnitPriceInput', fields: UnitPriceInput },
+    { name: 'depositTaxRate', type: 'Decimal', isShare: true },
+    { name: 'enterpriseId', type: 'ID' },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'name', type: 'String' },
+    { name: 'quantity', type: 'Decimal' },
+    { name: 'received', type: 'Decimal' },
+    { name: 'roundId', type: 'ID', isRequired: true },
+    { name: 'source', type: 'ExtraSource', isRequired: true, codes: ExtraSource },
+    { name: 'taxRate', type: 'Decimal', isShare: true },
+    { name: 'unit', type: 'String' },
+    { name: 'unitPrice', type: 'UnitPriceInput', fields: UnitPriceInput },
+  ] as Fields,
   recordRoundHandOut: [
+    { name: 'asksMember', type: 'Boolean' },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'isAdded', type: 'Boolean' },
     { name: 'members', type: 'HandOutInput', isRequired: true, isList: true, fields: HandOutInput },
@@ -2116,6 +2147,9 @@ export const forms = {
     { name: 'agreementId', type: 'ID', isRequired: true },
     { name: 'closesAt', type: 'DateTime', isRequired: true },
   ] as Fields,
+  skipRoundOrder: [
+    { name: 'roundId', type: 'ID', isRequired: true },
+  ] as Fields,
   stateConflictOfInterest: [
     { name: 'purchaseId', type: 'ID', isRequired: true },
     { name: 'reason', type: 'String', isRequired: true },
@@ -2243,6 +2277,10 @@ export const forms = {
     { name: 'clusterId', type: 'ID', isRequired: true },
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+  ] as Fields,
+  withdrawRoundTaking: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'roundId', type: 'ID', isRequired: true },
   ] as Fields,
   withdrawShare: [
     { name: 'assetId', type: 'ID', isRequired: true },

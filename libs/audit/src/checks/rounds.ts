@@ -5,6 +5,7 @@ import {
   listPriceOf,
   minorAt,
   takenBy,
+  withExtras,
   type Articles,
   type SupplierPriceList,
   type Round,
@@ -40,14 +41,15 @@ function allotmentFaults(
   ];
 }
 
-/** A member pays for what it takes, at no more than list prices. `articles` is absent if an export hides the list. */
+/** A member pays for what it takes, at no more than list prices. `listed` is absent if an export hides the list. */
 function billFaults(
   round: Round,
-  articles: Articles | undefined,
+  listed: Articles | undefined,
   { enterpriseId, sums }: RoundData<'RoundMemberBilled'>,
 ): string[] {
   const taken = takenBy(round, round.baskets.get(enterpriseId)!);
   const goods = round.bills.get(enterpriseId)!.lines.filter(({ kind }) => kind === 'GOODS');
+  const articles = listed && withExtras(round, listed);
   const wrong = goods.filter(({ code, quantity, minor }) => {
     const article = articles?.get(code!);
     return taken.get(code!) !== quantity || (article !== undefined && minor > minorAt(listPriceOf(article), quantity!));

@@ -61,12 +61,18 @@ const onePerson = /One person is enough/;
 const otherwiseByTwo = {
   'It refuses whoever took the step before': [
     'AbsorbExcessCost',
+    'AcceptRoundFigures',
     'BillRound',
     'ConfirmFirstContacts',
     'ConfirmRoundHandOuts',
     'OpenBids',
   ],
-  'The step after it refuses its sender': ['RecordRoundEmpties', 'RecordRoundHandOut', 'RecordSaleCost'],
+  'The step after it refuses its sender': [
+    'RecordRoundEmpties',
+    'RecordRoundExtra',
+    'RecordRoundHandOut',
+    'RecordSaleCost',
+  ],
   'It opens a proposal that no story here has': ['ChangeBooking', 'ChangeOwnContacts', 'CorrectRunCost'],
 };
 

@@ -8,6 +8,7 @@ export * from './disputes';
 export * from './mark-story';
 export * from './parties';
 export * from './purchase-story';
+export * from './round-extras';
 export * from './round-story';
 export * from './sale-story';
 export * from './specification';

@@ -15,6 +15,7 @@ import {
   RecordRoundReceipt,
   roundIdOf,
   SetBasket,
+  withExtras,
   type Article,
   type SupplierPriceList,
   type Round,
@@ -69,7 +70,8 @@ export class RoundStory extends Story<'roundId' | 'agreementId'> {
   }
 
   get articles() {
-    return this.world.state<SupplierPriceList>(priceListStream(testAssociation, this.round.priceListId)).articles;
+    const list = this.world.state<SupplierPriceList>(priceListStream(testAssociation, this.round.priceListId));
+    return withExtras(this.round, list.articles);
   }
 
   /** The input that proposes these articles and terms. The list is imported first. */

@@ -27,7 +27,7 @@ import { tables, type Tables } from './tables';
  */
 export const findings = defineProjection({
   name: 'findings',
-  foldVersion: 8,
+  foldVersion: 9,
   categories: actingCategories,
   aggregates: [association, bulkPurchase],
   tables,

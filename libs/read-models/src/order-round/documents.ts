@@ -155,6 +155,7 @@ export const orderRoundShape = defineDocument('OrderRound', 'One order of many a
   deadlineMovedAt: optional(instantSchema, 'When `closesAt` was last changed.'),
   collectionChangedAt: optional(instantSchema, 'When `deliveryAt` or `pickUp` was last changed.'),
   orderedAt: nullable(instantSchema, 'When the order was placed.'),
+  orderSkippedAt: optional(instantSchema, 'When it went on without an order. It counts as ordered and received then.'),
   receivedAt: nullable(instantSchema, 'When the goods arrived.'),
   billedAt: nullable(instantSchema, 'When members were first billed.'),
   calledOffAt: nullable(instantSchema, 'When it was cancelled or failed.'),

@@ -63,6 +63,10 @@ export class OrderRoundQueries {
     return choices?.members ?? {};
   }
 
+  memberAskedTakings(enterprise: string, page: PageRequest): Promise<Page<HandOutDocument>> {
+    return this.reader.newestFirst('askedTakings', page, { enterprise });
+  }
+
   roundAnswers(roundId: string, enterprises: readonly string[]): Promise<AnswerDocument[]> {
     const ids = enterprises.map((enterprise) => [roundId, enterprise]);
     return this.reader.byIds('answers', ids);

@@ -132,6 +132,10 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
     rounds.update(roundId, { work: 'WAITS' });
     handOuts.put([roundId, enterpriseId], { roundId, enterpriseId, since: sequence, at: occurredAt });
   },
+  RoundTakingAsked: ({ data: { roundId, enterpriseId }, sequence, occurredAt }, { askedTakings }) =>
+    askedTakings.put([roundId, enterpriseId], { roundId, enterpriseId, since: sequence, at: occurredAt }),
+  RoundTakingWithdrawn: documentsUnchanged,
+  RoundFigureAccepted: documentsUnchanged,
   RoundMemberBilled: documentsUnchanged,
   RoundBillingFinished: documentsUnchanged,
   TextEdited: documentsUnchanged,
@@ -167,6 +171,15 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
       receivedAt: receivedAt ?? event.occurredAt,
       deliveryNote: withSealPlaces(event.data.evidence, event) ?? deliveryNote,
     }),
+    RoundOrderSkipped: ({ occurredAt: at }) => ({
+      phase: 'RECEIVED',
+      work: 'WAITS',
+      orderSkippedAt: at,
+      orderedAt: at,
+      receivedAt: at,
+    }),
+    RoundExtraSet: () => ({ work: 'WAITS' }),
+    RoundTakingAnswered: ({ data }, { work }) => ({ work: data.isAccepted ? 'WAITS' : work }),
     RoundEmptiesReturned: () => ({ work: 'WAITS' }),
     RoundHandOutConfirmed: () => ({ work: 'WAITS' }),
     RoundInvoiceRecorded: (event, { invoices }) => ({

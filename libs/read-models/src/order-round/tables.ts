@@ -25,6 +25,8 @@ export const tables = {
     [['enterprise']],
   ),
   placeChoices: listed<PlaceChoicesDocument>(),
+  /** The last time that a member was asked to confirm goods in a round. The round says whether it still is. */
+  askedTakings: listed<HandOutDocument, 'enterprise'>({ enterprise: 'enterpriseId' }, [['enterprise']]),
   handOuts: listed<HandOutDocument, 'enterprise'>({ enterprise: 'enterpriseId' }, [['enterprise']]),
 };
 

@@ -55,6 +55,11 @@ const laterActions = new Set([
   'setRoundPlaces',
   'chooseRoundPlace',
   'assignRoundPlace',
+  'acceptRoundFigures',
+  'answerRoundTaking',
+  'recordRoundExtra',
+  'skipRoundOrder',
+  'withdrawRoundTaking',
 ]);
 
 export const inReleasedOrder = (actions: readonly ViewerAction[]): ViewerAction[] =>

@@ -6,6 +6,8 @@ import {
   BillRound,
   billsIn,
   borneIn,
+  figuresToAccept,
+  mostFiguresAtOnce,
   netAmountOf,
   standingInvoice,
   type Articles,
@@ -21,6 +23,7 @@ import { refusalNow } from '../../core/queries/refusal';
 import { sumFields } from './basket-shapes';
 import { asMoney, shownSums } from './basket-view';
 import { loadRound } from './reading';
+import { BillingArgs } from './round.args';
 
 const billingShape = defineDocument('RoundBilling', 'What all members of a round are billed, as things stand.', {
   isBilled: described(
@@ -77,11 +80,15 @@ export const billingRefusal = defineField(orderRoundShape, 'billingRefusal', {
     'Why `billRound` would refuse the viewer now, even with `isBeforeInvoice`. Null if it would not, or if the viewer may not see totals.',
   type: userErrorShape,
   nullable: true,
+  args: BillingArgs,
   cost: 200,
   waitsFor: [],
-  async answer(viewer, { id }, models) {
+  async answer(viewer, { id, isAccepting }, models) {
     if (!viewer.seesTotals) return null;
-    const refusal = await refusalNow(BillRound, { roundId: id, isBeforeInvoice: true }, viewer, models);
+    const { round, articles } = await loadRound(id, models);
+    const figures = isAccepting ? figuresToAccept(round, articles).slice(0, mostFiguresAtOnce) : [];
+    const accepting = figures.length > 0 && { accepts: figures.map(({ key }) => key) };
+    const refusal = await refusalNow(BillRound, { roundId: id, isBeforeInvoice: true, ...accepting }, viewer, models);
     return refusal ? userError(refusal) : null;
   },
 });

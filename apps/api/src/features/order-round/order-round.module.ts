@@ -13,6 +13,9 @@ import * as basketFields from './basket.fields';
 import * as billingFields from './billing.fields';
 import * as comparisonFields from './comparison.fields';
 import * as confirmationFields from './confirmation.fields';
+import * as extrasFields from './extras.fields';
+import * as figuresFields from './figures.fields';
+import * as takingsFields from './takings.fields';
 import { roundKind } from './kind';
 import * as listChangesFields from './list-changes.fields';
 import * as nextRoundFields from './next-round.fields';
@@ -40,6 +43,9 @@ import { PapersModule } from '../papers/papers.module';
       comparisonFields,
       confirmationFields,
       knownArticlesFields,
+      extrasFields,
+      figuresFields,
+      takingsFields,
       listChangesFields,
       nextRoundFields,
       nextStepFields,

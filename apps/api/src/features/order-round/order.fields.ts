@@ -13,6 +13,7 @@ import {
   orderOf,
   orderRefusal,
   receivedOf,
+  sharesCharges,
   takenInAll,
   unitPriceSchema,
   withCodes,
@@ -127,7 +128,7 @@ function listOrderLines(
   const isShown = (code: string) =>
     demands.has(code) || invoiced.has(code) || taken?.has(code) || round.receipt?.differences.has(code);
   return [...articles.values()]
-    .filter(({ code }) => isShown(code))
+    .filter(({ code }) => isShown(code) && sharesCharges(round, code))
     .map((article) => {
       const { code, caseSize } = article;
       const { wanted, accepted } = demands.get(code) ?? noDemand;

@@ -116,10 +116,12 @@ export const empties = defineField(orderRoundShape, 'empties', {
 });
 
 export const depositArticles = defineField(orderRoundShape, 'depositArticles', {
-  description: 'The articles of its price list that have a deposit.',
+  description: 'The articles of its price list, and its own ones, that have a deposit.',
   type: [articleSchema],
   cost: 200,
   waitsFor: [],
-  answer: async (_viewer, { id }, models) =>
-    [...(await loadRound(id, models)).articles.values()].filter(({ deposit }) => deposit),
+  async answer(_viewer, { id }, models) {
+    const { round, articles } = await loadRound(id, models);
+    return [...articles.values()].filter(({ code, deposit }) => deposit && !round.extras?.get(code)?.basedOn);
+  },
 });

@@ -6,6 +6,7 @@ import {
   priceListStream,
   requireExisting,
   supplyAgreementStream,
+  withExtras,
   type AgreementState,
   type Article,
   type Articles,
@@ -39,7 +40,7 @@ export const loadArticles = async (id: string, models: ReadModels): Promise<Arti
 
 export async function loadRound(id: string, models: ReadModels): Promise<LoadedRound> {
   const round = requireExisting((await models.load<RoundState>(orderRoundStream(models.association, id))).state);
-  return { round, articles: await loadArticles(round.priceListId, models) };
+  return { round, articles: withExtras(round, await loadArticles(round.priceListId, models)) };
 }
 
 /**

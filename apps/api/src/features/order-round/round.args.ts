@@ -55,6 +55,11 @@ export class DraftArgs {
   credits?: string | null;
 }
 
+export class BillingArgs {
+  @OptionalArg(Boolean, 'True to judge it as if the viewer accepted all `figuresToAccept` with it.')
+  isAccepting?: boolean | null;
+}
+
 export class RoundsArgs extends PageArgs {
   @OptionalArg(ID, 'Only those of this supply agreement.')
   agreementId?: string | null;

@@ -27,10 +27,10 @@ export const roundList = defineField('Query', 'orderRounds', {
   },
 });
 
-export const roundArticles = defineArticleList(
-  orderRoundShape,
-  async (id, models) => (await loadRound(id, models)).articles,
-);
+export const roundArticles = defineArticleList(orderRoundShape, async (id, models) => {
+  const { round, articles } = await loadRound(id, models);
+  return articles.deleteAll(round.extras?.keys() ?? []);
+});
 
 /** A price list never changes, so articles with equal fields share their id. */
 export const articleId = defineCacheId<Article>(articleSchema, 'article', (one) => [one.code, JSON.stringify(one)]);

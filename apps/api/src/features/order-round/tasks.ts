@@ -1,12 +1,13 @@
 // What officers and members have to do in order rounds.
-import { orderRound, SetBasket, standingPapers } from '@jointly/domain';
+import { AnswerRoundTaking, orderRound, SetBasket, standingPapers } from '@jointly/domain';
 import { flatMapAsync } from 'es-toolkit';
 import { idsOf } from '@jointly/kernel';
 import { hasRoleOrOfficeAnywhere, reachOfOffices } from '../../core/rights/offices';
 import { actionsOn } from '../joint-actions/actions-on';
 import type { CommandTarget } from '../joint-actions/kind';
-import { askToAnswer, type FindTasks } from '../joint-actions/tasks';
+import { askToAnswer, searchLimit, type FindTasks } from '../joint-actions/tasks';
 import { handOutsToConfirm } from './confirmation.fields';
+import { figuresToAccept } from './figures.fields';
 import { nextStep } from './next-step.fields';
 import { loadRound } from './reading';
 import { wholeList } from '@jointly/read-models';
@@ -35,10 +36,30 @@ export const findRoundSteps: FindTasks = async ({ viewer, models }) => {
       command === 'billRound' ? await handOutsToConfirm.answer(await viewer.within(id), { id }, models) : [];
     if (toConfirm.some(({ personIds }) => personIds.includes(viewer.person)))
       return [{ command: 'confirmRoundHandOuts', dueAt, subjectId: id }];
+    const figures =
+      command === 'billRound' ? await figuresToAccept.answer(await viewer.within(id), { id }, models) : [];
+    if (figures.some(({ personIds }) => personIds.includes(viewer.person)))
+      return [{ command: 'acceptRoundFigures', dueAt, subjectId: id }];
     const [action] = await actionsOn(roundCommands, { roundId: id }, viewer, models, [command]);
     return action && action.refusal?.remedy !== 'ASK_SOMEBODY' ? [{ command, dueAt, subjectId: id }] : [];
   });
 };
+
+/** The goods that the viewer's enterprises are asked to confirm. */
+export const findTakingsToConfirm: FindTasks = ({ own, models }) =>
+  flatMapAsync(own, async (enterpriseId) => {
+    const { entries } = await models.orderRounds.memberAskedTakings(enterpriseId, { first: searchLimit });
+    return flatMapAsync(entries, async ({ roundId }) => {
+      const { round } = await loadRound(roundId, models);
+      const task = {
+        definition: AnswerRoundTaking,
+        input: { roundId, enterpriseId },
+        subjectId: roundId,
+        enterpriseId,
+      };
+      return round.asked?.has(enterpriseId) ? [task] : [];
+    });
+  });
 
 /** Any member may order. Only those of the round's cluster are asked to. */
 export const findBasketsToFill: FindTasks = async ({ own, models }) => {

@@ -1,5 +1,5 @@
 // The columns and fields of tables that have a line for each article.
-import { Hidden, Input, Notice, type Column } from '../../components';
+import { Checkbox, Hidden, Input, Notice, type Column } from '../../components';
 import type { InputProps } from '../../components/input';
 import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import { isTreasurer, useMemberVisit, useVisit, type Visit } from '../../visit';
@@ -50,7 +50,15 @@ export function TreasurerWarning() {
   return isTreasurer(visit) ? <Notice tone="wait">{visit.t('round.handOut.byTreasurer')}</Notice> : null;
 }
 
-export function SlipInput() {
+/** @param asksMember whether the box for asking the member is ticked at first */
+export function SlipInput({ asksMember = false }) {
   const { t } = useVisit();
-  return <Input name="evidence" label={t('round.handOut.slip')} hint={t('round.handOut.slipHint')} />;
+  return (
+    <>
+      <Input name="evidence" label={t('round.handOut.slip')} hint={t('round.handOut.slipHint')} />
+      <Checkbox name="asksMember" checked={asksMember}>
+        {t('round.taking.ask')}
+      </Checkbox>
+    </>
+  );
 }

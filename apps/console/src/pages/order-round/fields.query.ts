@@ -117,6 +117,7 @@ export const roundFields = graphql(`
     }
     deliveryAddress
     orderedAt
+    orderSkippedAt
     receivedAt
     billedAt
     cancelReason

@@ -4,6 +4,7 @@ import { askAboutArticlePrices } from '../../parts/prices-alone/questions';
 import { refuseEmptyBasket, sendAsPhoneOrder } from './basket/editor';
 import { forgetUnsaved } from './basket/unsaved';
 import { dropRemovedPlaces } from './places/edit';
+import { dropPricesOfCrates } from './extras/form';
 import { requireQuantity } from './sheet';
 import { refuseUnnoticedReplacement } from './staff/empties';
 import { followCorrectedPrice } from './staff/price-correction';
@@ -13,6 +14,8 @@ import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 
 export const orderRoundForms = [
   defineForm('assignRoundPlace'),
+  defineForm('acceptRoundFigures'),
+  defineForm('answerRoundTaking'),
   defineForm('billRound'),
   defineForm('cancelOrderRound'),
   defineForm('changeRoundCollection', { replacesRecord: true }),
@@ -34,8 +37,12 @@ export const orderRoundForms = [
     questions: [showCorrection],
     replacesRecord: true,
   }),
+  defineForm('recordRoundExtra', { questions: [showCorrection] }),
   defineForm('recordRoundHandOut', { checks: [requireQuantity], questions: [showCorrection], replacesRecord: true }),
-  defineForm('recordRoundInvoice', { checks: [citeEarlierPaper, followCorrectedPrice], questions: [showCorrection] }),
+  defineForm('recordRoundInvoice', {
+    checks: [citeEarlierPaper, followCorrectedPrice, dropPricesOfCrates],
+    questions: [showCorrection],
+  }),
   defineForm('recordRoundReceipt', { questions: [showCorrectedCount], replacesRecord: true }),
   defineForm('repeatRounds', { replacesRecord: true }),
   defineForm('restoreRoundDate'),
@@ -43,7 +50,9 @@ export const orderRoundForms = [
   defineForm('setBaskets'),
   defineForm('setRoundPlaces', { checks: [dropRemovedPlaces], replacesRecord: true }),
   defineForm('skipRoundDate'),
+  defineForm('skipRoundOrder'),
   defineForm('stateSupplierInterest'),
   defineForm('stopRepeatingRounds'),
   defineForm('voidRoundInvoice'),
+  defineForm('withdrawRoundTaking'),
 ];

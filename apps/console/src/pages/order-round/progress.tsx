@@ -23,8 +23,8 @@ export function Progress({ round }: { readonly round: Round }) {
       label: t('round.baskets'),
       note: t(phase === 'OPEN' ? 'round.closes' : 'round.closed', { time: format.shortDayAndTime(closesAt) }),
     },
-    { label: t('round.order'), note: day(orderedAt) ?? orderBy },
-    { label: t('round.delivery'), note: day(receivedAt) ?? expected },
+    { label: t('round.order'), note: round.orderSkippedAt ? t('round.skip.done') : (day(orderedAt) ?? orderBy) },
+    { label: t('round.delivery'), note: !round.orderSkippedAt && (day(receivedAt) ?? expected) },
     { label: t('round.billing'), note: day(billedAt) },
   ];
   return <Steps steps={steps} current={['OPEN', 'CLOSED', 'ORDERED', 'RECEIVED', 'BILLED'].indexOf(phase)} />;

@@ -5,7 +5,8 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import { priceListStream } from '../../framework/streams';
 import { agreedAndInvoiced } from '../../kinds/bulk-purchase/rules/contract';
 import type { Purchase } from '../../kinds/bulk-purchase/state/purchase';
-import { articlesOf, type PriceListLookups } from '../../kinds/order-round/price-list/price-list';
+import { articlesIn } from '../../kinds/order-round/extras/articles';
+import type { PriceListLookups } from '../../kinds/order-round/price-list/price-list';
 import { agreedLine, isHigher } from '../../kinds/order-round/rules/invoice';
 import { takenOf } from '../../kinds/order-round/rules/quantities';
 import { sharedLinesOf } from '../../kinds/order-round/rules/invoice';
@@ -30,7 +31,7 @@ function findTakersBelowAgreed(round: Round, { event }: TriedEvent, known: Known
   const members = [...round.baskets.keys()];
   if (sharedLinesOf(paper).some(({ amount }) => amount.minor < 0)) return members;
   const stream = priceListStream(event.association, round.priceListId);
-  const articles = articlesOf(lookUpFurther(known, { priceList: stream }) as unknown as PriceListLookups);
+  const articles = articlesIn(round, lookUpFurther(known, { priceList: stream }) as unknown as PriceListLookups);
   const cheaper = paper.lines.filter(({ article, unitPrice }) =>
     isHigher(agreedLine(round, getOrThrow(articles, article)).unitPrice, unitPrice),
   );

@@ -17,10 +17,21 @@ import { evolveByType, unchanged } from '../../framework/fold-table';
 import { grossAmountsOf } from '../../invoices/decision-lines';
 import { noProgress, withChangedPart, withToldProgress } from '../../parts/progress';
 import type { RoundData, RoundEvent } from './events';
+import {
+  recountedArticles,
+  withAcceptedFigure,
+  withAnswer,
+  withAsked,
+  withExtra,
+  withoutAsked,
+  withRecorderOf,
+  withSkippedOrder,
+} from './extras/folds';
 import { isPlanFixed } from './rules/allotment';
 import { withCorrectedLines, withCorrectedOrder } from './rules/corrected-basket';
 import { afterCorrection } from './rules/correction';
 import { withMovedBasket } from './rules/moved-basket';
+import { takenOf } from './rules/quantities';
 import {
   withLeftOut,
   withPaper,
@@ -107,7 +118,8 @@ function withHandOut(round: Round, data: RoundData<'RoundGoodsHandedOut'>, by: P
     ...ifSet({ unsigned: unsigned.get(article)?.quantity }),
   }));
   const handOuts = round.handOuts.update(data.enterpriseId, (earlier) => earlier?.merge(stated) ?? stated);
-  return { ...round, handOuts, isUnbilled: true };
+  const changed = data.lines.filter(({ article, quantity }) => quantity !== takenOf(round, data.enterpriseId, article));
+  return withRecorderOf({ ...round, handOuts, isUnbilled: true }, [...byArticle(changed).keys()], by);
 }
 
 function withRecorder(
@@ -215,7 +227,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   OrderRoundCancelled: (round) => ({ ...round, status: 'CANCELLED' }),
   OrderRoundFailed: (round) => ({ ...round, status: 'FAILED' }),
   RoundReceiptRecorded: (round, { data: { lines, replanned }, occurredAt, metadata }) => ({
-    ...round,
+    ...withRecorderOf(round, recountedArticles(round, lines), metadata.actor),
     status: round.billing ? 'BILLED' : 'RECEIVED',
     receipt: {
       receivedAt: round.receipt?.receivedAt ?? occurredAt,
@@ -232,8 +244,15 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   RoundEmptiesReturned: (round, { data: { enterpriseId, lines }, metadata: { actor: by } }) => {
     const stated = byArticle(lines).map(({ quantity }): HandedOut => ({ quantity, by }));
     const empties = (round.empties ?? Map()).update(enterpriseId, (earlier) => earlier?.merge(stated) ?? stated);
-    return { ...withTaker(round, enterpriseId), empties, isUnbilled: true };
+    const ofExtras = [...stated.keys()].filter((code) => round.extras?.has(code));
+    return { ...withRecorderOf(withTaker(round, enterpriseId), ofExtras, by), empties, isUnbilled: true };
   },
+  RoundExtraSet: (round, { data, metadata }) => withExtra(round, data, metadata.actor),
+  RoundTakingAsked: (round, { data, metadata }) => withAsked(withTaker(round, data.enterpriseId), data, metadata.actor),
+  RoundTakingWithdrawn: (round, { data }) => withoutAsked(round, data.enterpriseId, data.articles),
+  RoundTakingAnswered: (round, { data }) => withAnswer(round, data),
+  RoundFigureAccepted: (round, { data }) => withAcceptedFigure(round, data),
+  RoundOrderSkipped: (round, { occurredAt, metadata }) => withSkippedOrder(round, occurredAt, metadata.actor),
   RoundHandOutConfirmed: (round, { data: { enterpriseId, lines, empties }, metadata: { actor } }) => ({
     ...round,
     handOuts: withRecorder(round.handOuts, enterpriseId, lines, actor),
@@ -253,7 +272,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   }),
   RoundInvoiceVoided: (round, { data }) => withVoidedPaper(round, data.invoiceId),
   RoundBilled: (round, { data }) => ({
-    ...withCheckedReceipt(round),
+    ...omit(withCheckedReceipt(round), ['recorders']),
     status: 'BILLED',
     billing: { ...data, done: 0 },
     handOuts: asBilled(round.handOuts),

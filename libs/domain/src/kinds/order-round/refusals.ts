@@ -177,6 +177,28 @@ export const roundRefusals = {
     'The receipt has changed, and the invoice now asks for more than was agreed. Record a credit note, or withdraw the invoice and record it again for approval.',
   MORE_THAN_RECEIVED:
     'Members take {taken} of {name} ({code}), but only {received} arrived. Correct the hand-out or the receipt.',
+  PRICE_NOT_ACCEPTED: [
+    'The price of {name} is not on the approved list. Look at it on the billing page, and accept it with the billing.',
+    'accepts',
+  ],
+  FIGURES_CHANGED: [
+    'A price or a quantity was changed or accepted meanwhile. Load the page again, and accept what it shows now.',
+    'accepts',
+    'REFRESH',
+  ],
+  ORDER_SKIPPED: 'Nothing was ordered in this round, so nothing was delivered. Enter the goods as from the shelf.',
+  NOT_RECEIVED: ['No {name} arrived in this round. Enter it as goods from the shelf.', 'source'],
+  EXTRA_INVOICED: [
+    'A supplier’s invoice charges {name}, so it came with the delivery. Correct that invoice first.',
+    'source',
+  ],
+  TOO_MANY_EXTRAS: 'A round can have {most} articles of its own at most. Enter these goods in another round.',
+  NOTHING_ASKED: ['No goods wait for this member’s answer. Load the page again.', 'REFRESH'],
+  TAKING_CHANGED: [
+    'The goods or their price were changed meanwhile. Load the page again, and answer to what it shows now.',
+    'total',
+    'REFRESH',
+  ],
   NOTHING_TO_BILL: 'Members are billed already, and nothing has changed since.',
 } as const satisfies RefusalTable;
 

@@ -4,6 +4,7 @@ import type { ResultTable } from '../../framework/fact-table';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { baselineClass } from '../../parts/baseline';
 import type { RoundEvent } from './events';
+import { isDepositOnly } from './extras/articles';
 import { takenBy } from './rules/quantities';
 import { takersIn, type Basket, type MemberBill, type Round, type RoundState } from './state';
 
@@ -11,6 +12,11 @@ export const roundResults: ResultTable<RoundState, RoundEvent> = {
   RoundReceiptRecorded: (_before, _event, round) => receiptFacts(round),
   ArticleAllotted: (_before, _event, round) => receiptFacts(round),
   RoundGoodsHandedOut: (_before, { data }, round) => [takingFact(round, getOrThrow(round.baskets, data.enterpriseId))],
+  RoundTakingAnswered: (_before, { data }, round) => [takingFact(round, getOrThrow(round.baskets, data.enterpriseId))],
+  RoundOrderSkipped: (_before, _event, round) => receiptFacts(round),
+  // A crate may have become goods with a price, or the other way round.
+  RoundExtraSet: (before, { data }, round) =>
+    before.status !== 'ABSENT' && before.extras?.has(data.code) ? receiptFacts(round) : [],
   BasketMoved: (_before, { data }, round) =>
     [data.fromEnterpriseId, data.enterpriseId].map((id) => takingFact(round, getOrThrow(round.baskets, id))),
 
@@ -43,7 +49,7 @@ function receiptFacts(round: Round): ResultFact[] {
 }
 
 function takingFact(round: Round, basket: Basket): ResultFact {
-  const getsGoods = [...takenBy(round, basket).values()].some((quantity) => quantity !== '0');
+  const getsGoods = [...takenBy(round, basket)].some(([code, taken]) => taken !== '0' && !isDepositOnly(round, code));
   const times = getsGoods && round.receipt ? [round.receipt.receivedAt] : [];
   return { fact: 'tookPart', action: actionOf(round), enterprise: basket.enterpriseId, times };
 }

@@ -1,15 +1,16 @@
 // The state of an order round. Quantities are decimal text, and amounts without a currency are in minor units.
 import { omit, partition, sortBy } from 'es-toolkit';
 import { withWaiver, type Waivers } from '../../accounts/rules/waiver';
-import type { Map } from 'immutable';
+import type { Map, OrderedMap } from 'immutable';
 import type { EnterpriseId, EventId, Instant, Money, PersonId } from '@jointly/kernel';
 import type { UnconfirmedCommands } from '../../authority';
 import type { BilledLine } from '../../invoices/content';
 import type { GrossAmounts } from '../../invoices/decision-lines';
 import type { Progress } from '../../parts/progress';
 import type { RoundData } from './events';
-import type { FreeLine, InvoicedLine, Owed, Sums } from './events/billing';
+import type { ArticleQuantity, FreeLine, InvoicedLine, Owed, Sums } from './events/billing';
 import type { BasketLine, OrderLine } from './events/ordering';
+import type { RoundExtra } from './extras/articles';
 import type { Absent } from '../../framework/existing';
 
 export type RoundPhase = 'OPEN' | 'CLOSED' | 'ORDERED' | 'RECEIVED' | 'BILLED' | 'CANCELLED' | 'FAILED';
@@ -110,6 +111,16 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   readonly receipt?: Receipt;
   readonly handOuts: Map<EnterpriseId, Map<string, HandedOut>>;
   readonly empties?: Map<EnterpriseId, Map<string, HandedOut>>;
+  /** The round's own articles, by their codes. */
+  readonly extras?: OrderedMap<string, RoundExtra>;
+  /** What members are asked to confirm, beyond what they take. */
+  readonly asked?: Map<EnterpriseId, Map<string, Required<Omit<HandedOut, 'unsigned'>>>>;
+  /** What members last said no to. */
+  readonly declined?: Map<EnterpriseId, readonly ArticleQuantity[]>;
+  /** Who changed a price or a quantity of each article since the last billing. */
+  readonly recorders?: Map<string, readonly PersonId[]>;
+  /** The last figure that was accepted, by its kind and its article. */
+  readonly accepted?: Map<string, { readonly key: string; readonly by: readonly PersonId[] }>;
   /** Set from the arrival of goods after a billing until the next invoice for goods. */
   readonly hasLateGoods?: true | undefined;
   /** Invoices and credit notes in the order of recording, without those that were voided. */
@@ -148,6 +159,8 @@ export const isBusy = ({ allotting, billing }: Round): boolean =>
 
 export const isCalledOff = ({ status }: Pick<Round, 'status'>): boolean =>
   status === 'CANCELLED' || status === 'FAILED';
+
+export const isOrderSkipped = ({ order }: Pick<Round, 'order'>): boolean => order?.lines.isEmpty() === true;
 
 export const withLeftOut = (round: Round, members: readonly EnterpriseId[]): Round => ({
   ...members.reduce((all, id) => withWaiver(all, id, 0), round),

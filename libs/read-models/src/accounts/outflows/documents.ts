@@ -23,6 +23,8 @@ export const reviewGroupSchema = enumSchema('ReviewGroup', 'How money left, or h
   OPENING: 'A debt in an opening list, or an opening balance that was taken back.',
   DISMISSED_NOTICE: 'A member’s notice of payment that an officer dismissed.',
   FREE_LINES: 'The lines of a supplier’s invoice that are neither goods, freight, duty nor insurance.',
+  OWN_PRICE: 'Goods of an order round at a price that is not on the approved list.',
+  MORE_TAKEN: 'What members of an order round were billed beyond the quantity that arrived.',
   REVERSAL: 'Any other reversal or correction, or the voiding of a cost or an invoice.',
   PURCHASE: 'An award, the order of a round, or a price list, if it has a mark.',
   OTHER: 'Any other posting by which something left, and any other entry with a mark or a routine.',

@@ -1,5 +1,12 @@
 // Reads what the review needs from an event of any type.
-import { absoluteAmount, categoryOfAccount, isMoneyAccount, type AccountEvent, type Proposal } from '@jointly/domain';
+import {
+  absoluteAmount,
+  categoryOfAccount,
+  isMoneyAccount,
+  type AccountEvent,
+  type Proposal,
+  type RoundData,
+} from '@jointly/domain';
 import { daysAfter, type DataOfType, type Instant, type Money } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { compact } from 'es-toolkit';
@@ -36,8 +43,21 @@ function classifyInvoice({ lines, freeLines }: Partial<Record<string, Lines>>): 
   return { kind: 'FREE_LINES', comparedAs: 'BILL', amount, purpose: free.flatMap(({ name }) => name ?? []).join(', ') };
 }
 
+/** A figure that two officers have to accept is listed for each of them. */
+function classifyFigure({ eventId, data }: Recorded): Partial<Entry> {
+  const { kind, name, quantity, unit, ownFirmIds } = data as RoundData<'RoundFigureAccepted'>;
+  return {
+    id: eventId,
+    kind: kind === 'PRICE' ? 'OWN_PRICE' : 'MORE_TAKEN',
+    purpose: `${name}, ${quantity} ${unit}`,
+    partyId: ownFirmIds[0],
+  };
+}
+
 /** Undefined if the event is none of those that the review looks for. */
-function classify({ type, data }: Recorded, opened: Proposal | undefined): Partial<Entry> | undefined {
+function classify(event: Recorded, opened: Proposal | undefined): Partial<Entry> | undefined {
+  const { type, data } = event;
+  if (type === 'RoundFigureAccepted') return classifyFigure(event);
   if (type === 'ItemEntered') return classifyItem(data as Item);
   if (type.endsWith('InvoiceRecorded')) return classifyInvoice(data as never);
   if (/Cost(Recorded|Stated)$/.test(type)) return { kind: 'EXPENSE', comparedAs: 'BILL' };
@@ -85,6 +105,7 @@ export function describeEntry(event: Recorded, opened: Proposal | undefined, { e
     lacksPaper && 'NO_PAPER',
     isBackdated && !mayBeOld && 'BACKDATED',
     isAboveLimit && 'ABOVE_LIMIT',
+    entry.kind === 'OWN_PRICE' && entry.partyId !== undefined && 'OWN_FIRM',
   ] as const;
   return { ...entry, marks: compact(marks) };
 }

@@ -14,6 +14,8 @@ const kindSchema = enumSchema('ReviewKind', 'What happened to the money, such as
   WRITE_OFF: 'An amount that was written off.',
   CREDIT: 'A credit for members, or the reduction of a bill after a dispute.',
   FREE_LINES: 'The lines of a supplier’s invoice that are neither goods, freight, duty nor insurance.',
+  OWN_PRICE: 'Goods of an order round at a price that is not on the approved list.',
+  MORE_TAKEN: 'What members of an order round were billed beyond the quantity that arrived.',
   REVERSAL: 'A reversal, a correction, or the voiding of a cost or an invoice that counted.',
   PURCHASE: 'An award, the order of a round, or a price list. It is listed only with a mark.',
   OTHER: 'Any other payment, invoice or decision on money. `review` lists it only with a mark.',

@@ -24,6 +24,7 @@ const markSchema = enumSchema('ReviewMark', 'Why a line of the review deserves a
   CASH_SHORT: 'A year was closed with less cash than the books have.',
   RECEIPT_DISMISSED: 'A notice of payment was dismissed although it had a receipt.',
   NAMES_OTHER_MEMBER: 'The text of a payment names another member, or another member’s bill, and not this member.',
+  OWN_FIRM: 'An officer entered a price that is not on the list, and that officer’s enterprise took the goods.',
   ABOVE_LIMIT: 'The bank took more from a consortium than its officers were allowed to spend.',
 });
 export type ReviewMark = Static<typeof markSchema>;

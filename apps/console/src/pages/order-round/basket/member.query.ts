@@ -1,5 +1,6 @@
 import { graphql, type ResultField } from '../../../api/graphql';
 import { proposalFields } from '../../../parts/approvals/decisions';
+import { takingFields } from '../extras/takings.query';
 import { basketFields, roundFields } from '../fields.query';
 import { actionSavingFields } from '../../../parts/results/action-savings';
 
@@ -8,6 +9,7 @@ export const memberDocument = graphql(
     query RoundOfMember($id: ID!, $enterpriseId: ID!) {
       orderRound(id: $id) {
         ...RoundFields
+        ...TakingsToConfirmFields
         progress
         disclosure
         unprovenArticles
@@ -76,7 +78,7 @@ export const memberDocument = graphql(
       }
     }
   `,
-  [actionSavingFields, roundFields, basketFields, proposalFields],
+  [actionSavingFields, roundFields, basketFields, proposalFields, takingFields],
 );
 
 export type MemberRound = ResultField<typeof memberDocument, 'orderRound'>;

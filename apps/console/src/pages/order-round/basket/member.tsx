@@ -7,6 +7,7 @@ import { ProposalsToDecide } from '../../../parts/approvals/decisions';
 import { add, subtract } from '../../../parts/money/amounts';
 import { listBillChanges, loadBillChanges, type BillChanges } from '../../../parts/money/bill-changes';
 import { OwnPlace } from '../places/choice';
+import { OwnTakings } from '../extras/takings';
 import { isCalledOff, Progress } from '../progress';
 import { joinWithDots } from '../../../texts/join';
 import { describeSums, isPositive } from '../words';
@@ -222,6 +223,7 @@ export const memberPage: Page = async (visit, id = '', part) => {
     { title, note, back: [linkTo('rounds'), t('navigation.to.rounds')], actions: change, isNarrow: true },
     <ToFillContext.Provider value={await loadToFill(visit, round)}>
       <ProposalsToDecide all={phoneOrders} />
+      <OwnTakings round={round} />
       {basket?.paperWaits && phoneOrders.length === 0 && <Notice tone="wait">{t('round.basket.paperWaits')}</Notice>}
       {hasUnsaved && !editing && !round.orderedAt && <Notice tone="wait">{t('round.basket.neverSaved')}</Notice>}
       <OwnPlace round={round} basket={basket} isOrdering={editing !== undefined} />

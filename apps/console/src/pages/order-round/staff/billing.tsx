@@ -5,6 +5,8 @@ import { keepsBooks, useMemberVisit } from '../../../visit';
 import { isViewersStep, tabPage, type RoundPage } from './head';
 import { type StaffProps, type StaffRound } from './query';
 import { SellerWarning } from '../../../parts/money/seller-warning';
+import { AcceptedKeys, FiguresTable, FiguresToAccept, waitsForAcceptance } from '../extras/figures';
+import { UnconfirmedNotice } from '../extras/takings';
 import { describeSums } from '../words';
 import { withoutSign } from '../../../parts/money/amounts';
 import { nameColumn } from '../../../parts/members/member-column';
@@ -14,18 +16,25 @@ import { CorrectLink } from './correct-link';
 export function BillingCard({ round }: StaffProps) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
-  const { id, billing, billedAt, nextStep, billingRefusal } = round;
+  const { id, billing, billedAt, nextStep, refusalIfAccepted: billingRefusal } = round;
+  const figures = round.figuresToAccept ?? [];
   if (!billing) return null;
   const isDue = !billing.isBilled && nextStep?.command !== 'decide' && isViewersStep(round, 'billRound');
   const mayBill = isDue && !billingRefusal;
   const isBeforeInvoice = nextStep?.command === 'recordRoundInvoice';
   const borne = Number(billing.borne.amount);
-  const submit = billedAt ? t('round.bill.again') : t('round.bill.submit', { amount: format.money(billing.total) });
+  const amount = format.money(billing.total);
+  const plainly = billedAt ? t('round.bill.again') : t('round.bill.submit', { amount });
+  const submit =
+    figures.length > 0 ? t(billedAt ? 'round.accept.andBillAgain' : 'round.accept.andBill', { amount }) : plainly;
   return (
     <Card
       title={t(billing.isBilled ? 'round.figures.billed' : 'step.billRound.title')}
       note={!billing.isBilled && t(billedAt ? 'round.bill.correction' : 'round.bill.about')}
     >
+      {figures.length > 0 && <Notice tone="wait">{t('round.accept.withBilling')}</Notice>}
+      <FiguresTable id="figures" figures={figures} />
+      <UnconfirmedNotice round={round} />
       <Differences round={round} />
       <Facts
         of={describeSums(visit, billing, ['goods', 'freight', 'other', 'fee', 'tax'])}
@@ -48,7 +57,9 @@ export function BillingCard({ round }: StaffProps) {
             values={{ roundId: id, isBeforeInvoice: isBeforeInvoice ? 'true' : undefined }}
             submit={submit}
             then={linkTo('rounds', id, 'billing')}
-          />
+          >
+            <AcceptedKeys figures={figures} />
+          </Form>
         )}
         {billedAt && keepsBooks(visit) && (
           <LinkButton href={linkTo('invoices', 'for', id)} icon="paper">
@@ -63,7 +74,7 @@ export function BillingCard({ round }: StaffProps) {
 /** Says what has to happen before the members can be billed. */
 function StepBeforeBilling({ round }: StaffProps) {
   const { t, format, linkTo } = useMemberVisit();
-  const { id, nextStep, billingRefusal: refusal, handOutsToConfirm } = round;
+  const { id, nextStep, refusalIfAccepted: refusal, handOutsToConfirm } = round;
   const isOwnRecord = refusal?.code === 'SAME_PERSON';
   const withLink = (text: string, href: string, link: string) => (
     <Notice tone="wait">
@@ -74,6 +85,7 @@ function StepBeforeBilling({ round }: StaffProps) {
     return withLink(t('round.bill.invoiceWaits'), linkTo('rounds', id), t('round.bill.toApproval'));
   if (nextStep?.command === 'recordRoundInvoice' && isOwnRecord)
     return withLink(t('round.bill.invoiceFirst'), linkTo('rounds', id, 'invoice'), t('step.recordRoundInvoice.title'));
+  if (waitsForAcceptance(round)) return null;
   if (refusal && !isOwnRecord && isViewersStep(round, 'billRound'))
     return <Notice tone="bad">{format.refusal(refusal)}</Notice>;
   if (nextStep?.command === 'recordRoundInvoice')
@@ -189,6 +201,7 @@ export const billingPage: RoundPage = (visit, round) =>
     round,
     <>
       <HandOutsToConfirm round={round} />
+      <FiguresToAccept round={round} />
       <BillingCard round={round} />
       <SupplierInvoices round={round} />
     </>,

@@ -1,23 +1,30 @@
 import { graphql } from '../../../api/graphql';
+import { figureFields } from '../extras/figures.query';
+import { takingFields } from '../extras/takings.query';
 
-export const confirmationFields = graphql(`
-  fragment HandOutsToConfirmFields on OrderRound {
-    handOutsToConfirm {
-      quantity
-      isEmpties
-      enterprise {
-        id
-        name
-      }
-      article {
-        code
-        name
-        unit
-      }
-      persons {
-        id
-        name
+/** What waits for somebody's word before it is billed. */ export const confirmationFields = graphql(
+  `
+    fragment HandOutsToConfirmFields on OrderRound {
+      ...FiguresToAcceptFields
+      ...TakingsToConfirmFields
+      handOutsToConfirm {
+        quantity
+        isEmpties
+        enterprise {
+          id
+          name
+        }
+        article {
+          code
+          name
+          unit
+        }
+        persons {
+          id
+          name
+        }
       }
     }
-  }
-`);
+  `,
+  [figureFields, takingFields],
+);

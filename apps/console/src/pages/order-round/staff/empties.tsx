@@ -20,6 +20,10 @@ const document = graphql(`
         code
         name
       }
+      formerDepositArticles {
+        code
+        name
+      }
       empties {
         quantity
         enterprise {
@@ -48,14 +52,17 @@ export const emptiesPage: RoundPage = async (visit, round, memberId) => {
   if (!orderRound || !round.receivedAt) return undefined;
   const ofMember = orderRound.empties.filter(({ enterprise }) => enterprise?.id === memberId);
   if (memberId) return correctionPage(visit, round, ofMember);
-  const articles = orderRound.depositArticles.map(({ code, name }) => ({ id: code, name }));
+  const articles = [...orderRound.depositArticles, ...orderRound.formerDepositArticles].map(({ code, name }) => ({
+    id: code,
+    name,
+  }));
   // Those who hand out goods also take empties back.
   const members = maySend(round, 'recordRoundHandOut') && (await loadMembers(visit));
   return tabPage(
     visit,
     round,
     <>
-      {members && (
+      {members && articles.length > 0 && (
         <Card title={t('invoices.line.EMPTIES')} note={t('round.empties.about')}>
           <Form mutation="recordRoundEmpties" values={{ roundId: round.id }} submit={t('round.empties.submit')}>
             <Input name="enterpriseId" options={members} blank="" required />

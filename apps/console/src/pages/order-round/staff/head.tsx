@@ -42,7 +42,7 @@ function Actions({ round }: StaffProps) {
       {text}
     </LinkButton>
   );
-  const isOrdered = orderedAt && !isCalledOff(round);
+  const isOrdered = orderedAt && !isCalledOff(round) && !round.orderSkippedAt;
   const more = present([
     isOrdered && order && phase !== 'ORDERED' && link('order', t('round.purchaseOrder.title')),
     isOrdered && phase !== 'RECEIVED' && link('sheet', t('round.sheet.title')),
@@ -58,8 +58,8 @@ function Actions({ round }: StaffProps) {
         maySend(round, 'changeRoundDeadline') &&
         button('meeting', t('round.meeting.title'), 'people')}
       {phase === 'ORDERED' && order && button('order', t('round.purchaseOrder.title'), 'print')}
-      {phase === 'RECEIVED' && button('sheet', t('round.sheet.title'))}
-      {phase === 'RECEIVED' && button('slips', t('round.slips.title'), 'print')}
+      {isOrdered && phase === 'RECEIVED' && button('sheet', t('round.sheet.title'))}
+      {isOrdered && phase === 'RECEIVED' && button('slips', t('round.slips.title'), 'print')}
     </>
   );
 }
@@ -83,6 +83,7 @@ export function tabPage(
     phase === 'OPEN' && tab('no-answer', t('round.answer.NO_ANSWER')),
     round.places.length > 0 && tab('places', t('round.places.title'), round.places.length),
     leftovers > 0 && tab('leftovers', t('round.leftovers.title'), leftovers),
+    round.receivedAt && tab('extras', t('round.extras.title')),
     round.receivedAt && round.depositArticles.length > 0 && tab('empties', t('round.empties.title')),
     billing && tab('billing', t('round.billing')),
   ];

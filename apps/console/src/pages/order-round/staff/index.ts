@@ -2,6 +2,7 @@
 import type { Page } from '../../../page';
 import { editPlacesPage } from '../places/edit';
 import { placesPage } from '../places/tab';
+import { extrasPage } from '../extras/page';
 import { basketsPage, silentPage } from './baskets';
 import { billingPage } from './billing';
 import { emptiesPage } from './empties';
@@ -31,6 +32,7 @@ const parts: Record<string, RoundPage> = {
   receipt: receiptPage,
   slips: slipsPage,
   leftovers: leftoversPage,
+  extras: extrasPage,
   empties: emptiesPage,
   invoice: invoicePage,
   correct: invoiceCorrectionPage,

@@ -56,7 +56,7 @@ export function InvoiceForm({ round }: StaffProps) {
       title={t('step.recordRoundInvoice.title')}
       note={t('round.invoice.expected', { amount: format.money(invoiceDraft.total) })}
       action={<a href={linkTo('rounds', id, 'invoice')}>{t('round.invoice.differs')}</a>}
-      footer={!billingRefusal && <a href={linkTo('rounds', id, 'billing')}>{t('round.invoice.later')}</a>}
+      footer={!round.refusalIfAccepted && <a href={linkTo('rounds', id, 'billing')}>{t('round.invoice.later')}</a>}
     >
       <MutationForm mutation="recordRoundInvoice" values={{ roundId: id }} class="form">
         <DocumentFields round={round} kind="INVOICE" total={invoiceDraft.total} />
@@ -110,6 +110,11 @@ export const invoicePage: RoundPage = async (visit, round, paper) => {
           <Card title={t('round.articles')} note={t(credits ? 'round.credit.lines' : 'round.invoice.lines')} isFlush>
             <ArticleLines lines={lines} shownCode={corrected} />
           </Card>
+          {kind === 'INVOICE' && (
+            <p>
+              {t('round.extras.onInvoice')} <a href={linkTo('rounds', id, 'extras')}>{t('round.extras.title')}</a>
+            </p>
+          )}
           <FreeLines currency={currency} />
           <Card>
             <div class="form">

@@ -3,6 +3,7 @@ import { maySend } from '../../../api/mutations';
 import { EmptyState, Input, Row, Stack, Table } from '../../../components';
 import { priced } from '../../../parts/money/amounts';
 import { loadMembers } from '../../../parts/pickers/parties';
+import { linkToExtra } from '../extras/page';
 import { leftoversOf, tabPage, type RoundPage } from './head';
 import type { OrderLine } from './query';
 import { articleColumn, LineInput, quantityColumn, SlipInput, TreasurerWarning } from '../article-lines';
@@ -48,6 +49,18 @@ export const leftoversPage: RoundPage = async (visit, round) => {
         price: { label: t('common.price'), value: (one) => priced(one.membersPrice!), place: 'brief' },
         left: quantityColumn(t('round.leftovers.left'), 'left'),
         taken: mayGive && { label: t('round.taken'), cell: field, place: 'full' },
+        lower: mayGive && {
+          label: t('round.extras.lower'),
+          cell: ({ article: { code, name } }) => (
+            <a
+              href={linkToExtra(visit, round.id, 'leftovers', code)}
+              aria-label={`${t('round.extras.lower')}: ${name}`}
+            >
+              {t('round.extras.lower')}
+            </a>
+          ),
+          place: 'end',
+        },
       }}
       empty={<EmptyState icon="check" title={t('round.leftovers.none')} />}
     />,

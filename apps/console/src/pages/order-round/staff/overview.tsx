@@ -16,6 +16,8 @@ import { useVisit, useMemberVisit } from '../../../visit';
 import { CollectionFields } from '../collection';
 import { RoundDecisions } from '../decisions';
 import { EditPlacesLink } from '../places/edit';
+import { FiguresToAccept, waitsForAcceptance } from '../extras/figures';
+import { OwnTakings } from '../extras/takings';
 import { comesInCases, describePack, isPositive } from '../words';
 import { FormsInCell } from '../../../parts/corrections/row-forms';
 import { priced } from '../../../parts/money/amounts';
@@ -120,7 +122,13 @@ function NextStep({ round }: StaffProps) {
   if (nextStep?.command === null) return <Notice tone="wait">{t('round.busy')}</Notice>;
   const command = (Object.keys(forms) as (keyof typeof forms)[]).find((one) => one === nextStep?.command);
   if (!command) return null;
-  if (command === 'billRound' && round.handOutsToConfirm?.length) return <HandOutsToConfirm round={round} />;
+  if (command === 'billRound' && (round.handOutsToConfirm?.length || waitsForAcceptance(round)))
+    return (
+      <>
+        <HandOutsToConfirm round={round} />
+        <FiguresToAccept round={round} />
+      </>
+    );
   const StepForm = forms[command];
   return isViewersStep(round, command) ? (
     <StepForm round={round} />
@@ -185,8 +193,9 @@ export const overviewPage: RoundPage = (visit, round) => {
     round,
     <>
       <RoundDecisions all={round.proposals} />
+      <OwnTakings round={round} />
       <NextStep round={round} />
-      {!isCounting && <Articles round={round} />}
+      {!isCounting && !round.orderSkippedAt && <Articles round={round} />}
       {!round.orderedAt && rejected.length > 0 && (
         <Card title={visit.t('round.paper.rejected')}>
           <Timeline entries={rejected} />

@@ -57,7 +57,17 @@ export function PlaceOrder({ round: { id, order, terms }, leftOut = [] }: StaffP
       {names && <Notice>{t('round.place.without', { names })}</Notice>}
       <OrderSums order={order} />
       {order.refusal ? (
-        <Notice tone="bad">{format.refusal(order.refusal)}</Notice>
+        <>
+          <Notice tone="bad">{format.refusal(order.refusal)}</Notice>
+          <small>{t('round.skip.about')}</small>
+          <Form
+            mutation="skipRoundOrder"
+            values={{ roundId: id }}
+            submit={t('round.skip.submit')}
+            look="plain"
+            then={linkTo('rounds', id, 'extras')}
+          />
+        </>
       ) : (
         <Form
           mutation="placeRoundOrder"

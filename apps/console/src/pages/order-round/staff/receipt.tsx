@@ -48,6 +48,7 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
       <Row>
         <button class="primary">{t(receivedAt ? 'round.receipt.save' : 'round.receipt.submit')}</button>
         <FollowUpButton then={linkTo('rounds', id, 'sheet')}>{t('round.receipt.submitAndSheet')}</FollowUpButton>
+        <FollowUpButton then={linkTo('rounds', id, 'extras')}>{t('round.extras.afterReceipt')}</FollowUpButton>
       </Row>
     </Stack>
   );
@@ -77,6 +78,6 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
 }
 
 export const receiptPage: RoundPage = (visit, round) =>
-  round.orderedAt
+  round.orderedAt && !round.orderSkippedAt
     ? subpage(visit, round, { title: visit.t('round.receipt.correct') }, <ReceiptForm round={round} />)
     : undefined;

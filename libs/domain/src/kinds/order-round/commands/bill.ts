@@ -3,24 +3,16 @@ import { Type } from '@sinclair/typebox';
 import { accept, daysAfter, newIdOf, optional } from '@jointly/kernel';
 import { freeReserve } from '../../../accounts/state/balances';
 import { isNotClusterAgent, requiresRole, getRules, type AccountLookups } from '../../../authority';
-import { firstRefusalIn } from '../../../framework/first-refusal';
+import { idSchema, listSchema } from '../../../framework/schemas';
 import { bookOf, ownAccountStream } from '../../../framework/streams';
-import { articlesOf } from '../price-list/price-list';
+import { acceptanceEvents, acceptsAllFigures, mostFiguresAtOnce } from '../extras/accepting';
+import { articlesIn } from '../extras/articles';
 import { refusal } from '../refusals';
-import { takenInAll } from '../rules/quantities';
 import { billingEvents } from '../rules/billing';
 import { awaitsInvoice } from '../rules/invoice';
 import { exceedsAgreed } from '../rules/invoice-approval';
 import { noInvoiceWaits } from './invoice';
-import {
-  isNotBusy,
-  isReceived,
-  overdrawnRefusal,
-  roundCommand,
-  withRound,
-  type RoundLookups,
-  type RoundRule,
-} from './round-command';
+import { isNotBusy, isReceived, roundCommand, withRound, type RoundLookups, type RoundRule } from './round-command';
 
 const hasChanged: RoundRule = ({ isUnbilled }) => (isUnbilled ? undefined : refusal('NOTHING_TO_BILL'));
 
@@ -29,11 +21,15 @@ const billing = {
     Type.Boolean(),
     'True to bill at the agreed prices although the supplier has not invoiced yet. The biller must not have recorded the receipt.',
   ),
+  accepts: optional(
+    listSchema(idSchema, mostFiguresAtOnce),
+    'The `key` of each of the `figuresToAccept`: prices that are not on the list, and goods taken beyond what arrived. The biller must not have recorded them.',
+  ),
 };
 
 /** The invoice is a second person's word on the receipt. Without it, the biller has to be that person. */
 const hasInvoice: RoundRule<{ readonly isBeforeInvoice?: boolean }> = (round, { actor, data }, known) => {
-  if (!awaitsInvoice(round, articlesOf(known))) return undefined;
+  if (!awaitsInvoice(round, articlesIn(round, known))) return undefined;
   if (!data.isBeforeInvoice && !round.hasLateGoods && !round.billing?.awaited) return refusal('INVOICE_MISSING');
   return round.receipt!.recordedBy === actor ? refusal('SAME_PERSON') : undefined;
 };
@@ -41,7 +37,7 @@ const hasInvoice: RoundRule<{ readonly isBeforeInvoice?: boolean }> = (round, { 
 /** The receipt may have been corrected after the last invoice was compared with it. */
 const isInvoicedAsAgreed: RoundRule = (round, { actor }, known) => {
   const { invoiceTolerance } = getRules(known.association);
-  if (!exceedsAgreed(round, articlesOf(known), invoiceTolerance)) return undefined;
+  if (!exceedsAgreed(round, articlesIn(round, known), invoiceTolerance)) return undefined;
   if (round.invoices.findLast(({ owed }) => !owed.credits)?.approval !== 'GIVEN')
     return refusal('INVOICE_ABOVE_RECEIPT');
   // An approved invoice may ask for more than was agreed. But its approver did not see a later count.
@@ -53,11 +49,6 @@ const recordedNoHandOut: RoundRule = ({ handOuts, empties }, { actor }) =>
   [handOuts, empties].some((all) => all?.some((lines) => lines.some(({ by }) => by === actor)))
     ? refusal('SAME_PERSON')
     : undefined;
-
-const isNotOverdrawn: RoundRule = (round, _command, known) =>
-  firstRefusalIn([...takenInAll(round)], ([code, taken]) =>
-    overdrawnRefusal(round, articlesOf(known).get(code)!, taken),
-  );
 
 const newBillingId = newIdOf('billing');
 
@@ -77,11 +68,15 @@ export const BillRound = roundCommand<RoundLookups & AccountLookups, typeof bill
     hasInvoice,
     isInvoicedAsAgreed,
     recordedNoHandOut,
-    isNotOverdrawn,
+    acceptsAllFigures,
   ],
-  decide: ({ id, now }, round, known) => {
+  decide: (command, round, known) => {
+    const { id, now } = command;
     const reserve = freeReserve(known.account.state, { kind: 'orderRound', id: round.roundId });
     const dueAt = daysAfter(now, getRules(known.association).paymentDueDays);
-    return accept(...billingEvents(round, articlesOf(known), reserve, { billingId: newBillingId(id), dueAt }));
+    return accept(
+      ...acceptanceEvents(round, command, known),
+      ...billingEvents(round, articlesIn(round, known), reserve, { billingId: newBillingId(id), dueAt }),
+    );
   },
 });

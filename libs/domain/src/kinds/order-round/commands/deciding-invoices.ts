@@ -5,7 +5,7 @@ import { getRules, mayKeepBooks, mayVoidInvoice, undoneByTwo } from '../../../au
 import { replacedReason, secondPersonRefusal } from '../../../framework/approval';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, objectionSchema, reasonSchema } from '../../../framework/schemas';
-import { articlesOf } from '../price-list/price-list';
+import { articlesIn } from '../extras/articles';
 import { refusal } from '../refusals';
 import { standingPapers } from '../rules/invoice';
 import { exceedsAgreed, excessIn } from '../rules/invoice-approval';
@@ -53,7 +53,7 @@ const isTheLastInvoice: OnInvoice = (round, { data }) => {
 
 /** Otherwise one person could hide a charge behind a discount, and then void the discount. */
 const isNotReliedOn: OnInvoice = (round, { data: { invoiceId } }, known) => {
-  const [articles, rest] = [articlesOf(known), withoutPaper(round, invoiceId)];
+  const [articles, rest] = [articlesIn(round, known), withoutPaper(round, invoiceId)];
   const later = takeRightWhile(round.invoices, ({ owed }) => owed.invoiceId !== invoiceId);
   const isReliedOn =
     later.some(({ owed, approval }) => !owed.credits && approval !== 'GIVEN') &&

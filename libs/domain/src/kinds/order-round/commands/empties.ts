@@ -1,15 +1,18 @@
 // A member returns empties, and gets their deposit back with the next billing.
 import { Type } from '@sinclair/typebox';
 import { uniq } from 'es-toolkit';
-import { accept, Decimal, described, optional, refuse } from '@jointly/kernel';
+import { accept, Decimal, described, optional, refuse, type Command } from '@jointly/kernel';
 import { requiresMembership, requiresRole, type MemberLookups } from '../../../authority';
 import { enterpriseIdSchema, nonEmptyListSchema, type FieldValues } from '../../../framework/schemas';
 import { articleQuantitySchema } from '../events/billing';
 import { minorAt, partRefusal } from '../price-list/article';
-import { articlesOf } from '../price-list/price-list';
+import type { RoundEvent } from '../events';
+import { articlesIn } from '../extras/articles';
+import { withExtra } from '../extras/folds';
+import { findFormerArticle } from '../extras/former-deposits';
 import { refusal } from '../refusals';
-import { heldEmpties, listNearbyRounds, nearbyRoundStreams, returnedIn } from '../rules/held-empties';
-import { takenOf } from '../rules/quantities';
+import { heldEmpties, listNearbyRounds, nearbyRoundStreams, returnedIn, takenAtAnyPrice } from '../rules/held-empties';
+import type { Round } from '../state';
 import {
   decimalsRefusal,
   isNotBusy,
@@ -33,7 +36,8 @@ const empties = {
   ),
   isFromEarlierRounds: optional(Type.Boolean(), 'Has to be true if it returns more than it took in this round.'),
 };
-type EmptiesRule = RoundRule<FieldValues<typeof empties>, MemberLookups>;
+type Empties = FieldValues<typeof empties>;
+type EmptiesRule = RoundRule<Empties, MemberLookups>;
 
 /** A former member can return what it took. */
 const mayTakePart: EmptiesRule = (round, command, known) =>
@@ -44,10 +48,11 @@ const mayTakePart: EmptiesRule = (round, command, known) =>
 const hasValidLines: EmptiesRule = (round, { data: { enterpriseId, lines, isFromEarlierRounds } }, known) => {
   const codes = uniq([...(round.empties?.get(enterpriseId)?.keys() ?? []), ...lines.map(({ article }) => article)]);
   if (codes.length > most) return refusal('HAND_OUT_TOO_LONG', { most, each: most, field: 'lines' });
-  return linesRefusal(articlesOf(known), lines, 'lines', ({ quantity }, article, field) => {
+  return linesRefusal(articlesIn(round, known), lines, 'lines', ({ quantity }, article, field) => {
     const { code, name, deposit } = article;
-    if (!deposit) return refusal('NO_DEPOSIT', { name, field: `${field}.article` });
-    if (!isFromEarlierRounds && new Decimal(quantity).gt(takenOf(round, enterpriseId, code)))
+    // The empties of a listed article are returned under its own code, at whatever price it was taken.
+    if (!deposit || round.extras?.get(code)?.basedOn) return refusal('NO_DEPOSIT', { name, field: `${field}.article` });
+    if (!isFromEarlierRounds && new Decimal(quantity).gt(takenAtAnyPrice(round, enterpriseId, code)))
       return refusal('MORE_EMPTIES_THAN_TAKEN', { name });
     return (
       decimalsRefusal({ quantity }, article, field) ?? partRefusal(minorAt(deposit, quantity), `${field}.quantity`)
@@ -58,7 +63,7 @@ const hasValidLines: EmptiesRule = (round, { data: { enterpriseId, lines, isFrom
 /** An entry can always be lowered. */
 const areHeld: EmptiesRule = (round, { data: { enterpriseId, lines } }, known) => {
   const nearby = listNearbyRounds(round, known);
-  return linesRefusal(articlesOf(known), lines, 'lines', ({ quantity }, { code, name, unit }, field) => {
+  return linesRefusal(articlesIn(round, known), lines, 'lines', ({ quantity }, { code, name, unit }, field) => {
     const most = Decimal.max(heldEmpties(round, nearby, enterpriseId, code), returnedIn(round, enterpriseId, code));
     const held = { value: most.toFixed(), unit };
     return most.lt(quantity)
@@ -66,6 +71,12 @@ const areHeld: EmptiesRule = (round, { data: { enterpriseId, lines } }, known) =
       : undefined;
   });
 };
+
+/** The returned articles that this round does not have. They become its own. */
+const findFormerArticles = (round: Round, { association, data }: Command<Empties>, known: RoundLookups) =>
+  uniq(data.lines.map(({ article }) => article))
+    .filter((code) => !articlesIn(round, known).has(code))
+    .flatMap((code) => findFormerArticle(round, { association, member: data.enterpriseId, code }, known) ?? []);
 
 export const RecordRoundEmpties = roundCommand<RoundLookups & MemberLookups, typeof empties>({
   type: 'RecordRoundEmpties',
@@ -76,10 +87,16 @@ export const RecordRoundEmpties = roundCommand<RoundLookups & MemberLookups, typ
   // Only the decision reads the other rounds, so that a page need not load them to offer the form.
   lookupsOf: (round, association, data) => (data ? nearbyRoundStreams(round, association) : {}),
   allowed: [requiresRole('COORDINATOR', 'INSPECTOR')],
-  rules: [isReceived, isNotBusy, mayTakePart, hasValidLines],
-  decide(command, round, known) {
+  rules: [isReceived, isNotBusy, mayTakePart],
+  decide(command, present, known) {
     const { roundId, enterpriseId, lines } = command.data;
-    const refused = areHeld(round, command, known);
-    return refused ? refuse(refused) : accept({ type: 'RoundEmptiesReturned', data: { roundId, enterpriseId, lines } });
+    const former = findFormerArticles(present, command, known).map((extra) => ({ roundId, ...extra }));
+    const round = former.reduce((state, extra) => withExtra(state, extra, command.actor), present);
+    const refused = hasValidLines(round, command, known) ?? areHeld(round, command, known);
+    if (refused) return refuse(refused);
+    return accept<RoundEvent>(...former.map((data) => ({ type: 'RoundExtraSet' as const, data })), {
+      type: 'RoundEmptiesReturned',
+      data: { roundId, enterpriseId, lines },
+    });
   },
 });

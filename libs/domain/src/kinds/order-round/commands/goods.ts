@@ -8,30 +8,34 @@ import { evidenceSchema } from '../../../parts/evidence';
 import { isNotBefore } from '../../../parts/in-order';
 import type { RoundEvent } from '../events';
 import { articleQuantitySchema, type ArticleQuantity } from '../events/billing';
+import { deliverableIn } from '../extras/articles';
 import { articleLimits, articlesOf, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { allotmentEvents, isPlanFixed } from '../rules/allotment';
 import { orderedOf, receivedOf } from '../rules/quantities';
 import { isWeighed } from '../rules/weighing';
-import type { Round } from '../state';
+import { isOrderSkipped, type Round } from '../state';
 import { decimalsRefusal, isNotBusy, linesRefusal, roundCommand, type RoundRule } from './round-command';
 import { valueAtListPrices } from '../rules/order';
 
-const isOrdered: RoundRule = ({ order }) => (order ? undefined : refusal('ROUND_NOT_ORDERED'));
+const isOrdered: RoundRule = (round) => {
+  if (!round.order) return refusal('ROUND_NOT_ORDERED');
+  return isOrderSkipped(round) ? refusal('ORDER_SKIPPED') : undefined;
+};
 
 /** Otherwise one person could record an invoice, and then the goods that justify it. */
-const didNotRecordInvoice: RoundRule = ({ invoices }, { actor }) =>
+export const didNotRecordInvoice: RoundRule = ({ invoices }, { actor }) =>
   invoices.some(({ recordedBy, approval, isSeenByTwo }) => recordedBy === actor && !approval && !isSeenByTwo)
     ? refusal('SAME_PERSON')
     : undefined;
 
 const hasValidReceiptLines: RoundRule<{ readonly lines: readonly ArticleQuantity[] }> = (
-  _round,
+  round,
   { data: { lines } },
   known,
 ) =>
-  linesRefusal(articlesOf(known), lines, 'lines', decimalsRefusal) ??
-  amountRefusal(new Decimal(valueAtListPrices(articlesOf(known), lines)), 'lines');
+  linesRefusal(deliverableIn(round, known), lines, 'lines', decimalsRefusal) ??
+  amountRefusal(new Decimal(valueAtListPrices(deliverableIn(round, known), lines)), 'lines');
 
 /** The articles of which members get another quantity than before. Once the plan is fixed, those that were short and came late. */
 function articlesToReplan(before: Round, after: Round, articles: Articles): string[] {
@@ -51,7 +55,7 @@ export const RecordRoundReceipt = roundCommand({
   fields: {
     lines: described(
       Type.Array(articleQuantitySchema, { maxItems: articleLimits.inList, default: [] }),
-      'What arrived in good condition, where it differs from the order: zero for a missing article, and any listed article as a replacement. These lines replace those of an earlier receipt.',
+      'What arrived in good condition, where it differs from the order: zero for a missing article, and any listed or delivered article of the round as a replacement. These lines replace those of an earlier receipt.',
     ),
     evidence: optional(evidenceSchema, 'The delivery note.'),
   },

@@ -11,10 +11,12 @@ import { evidenceSchema } from '../../../parts/evidence';
 import { largeQuantityRefusal } from '../../../parts/item';
 import { articleQuantitySchema, type ArticleQuantity } from '../events/billing';
 import { listPriceOf, minorAt, partRefusal, type Article } from '../price-list/article';
-import { articlesOf } from '../price-list/price-list';
+import type { RoundEvent } from '../events';
+import { articlesIn, sharesCharges } from '../extras/articles';
 import { refusal } from '../refusals';
 import { takenBy, takenInAll, takenOf } from '../rules/quantities';
-import { findLineToSign, unsignedParts } from '../rules/slips';
+import { findLineToSign } from '../rules/slips';
+import { takingEvents } from '../rules/taking';
 import { isInOrder, type Round } from '../state';
 import {
   decimalsRefusal,
@@ -56,9 +58,13 @@ const handOut = objectSchema({
     evidenceSchema,
     'The signed slips. Required if a member takes more than its basket accepts, except for 10 % of weighed goods and an excess below `slipFrom`. Of several members, it counts for those that need a slip.',
   ),
+  asksMember: optional(
+    Type.Boolean(),
+    'True to ask members for their yes where a slip is needed and missing. Those goods are billed once they have said it.',
+  ),
 });
 type HandOut = Static<typeof handOut>;
-type Enterprises = Readonly<Record<`enterprise:${string}`, StreamState<EnterpriseState>>>;
+export type Enterprises = Readonly<Record<`enterprise:${string}`, StreamState<EnterpriseState>>>;
 type HandOutRule = RoundRule<HandOut, Enterprises>;
 
 /** The members with the whole quantities that they take of the stated articles. */
@@ -82,7 +88,9 @@ const areMembers: HandOutRule = (round, { data: { members } }, known) =>
 const isWithinLimits: HandOutRule = (round, { data: { members } }) => {
   const countArticles = ({ enterpriseId, lines }: Taking): number => {
     const basket = round.baskets.get(enterpriseId);
-    return uniq([...(basket ? takenBy(round, basket).keys() : []), ...lines.map(({ article }) => article)]).length;
+    const asked = round.asked?.get(enterpriseId)?.keys() ?? [];
+    return uniq([...(basket ? takenBy(round, basket).keys() : []), ...asked, ...lines.map(({ article }) => article)])
+      .length;
   };
   const isTooLong =
     members.flatMap(({ lines }) => lines).length > handOutLimits.most ||
@@ -90,7 +98,7 @@ const isWithinLimits: HandOutRule = (round, { data: { members } }) => {
   return isTooLong ? refusal('HAND_OUT_TOO_LONG', handOutLimits) : undefined;
 };
 
-function quantityRefusal({ quantity }: ArticleQuantity, article: Article, field: string): Refusal | undefined {
+export function quantityRefusal({ quantity }: ArticleQuantity, article: Article, field: string): Refusal | undefined {
   const { unit, priceAlone = listPriceOf(article) } = article;
   return (
     decimalsRefusal({ quantity }, article, field) ??
@@ -101,29 +109,46 @@ function quantityRefusal({ quantity }: ArticleQuantity, article: Article, field:
 
 const hasValidLines: HandOutRule = (round, { data }, known) =>
   firstRefusalIn(wholeTakings(round, data), ({ lines }, index) =>
-    linesRefusal(articlesOf(known), lines, `members.${index}.lines`, quantityRefusal),
+    linesRefusal(articlesIn(round, known), lines, `members.${index}.lines`, quantityRefusal),
   );
 
 /** Other hand-outs are checked at the billing, since goods can pass from one member to another in two entries. */
 const addsOnlyWhatIsLeft: HandOutRule = (round, { data: { members, isAdded } }, known) => {
   if (!isAdded) return undefined;
   const taken = takenInAll(round);
-  const added = members.flatMap(({ lines }) => lines);
+  const added = members.flatMap(({ lines }) => lines).filter(({ article }) => sharesCharges(round, article));
   for (const { article, quantity } of added) taken.set(article, Decimal.sum(quantity, taken.get(article) ?? 0));
   return firstRefusalIn(added, ({ article }) =>
-    overdrawnRefusal(round, articlesOf(known).get(article)!, taken.get(article)!),
+    overdrawnRefusal(round, articlesIn(round, known).get(article)!, taken.get(article)!),
   );
 };
 
 /** Among several members, the refusal points to the line, so that the officer sees who has to sign. */
 const hasSlips: HandOutRule = (round, { data }, known) =>
-  firstRefusalIn(data.evidence ? [] : wholeTakings(round, data), ({ enterpriseId, lines }, index) => {
-    const line = findLineToSign(round, articlesOf(known), enterpriseId, lines);
-    if (!line) return undefined;
-    const field = data.members.length > 1 ? `members.${index}.lines.${lines.indexOf(line)}.quantity` : 'evidence';
-    const { code, name } = articlesOf(known).get(line.article)!;
-    return refusal('SLIP_NEEDED', { code, name, field });
+  firstRefusalIn(
+    data.evidence || data.asksMember ? [] : wholeTakings(round, data),
+    ({ enterpriseId, lines }, index) => {
+      const line = findLineToSign(round, articlesIn(round, known), enterpriseId, lines);
+      if (!line) return undefined;
+      const field = data.members.length > 1 ? `members.${index}.lines.${lines.indexOf(line)}.quantity` : 'evidence';
+      const { code, name } = articlesIn(round, known).get(line.article)!;
+      return refusal('SLIP_NEEDED', { code, name, field });
+    },
+  );
+
+/** The checks of a hand-out that is recorded together with its article. */
+export const handOutRefusal: HandOutRule = (...judged) =>
+  firstRefusalIn([areMembers, isWithinLimits, hasValidLines, hasSlips], (rule) => rule(...judged));
+
+export function handOutEvents(round: Round, data: HandOut, known: RoundLookups): RoundEvent[] {
+  const { members, evidence, isAdded } = data;
+  const articles = articlesIn(round, known);
+  return wholeTakings(round, data).flatMap(({ enterpriseId, lines }) => {
+    const isSigned = !!evidence && (members.length === 1 || !!findLineToSign(round, articles, enterpriseId, lines));
+    const events = takingEvents(round, articles, { enterpriseId, lines, isSigned, evidence, isAdded });
+    return events.map((event) => ({ ...event, reliesOn: ['association', 'priceList', `enterprise:${enterpriseId}`] }));
   });
+}
 
 export const RecordRoundHandOut = roundCommand<RoundLookups & Enterprises, typeof handOut.properties>({
   type: 'RecordRoundHandOut',
@@ -138,18 +163,5 @@ export const RecordRoundHandOut = roundCommand<RoundLookups & Enterprises, typeo
   }),
   allowed: [requiresRole('COORDINATOR', 'INSPECTOR')],
   rules: [isReceived, isNotBusy, areMembers, isWithinLimits, hasValidLines, addsOnlyWhatIsLeft, hasSlips],
-  decide: ({ data }, round, known) => {
-    const { members, isAdded: _isAdded, ...shared } = data;
-    const events = wholeTakings(round, data).map(({ enterpriseId, lines }) => {
-      const isSigned =
-        shared.evidence && (members.length === 1 || findLineToSign(round, articlesOf(known), enterpriseId, lines));
-      const unsigned = isSigned ? [] : unsignedParts(round, enterpriseId, lines);
-      return {
-        type: 'RoundGoodsHandedOut' as const,
-        data: { ...shared, enterpriseId, lines, ...(unsigned.length > 0 && { unsigned }) },
-        reliesOn: ['association', 'priceList', `enterprise:${enterpriseId}`],
-      };
-    });
-    return accept(...events);
-  },
+  decide: ({ data }, round, known) => accept(...handOutEvents(round, data, known)),
 });

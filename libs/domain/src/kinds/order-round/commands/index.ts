@@ -1,3 +1,10 @@
+export {
+  AcceptRoundFigures,
+  AnswerRoundTaking,
+  RecordRoundExtra,
+  SkipRoundOrder,
+  WithdrawRoundTaking,
+} from '../extras';
 export * from './basket';
 export * from './bill';
 export * from './confirm-hand-outs';

@@ -42,7 +42,8 @@ import { dueByTerms, usedNumberRefusal } from '../../../parts/supplier-invoice';
 import { orderedInLastYear, type AgreementLookups } from '../agreement/state';
 import { freeLineSchema, type Owed } from '../events/billing';
 import { articleCodeSchema, partRefusal } from '../price-list/article';
-import { articleLimits, articlesOf, type Articles } from '../price-list/price-list';
+import { articlesIn, deliverableIn } from '../extras/articles';
+import { articleLimits, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import {
   agreedInvoice,
@@ -185,14 +186,14 @@ const hasValidFigures: InvoiceRule = (round, { data, now }, known) =>
   moneyRefusal(round, data.freight, 'freight') ??
   moneyRefusal(round, data.total, 'total') ??
   linesRefusal(
-    articlesOf(known),
+    deliverableIn(round, known),
     data.lines,
     'lines',
     (line, article, field) =>
       decimalsRefusal(line, article, field) ?? moneyRefusal(round, line.unitPrice, `${field}.unitPrice`),
   ) ??
   amountRefusal(
-    new Decimal(sumBy([invoicedIn(round), readPaper(round, articlesOf(known), data).after], netAmountOf)),
+    new Decimal(sumBy([invoicedIn(round), readPaper(round, articlesIn(round, known), data).after], netAmountOf)),
     'lines',
   );
 
@@ -201,10 +202,10 @@ const hasValidFigures: InvoiceRule = (round, { data, now }, known) =>
  * which the invoice falls. An invoice of nothing only says that goods which await one are free.
  */
 const totalMatchesLines: InvoiceRule = (round, { data }, known) => {
-  const { credited, after, gross } = readPaper(round, articlesOf(known), data);
+  const { credited, after, gross } = readPaper(round, articlesIn(round, known), data);
   if (credited && (gross >= 0 || data.total.minor === 0)) return refusal('CREDIT_NOT_LOWER');
   const isEmpty = gross === 0 && !after.freeLines && round.invoices.length > 0;
-  if (isEmpty && !awaitsInvoice(round, articlesOf(known))) return refusal('ROUND_INVOICED');
+  if (isEmpty && !awaitsInvoice(round, articlesIn(round, known))) return refusal('ROUND_INVOICED');
   // A credit note has only the lines that it changes, and the freight.
   const roundingTolerance = credited
     ? Math.min(taxedLinesIn(round, credited), data.lines.length + 1) + (data.freeLines?.length ?? 0)
@@ -245,7 +246,7 @@ export const RecordRoundInvoice = roundCommand<Lookups, typeof invoice>({
     const round = withoutCorrected(present, data);
     const { counted, waiting } = findReplaced(present, data);
     const corrected = waiting ?? counted;
-    const [{ agreementId, terms, receipt, salesTax }, articles] = [round, articlesOf(known)];
+    const [{ agreementId, terms, receipt, salesTax }, articles] = [round, articlesIn(round, known)];
     const amount = (minor: number) => money(minor, round.currency);
     const { credited, before, after, gross } = readPaper(round, articles, data);
     // The amounts of a credit note are negative.

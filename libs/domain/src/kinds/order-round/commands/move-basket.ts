@@ -3,7 +3,7 @@ import { accept, daysAfter, newIdOf, type Command } from '@jointly/kernel';
 import { getRules, type MemberLookups } from '../../../authority';
 import { findConsent, mayMove, moveFields, recordMove, type MovedBetween } from '../../../joint-action/moving';
 import { noSuch } from '../../../framework/refusals';
-import { articlesOf } from '../price-list/price-list';
+import { articlesIn } from '../extras/articles';
 import { refusal } from '../refusals';
 import { billingEvents } from '../rules/billing';
 import { takesPart, withMovedBasket } from '../rules/moved-basket';
@@ -26,7 +26,7 @@ const onlyWrongMemberTakesPart: RoundRule<MovedBetween> = (round, { data }) => {
 function billsAgain({ id, now, data }: Command<MovedBetween>, round: Round, known: RoundLookups) {
   if (!round.billing || round.isUnbilled) return [];
   const dueAt = daysAfter(now, getRules(known.association).paymentDueDays);
-  return billingEvents(withMovedBasket(round, data), articlesOf(known), 0, {
+  return billingEvents(withMovedBasket(round, data), articlesIn(round, known), 0, {
     billingId: newIdOf('billing')(id),
     dueAt,
   });

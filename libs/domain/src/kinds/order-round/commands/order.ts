@@ -8,6 +8,7 @@ import { systemOnly } from '../../../framework/system-only';
 import { orderedInLastYear, type Agreement, type AgreementLookups } from '../agreement/state';
 import type { RoundEvent } from '../events';
 import { articleCodeSchema } from '../price-list/article';
+import { articlesIn } from '../extras/articles';
 import { articlesOf } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { allotmentEvents } from '../rules/allotment';
@@ -42,7 +43,7 @@ const ordering = {
   ),
 };
 
-const basketsAreBinding: RoundRule = ({ status, words: unconfirmed }) => {
+export const basketsAreBinding: RoundRule = ({ status, words: unconfirmed }) => {
   if (status === 'OPEN') return refusal('BASKETS_STILL_OPEN');
   return unconfirmed.isEmpty() ? undefined : refusal('PAPER_BASKETS_WAIT');
 };
@@ -109,6 +110,6 @@ export const ContinueRound = roundCommand({
   allowedWhenClosed: true,
   decide: (_command, round, known: RoundLookups) => {
     if (!isBusy(round)) return accept();
-    return accept(...(round.allotting ? allotmentEvents : memberBillEvents)(round, articlesOf(known)));
+    return accept(...(round.allotting ? allotmentEvents : memberBillEvents)(round, articlesIn(round, known)));
   },
 });

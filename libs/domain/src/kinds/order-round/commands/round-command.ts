@@ -12,7 +12,7 @@ import type { Article } from '../price-list/article';
 import type { Articles, PriceListLookups } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { receivedOf } from '../rules/quantities';
-import { isWeighed } from '../rules/weighing';
+import { mostToTake } from '../rules/weighing';
 import { isBusy, isCalledOff, type Basket, type Round } from '../state';
 
 type OfMember = Pick<Basket, 'enterpriseId'>;
@@ -109,10 +109,10 @@ export const roomRefusal = ({ baskets }: Round, entries: readonly OfMember[]): R
     ? refusal('ROUND_FULL', { most: mostBaskets })
     : undefined;
 
-/** The refusal if members take more than arrived. Weighed goods may exceed it by 5 %, since scales differ. */
+/** The refusal if members take more than arrived. */
 export function overdrawnRefusal(round: Round, article: Article, taken: Decimal): Refusal | undefined {
   const [{ code, name, unit }, received] = [article, receivedOf(round, article.code)];
-  if (taken.lte(new Decimal(received).times(isWeighed(article) ? '1.05' : 1))) return undefined;
+  if (taken.lte(mostToTake(article, received))) return undefined;
   const figures = { taken: { value: taken.toFixed(), unit }, received: { value: received, unit } };
   return refusal('MORE_THAN_RECEIVED', { code, name, ...figures });
 }

@@ -68,9 +68,18 @@ export const RoundHandOutConfirmed = defineEvent(
   { ...ofMember, lines: confirmedLines, empties: confirmedLines },
 );
 
+/** A crate has only a deposit. */
+const priceOrNothingSchema = {
+  ...unitPriceSchema,
+  properties: {
+    ...unitPriceSchema.properties,
+    amount: Type.String({ pattern: '^(0|[1-9]\\d{0,11})(\\.\\d{0,5}[1-9])?$' }),
+  },
+};
+
 const invoicedLineSchema = objectSchema({
   ...articleQuantitySchema.properties,
-  unitPrice: unitPriceSchema,
+  unitPrice: priceOrNothingSchema,
   taxRate: shareSchema,
   deposit: optional(unitPriceSchema),
   depositTaxRate: optional(shareSchema),

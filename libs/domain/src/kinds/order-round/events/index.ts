@@ -4,10 +4,11 @@ import type { PoolProgressTold } from '../../../parts/progress';
 import { collectEvents } from '../../../framework/collect';
 import * as billing from './billing';
 import * as corrections from './corrections';
+import * as extras from './extras';
 import * as ordering from './ordering';
 import * as places from './places';
 
-export const roundEvents = collectEvents(ordering, places, billing, corrections);
+export const roundEvents = collectEvents(ordering, places, billing, corrections, extras);
 export type RoundEvent = EventOf<typeof roundEvents> | EventOf<typeof PoolProgressTold> | ActionEditEvent;
 
 /** The data of the event of this type. */

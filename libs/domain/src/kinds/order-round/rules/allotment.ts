@@ -57,8 +57,9 @@ function allot(round: Round, article: Article, claims: readonly Claim[]) {
   return allotted.map(({ basket }) => ({ basket, quantity: quantities.get(String(basket.number))! }));
 }
 
-/** The first hand-out or billing fixes the plan. From then on, it only grows by goods that come late. */
-export const isPlanFixed = ({ billing, handOuts }: Round): boolean => billing !== undefined || !handOuts.isEmpty();
+/** The first hand-out or billing fixes the plan. From then on, it only grows by goods that come late. Goods from the shelf don't. */
+export const isPlanFixed = ({ billing, handOuts, extras }: Round): boolean =>
+  billing !== undefined || handOuts.some((lines) => lines.some((_line, code) => extras?.get(code)?.source !== 'SHELF'));
 
 /**
  * Adds what is left to what members have, in proportion to what they lack of their part of the order. A member that left

@@ -9,7 +9,7 @@ import type { Articles } from '../price-list/price-list';
 import { takersIn, type Basket, type Round } from '../state';
 import { correctingLines, correctingTaxes } from './correction';
 import { awaitedInvoice, grossAmountOf, invoicedIn, netAmountOf, standingInvoice } from './invoice';
-import { billOf, basketPricer, noSums } from './member-bill';
+import { billOf, basketPricer, deliveredAmong, noSums } from './member-bill';
 import { invoiceWeightsIn, lineSharer } from './shared-lines';
 import { weightOf } from './weighing';
 import { unsignedAmount } from './slips';
@@ -21,9 +21,11 @@ type Goods = ReadonlyMap<Basket, BilledLine[]>;
  * What each member's part of the freight is proportional to: the value or the weight of its goods. Later billings keep
  * the first weights, so that one corrected line does not change every member's invoice.
  */
-function freightWeights({ billing, terms }: Round, articles: Articles, goods: Goods): Billed['weights'] {
+function freightWeights({ billing, terms, extras }: Round, articles: Articles, goods: Goods): Billed['weights'] {
   if (billing && billing.weights.length > 0) return billing.weights;
-  const unitWeight = ({ code }: BilledLine) => weightOf(articles.get(code!)!);
+  // An article of the round weighs nothing, unless it is sold by weight.
+  const unitWeight = ({ code = '' }: BilledLine) =>
+    weightOf(articles.get(extras?.get(code)?.basedOn ?? code)!) ?? (extras?.has(code) ? '0' : undefined);
   const lineWeight = (line: BilledLine) => new Decimal(line.quantity!).times(unitWeight(line)!);
   // Terms that an earlier version approved may lack weights.
   const isByWeight = terms.freightBy === 'WEIGHT' && [...goods.values()].flat().every(unitWeight);
@@ -53,17 +55,19 @@ const addSums = (one: Sums, more: Sums): Sums =>
 export function billsIn(round: Round, articles: Articles) {
   const priceBasket = basketPricer(round, articles);
   const goods = new Map(takersIn(round).map((basket) => [basket, priceBasket(basket)]));
-  const weights = freightWeights(round, articles, goods);
+  const delivered = new Map([...goods].map(([basket, lines]) => [basket, deliveredAmong(round, lines)]));
+  const weights = freightWeights(round, articles, delivered);
   const freight = freightShares(round, weights, standingInvoice(round, articles).freight);
   const invoiceWeights = invoiceWeightsIn(
     round,
     articles,
-    new Map([...goods].map(([{ number }, lines]) => [number, lines])),
+    new Map([...delivered].map(([{ number }, lines]) => [number, lines])),
   );
   const shareLines = lineSharer(round, articles, invoiceWeights);
   const bills = [...goods].map(([basket, goodsLines]) => {
     const { enterpriseId, number } = basket;
-    const parts = { goodsLines, freight: freight.get(enterpriseId) ?? 0, sharedLines: shareLines(number, goodsLines) };
+    const sharedLines = shareLines(number, deliveredAmong(round, goodsLines));
+    const parts = { goodsLines, freight: freight.get(enterpriseId) ?? 0, sharedLines };
     return { enterpriseId, ...billOf(round, articles, basket, parts) };
   });
   return { weights, invoiceWeights, bills, sums: bills.reduce((sum, { sums }) => addSums(sum, sums), noSums) };
@@ -150,7 +154,7 @@ export function memberBillEvents(round: Round, articles: Articles): RoundEvent[]
     const earlier = round.bills.get(enterpriseId);
     const basket = round.baskets.get(enterpriseId)!;
     const goodsLines = priceBasket(basket);
-    const sharedLines = shareLines(basket.number, goodsLines);
+    const sharedLines = shareLines(basket.number, deliveredAmong(round, goodsLines));
     const correctBill = billOf(round, articles, basket, { goodsLines, freight, sharedLines });
     const lines = [...correctingLines(earlier?.lines ?? [], correctBill.lines)];
     const taxes = correctingTaxes(earlier?.lines ?? [], correctBill.lines);

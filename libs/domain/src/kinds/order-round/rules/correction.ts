@@ -14,6 +14,8 @@ export const merged = (lines: readonly BilledLine[]): BilledLine[] =>
 
 const isSame = (one: BilledLine, other: BilledLine | undefined): boolean =>
   other !== undefined &&
+  one.name === other.name &&
+  one.unit === other.unit &&
   one.minor === other.minor &&
   one.quantity === other.quantity &&
   one.unitPrice === other.unitPrice &&

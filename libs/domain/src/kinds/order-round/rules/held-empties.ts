@@ -39,10 +39,19 @@ export const listNearbyRounds = (round: Round, known: Readonly<Record<string, St
 export const returnedIn = ({ empties }: Round, member: EnterpriseId, article: string): string =>
   empties?.get(member)?.get(article)?.quantity ?? '0';
 
+/** What a member took of an article, also at other prices. */
+export function takenAtAnyPrice(round: Round, member: EnterpriseId, article: string): Decimal {
+  const others = round.extras?.filter(({ basedOn }) => basedOn === article).keys() ?? [];
+  return sumDecimalsBy([article, ...others], (code) => takenOf(round, member, code));
+}
+
 /** Under another price list the article may have had no deposit, so the member's invoice says what counts. */
-function gotWithDeposit(other: Round, { priceListId }: Round, member: EnterpriseId, article: string): Decimal {
-  if (other.priceListId === priceListId) return new Decimal(takenOf(other, member, article));
-  const deposits = other.bills.get(member)?.lines.filter(({ kind, code }) => kind === 'DEPOSIT' && code === article);
+export function gotWithDeposit(other: Round, { priceListId }: Round, member: EnterpriseId, article: string): Decimal {
+  const extra = other.extras?.get(article);
+  if (extra) return new Decimal(extra.deposit ? takenOf(other, member, article) : 0);
+  if (other.priceListId === priceListId) return takenAtAnyPrice(other, member, article);
+  const isOfArticle = (code = '') => (other.extras?.get(code)?.basedOn ?? code) === article;
+  const deposits = other.bills.get(member)?.lines.filter(({ kind, code }) => kind === 'DEPOSIT' && isOfArticle(code));
   return sumDecimalsBy(deposits ?? [], ({ quantity = '0' }) => quantity);
 }
 
@@ -57,5 +66,5 @@ export function heldEmpties(round: Round, nearby: readonly Round[], member: Ente
     (needed, other) => Decimal.max(0, needed.minus(changeIn(other))),
     new Decimal(0),
   );
-  return Decimal.max(0, carried.plus(takenOf(round, member, article)).minus(neededLater));
+  return Decimal.max(0, carried.plus(takenAtAnyPrice(round, member, article)).minus(neededLater));
 }

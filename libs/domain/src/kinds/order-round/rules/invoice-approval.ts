@@ -62,7 +62,9 @@ export function approvalGrounds(round: Round, articles: Articles, known: Circums
   const lineBefore = ({ article }: InvoicedLine) => earlier.get(article) ?? agreedLine(round, articles.get(article)!);
   const newFreeLines = paper.freeLines?.slice(credited?.freeLines?.length) ?? [];
   const grounds: Record<ApprovalGround, boolean> = {
-    SAME_RECORDER: round.receipt!.recordedBy === recorder,
+    SAME_RECORDER:
+      round.receipt!.recordedBy === recorder ||
+      paper.lines.some(({ article }) => round.extras?.get(article)?.recordedBy === recorder),
     OTHER_TAX_RATE: paper.lines.some((line) => !new Decimal(line.taxRate).eq(lineBefore(line).taxRate)),
     OTHER_SUPPLIER: !credited && paper.lines.length > 0 && paper.owed.supplierId !== round.supplierId,
     ABOVE_AGREED: credited

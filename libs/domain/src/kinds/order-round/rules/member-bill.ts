@@ -4,6 +4,7 @@ import { Decimal, ifSet, sumMinor } from '@jointly/kernel';
 import { taxOnLines, type BilledLine } from '../../../invoices/content';
 import { roundedPart } from '../../../parts/tax';
 import type { Sums } from '../events/billing';
+import { isDepositOnly, sharesCharges } from '../extras/articles';
 import { minorAt, type Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import type { Basket, MemberBill, Round } from '../state';
@@ -27,6 +28,10 @@ export function basketPricer(round: Round, articles: Articles): (basket: Basket)
       return { kind: 'GOODS', code, name, quantity, unit, unitPrice: unitPrice.amount, minor, taxRate };
     });
 }
+
+/** The goods that bear freight and free lines. */
+export const deliveredAmong = (round: Round, goods: readonly BilledLine[]): BilledLine[] =>
+  goods.filter(({ code }) => sharesCharges(round, code));
 
 /** The deposit on a quantity of an article, if it has one. */
 function depositLines(article: Article, quantity: string, kind: 'DEPOSIT' | 'EMPTIES'): BilledLine[] {
@@ -58,8 +63,10 @@ interface Parts {
 export function billOf(round: Round, articles: Articles, basket: Basket, parts: Parts): Omit<MemberBill, 'billingId'> {
   const [{ terms, salesTax }, { goodsLines, sharedLines }] = [round, parts];
   const [goods, shared] = [sumMinor(goodsLines), sumMinor(sharedLines)];
-  const freight = goodsLines.length > 0 ? parts.freight : 0;
-  const fee = roundedPart(Math.max(0, goods + freight + shared), round.fee).toNumber();
+  const delivered = deliveredAmong(round, goodsLines);
+  const freight = delivered.length > 0 ? parts.freight : 0;
+  const feeOn = (minor: number) => roundedPart(Math.max(0, minor + freight + shared), round.fee).toNumber();
+  const fee = feeOn(goods);
   const charged: BilledLine[] = [
     ...goodsLines,
     ...goodsLines.flatMap(({ code, quantity }) => depositLines(articles.get(code!)!, quantity!, 'DEPOSIT')),
@@ -68,14 +75,15 @@ export function billOf(round: Round, articles: Articles, basket: Basket, parts: 
     { kind: 'FEE', minor: fee, ...ifSet({ taxRate: salesTax }) },
   ];
   const relief = reliefLines(round, articles, basket, charged);
-  const lines = merged([...charged, ...relief, ...emptiesOf(round, articles, basket)]);
+  const shown = charged.filter(({ kind, code }) => kind !== 'GOODS' || !isDepositOnly(round, code));
+  const lines = merged([...shown, ...relief, ...emptiesOf(round, articles, basket)]);
   const [net, tax] = [sumMinor(lines), taxOnLines(lines)];
   const other = net - goods - freight - fee;
   const saving = computeSaving(
     round,
-    goodsLines,
+    delivered,
     articles,
-    freight + fee + shared - Math.min(-sumMinor(relief), Math.max(0, shared)),
+    freight + feeOn(sumMinor(delivered)) + shared - Math.min(-sumMinor(relief), Math.max(0, shared)),
   );
   const sums = { goods, freight, fee, ...(other !== 0 && { other }), tax, total: net + tax, ...saving };
   return { lines: salesTax === undefined ? withTaxAsCost(lines, tax) : lines, sums };

@@ -1,5 +1,6 @@
 // How much of an article was ordered and has arrived, and how much of it each member gets.
 import { Decimal, type EnterpriseId } from '@jointly/kernel';
+import { stockCodeOf } from '../extras/articles';
 import type { Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import { takersIn, type Basket, type Round } from '../state';
@@ -32,11 +33,12 @@ export function takenBy(round: Round, { enterpriseId, lines }: Basket): Map<stri
   return taken;
 }
 
-/** What all members take of each article. */
+/** What all members take of each article. Leftovers at a lower price also count for their listed article. */
 export function takenInAll(round: Round): Map<string, Decimal> {
   const sums = new Map<string, Decimal>();
   for (const basket of takersIn(round))
     for (const [article, quantity] of takenBy(round, basket))
-      sums.set(article, new Decimal(quantity).plus(sums.get(article) ?? 0));
+      for (const code of new Set([article, stockCodeOf(round, article)]))
+        sums.set(code, new Decimal(quantity).plus(sums.get(code) ?? 0));
   return sums;
 }

@@ -1,5 +1,5 @@
 // What a member agreed to take, and when it has to sign a slip for more.
-import { sumBy } from 'es-toolkit';
+import { compact, sumBy } from 'es-toolkit';
 import { Decimal, indexBy, sumDecimalsBy, type EnterpriseId } from '@jointly/kernel';
 import type { ArticleQuantity } from '../events/billing';
 import { listPriceOf, minorAt } from '../price-list/article';
@@ -33,6 +33,7 @@ export function unsignedParts(round: Round, member: EnterpriseId, lines: readonl
 /**
  * The first of these new quantities for which the member has to sign. That is one that raises its excess, if its whole
  * unsigned excess in the round then reaches `slipFrom` at list prices. 10 % more of weighed goods are no excess.
+ * An article of the round counts with its deposit, which nobody has approved either.
  */
 export function findLineToSign(
   round: Round,
@@ -48,7 +49,11 @@ export function findLineToSign(
   };
   const earlier = [...(round.handOuts.get(member) ?? [])].map(([article, { quantity }]) => ({ article, quantity }));
   const standing = [...indexBy([...earlier, ...lines], 'article').values()];
-  const value = sumBy(standing, (line) => minorAt(listPriceOf(articles.get(line.article)!), excessOf(line)));
+  const value = sumBy(standing, (line) => {
+    const article = articles.get(line.article)!;
+    const deposit = round.extras?.has(line.article) ? article.deposit : undefined;
+    return sumBy(compact([listPriceOf(article), deposit]), (price) => minorAt(price, excessOf(line)));
+  });
   if (value < (round.terms.slipFrom?.minor ?? 0)) return undefined;
   return lines.find(
     (line) => excessOf(line).gt(0) && new Decimal(line.quantity).gt(takenOf(round, member, line.article)),

@@ -1,7 +1,8 @@
 // What a round costs the owner of its book.
 import type { AssociationLookups } from '../../../authority';
 import { higherCostsRefusal } from '../../../parts/higher-costs';
-import { articlesOf, type Articles, type PriceListLookups } from '../price-list/price-list';
+import { articlesIn } from '../extras/articles';
+import type { Articles, PriceListLookups } from '../price-list/price-list';
 import type { Round } from '../state';
 import { excessIn } from './invoice-approval';
 
@@ -15,6 +16,10 @@ function totalCost(round: Round, articles: Articles): number {
 /** The refusal if a consortium may not spend what its round costs after a command. */
 export function roundSpendingRefusal(round: Round, next: Round, known: AssociationLookups & PriceListLookups) {
   if (!known.owner) return undefined;
-  const before = totalCost(round, articlesOf(known));
-  return higherCostsRefusal(known, { actionId: round.roundId, before, after: totalCost(next, articlesOf(known)) });
+  const before = totalCost(round, articlesIn(round, known));
+  return higherCostsRefusal(known, {
+    actionId: round.roundId,
+    before,
+    after: totalCost(next, articlesIn(next, known)),
+  });
 }

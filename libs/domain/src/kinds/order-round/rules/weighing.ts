@@ -14,6 +14,10 @@ export const heaviestFor = (article: Weighable, quantity: Decimal | string): Dec
 export const lightestFor = (article: Weighable, quantity: Decimal | string): Decimal =>
   new Decimal(quantity).times(isWeighed(article) ? '0.9' : 1);
 
+/** The most that members can take of what arrived: 5 % more of weighed goods, since scales differ. */
+export const mostToTake = (article: Weighable, received: string): Decimal =>
+  new Decimal(received).times(isWeighed(article) ? '1.05' : 1);
+
 /** The number of steps that a delivery is divided into. It is never more than were ordered. */
 export function stepsIn(article: Article, ordered: string, received: string): Decimal {
   const { step } = article;

@@ -1,0 +1,96 @@
+// The articles that a round has besides its list, and those that earlier rounds had.
+import { Type } from '@sinclair/typebox';
+import { range, uniqBy } from 'es-toolkit';
+import {
+  articleSchema,
+  extraFields,
+  memberIdSchema,
+  receivedOf,
+  roundIdOf,
+  takenInAll,
+  type Round,
+} from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { described, nullable, quantityValueSchema } from '@jointly/kernel';
+import { defineDocument, orderRoundShape } from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import type { Viewer } from '../../core/rights/viewer';
+import { loadRound, seesBaskets, type LoadedRound } from './reading';
+
+export const takerShape = defineDocument('ArticleTaker', 'What one member takes of an article.', {
+  enterpriseId: memberIdSchema,
+  quantity: described(Type.String(), 'How much, in the unit of the goods. Negative for empties that it returns.'),
+});
+
+const extraShape = defineDocument('RoundExtra', 'Goods at a price of their own, which is not on the list.', {
+  ...extraFields,
+  received: nullable(quantityValueSchema, 'What the supplier delivered. Null unless its source is DELIVERY.'),
+  takers: described(Type.Array(takerShape), 'The members that take it. Empty for that of an earlier round.'),
+});
+
+const listTakers = ({ handOuts }: Round, code: string) =>
+  [...handOuts].flatMap(([enterpriseId, lines]) => {
+    const { quantity = '0' } = lines.get(code) ?? {};
+    return quantity === '0' ? [] : { enterpriseId, quantity };
+  });
+
+export const extras = defineField(orderRoundShape, 'extras', {
+  description: 'Its own articles. Empty if the viewer may not see all baskets.',
+  type: [extraShape],
+  cost: 200,
+  waitsFor: [],
+  async answer(viewer, { id }, models) {
+    const { round } = await loadRound(id, models);
+    return [...((seesBaskets(viewer, round) && round.extras?.values()) || [])].map((extra) => ({
+      ...extra,
+      received: extra.source === 'DELIVERY' ? receivedOf(round, extra.code) : null,
+      takers: listTakers(round, extra.code),
+    }));
+  },
+});
+
+/** The 26 rounds before this one, as far as the viewer sees their baskets. The newest comes first. */
+async function loadEarlierRounds({ agreementId, number }: Round, viewer: Viewer, models: ReadModels) {
+  const earlier: LoadedRound[] = [];
+  for (const other of range(Math.max(1, number - 26), number).toReversed()) {
+    const id = roundIdOf(agreementId, other);
+    const loaded = await loadRound(id, models);
+    if (loaded.round.receipt && seesBaskets(await viewer.within(id), loaded.round)) earlier.push(loaded);
+  }
+  return earlier;
+}
+
+export const earlierExtras = defineField(orderRoundShape, 'earlierExtras', {
+  description:
+    'The own articles of the 26 rounds before it, to enter them again: the newest 100 names. Empty if the viewer may not see all baskets.',
+  type: [extraShape],
+  cost: 3_000,
+  waitsFor: [],
+  async answer(viewer, { id }, models) {
+    const { round } = await loadRound(id, models);
+    const earlier = await loadEarlierRounds(round, viewer, models);
+    const all = earlier.flatMap((other) => [...(other.round.extras?.values() ?? [])]);
+    return uniqBy(all, ({ name }) => name)
+      .slice(0, 100)
+      .map((extra) => ({ ...extra, received: null, takers: [] }));
+  },
+});
+
+const takenWithDeposit = ({ round, articles }: LoadedRound) =>
+  [...takenInAll(round).keys()].flatMap((code) => {
+    const article = articles.get(round.extras?.get(code)?.basedOn ?? code);
+    return article?.deposit ? article : [];
+  });
+
+export const formerDepositArticles = defineField(orderRoundShape, 'formerDepositArticles', {
+  description:
+    'What members took with a deposit in the 26 rounds before it, and this round does not have. Their empties can be returned all the same. Empty if the viewer may not see all baskets.',
+  type: [articleSchema],
+  cost: 3_000,
+  waitsFor: [],
+  async answer(viewer, { id }, models) {
+    const { round, articles } = await loadRound(id, models);
+    const taken = (await loadEarlierRounds(round, viewer, models)).flatMap(takenWithDeposit);
+    return uniqBy(taken, ({ code }) => code).filter(({ code }) => !articles.has(code));
+  },
+});

@@ -1,0 +1,62 @@
+// The prices and differences that a second officer has to accept, and who can do that.
+import { Type } from '@sinclair/typebox';
+import {
+  articleSchema,
+  figureKindSchema,
+  figuresToAccept as findFigures,
+  idSchema,
+  mayAccept,
+  mostFiguresAtOnce,
+  staysOpen,
+  unitPriceSchema,
+  type RoundFigure,
+} from '@jointly/domain';
+import { described, moneySchema, optional, quantityValueSchema, type PersonId } from '@jointly/kernel';
+import { defineDocument, orderRoundShape } from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import { takerShape } from './extras.fields';
+import { loadRound, seesBaskets } from './reading';
+
+const figureShape = defineDocument('RoundFigure', 'A price or a difference that a second officer has to accept.', {
+  key: described(idSchema, 'For `accepts`. It changes with anything that is shown here.'),
+  kind: figureKindSchema,
+  article: described(articleSchema, 'The goods, with the price and the deposit that were entered.'),
+  listPrice: optional(unitPriceSchema, 'What the same goods cost on the list. Null if they are not on it.'),
+  takers: described(Type.Array(takerShape), 'The members that take the goods or return their empties.'),
+  taken: described(quantityValueSchema, 'What all members take.'),
+  received: optional(quantityValueSchema, 'What arrived. Null for a price.'),
+  amount: described(moneySchema, 'What members take at this price, or beyond what arrived, without tax.'),
+  recordedByIds: described(Type.Array(idSchema), 'Those who entered it since the last billing.'),
+  personIds: described(
+    Type.Array(idSchema),
+    'Those who can accept it with `acceptRoundFigures`. Empty if a treasurer can accept all with the billing.',
+  ),
+});
+
+/** Nobody has to accept ahead of the billing if one treasurer can accept all with it. */
+function acceptorsOf(all: readonly RoundFigure[], treasurers: readonly PersonId[], officers: readonly PersonId[]) {
+  const isBlocked =
+    all.length > mostFiguresAtOnce || treasurers.every((one) => all.some((figure) => staysOpen(figure, one)));
+  const isNoObstacle = (figure: RoundFigure) =>
+    all.length <= mostFiguresAtOnce && treasurers.every((one) => !staysOpen(figure, one));
+  return (figure: RoundFigure): PersonId[] =>
+    isBlocked && !isNoObstacle(figure) ? officers.filter((person) => mayAccept(figure, person)) : [];
+}
+
+export const figuresToAccept = defineField(orderRoundShape, 'figuresToAccept', {
+  description: `The first ${mostFiguresAtOnce} prices and differences that \`billRound\` needs accepted. Empty if the viewer may not see all baskets.`,
+  type: [figureShape],
+  cost: 1_000,
+  waitsFor: [],
+  async answer(viewer, { id }, models) {
+    const { round, articles } = await loadRound(id, models);
+    const all = seesBaskets(viewer, round) ? findFigures(round, articles) : [];
+    if (all.length === 0) return [];
+    const inBook = await viewer.withRightsIn(id);
+    const officers = inBook.officersAs(['COORDINATOR', 'INSPECTOR', 'TREASURER'], [round.clusterId, id]);
+    const findAcceptors = acceptorsOf(all, inBook.officersAs(['TREASURER']), officers);
+    return all
+      .slice(0, mostFiguresAtOnce)
+      .map((figure) => ({ ...figure, recordedByIds: figure.recorders, personIds: findAcceptors(figure) }));
+  },
+});

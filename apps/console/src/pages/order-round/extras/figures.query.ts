@@ -1,0 +1,58 @@
+import { graphql } from '../../../api/graphql';
+
+export const figureFields = graphql(`
+  fragment FiguresToAcceptFields on OrderRound {
+    refusalIfAccepted: billingRefusal(isAccepting: true) {
+      code
+      message
+      values {
+        name
+        text
+      }
+    }
+    figuresToAccept {
+      key
+      kind
+      taken
+      received
+      listPrice {
+        amount
+        currency
+      }
+      amount {
+        amount
+        currency
+      }
+      article {
+        name
+        unit
+        taxRate
+        deposit {
+          amount
+          currency
+        }
+        tiers {
+          from
+          unitPrice {
+            amount
+            currency
+          }
+        }
+      }
+      takers {
+        quantity
+        enterprise {
+          name
+        }
+      }
+      recordedBy {
+        id
+        name
+      }
+      persons {
+        id
+        name
+      }
+    }
+  }
+`);

@@ -1,0 +1,84 @@
+// The prices and differences that a second officer accepts, with the billing or before it.
+import { uniqBy } from 'es-toolkit';
+import { Card, Form, Hidden, Notice, Table } from '../../../components';
+import { priced } from '../../../parts/money/amounts';
+import { joinWithDots } from '../../../texts/join';
+import { isViewer, useMemberVisit, type MemberVisit } from '../../../visit';
+import type { StaffProps, StaffRound } from '../staff/query';
+import { getListPrice } from '../words';
+import { describePrice, describeTakers } from './words';
+
+type Figure = StaffRound['figuresToAccept'][number];
+
+function describeFigure(visit: MemberVisit, { kind, article, listPrice, taken, received }: Figure): string {
+  const { t, format } = visit;
+  const inUnit = (value: string | null) => format.quantity({ value: value ?? '0', unit: article.unit });
+  if (kind === 'DIFFERENCE') return t('round.accept.difference', { taken: inUnit(taken), received: inUnit(received) });
+  return joinWithDots(
+    describePrice(visit, { ...article, unitPrice: getListPrice(article) }),
+    listPrice ? t('round.accept.listPrice', { price: format.exact(priced(listPrice)) }) : t('round.accept.unlisted'),
+  );
+}
+
+export function FiguresTable({ id, figures }: { readonly id: string; readonly figures: readonly Figure[] }) {
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  if (figures.length === 0) return null;
+  return (
+    <Table
+      id={id}
+      name={t('step.acceptRoundFigures.title')}
+      rows={figures}
+      pageSize={Infinity}
+      isBare
+      columns={{
+        article: {
+          label: t('round.article'),
+          value: ({ article }) => article.name,
+          note: (figure) => describeFigure(visit, figure),
+        },
+        takers: {
+          label: t('round.taken'),
+          value: ({ takers, article }) => describeTakers(visit, takers, article.unit),
+          note: ({ recordedBy }) =>
+            recordedBy.length > 0 && t('round.accept.recordedBy', { names: format.list(recordedBy.map(format.name)) }),
+          place: 'full',
+        },
+        amount: { label: t('common.amount'), value: 'amount', place: 'key' },
+      }}
+    />
+  );
+}
+
+/** The fields by which a form accepts these figures as they are shown. */
+export const AcceptedKeys = ({ figures }: { readonly figures: readonly Figure[] }) => (
+  <>
+    {figures.map(({ key }) => (
+      <Hidden values={{ accepts: key }} />
+    ))}
+  </>
+);
+
+export const waitsForAcceptance = ({ figuresToAccept }: StaffRound): boolean =>
+  figuresToAccept?.some(({ persons }) => persons.length > 0);
+
+/** The figures that no treasurer can accept with the billing. */
+export function FiguresToAccept({ round }: StaffProps) {
+  const { t, format, who } = useMemberVisit();
+  if (!waitsForAcceptance(round)) return null;
+  const own = round.figuresToAccept.filter(({ persons }) => persons.some((person) => isViewer(who, person)));
+  const others = uniqBy(
+    round.figuresToAccept.flatMap(({ persons }) => persons),
+    (person) => person?.id,
+  );
+  if (own.length === 0)
+    return <Notice tone="wait">{t('round.accept.waitsFor', { names: format.either(others.map(format.name)) })}</Notice>;
+  return (
+    <Card title={t('step.acceptRoundFigures.title')} note={t('round.accept.about')}>
+      <Form mutation="acceptRoundFigures" values={{ roundId: round.id }} submit={t('round.accept.submit')}>
+        <FiguresTable id="to-accept" figures={own} />
+        <AcceptedKeys figures={own} />
+      </Form>
+    </Card>
+  );
+}

@@ -1,0 +1,137 @@
+// Goods that a member confirms in place of a slip: its own button, and the officers' list.
+import { maySend } from '../../../api/mutations';
+import { Card, Facts, FoldedForm, Form, Input, Notice, Row, Table } from '../../../components';
+import { FormsInCell } from '../../../parts/corrections/row-forms';
+import { nameColumn } from '../../../parts/members/member-column';
+import { isCoordinator, useMemberVisit, type MemberVisit } from '../../../visit';
+import type { StaffProps } from '../staff/query';
+import { getListPrice } from '../words';
+import type { Taking } from './takings.query';
+import { describePrice } from './words';
+
+interface Props {
+  readonly round: { readonly id: string; readonly takingsToConfirm: readonly Taking[] };
+}
+
+const nameLine = ({ format }: MemberVisit, { quantity, article: { name, unit } }: Taking['lines'][number]): string =>
+  `${name}, ${format.quantity({ value: quantity, unit })}`;
+
+const answerValues = (
+  { format }: MemberVisit,
+  roundId: string,
+  { enterprise, total }: Taking,
+  isAccepted: boolean,
+) => ({
+  roundId,
+  enterpriseId: enterprise?.id,
+  isAccepted: String(isAccepted),
+  'total.amount': format.typed(total.amount),
+  'total.currency': total.currency,
+});
+
+function TakingCard({ roundId, taking }: { readonly roundId: string; readonly taking: Taking }) {
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  const lines = taking.lines.map((line) => {
+    const price = describePrice(visit, { ...line.article, unitPrice: getListPrice(line.article) });
+    return [nameLine(visit, line), price] as const;
+  });
+  return (
+    <Card title={t('round.taking.title')} note={t('round.taking.about', { name: format.name(taking.enterprise) })}>
+      <Facts of={lines} total={[t('round.taking.total'), taking.total]} />
+      {taking.sharesFreight && <small>{t('round.taking.freight')}</small>}
+      <Row>
+        <Form
+          mutation="answerRoundTaking"
+          values={answerValues(visit, roundId, taking, true)}
+          submit={t('round.taking.yes', { amount: format.money(taking.total) })}
+        />
+        <Form
+          mutation="answerRoundTaking"
+          values={answerValues(visit, roundId, taking, false)}
+          submit={t('round.taking.no')}
+          look="plain"
+          done={t('round.taking.declined')}
+        />
+      </Row>
+    </Card>
+  );
+}
+
+/** What the viewer's own enterprises are asked to confirm. */
+export const OwnTakings = ({ round: { id, takingsToConfirm } }: Props) => (
+  <>
+    {takingsToConfirm
+      ?.filter(({ isOwn, isDeclined }) => isOwn && !isDeclined)
+      .map((taking) => (
+        <TakingCard roundId={id} taking={taking} />
+      ))}
+  </>
+);
+
+function WaysToMend({ round, taking }: StaffProps & { readonly taking: Taking }) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  return (
+    <FormsInCell>
+      {isCoordinator(visit) && (
+        <FoldedForm
+          title={t('round.taking.slip')}
+          mutation="answerRoundTaking"
+          values={answerValues(visit, round.id, taking, true)}
+          submit={t('round.handOut.submit')}
+          done={t('round.taking.signed')}
+        >
+          <Input name="evidence" label={t('round.handOut.slip')} required />
+        </FoldedForm>
+      )}
+      <Form
+        mutation="withdrawRoundTaking"
+        values={{ roundId: round.id, enterpriseId: taking.enterprise?.id }}
+        submit={t('mend.withdraw')}
+        look="plain"
+      />
+    </FormsInCell>
+  );
+}
+
+export function WaitingTakings({ round }: StaffProps) {
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  if (!round.takingsToConfirm?.length) return null;
+  return (
+    <Table
+      id="takings"
+      title={t('round.taking.list')}
+      note={t('round.taking.notBilled')}
+      rows={round.takingsToConfirm}
+      columns={{
+        member: { ...nameColumn(visit), note: ({ lines }) => format.list(lines.map((line) => nameLine(visit, line))) },
+        status: {
+          label: t('common.status'),
+          cell: ({ isDeclined }) => t(isDeclined ? 'round.taking.saidNo' : 'round.taking.waits'),
+          tone: ({ isDeclined }) => (isDeclined ? 'bad' : 'wait'),
+          place: 'brief',
+        },
+        total: { label: t('round.sum.total'), value: 'total', place: 'key' },
+        mend: maySend(round, 'recordRoundHandOut') && {
+          label: t('mend.withdraw'),
+          cell: (taking) => !taking.isDeclined && <WaysToMend round={round} taking={taking} />,
+          place: 'end',
+        },
+      }}
+    />
+  );
+}
+
+/** Tells whoever bills that some goods are not in this billing. */
+export function UnconfirmedNotice({ round: { id, takingsToConfirm } }: Props) {
+  const { t, format, linkTo } = useMemberVisit();
+  if (!takingsToConfirm?.length) return null;
+  const names = format.list(takingsToConfirm.map(({ enterprise }) => format.name(enterprise)));
+  return (
+    <Notice tone="wait">
+      {t('round.taking.leftOut', { names })} <a href={linkTo('rounds', id, 'extras')}>{t('round.extras.title')}</a>
+    </Notice>
+  );
+}

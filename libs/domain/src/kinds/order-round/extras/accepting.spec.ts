@@ -1,0 +1,92 @@
+import * as rounds from '..';
+import { enterpriseStream } from '../../../framework/streams';
+import { article, billAccepting, coordinator, honey, keysToAccept, lastExtraCode } from '../../../testing';
+import {
+  delegateAppointed,
+  memberId,
+  price,
+  RoundStory,
+  takeExtra,
+  testAssociation,
+  treasurer,
+} from '../../../testing';
+
+const [ama, bekele] = [memberId(1), memberId(2)];
+const cheese = article('CHEESE', '20', { unit: 'kg', unitDecimals: 3, step: '0.2', caseSize: '0.2' });
+
+function invoiced() {
+  const story = new RoundStory().agreed([cheese]).opened();
+  story.closedWith({ CHEESE: 0.2 }).ordered().received().invoice();
+  story.grant(treasurer, 'INSPECTOR');
+  return story;
+}
+
+const billing = (story: RoundStory, input: object = {}) =>
+  story.tries(rounds.BillRound, input, treasurer).refusal?.code;
+
+function confirmHandOuts(story: RoundStory) {
+  const entries = rounds.entriesToConfirm(story.round, new Set([treasurer])).map(({ by: _by, ...entry }) => entry);
+  story.does(rounds.ConfirmRoundHandOuts, { entries });
+}
+
+const figures = {
+  difference: (story: RoundStory, by = coordinator, step = 0) => story.handedOut(ama, { CHEESE: 0.26 + step }, by),
+  price: (story: RoundStory, by = coordinator) => takeExtra(story, bekele, honey, by),
+};
+
+describe.each([
+  ['A difference of scales', figures.difference, 'MORE_THAN_RECEIVED'],
+  ['A price that is not listed', figures.price, 'PRICE_NOT_ACCEPTED'],
+])('%s', (_what, record, code) => {
+  it('is billed only with its acceptance, which later billings don’t ask for again', () => {
+    const story = invoiced();
+    record(story);
+    expect(billing(story)).toBe(code);
+    expect(billAccepting(story).events[0]?.type).toBe('RoundFigureAccepted');
+    expect(billing(story.handedOut(bekele, { CHEESE: 0 }))).toBeUndefined();
+  });
+
+  it('is accepted only as it was shown', () => {
+    const story = invoiced();
+    record(story);
+    const accepts = keysToAccept(story);
+    record(story, coordinator, 1);
+    expect(billing(story, { accepts })).toBe('FIGURES_CHANGED');
+  });
+
+  it('is not accepted by its recorder, who can bill once another officer has', () => {
+    const story = invoiced();
+    record(story, treasurer);
+    confirmHandOuts(story);
+    const accepts = keysToAccept(story);
+    expect(billing(story, { accepts })).toBe('SAME_PERSON');
+    expect(story.tries(rounds.AcceptRoundFigures, { accepts }, treasurer).refusal?.code).toBe('SAME_PERSON');
+    story.does(rounds.AcceptRoundFigures, { accepts });
+    expect(billing(story)).toBeUndefined();
+  });
+
+  it('is accepted by both officers if both changed it', () => {
+    const story = invoiced();
+    record(story);
+    record(story, treasurer, 1);
+    confirmHandOuts(story);
+    story.does(rounds.AcceptRoundFigures, { accepts: keysToAccept(story) });
+    expect([billing(story), billAccepting(story).refusal]).toEqual([code, undefined]);
+  });
+});
+
+it('Members pay for the weight that they took, and the association gains the difference', () => {
+  const story = figures.difference(invoiced());
+  const [accepted] = billAccepting(story).events;
+  expect(accepted?.data).toMatchObject({ kind: 'DIFFERENCE', quantity: '0.06', amount: { minor: 1_20 } });
+  expect([story.owes(ama), story.round.billing?.borne.minor]).toEqual([5_20, -1_20]);
+});
+
+it('A price that an officer lowered is accepted with the name of her own firm', () => {
+  const story = invoiced();
+  story.world.tell(enterpriseStream(testAssociation, bekele), delegateAppointed(coordinator, { enterpriseId: bekele }));
+  takeExtra(story, bekele, honey);
+  billAccepting(story);
+  story.does(rounds.RecordRoundExtra, { ...honey, unitPrice: price('1'), corrects: lastExtraCode(story) });
+  expect(billAccepting(story).events[0]?.data).toMatchObject({ ownFirmIds: [bekele], amount: { minor: 1_00 } });
+});

@@ -1,0 +1,52 @@
+// A round can have articles of its own. Added to its list, they are received, handed out and billed like the others.
+import { ifSet, oncePerState, partId, type Currency, type PersonId } from '@jointly/kernel';
+import type { Extra } from '../events/extras';
+import type { Article } from '../price-list/article';
+import { articlesOf, type Articles, type PriceListLookups } from '../price-list/price-list';
+import type { Round } from '../state';
+
+export type RoundExtra = Extra & { readonly recordedBy: PersonId };
+type WithExtras = Pick<Round, 'extras' | 'currency'>;
+
+/** It has no price alone, so it adds no saving. */
+export function asArticle(extra: Extra, currency: Currency): Article {
+  const { code, name, unit, unitDecimals, taxRate, deposit, depositTaxRate } = extra;
+  const { unitPrice = { amount: '0', currency } } = extra;
+  const figures = { taxRate, tiers: [{ from: '0', unitPrice }], ...ifSet({ deposit, depositTaxRate }) };
+  return { code, name, unit, unitDecimals, step: '1', caseSize: '1', ...figures };
+}
+
+const added = (round: WithExtras, listed: Articles, isWanted: (extra: Extra) => boolean): Articles =>
+  listed.merge(round.extras?.filter(isWanted).map((extra) => asArticle(extra, round.currency)) ?? []);
+
+/** The listed articles, and after them those of the round. */
+export const withExtras = (round: WithExtras, listed: Articles): Articles => added(round, listed, () => true);
+
+/** All that members can take or return in a round. */
+export const articlesIn = oncePerState((round: Round, known: PriceListLookups) => withExtras(round, articlesOf(known)));
+
+/** All that can be on a receipt or on a supplier's invoice. */
+export const deliverableIn = (round: Round, known: PriceListLookups): Articles =>
+  added(round, articlesOf(known), ({ source }) => source === 'DELIVERY');
+
+/** Goods from the shelf and leftovers at a lower price bear no freight and no free lines. So they change no other bill. */
+export const sharesCharges = ({ extras }: Pick<Round, 'extras'>, code = ''): boolean =>
+  (extras?.get(code)?.source ?? 'DELIVERY') === 'DELIVERY';
+
+export const isDepositOnly = ({ extras }: Pick<Round, 'extras'>, code = ''): boolean =>
+  extras?.has(code) === true && extras.get(code)?.unitPrice === undefined;
+
+/** The code of the article whose stock these goods come from. */
+export function stockCodeOf({ extras }: Pick<Round, 'extras'>, code: string): string {
+  const extra = extras?.get(code);
+  return extra?.source === 'LEFTOVERS' ? (extra.basedOn ?? code) : code;
+}
+
+/** The same goods with the same deposit get the same code in every round, so that their empties add up. */
+export function newExtraCode({ name, unit, deposit }: Omit<Extra, 'code'>, articles: Articles): string {
+  const digest = partId('extra', name.toLowerCase(), `${unit.toLowerCase()} ${deposit?.amount}`);
+  const first = `+${digest.slice(-6).toUpperCase()}`;
+  let code = first;
+  for (let count = 2; articles.has(code); count++) code = `${first}-${count}`;
+  return code;
+}

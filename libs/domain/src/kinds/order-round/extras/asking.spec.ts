@@ -1,0 +1,93 @@
+import * as rounds from '..';
+import { answerTaking, article, billAccepting, delegateOf, etb, honey, lastExtraCode } from '../../../testing';
+import { memberId, price, RoundStory, takeExtra } from '../../../testing';
+
+const [ama, bekele] = [memberId(1), memberId(2)];
+
+function received(slipFrom = 5) {
+  const story = new RoundStory().agreed([article('RICE', '10')], { slipFrom: etb(slipFrom) }).opened();
+  return story.closedWith({ RICE: 2 }).ordered().received({ RICE: 5 });
+}
+
+const withoutSlip = (story: RoundStory, input: object = {}) =>
+  story.tries(rounds.RecordRoundExtra, { ...honey, enterpriseId: bekele, quantity: '1', ...input });
+
+function billedTo(story: RoundStory, member = bekele) {
+  billAccepting(story);
+  const { sums, unsigned = 0 } = story.round.bills.get(member) ?? {};
+  return { total: sums?.total ?? 0, unsigned };
+}
+
+describe('Goods without a slip', () => {
+  it('are refused from slipFrom on, and billed as unsigned below it', () => {
+    expect(withoutSlip(received()).refusal).toMatchObject({ code: 'SLIP_NEEDED', field: 'evidence' });
+    const story = received(20);
+    withoutSlip(story, { asksMember: true });
+    expect(billedTo(story)).toEqual({ total: 11_00, unsigned: 11_00 });
+  });
+
+  it.each([
+    [true, 22_00],
+    [false, 0],
+  ])('wait for the member, hold up no other bill, and follow its answer: %s', (isAccepted, total) => {
+    const story = received();
+    withoutSlip(story, { asksMember: true });
+    withoutSlip(story, { asksMember: true });
+    expect([billedTo(story).total, story.owes(ama)]).toEqual([0, 20_00]);
+    expect(answerTaking(story, bekele, isAccepted).refusal).toBeUndefined();
+    expect(billedTo(story)).toEqual({ total, unsigned: 0 });
+    expect(answerTaking(story, bekele, true).refusal?.code).toBe('NOTHING_ASKED');
+  });
+
+  it('can be listed ones beyond a basket', () => {
+    const story = received();
+    const members = [{ enterpriseId: ama, lines: [{ article: 'RICE', quantity: '5' }] }];
+    story.does(rounds.RecordRoundHandOut, { members, asksMember: true });
+    expect(billedTo(story, ama).total).toBe(20_00);
+    answerTaking(story, ama, true);
+    expect(billedTo(story, ama)).toEqual({ total: 50_00, unsigned: 0 });
+  });
+
+  it('are confirmed only by their member, and only at the sum that it saw', () => {
+    const story = received();
+    withoutSlip(story, { asksMember: true });
+    const answer = { enterpriseId: bekele, isAccepted: true, total: etb(11) };
+    expect(story.tries(rounds.AnswerRoundTaking, answer, delegateOf(ama)).refusal).toBeDefined();
+    story.does(rounds.RecordRoundExtra, { ...honey, unitPrice: price('12'), corrects: lastExtraCode(story) });
+    expect(story.tries(rounds.AnswerRoundTaking, answer, delegateOf(bekele)).refusal?.code).toBe('TAKING_CHANGED');
+  });
+
+  it.each([
+    ['withdraws them', (story: RoundStory) => story.does(rounds.WithdrawRoundTaking, { enterpriseId: bekele })],
+    ['records them with a slip', (story: RoundStory) => story.handedOut(bekele, { [lastExtraCode(story)]: 1 })],
+  ])('wait no longer once an officer %s', (_how, mend) => {
+    const story = received();
+    withoutSlip(story, { asksMember: true });
+    mend(story);
+    expect(rounds.askedOf(story.round, bekele)).toEqual([]);
+  });
+});
+
+describe.each([
+  ['price', { unitPrice: price('12') }, 13_20],
+  ['rate of tax', { taxRate: '0.2' }, 12_00],
+  ['deposit', { deposit: price('1') }, 12_00],
+])('Signed goods whose %s is raised', (_what, raise, total) => {
+  function raised(story: RoundStory, more: object = {}) {
+    takeExtra(story, bekele, honey);
+    story.does(rounds.RecordRoundExtra, { ...honey, ...raise, corrects: lastExtraCode(story), ...more });
+    return story;
+  }
+
+  it('are billed only after the member’s yes, or with a new slip', () => {
+    const story = raised(received());
+    expect(billedTo(story).total).toBe(0);
+    answerTaking(story, bekele, true);
+    expect(billedTo(story)).toEqual({ total, unsigned: 0 });
+    expect(billedTo(raised(received(), { evidence: story.paper }))).toEqual({ total, unsigned: 0 });
+  });
+
+  it('are unsigned below slipFrom', () => {
+    expect(billedTo(raised(received(20)))).toEqual({ total, unsigned: total });
+  });
+});

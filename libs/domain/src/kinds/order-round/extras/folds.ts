@@ -1,0 +1,98 @@
+// How a round's own articles, the members' answers and accepted figures change its state.
+import { omit, union } from 'es-toolkit';
+import { Map, OrderedMap } from 'immutable';
+import { Decimal, ifSet, money, type EnterpriseId, type Instant, type PersonId } from '@jointly/kernel';
+import type { RoundData } from '../events';
+import { receivedOf, takenOf } from '../rules/quantities';
+import type { HandedOut, Round } from '../state';
+import { stockCodeOf, type RoundExtra } from './articles';
+
+/** Notes who changed a figure of these articles, until the next billing. */
+export function withRecorderOf(round: Round, codes: readonly string[], person: PersonId): Round {
+  const all = codes.flatMap((code) => [code, stockCodeOf(round, code)]);
+  const add = (recorders: Round['recorders'], code: string) =>
+    (recorders ?? Map()).update(code, (people = []) => union(people, [person]));
+  return { ...round, ...ifSet({ recorders: all.reduce(add, round.recorders) }) };
+}
+
+/** The articles whose count a corrected receipt changes. The first receipt shares a shortage, so it causes no difference. */
+export function recountedArticles(round: Round, lines: RoundData<'RoundReceiptRecorded'>['lines']): string[] {
+  if (!round.receipt) return [];
+  const differences = Map(lines.map(({ article, quantity }) => [article, quantity]));
+  const after = { ...round, receipt: { ...round.receipt, differences } };
+  const codes = union([...differences.keys()], [...round.receipt.differences.keys()]);
+  return codes.filter((code) => receivedOf(round, code) !== receivedOf(after, code));
+}
+
+function withReceived(round: Round, code: string, received = '0'): Round {
+  if (!round.receipt || received === receivedOf(round, code)) return round;
+  const { differences } = round.receipt;
+  const counted = received === '0' ? differences.delete(code) : differences.set(code, received);
+  return { ...round, receipt: { ...round.receipt, differences: counted } };
+}
+
+const asUnsigned = (handOuts: Round['handOuts'], code: string): Round['handOuts'] =>
+  handOuts.map((lines) => lines.update(code, (line) => line && { ...line, unsigned: line.quantity }));
+
+export function withExtra(round: Round, data: RoundData<'RoundExtraSet'>, recordedBy: PersonId): Round {
+  const { code, received, isRaised } = data;
+  const extra = { ...omit(data, ['roundId', 'received', 'isRaised']), recordedBy };
+  const next = {
+    ...withReceived(round, code, received),
+    extras: (round.extras ?? OrderedMap<string, RoundExtra>()).set(code, extra),
+    ...(isRaised && { handOuts: asUnsigned(round.handOuts, code) }),
+    isUnbilled: true,
+  };
+  return withRecorderOf(next, [code], recordedBy);
+}
+
+export function withAsked(round: Round, { enterpriseId, lines }: RoundData<'RoundTakingAsked'>, by: PersonId): Round {
+  const stated = Map(lines.map(({ article, quantity }) => [article, { quantity, by }]));
+  return {
+    ...round,
+    asked: (round.asked ?? Map()).update(enterpriseId, (earlier) => earlier?.merge(stated) ?? stated),
+    ...(round.declined && { declined: round.declined.delete(enterpriseId) }),
+  };
+}
+
+export function withoutAsked(round: Round, member: EnterpriseId, codes: readonly string[]): Round {
+  const left = round.asked?.get(member)?.deleteAll(codes);
+  if (!round.asked || !left) return round;
+  return { ...round, asked: left.isEmpty() ? round.asked.delete(member) : round.asked.set(member, left) };
+}
+
+/** What the member accepts is added to its hand-out, as if the officer who asked had attached a slip. */
+export function withAnswer(round: Round, data: RoundData<'RoundTakingAnswered'>): Round {
+  const { enterpriseId: member, lines, isAccepted } = data;
+  const asked = round.asked?.get(member) ?? Map<string, never>();
+  const answered = withoutAsked(round, member, [...asked.keys()]);
+  if (!isAccepted) return { ...answered, declined: (round.declined ?? Map()).set(member, lines) };
+  const earlier = round.handOuts.get(member) ?? Map<string, HandedOut>();
+  const stated = asked.map(({ quantity, by }, code) => ({
+    ...earlier.get(code),
+    quantity: Decimal.sum(quantity, takenOf(round, member, code)).toFixed(),
+    by,
+  }));
+  const next: Round = { ...answered, handOuts: round.handOuts.set(member, earlier.merge(stated)), isUnbilled: true };
+  return asked.reduce((state, { by }, code) => withRecorderOf(state, [code], by), next);
+}
+
+export function withAcceptedFigure(round: Round, data: RoundData<'RoundFigureAccepted'>): Round {
+  const { kind, article, key, acceptedById } = data;
+  const accepted = (round.accepted ?? Map()).update(`${kind} ${article}`, (earlier) => ({
+    key,
+    by: union(earlier?.key === key ? earlier.by : [], [acceptedById]),
+  }));
+  return { ...round, accepted };
+}
+
+/** The round is like one whose order of nothing has arrived. */
+export function withSkippedOrder(round: Round, at: Instant, recordedBy: PersonId): Round {
+  const nothing = money(0, round.currency);
+  return {
+    ...round,
+    status: 'RECEIVED',
+    order: { orderedAt: at, lines: Map(), goods: nothing, freight: nothing, total: nothing },
+    receipt: { receivedAt: at, recordedBy, differences: Map() },
+  };
+}

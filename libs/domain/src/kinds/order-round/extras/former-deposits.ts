@@ -1,0 +1,36 @@
+// Empties can come back after their article has left the list, or if it was an article of an earlier round only.
+import { ifSet, lookUpFurther, type AssociationId, type EnterpriseId, type StreamState } from '@jointly/kernel';
+import { priceListStream } from '../../../framework/streams';
+import type { Extra } from '../events/extras';
+import { listPriceOf, type Article } from '../price-list/article';
+import { articlesOf, type PriceListLookups } from '../price-list/price-list';
+import { gotWithDeposit, listNearbyRounds } from '../rules/held-empties';
+import type { Round } from '../state';
+import { withExtras } from './articles';
+
+function asShelfGoods(article: Article): Extra {
+  const { code, name, unit, unitDecimals, taxRate, deposit, depositTaxRate } = article;
+  const unitPrice = listPriceOf(article).amount === '0' ? undefined : listPriceOf(article);
+  return { code, source: 'SHELF', name, unit, unitDecimals, taxRate, ...ifSet({ unitPrice, deposit, depositTaxRate }) };
+}
+
+interface Returned {
+  readonly association: AssociationId;
+  readonly member: EnterpriseId;
+  readonly code: string;
+}
+
+/** The article as it was when the member last paid a deposit on it. @throws LookupsMissing */
+export function findFormerArticle(
+  round: Round,
+  { association, member, code }: Returned,
+  known: Record<string, StreamState>,
+): Extra | undefined {
+  const last = listNearbyRounds(round, known).findLast(
+    (other) => other.number < round.number && gotWithDeposit(other, round, member, code).gt(0),
+  );
+  if (!last) return undefined;
+  const list = lookUpFurther(known, { priceList: priceListStream(association, last.priceListId) });
+  const article = withExtras(last, articlesOf(list as unknown as PriceListLookups)).get(code);
+  return article && asShelfGoods(article);
+}

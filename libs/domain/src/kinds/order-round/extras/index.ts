@@ -1,0 +1,6 @@
+export { AcceptRoundFigures, mostFiguresAtOnce } from './accepting';
+export { asArticle, sharesCharges, withExtras } from './articles';
+export * from './asking';
+export * from './figures';
+export * from './record-extra';
+export * from './skip-order';

@@ -1,0 +1,119 @@
+// Records goods at a price of their own, with the member that takes them, or corrects their figures.
+import { accept, Decimal, ifSet, refuse, type Command, type Refusal } from '@jointly/kernel';
+import { requiresRole } from '../../../authority';
+import { enterpriseStream } from '../../../framework/streams';
+import { didNotRecordInvoice } from '../commands/goods';
+import { handOutEvents, handOutRefusal, quantityRefusal, type Enterprises } from '../commands/hand-out';
+import { isNotBusy, isReceived, roundCommand, withRound, type RoundLookups } from '../commands/round-command';
+import type { RoundData, RoundEvent } from '../events';
+import { articlesOf } from '../price-list/price-list';
+import { refusal } from '../refusals';
+import { receivedOf, takenInAll } from '../rules/quantities';
+import { findLineToSign } from '../rules/slips';
+import type { Round } from '../state';
+import { articlesIn, asArticle } from './articles';
+import { withExtra } from './folds';
+import {
+  extraInput,
+  hasSameFigures,
+  isRaised,
+  missingFieldRefusal,
+  readExtra,
+  unfitRefusal,
+  type ExtraInput,
+} from './stated-extra';
+
+type Lookups = RoundLookups & Enterprises;
+type ExtraSet = RoundData<'RoundExtraSet'>;
+
+/** The most members that one correction asks again. */
+const mostAsked = 150;
+
+/** What arrived is at least what members take, unless the officer states it. */
+function receivedAfter(round: Round, code: string, { received, quantity = '0' }: ExtraInput): string {
+  if (received !== undefined) return received;
+  const asked = [...(round.asked?.values() ?? [])].map((lines) => lines.get(code)?.quantity ?? 0);
+  const taken = Decimal.sum(quantity, takenInAll(round).get(code) ?? 0, ...asked);
+  return quantity === '0' ? receivedOf(round, code) : Decimal.max(receivedOf(round, code), taken).toFixed();
+}
+
+function readChange(round: Round, input: ExtraInput, known: Lookups): ExtraSet {
+  const extra = readExtra(round, articlesOf(known), articlesIn(round, known), input);
+  const earlier = round.extras?.get(extra.code);
+  return {
+    roundId: round.roundId,
+    ...extra,
+    ...(extra.source === 'DELIVERY' && { received: receivedAfter(round, extra.code, input) }),
+    ...(earlier && !input.evidence && isRaised(round, earlier, extra) && { isRaised: true }),
+  };
+}
+
+function isUnchanged(round: Round, change: ExtraSet): boolean {
+  const earlier = round.extras?.get(change.code);
+  const hasSameCount = (change.received ?? '0') === receivedOf(round, change.code);
+  return !!earlier && hasSameFigures(earlier, change) && earlier.unitDecimals === change.unitDecimals && hasSameCount;
+}
+
+/** After a raise, goods that need a slip wait for their member again. Smaller ones are billed as unsigned. */
+function askAgain(round: Round, code: string, known: Lookups): RoundEvent[] {
+  const { roundId } = round;
+  return [...round.handOuts].flatMap(([enterpriseId, handedOut]): RoundEvent[] => {
+    const { quantity = '0' } = handedOut.get(code) ?? {};
+    const without = { ...round, handOuts: round.handOuts.set(enterpriseId, handedOut.delete(code)) };
+    if (!findLineToSign(without, articlesIn(round, known), enterpriseId, [{ article: code, quantity }])) return [];
+    const waiting = Decimal.sum(quantity, round.asked?.get(enterpriseId)?.get(code)?.quantity ?? 0).toFixed();
+    return [
+      { type: 'RoundGoodsHandedOut', data: { roundId, enterpriseId, lines: [{ article: code, quantity: '0' }] } },
+      { type: 'RoundTakingAsked', data: { roundId, enterpriseId, lines: [{ article: code, quantity: waiting }] } },
+    ];
+  });
+}
+
+function changeRefusal(round: Round, change: ExtraSet, command: Command<ExtraInput>, known: Lookups) {
+  const { code, source, received = '0' } = change;
+  const most = Decimal.max(1, received, takenInAll(round).get(code) ?? 0).toFixed();
+  const tooLarge = quantityRefusal({ article: code, quantity: most }, asArticle(change, round.currency), '');
+  const isRecounted = source === 'DELIVERY' && !isUnchanged(round, change);
+  return (
+    unfitRefusal(round, change) ??
+    (tooLarge && { ...tooLarge, field: received === most ? 'received' : 'unitPrice' }) ??
+    (isRecounted ? didNotRecordInvoice(round, command, known) : undefined)
+  );
+}
+
+/** The fields of the hand-out have other names here. */
+const inOwnFields = (refused: Refusal): Refusal => ({
+  ...refused,
+  ...ifSet({ field: refused.field?.split('.').at(-1)?.replace('members', 'quantity') }),
+});
+
+export const RecordRoundExtra = roundCommand<Lookups, typeof extraInput>({
+  type: 'RecordRoundExtra',
+  description:
+    'A coordinator or an inspector records goods at a price of their own, and what a member takes of them: a replacement, a crate, goods from the shelf, or leftovers at a lower price. The same figures name the same article again. Another person accepts the price and bills it. It takes two people.',
+  fields: extraInput,
+  lookups: ({ association, data }) => ({
+    ...withRound({ association, data }),
+    ...(data.enterpriseId && { [`enterprise:${data.enterpriseId}`]: enterpriseStream(association, data.enterpriseId) }),
+  }),
+  allowed: [requiresRole('COORDINATOR', 'INSPECTOR')],
+  rules: [isReceived, isNotBusy, (round, { data }, known) => missingFieldRefusal(round, articlesOf(known), data)],
+  decide(command, round, known) {
+    const { roundId, enterpriseId, quantity = '0', evidence, asksMember } = command.data;
+    const change = readChange(round, command.data, known);
+    const refused = changeRefusal(round, change, command, known);
+    if (refused) return refuse(refused);
+    const set: RoundEvent[] = isUnchanged(round, change) ? [] : [{ type: 'RoundExtraSet', data: change }];
+    const next = withExtra(round, change, command.actor);
+    if (!enterpriseId) {
+      const asking = change.isRaised ? askAgain(next, change.code, known) : [];
+      if (asking.length > 2 * mostAsked)
+        return refuse(refusal('SLIP_NEEDED', { code: change.code, name: change.name }));
+      return accept(...set, ...asking);
+    }
+    const members = [{ enterpriseId, lines: [{ article: change.code, quantity }] }];
+    const handOut = { roundId, members, isAdded: true, ...ifSet({ evidence, asksMember }) };
+    const unfit = handOutRefusal(next, { ...command, data: handOut }, known);
+    return unfit ? refuse(inOwnFields(unfit)) : accept(...set, ...handOutEvents(next, handOut, known));
+  },
+});

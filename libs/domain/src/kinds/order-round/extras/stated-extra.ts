@@ -1,0 +1,113 @@
+// Reads an article of the round from what an officer states.
+import { Type } from '@sinclair/typebox';
+import { isEqual, pick } from 'es-toolkit';
+import { Decimal, ifSet, inputRefusal, optional, quantityValueSchema, type Refusal } from '@jointly/kernel';
+import { unitPriceSchema } from '../../../framework/price';
+import { enterpriseIdSchema, shareSchema, textSchema, type FieldValues } from '../../../framework/schemas';
+import { moneyRefusal } from '../../../parts/amounts';
+import { evidenceSchema } from '../../../parts/evidence';
+import { extraFields, type Extra } from '../events/extras';
+import { articleCodeSchema } from '../price-list/article';
+import type { Articles } from '../price-list/price-list';
+import { refusal } from '../refusals';
+import { receivedOf } from '../rules/quantities';
+import { isOrderSkipped, type Round } from '../state';
+import { newExtraCode, sharesCharges } from './articles';
+
+export const extraInput = {
+  corrects: optional(
+    articleCodeSchema,
+    'An article of the round that was entered wrongly. State all its figures again.',
+  ),
+  source: extraFields.source,
+  basedOn: optional(
+    articleCodeSchema,
+    'The listed article that it is, at another price. It gives the unit, tax and deposit. Required for LEFTOVERS.',
+  ),
+  name: optional(textSchema(120), 'The name on members’ invoices. Required unless it is based on a listed article.'),
+  unit: optional(textSchema(20), 'Such as kg or piece. Required unless it is based on a listed article.'),
+  unitPrice: extraFields.unitPrice,
+  taxRate: optional(shareSchema, 'The rate of tax: "0.06" is 6 %. Absent for none.'),
+  deposit: optional(unitPriceSchema, 'The deposit on one unit. Members get it back for empties.'),
+  depositTaxRate: extraFields.depositTaxRate,
+  received: optional(quantityValueSchema, 'For DELIVERY: all that arrived. Absent for at least what members take.'),
+  enterpriseId: optional(enterpriseIdSchema, 'The member that takes some. It needs no basket.'),
+  quantity: optional(quantityValueSchema, 'What that member takes. It is added to what it has taken.'),
+  evidence: optional(evidenceSchema, 'The signed slip. With a raised price: the new slips of all who took it.'),
+  asksMember: optional(Type.Boolean(), 'True to ask the member for its yes where a slip is needed and missing.'),
+};
+export type ExtraInput = FieldValues<typeof extraInput>;
+
+const mostExtras = 100;
+
+const figuresOf = (extra: Omit<Extra, 'code'>) =>
+  pick(extra, ['source', 'basedOn', 'name', 'unit', 'unitPrice', 'taxRate', 'deposit', 'depositTaxRate']);
+
+export const hasSameFigures = (one: Extra, other: Omit<Extra, 'code'>): boolean =>
+  isEqual(figuresOf(one), figuresOf(other));
+
+function readFigures(listed: Articles, input: ExtraInput): Omit<Extra, 'code'> {
+  const { source, basedOn, unitPrice, quantity = '0', received = '0' } = input;
+  const base = listed.get(basedOn ?? '');
+  const { unit = '', taxRate = '0', deposit, depositTaxRate } = base ?? input;
+  const isWeighed = unit === 'kg' || [quantity, received].some((value) => !new Decimal(value).isInteger());
+  return {
+    source,
+    name: (input.name ?? base?.name ?? '').trim(),
+    unit: unit.trim(),
+    unitDecimals: base?.unitDecimals ?? (isWeighed ? 3 : 0),
+    taxRate,
+    ...ifSet({ basedOn, unitPrice, deposit, depositTaxRate: deposit && depositTaxRate }),
+  };
+}
+
+/** The article that the input corrects, or one of the round with the same figures, or else a new one. */
+export function readExtra(round: Round, listed: Articles, all: Articles, input: ExtraInput): Extra {
+  const figures = readFigures(listed, input);
+  const earlier = round.extras?.find((one) =>
+    input.corrects === undefined ? hasSameFigures(one, figures) : one.code === input.corrects,
+  );
+  const unitDecimals = Math.max(figures.unitDecimals, earlier?.unitDecimals ?? 0);
+  return { ...figures, unitDecimals, code: earlier?.code ?? newExtraCode(figures, all) };
+}
+
+export function missingFieldRefusal(round: Round, listed: Articles, input: ExtraInput): Refusal | undefined {
+  const { corrects, source, basedOn, name, unit, unitPrice, deposit, enterpriseId, quantity } = input;
+  if (corrects !== undefined && !round.extras?.has(corrects))
+    return refusal('ARTICLE_NOT_LISTED', { code: corrects, field: 'corrects' });
+  if (corrects !== undefined && enterpriseId) return inputRefusal('enterpriseId', 'must be left out of a correction');
+  if (basedOn !== undefined && !listed.has(basedOn))
+    return refusal('ARTICLE_NOT_LISTED', { code: basedOn, field: 'basedOn' });
+  const isMissing = {
+    basedOn: basedOn === undefined && source === 'LEFTOVERS',
+    name: basedOn === undefined && !name?.trim(),
+    unit: basedOn === undefined && !unit?.trim(),
+    unitPrice: !unitPrice && (basedOn !== undefined || !deposit),
+    enterpriseId: quantity !== undefined && !enterpriseId,
+    quantity: enterpriseId !== undefined && (quantity ?? '0') === '0',
+  };
+  const [field] = Object.entries(isMissing).find(([, value]) => value) ?? [];
+  if (field) return inputRefusal(field, 'must be given');
+  return moneyRefusal(round, unitPrice, 'unitPrice') ?? moneyRefusal(round, deposit, 'deposit');
+}
+
+/** The refusal for an article that this round can't have. */
+export function unfitRefusal(round: Round, { code, name, source, basedOn = '' }: Extra): Refusal | undefined {
+  if ((round.extras?.size ?? 0) >= mostExtras && !round.extras?.has(code))
+    return refusal('TOO_MANY_EXTRAS', { most: mostExtras });
+  if (source === 'DELIVERY') return isOrderSkipped(round) ? refusal('ORDER_SKIPPED', { field: 'source' }) : undefined;
+  if (source === 'LEFTOVERS' && receivedOf(round, basedOn) === '0') return refusal('NOT_RECEIVED', { name });
+  const isInvoiced = round.invoices.some(({ lines }) => lines.some(({ article }) => article === code));
+  return isInvoiced ? refusal('EXTRA_INVOICED', { name }) : undefined;
+}
+
+/** Whether a member could pay more for it than before, or for other goods. */
+export function isRaised(round: Round, before: Extra, after: Extra): boolean {
+  const costs = ({ unitPrice, taxRate, deposit, depositTaxRate = '0' }: Extra) => {
+    const price = Decimal.sum(1, taxRate).times(unitPrice?.amount ?? 0);
+    const withDeposit = price.plus(Decimal.sum(1, depositTaxRate).times(deposit?.amount ?? 0));
+    return [new Decimal(unitPrice?.amount ?? 0), price, withDeposit];
+  };
+  const getsCharges = after.source === 'DELIVERY' && !sharesCharges(round, before.code);
+  return getsCharges || costs(after).some((cost, at) => cost.gt(costs(before)[at] ?? 0));
+}
