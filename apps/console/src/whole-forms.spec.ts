@@ -14,7 +14,7 @@ const etb = (amount: string) => ({ amount, currency: 'ETB' });
 function sent(html: string): Record<string, unknown> {
   const form = new FormData();
   for (const [, name, value] of html.matchAll(/<input[^>]*? name="([^"]+)"[^>]*? value="([^"]*)"/g))
-    form.append(name!, value!.replaceAll('&amp;', '&'));
+    form.append(name!, value!.replaceAll('&quot;', '"').replaceAll('&amp;', '&'));
   for (const [, name, options] of html.matchAll(/<select name="([^"]+)"([^]*?)<\/select>/g))
     form.append(name!, /value="([^"]*)" selected/.exec(options!)?.[1] ?? '');
   return Object.fromEntries(splitIntoRequests(form)[0]!);
