@@ -1,5 +1,5 @@
 // What a person says about a list that was not understood, and what they are shown to decide by.
-import { uniq } from 'es-toolkit';
+import { intersection, sortBy } from 'es-toolkit';
 import { textIn, type Line, type Rows } from './cell';
 
 export interface ColumnChoice {
@@ -47,19 +47,30 @@ export function corrected(rows: Rows, { cells = [] }: ListChoices, prefix = ''):
   return result;
 }
 
-const mostColumns = 60;
+/** The API takes no more choices, and no column beyond ZZ. */
+const [mostColumns, widest] = [60, 702];
 
-/** The columns that have a heading or content, each with its first values. */
+function firstValues(lines: readonly Line[], index: number): string[] {
+  const values = new Set<string>();
+  for (const { cells } of lines) {
+    if (textIn(cells[index])) values.add(textIn(cells[index]).slice(0, 60));
+    if (values.size === 3) break;
+  }
+  return [...values];
+}
+
+/** The columns that have a heading or content, each with its first values. Of too many, the used and the filled ones. */
 export function describeColumns(
   { heading, lines }: { readonly heading: Line; readonly lines: readonly Line[] },
   meaningOf: (index: number) => string | undefined,
 ): ListColumn[] {
-  const first = lines.slice(0, 200);
-  const textAt = ({ cells }: Line, index: number): string => textIn(cells[index]).slice(0, 60);
-  return Array.from({ length: mostColumns }, (_, index) => ({
+  const width = lines.reduce((most, { cells }) => Math.max(most, cells.length), heading.cells.length);
+  const all = Array.from({ length: Math.min(width, widest) }, (_, index) => ({
     column: columnName(index),
-    heading: textAt(heading, index),
-    examples: uniq(first.map((line) => textAt(line, index)).filter(Boolean)).slice(0, 3),
+    heading: textIn(heading.cells[index]).slice(0, 60),
+    examples: firstValues(lines, index),
     meaning: meaningOf(index) ?? 'none',
   })).filter(({ heading: text, examples }) => text !== '' || examples.length > 0);
+  const rank = ({ meaning, examples }: ListColumn) => (meaning === 'none' ? (examples.length > 0 ? 1 : 2) : 0);
+  return intersection(all, sortBy(all, [rank]).slice(0, mostColumns));
 }

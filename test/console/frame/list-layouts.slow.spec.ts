@@ -79,6 +79,23 @@ test('A person confirms the layout of a list once, and sees each kind of row', a
     expect(await text()).toContain('Village or town from “Remark”');
   });
 
+  await step('takes one value for all rows, remembers it, and forgets it when it is emptied', async () => {
+    const list = ['Name;Price excl. VAT;VAT', 'Milk;1.10;7%'];
+    const unit = page.getByLabel('Unit for all rows');
+    const saved = () => page.getByRole('table', { name: 'Rows as they will be saved' }).innerText();
+    await bring('rounds/import', ...list);
+    await unit.fill('crock');
+    await confirmColumns(page);
+    await send(page, 'Import price list');
+    await bring('rounds/import', ...list);
+    expect(await text()).toContain('Unit is “crock” in all rows');
+    expect([await saved(), await buttons('Import price list')]).toEqual([expect.stringContaining('crock'), 1]);
+    await page.getByText('Change the columns').click();
+    await unit.fill('');
+    await confirmColumns(page);
+    expect(await text()).not.toContain('crock');
+  });
+
   await step('shows above the button one row of each shape of a long list, also of its last row', async () => {
     const rows = Array.from({ length: 200 }, (_, row) => `2025-12-23;Payer ${row};${row + 1}.00`);
     await bring('money/bank', 'Date;Text;Amount', ...rows, '2025-12-24;Rent;-30.00');

@@ -77,6 +77,22 @@ describe('Unused columns', () => {
   });
 });
 
+describe('The columns that a person is shown', () => {
+  it('include a used one far to the right, and the cells of one that is filled only far below', async () => {
+    const [gap, rows] = [';x'.repeat(70), Array.from({ length: 300 }, () => 'Ada;')];
+    const { columns } = await reading([`Name;Note${gap};Balance`, ...[...rows, 'Bo;late'].map((row) => `${row}${gap};5`)].join('\n'));
+    expect(columns).toHaveLength(60);
+    expect([columns[1], columns.at(-1)]).toMatchObject([{ examples: ['late'] }, { column: 'BU', meaning: 'balance' }]);
+  });
+});
+
+describe('A further table with other headings', () => {
+  it('is named and not read if two of its columns have one meaning, since no answer would reach it', async () => {
+    const { rows, notes, questions } = await reading('Name;Balance\nAda;5\nName;Open;Arrears\nBo;6;7');
+    expect([rows.length, notes.map(({ code }) => code), questions]).toEqual([1, ['OTHER_TABLE'], []]);
+  });
+});
+
 describe('The shape of a row', () => {
   it('follows from how its cells are written, and not from names or digits', async () => {
     const { rows } = await reading('Name;Balance\nAda;45.00\nBo Mill;1,200.50\nCy;-3.00\nDi;4.00 CR\nEd;7.10 CR');

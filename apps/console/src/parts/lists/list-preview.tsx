@@ -82,7 +82,7 @@ export function ListPreview<Value>({
       <Remarks of={list} />
       <Mapping of={list} />
       <Questions of={list} />
-      <Rows group="WAITING" rows={withStatus('WAITING')} said={said} pageSize={10} />
+      <Rows group="WAITING" rows={withStatus('WAITING')} said={said} pageSize={5} />
       <Rows
         group="WRONG"
         rows={wrong}
