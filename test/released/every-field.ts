@@ -73,6 +73,7 @@ function selected(
 /** Arguments whose names mean something else in other fields. */
 const givenByField: Readonly<Record<string, Given>> = {
   contractCorrection: { prices: '["3"]' },
+  knownArticles: { supplierId: '"supplier_1"' },
   tariffDifferences: { tariffId: '"tariff_1"', basis: 'HOUR', member: '"30"', nonMember: '"40"', minimumCharge: '"0"' },
 };
 

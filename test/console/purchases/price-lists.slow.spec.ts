@@ -28,8 +28,8 @@ test('A coordinator says what the prices of a list are for, and sees what is sto
     await page.getByLabel('One kilogram').last().check();
     await page.getByLabel('Yes, take the tax off').check();
     await page.getByRole('button', { name: 'Update preview' }).first().click();
-    expect(await text()).toMatch(/jar\s+5.00 ETB\s+6 × jar\s+30.00 ETB\s+10%/);
-    expect(await text()).toMatch(/2.00 ETB\s+25 × kg\s+50.00 ETB/);
+    expect(await text()).toMatch(/jar\s+5.00\s+6 × jar\s+30.00\s+10%/);
+    expect(await text()).toMatch(/2.00\s+25 × kg\s+50.00/);
     await send(page, 'Import price list');
     expect(await text()).toMatch(/Honey[^]*5.00[^]*Oats[^]*2.00/);
   });
@@ -37,7 +37,7 @@ test('A coordinator says what the prices of a list are for, and sees what is sto
   await step('reads the next list by the same answers, and asks about a number with another name', async () => {
     await bring('1;Forest honey;jar;6;39.60;10', '2;Oats;25 kg;;2.20;10');
     expect(await text()).toContain('Number 1 was “Honey” in the last list, and is now “Forest honey”.');
-    expect(await text()).toMatch(/6.00 ETB\s+6 × jar/);
+    expect(await text()).toMatch(/6.00\s+6 × jar/);
     await page.getByLabel('It is the same article').check();
     await page.getByRole('button', { name: 'Update preview' }).first().click();
     await send(page, 'Import price list');

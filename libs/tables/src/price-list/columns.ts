@@ -29,7 +29,7 @@ const deciding =
     const meanings = new Meanings();
     for (const [meaning, indexes = []] of Object.entries(table.columns)) meanings.setAll(indexes, meaning as Meaning);
     for (const decide of steps) decide(table, meanings);
-    return Object.fromEntries([...new Set(meanings.values())].map((meaning) => [meaning, meanings.of(meaning)]));
+    return Object.fromEntries(uniq([...meanings.values()]).map((meaning) => [meaning, meanings.of(meaning)]));
   };
 
 export const decideColumns = deciding(takeProposed, decideNames, decideUnit, decidePrices, decideTiers, keepOnePrice);
@@ -59,7 +59,7 @@ function takeProposed(table: PriceTable, meanings: Meanings): void {
     if (meanings.of(meaning).length === 0) meanings.setAll(fitting, meaning);
   }
   // "Pieces per box" is the case. "Seeds per pack" and "Per tray" are neither the case nor what the price is for.
-  for (const index of new Set([...meanings.of('pack', 'priceUnit'), ...(table.proposed.priceUnit ?? [])])) {
+  for (const index of uniq([...meanings.of('pack', 'priceUnit'), ...(table.proposed.priceUnit ?? [])])) {
     const heading = ` ${wordsOf(table.headingOf(index))}`;
     const isKnown = meanings.get(index) === 'pack' && !table.proposed.pack?.includes(index);
     if (isKnown || !pricedPer.test(heading) || mentions(heading, 'price')) continue;
