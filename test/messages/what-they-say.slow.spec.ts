@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { openDatabase } from '@jointly/sqlite';
 import { segmentsOf } from '@jointly/messages';
 import { moveClock, proposals, verdict } from '../harness/client';
-import { agreed } from '../scenes/mill';
+import { agreed, millPrices } from '../scenes/mill';
 import { SpawnedServer } from '../harness/spawned-server';
 import { step } from '../harness/story';
 import { birr, evidence, found, kg, opening, type Village } from '../scenes/village';
@@ -206,6 +206,18 @@ test('Members get messages about a purchase and an order round', async () => {
       await overnight('04-04', call, 'White flour: 4 bags; Salt: 10 pieces.', [mail]);
       const move = () => coordinator.does('changeRoundCollection', { roundId, pickUp: 'Mill yard, Saturday morning' });
       await overnight('04-06', move, 'has changed. Please collect yours: Mill yard, Saturday morning.');
+      const reprice = async () => {
+        await agreed(village, millPrices.replace('5.00', '6.00'));
+        await coordinator.does('takeNewerPrices', { roundId, version: 2 });
+      };
+      await overnight('04-07', reprice, 'Salt now costs 6.00 ETB, not 5.00 ETB. It is ordered only if you say yes.', [
+        mail,
+      ]);
+      const restore = async () => {
+        await agreed(village);
+        await coordinator.does('takeNewerPrices', { roundId, version: 3 });
+      };
+      await overnight('04-08', restore, 'Salt is back in your basket, at 5.00 ETB.', [mail]);
       await overnight('04-11', () => Promise.resolve(), 'Place the order with the supplier', [coordinatorsMail]);
       await overnight('04-12', () => coordinator.does('placeRoundOrder', { roundId }), 'We have ordered');
     });

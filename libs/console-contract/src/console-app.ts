@@ -50,6 +50,7 @@ export interface MessageInput {
   }[];
 }
 
+type Offer = { readonly name: string; readonly price: Readonly<Record<'amount' | 'currency', string>> };
 type Quantity = Readonly<Record<'value' | 'unit', string>>;
 
 /** Something that has happened to a member, and that no message has told the person yet. */
@@ -63,7 +64,7 @@ export interface News {
     | ('SALE_MOVED' | 'MEETING_MOVED' | 'QUESTION_EDITED' | 'REGISTRATION_MOVED' | 'NOTICE_DISMISSED')
     | ('ORDER_ADDED' | 'ORDER_REMOVED' | 'ORDER_CORRECTED' | 'ORDER_OF_LEFTOVERS')
     | ('PLACE_NEEDED' | 'PLACE_CHANGED' | 'PLACE_REMOVED')
-    | ('AGENDA_CHANGED' | 'PROXY_ENDED')
+    | ('AGENDA_CHANGED' | 'PROXY_ENDED' | 'PRICES_CHANGED')
     | ('SALE_TERMS_CORRECTED' | 'DELIVERY_CORRECTED' | 'DELIVERY_REMOVED')
     | ('STATUTES_EDITED' | 'SIGN_AGAIN' | 'SHARES_CORRECTED')
     | ('CONTRACTED' | 'CREDITED' | 'PAID_OUT' | 'MARK_VALID' | 'MARK_SUSPENDED' | 'MARK_REVOKED' | 'MARK_WITHDRAWN')
@@ -76,6 +77,12 @@ export interface News {
   readonly place?: string | null;
   /** The goods that were cut, weighed or handed out, beside what was ordered. */
   readonly cuts?: readonly { readonly name: string; readonly ordered: Quantity; readonly gets: Quantity }[];
+  /** The lines of a basket that newer prices have changed. */
+  readonly repriced?: readonly {
+    readonly outcome: 'CHEAPER' | 'RESTORED' | 'DEARER' | 'REPLACED' | 'RESIZED' | 'WITHDRAWN';
+    readonly before: Offer;
+    readonly after: Offer;
+  }[];
   /** The lines of an order by phone. */
   readonly goods?: readonly { readonly name: string; readonly quantity: Quantity }[];
   readonly amount?: Readonly<Record<'amount' | 'currency', string>>;

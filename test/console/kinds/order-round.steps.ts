@@ -57,7 +57,7 @@ export async function changeSingleArticles(coordinator: Page, approver: Page): P
     await coordinator.getByLabel(label).first().fill(value);
   await confirmShopPrice(coordinator, 'Send for approval');
   await change('Spice 0');
-  await send(coordinator, 'Withdraw this article');
+  await send(coordinator, 'Withdraw this article, or mark it as sold out');
   await link(coordinator, 'Order rounds').click();
   expect(await text(coordinator)).toContain('Newer prices are waiting for approval');
   await approver.goto(agreement);

@@ -60,6 +60,8 @@ export const buying: Area = {
   SetRoundPlaces: sentAgain(),
   ChooseRoundPlace: sentAgain('AssignRoundPlace'),
   AssignRoundPlace: sentAgain(),
+  TakeNewerPrices: sentAgain('ProposeSupplyTerms'),
+  AnswerNewPrices: by('SetBasket', 'CorrectBasket'),
   SetBasket: sentAgain('CorrectBasket', 'MoveRoundBasket'),
   CorrectBasket: sentAgain(),
   MoveRoundBasket: sentAgain(),

@@ -11,6 +11,7 @@ import { otherPapers } from './round-papers';
 import { assignPlace, choosePlaces } from './round-places';
 import { repeatForSomeWeeks } from './round-repeating';
 import { extrasAfterBilling, sellFromShelfOnly, withExtras } from './round-extras';
+import { articlesIn, changePrices } from './round-prices';
 import { afterBilling, afterReceipt, handOut, invoiceAndBill, receive, roundOf } from './round-settling';
 
 const articles = [
@@ -49,7 +50,8 @@ function dropYeast(play: Play): void {
   const [proposal, approval] = deeds.slice(-2);
   if (proposal?.type !== domain.ProposeSupplyTerms.type || approval?.type !== domain.ApproveSupplyTerms.type) return;
   const proposed = proposal.data as { priceListId: string };
-  const priceListId = importList(play, articles, bookField(proposed.priceListId));
+  const others = [...articlesIn(play, proposed.priceListId).delete(yeast.code).values()];
+  const priceListId = importList(play, others, bookField(proposed.priceListId));
   play.officer(domain.ProposeSupplyTerms, { ...proposed, priceListId } as never);
 }
 
@@ -89,6 +91,7 @@ function repeat(play: Play, roundId: string): void {
 }
 
 const whileOpen: Detours = {
+  'the round takes a newer list': changePrices,
   'a member leaves the association': leave,
   'it is called off': ending((play, roundId) => play.officer(domain.CancelOrderRound, { roundId, reason })),
   'nothing is ordered, and a member buys from the shelf': ending(sellFromShelfOnly),

@@ -598,6 +598,13 @@ export const forms = {
     { name: 'markId', type: 'ID', isRequired: true },
     { name: 'reply', type: 'String', isRequired: true },
   ] as Fields,
+  answerNewPrices: [
+    { name: 'accepts', type: 'String', isRequired: true, isList: true },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'roundId', type: 'ID', isRequired: true },
+    { name: 'version', type: 'Int', isRequired: true },
+  ] as Fields,
   answerRoundTaking: [
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
@@ -1692,6 +1699,7 @@ export const forms = {
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'lines', type: 'BasketLineInput', isRequired: true, isList: true, fields: BasketLineInput },
     { name: 'roundId', type: 'ID', isRequired: true },
+    { name: 'version', type: 'Int' },
   ] as Fields,
   recordRelation: [
     { name: 'consortiumId', type: 'ID', isRequired: true },
@@ -2063,11 +2071,13 @@ export const forms = {
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'lines', type: 'BasketLineInput', isRequired: true, isList: true, fields: BasketLineInput },
     { name: 'roundId', type: 'ID', isRequired: true },
+    { name: 'version', type: 'Int' },
   ] as Fields,
   setBaskets: [
     { name: 'baskets', type: 'ListedBasketInput', isRequired: true, isList: true, fields: ListedBasketInput },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'roundId', type: 'ID', isRequired: true },
+    { name: 'version', type: 'Int' },
   ] as Fields,
   setBuyerDetails: [
     { name: 'address', type: 'String' },
@@ -2166,6 +2176,10 @@ export const forms = {
   ] as Fields,
   stopRepeatingRounds: [
     { name: 'agreementId', type: 'ID', isRequired: true },
+  ] as Fields,
+  takeNewerPrices: [
+    { name: 'roundId', type: 'ID', isRequired: true },
+    { name: 'version', type: 'Int', isRequired: true },
   ] as Fields,
   transferShare: [
     { name: 'assetId', type: 'ID', isRequired: true },

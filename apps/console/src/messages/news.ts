@@ -1,5 +1,6 @@
 // Says what has happened to a member.
 import type { MessageInput, News } from '@jointly/console-contract';
+import { priced } from '../parts/money/amounts';
 import type { MemberVisit } from '../visit';
 import { withFullStop, type Paragraph } from './letter';
 
@@ -99,6 +100,18 @@ function moreAbout({ t, format }: MemberVisit, news: News, withAmounts: boolean)
       return { sentences: [place && withFullStop(t('message.collectAt', { place }))] };
     case 'PLACE_REMOVED':
       return { sentences: [place && t('message.placeRemoved', { place })] };
+    case 'PRICES_CHANGED': {
+      const [first, ...others] = (withAmounts ? (news.repriced ?? []) : []).map(({ outcome, before, after }) =>
+        t(`message.repriced.${outcome}`, {
+          name: before.name,
+          newName: after.name,
+          before: `${format.exact(priced(before.price))} ${before.price.currency}`,
+          after: `${format.exact(priced(after.price))} ${after.price.currency}`,
+          isSamePrice: String(Number(after.price.amount) === Number(before.price.amount)),
+        }),
+      );
+      return { sentences: [first], details: others };
+    }
     case 'COLLECTION_CHANGED': {
       const day = news.at && t('message.goodsExpected', { time: format.dayAndTime(news.at) });
       return { sentences: [day && withFullStop(day), place && withFullStop(t('message.collectAt', { place }))] };

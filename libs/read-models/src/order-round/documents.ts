@@ -187,6 +187,8 @@ export interface AnswerDocument extends Listed {
   readonly enterpriseId: EnterpriseId;
   readonly status: 'FILLED' | 'EMPTY' | 'LEFT_OUT';
   readonly leftOutReason?: SealedAt;
+  /** Set if the basket last changed because the round took this version. */
+  readonly repriced?: { readonly version: number; readonly at: Instant };
   /** Set if a basket was moved to the member or away from it. */
   readonly mended?: { readonly how: 'ADDED' | 'REMOVED' | 'CORRECTED'; readonly at: Instant };
 }

@@ -23,7 +23,7 @@ const update = ({ stream }: Recorded<RoundEvent>, { rounds }: RoundTables, chang
 function storeAnswer(
   event: Recorded<RoundEvent> & { readonly data: { readonly enterpriseId: EnterpriseId } },
   { rounds, answers }: RoundTables,
-  answer: Pick<AnswerDocument, 'status' | 'leftOutReason' | 'mended'>,
+  answer: Pick<AnswerDocument, 'status' | 'leftOutReason' | 'mended' | 'repriced'>,
 ): void {
   const { id: roundId, agreementId, since } = rounds.getOrThrow(parseStreamId(event.stream).id);
   const { enterpriseId } = event.data;
@@ -43,6 +43,19 @@ function setBasket(event: Event<'BasketSet'>, tables: RoundTables): void {
     status: event.data.lines.length > 0 ? 'FILLED' : 'EMPTY',
     ...(orderedAt && { mended: { how: 'REMOVED', at: event.occurredAt } }),
   });
+}
+
+function repriceBasket(event: Event<'BasketRepriced'>, tables: RoundTables): void {
+  const { version } = tables.rounds.getOrThrow(event.data.roundId);
+  const status = event.data.lines.length > 0 ? 'FILLED' : 'EMPTY';
+  storeAnswer(event, tables, { status, repriced: { version, at: event.occurredAt } });
+}
+
+function takeNewerPrices({ data }: Event<'RoundPricesChanged'>, { rounds }: RoundTables): void {
+  const { roundId, repriced: _members, progress: step, ...prices } = data;
+  const { unprovenArticles: _former, ...round } = rounds.getOrThrow(roundId);
+  const progress = prices.terms.minimumOrder?.minor ? (step ?? round.progress) : null;
+  rounds.put(roundId, { ...round, ...prices, progress });
 }
 
 function moveBasket(event: Event<'BasketMoved'>, tables: RoundTables): void {
@@ -123,6 +136,8 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
   BasketSet: setBasket,
   BasketCorrected: (event, tables) =>
     storeAnswer(event, tables, { status: 'FILLED', mended: { how: 'CORRECTED', at: event.occurredAt } }),
+  RoundPricesChanged: takeNewerPrices,
+  BasketRepriced: repriceBasket,
   BasketDropped: (event, tables) => storeAnswer(event, tables, { status: 'EMPTY' }),
   BasketLeftOut: (event, tables) =>
     storeAnswer(event, tables, { status: 'LEFT_OUT', leftOutReason: dataWithSealPlaces(event).reason }),

@@ -60,6 +60,8 @@ const laterActions = new Set([
   'recordRoundExtra',
   'skipRoundOrder',
   'withdrawRoundTaking',
+  'takeNewerPrices',
+  'answerNewPrices',
 ]);
 
 export const inReleasedOrder = (actions: readonly ViewerAction[]): ViewerAction[] =>

@@ -13,6 +13,7 @@ import { isReminderHeldBack } from './held-back';
 import { newsOfPurchaseQuality, newsOfSaleQuality, newsOfSalesRules } from './news/edited-terms';
 import { newsOfMarks } from './news/marks';
 import { newsOfPlaces } from './news/places';
+import { newsOfRoundPrices } from './news/round-prices';
 import { newsOfPhoneOrders } from './news/phone-orders';
 import { newsOfDismissedNotices, newsOfInvoices, newsOfPayments } from './news/money';
 import type { FoundNews } from '../joint-actions/news';
@@ -57,6 +58,7 @@ const joinKey = (...parts: readonly (string | false | null | undefined)[]): stri
 /** Orders by phone come first, since silence makes them binding and a short message names only the first things. */
 const newsFinders = [
   newsOfPhoneOrders,
+  newsOfRoundPrices,
   newsOfMendedOrders,
   newsOfMovedBaskets,
   newsOfPurchases,

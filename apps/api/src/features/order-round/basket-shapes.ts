@@ -4,6 +4,7 @@ import { articleSchema, collectionPlaceSchema, idSchema, memberIdSchema, unitPri
 import { described, enumSchema, moneySchema, nullable, quantityValueSchema } from '@jointly/kernel';
 import { defineDocument, sealedText } from '@jointly/read-models';
 import { userErrorShape } from '../../core/graphql/types/mutation-payload';
+import { lineChangeShape } from './line-changes';
 
 /** What is billed to one member, or to all. */
 export const sumFields = {
@@ -83,6 +84,10 @@ export const basketShape = defineDocument('Basket', 'A member’s part in an ord
     'Where the member collects, as chosen in this round or an earlier one. Null if it has not chosen, or if the round has one place.',
   ),
   removedPlace: nullable(Type.String(), 'The name of the place that the member chose, if the round no longer has it.'),
+  priceChanges: described(
+    Type.Array(lineChangeShape),
+    'What newer prices did to it since the member last answered. Lines that don’t count are not among `lines`.',
+  ),
   paperWaits: described(Type.Boolean(), 'Whether a basket on paper waits for a second person.'),
   leftOutReason: nullable(sealedText, 'Why the basket is not in the order. Null if it was not left out.'),
   credit: nullable(

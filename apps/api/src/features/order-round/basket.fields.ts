@@ -18,6 +18,7 @@ import type { Viewer } from '../../core/rights/viewer';
 import { BasketsArgs, LinesArgs } from './round.args';
 import { basketDraftShape, basketShape } from './basket-shapes';
 import { basketContents, basketStatus, draftBasket, shownSums } from './basket-view';
+import { loadLineChanges } from './line-changes';
 import { nothingAhead, paidAheadIn } from './paid-ahead';
 import { isAtAskedPlace, loadPlaces, rankOfPlace } from './places';
 import { loadRound, pageOfAll, seesBaskets, type LoadedRound } from './reading';
@@ -42,6 +43,7 @@ async function shownBaskets(loaded: LoadedRound, members: readonly EnterpriseId[
       status: basketStatus(basket),
       ...content,
       ...placeOf(enterpriseId),
+      priceChanges: await loadLineChanges(loaded, basket, models),
       paperWaits: withPaper.has(enterpriseId),
       ...ahead,
       number: (viewer.seesTotals && basket?.number) || null,

@@ -1,7 +1,15 @@
 // How a price list differs from the one that it replaces, by the codes of their articles.
 import { Type, type Static } from '@sinclair/typebox';
 import { omit, sortBy, uniq } from 'es-toolkit';
-import { agreementIdOf, bookOf, articleSchema, idSchema, listPriceOf, type Article } from '@jointly/domain';
+import {
+  agreementIdOf,
+  bookOf,
+  articleSchema,
+  idSchema,
+  listPriceOf,
+  type Article,
+  type Articles,
+} from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { canonicalJson, Decimal, described, enumSchema, nullable } from '@jointly/kernel';
 import { defineDocument, orderRounds, priceListShape, type PriceListDocument } from '@jointly/read-models';
@@ -38,17 +46,32 @@ function kindOfChange(before: Article | null, after: Article | null): ChangeKind
   return isSame ? undefined : 'CHANGED';
 }
 
+export const compareLists = (oldArticles: Articles | undefined, newArticles: Articles) =>
+  uniq([...newArticles.keys(), ...(oldArticles?.keys() ?? [])]).flatMap((code) => {
+    const [before, after] = [oldArticles?.get(code) ?? null, newArticles.get(code) ?? null];
+    const kind = kindOfChange(before, after);
+    return kind ? { kind, before, after } : [];
+  });
+
+export const changeCountFields = Object.fromEntries(
+  changeKinds.map((kind) => [
+    kind.toLowerCase(),
+    described(Type.Integer(), `The number of articles with the change ${kind}.`),
+  ]),
+);
+
+export const countChanges = (changes: readonly { readonly kind: ChangeKind }[]) =>
+  Object.fromEntries(
+    changeKinds.map((kind) => [kind.toLowerCase(), changes.filter((one) => one.kind === kind).length]),
+  );
+
 /** How a list differs from the one that it replaces. Higher prices come first. */
 export async function findListChanges(id: string, models: ReadModels) {
   const [list] = (await models.orderRounds.priceListsById([id])) as [PriceListDocument];
   const { replaced } = await versionsFor(list, models);
   const newArticles = await loadArticles(id, models);
   const oldArticles = replaced && (await loadArticles(replaced.priceListId, models));
-  const changes = uniq([...newArticles.keys(), ...(oldArticles?.keys() ?? [])]).flatMap((code) => {
-    const [before, after] = [oldArticles?.get(code) ?? null, newArticles.get(code) ?? null];
-    const kind = kindOfChange(before, after);
-    return kind ? { kind, before, after } : [];
-  });
+  const changes = compareLists(oldArticles, newArticles);
   return {
     list,
     replaced,
@@ -81,12 +104,7 @@ const listChangesShape = defineDocument('PriceListChanges', 'How a price list di
     idSchema,
     'The list that it replaces. Null for a supplier’s first list, whose articles are all new.',
   ),
-  ...Object.fromEntries(
-    changeKinds.map((kind) => [
-      kind.toLowerCase(),
-      described(Type.Integer(), `The number of articles with the change ${kind}.`),
-    ]),
-  ),
+  ...changeCountFields,
   roundId: nullable(
     idSchema,
     'The last round that was ordered from the supplier. Null if there is none that the viewer may see.',
@@ -102,9 +120,6 @@ export const listChanges = defineField(priceListShape, 'changes', {
   waitsFor: [orderRounds],
   async answer(viewer, { id }, models) {
     const { list, replaced, changes } = await findListChanges(id, models);
-    const counts = changeKinds.map(
-      (kind) => [kind.toLowerCase(), changes.filter((one) => one.kind === kind).length] as const,
-    );
     const only = { agreement: agreementIdOf(list.supplierId, bookOf(id)), phase: ['ORDERED', 'RECEIVED', 'BILLED'] };
     const [lastRound] = (await models.orderRounds.rounds({ first: 1 }, only)).entries;
     const ordered = lastRound && (await findOrderedLines(lastRound.id, viewer, models));
@@ -113,7 +128,7 @@ export const listChanges = defineField(priceListShape, 'changes', {
       ordered && old ? await priceByLists([old, list], ordered, models) : [];
     return {
       priceListId: old?.id ?? null,
-      ...Object.fromEntries(counts),
+      ...countChanges(changes),
       roundId: ordered ? lastRound.id : null,
       lastOrderBefore,
       lastOrderAfter,

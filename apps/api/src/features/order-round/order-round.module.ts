@@ -19,6 +19,7 @@ import * as takingsFields from './takings.fields';
 import { roundKind } from './kind';
 import * as listChangesFields from './list-changes.fields';
 import * as nextRoundFields from './next-round.fields';
+import * as newerPricesFields from './newer-prices.fields';
 import * as nextStepFields from './next-step.fields';
 import * as orderFields from './order.fields';
 import * as papersFields from './papers.fields';
@@ -48,6 +49,7 @@ import { PapersModule } from '../papers/papers.module';
       takingsFields,
       listChangesFields,
       nextRoundFields,
+      newerPricesFields,
       nextStepFields,
       orderFields,
       papersFields,

@@ -48,7 +48,9 @@ export async function paidAheadIn(round: Round, models: ReadModels) {
   const earlier = await loadEarlierRounds(round, models);
   return async (member: EnterpriseId, limit: Money) => {
     const { state } = await models.load<AccountState>(accountStream(models.association, member, bookOf(round.roundId)));
-    const [action, waived] = [actionOf(round.roundId), round.waivers?.get(member) ?? 0];
+    const action = actionOf(round.roundId);
+    // Newer prices may have made the basket cheaper than its waiver.
+    const waived = Math.min(limit.minor, round.waivers?.get(member) ?? 0);
     const inUse = creditInUse(state, member, earlier);
     return {
       credit: money(creditForAction(state, action) - inUse, round.currency),

@@ -1,11 +1,23 @@
-// What a corrected basket changes in the order. It depends on the price list, which the round's state does not contain.
-import { CorrectBasket, listOrderChanges, type BasketCorrection, type FieldChange } from '@jointly/domain';
+// What a corrected basket or an answer to new prices changes. It depends on price lists, which the round's state does not contain.
+import {
+  AnswerNewPrices,
+  CorrectBasket,
+  listAnswerChanges,
+  listIdsIn,
+  listOrderChanges,
+  type BasketCorrection,
+  type FieldChange,
+  type PriceAnswer,
+} from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { parseStreamId, type RecordedEvent } from '@jointly/kernel';
+import { loadLists } from './line-changes';
 import { loadRound } from './reading';
 
 export async function proposedOrder({ data, stream }: RecordedEvent, models: ReadModels): Promise<FieldChange[]> {
-  if (data['command'] !== CorrectBasket.type) return [];
+  if (data['command'] !== CorrectBasket.type && data['command'] !== AnswerNewPrices.type) return [];
   const { round, articles } = await loadRound(parseStreamId(stream).id, models);
+  if (data['command'] === AnswerNewPrices.type)
+    return listAnswerChanges(round, await loadLists(listIdsIn(round), models), data['said'] as unknown as PriceAnswer);
   return listOrderChanges(round, articles, data['said'] as unknown as BasketCorrection);
 }

@@ -75,9 +75,15 @@ const searchedTextOf = oncePerState(({ code, aliases = [], name, section = '' }:
 );
 
 /** Each word of the search has to occur in the article's code, name or section, in any order. */
-export function articlePage(articles: Articles, { search, section, ...page }: ArticlesArgs): Connection<Article> {
+export function articlePage(
+  articles: Articles,
+  { search, section, codes, ...page }: ArticlesArgs,
+): Connection<Article> {
   const words = search?.split(/\s+/).slice(0, 5).map(plain) ?? [];
+  const named = codes && new Set(codes);
   const fits = (article: Article): boolean =>
-    (!section || article.section === section) && words.every((word) => searchedTextOf(article).includes(word));
+    (!named || named.has(article.code)) &&
+    (!section || article.section === section) &&
+    words.every((word) => searchedTextOf(article).includes(word));
   return pageOfAll([...articles.values()].filter(fits), page);
 }

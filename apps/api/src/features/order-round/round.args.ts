@@ -18,6 +18,10 @@ export class ArticlesArgs extends PageArgs {
 
   @SearchArg('Only those of this section.')
   section?: string | null;
+
+  @OptionalArg([String], 'Only those with one of these codes, 100 at most.')
+  @AtMost(100)
+  codes?: string[] | null;
 }
 
 export class CodeArgs {

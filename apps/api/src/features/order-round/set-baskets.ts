@@ -9,6 +9,7 @@ import {
   objectSchema,
   membersRefusal,
   SetBasket,
+  shownVersionField,
 } from '@jointly/domain';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
 import { described, named, optional } from '@jointly/kernel';
@@ -30,6 +31,7 @@ const input = objectSchema({
   roundId: described(idSchema, 'The round, as `orderRounds` lists it.'),
   baskets: described(nonEmptyListSchema(listedBasket, 100), 'The baskets, 100 at most.'),
   evidence: optional(evidenceSchema, 'The signed list. A leader who acts for all these members needs none.'),
+  ...shownVersionField,
 });
 
 export const SetBaskets = {

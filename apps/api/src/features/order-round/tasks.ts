@@ -1,5 +1,12 @@
 // What officers and members have to do in order rounds.
-import { AnswerRoundTaking, orderRound, SetBasket, standingPapers } from '@jointly/domain';
+import {
+  AnswerNewPrices,
+  AnswerRoundTaking,
+  linesAwaitingYes,
+  orderRound,
+  SetBasket,
+  standingPapers,
+} from '@jointly/domain';
 import { flatMapAsync } from 'es-toolkit';
 import { idsOf } from '@jointly/kernel';
 import { hasRoleOrOfficeAnywhere, reachOfOffices } from '../../core/rights/offices';
@@ -60,6 +67,21 @@ export const findTakingsToConfirm: FindTasks = ({ own, models }) =>
       return round.asked?.has(enterpriseId) ? [task] : [];
     });
   });
+
+/** A member can answer until the order, which may be placed from the deadline on. */
+export const findPricesToAnswer: FindTasks = async ({ own, models }) => {
+  if (own.length === 0) return [];
+  const { entries } = await models.orderRounds.rounds(wholeList, { phase: ['OPEN', 'CLOSED'] });
+  return flatMapAsync(entries, async ({ id, phase, closesAt }) => {
+    const answers = await models.orderRounds.roundAnswers(id, own);
+    if (!answers.some(({ repriced }) => repriced)) return [];
+    const { round } = await loadRound(id, models);
+    const task = { definition: AnswerNewPrices, subjectId: id, dueAt: phase === 'OPEN' ? closesAt : null };
+    return own
+      .filter((member) => linesAwaitingYes(round.baskets.get(member)).length > 0)
+      .map((enterpriseId) => ({ ...task, input: { roundId: id, enterpriseId }, enterpriseId }));
+  });
+};
 
 /** Any member may order. Only those of the round's cluster are asked to. */
 export const findBasketsToFill: FindTasks = async ({ own, models }) => {

@@ -44,6 +44,9 @@ export const basketFields = graphql(`
       details
     }
     removedPlace
+    priceChanges {
+      outcome
+    }
     leftOutReason
     isPaidAhead
     waived {
@@ -104,6 +107,7 @@ export const roundFields = graphql(`
     id
     title
     reference
+    version
     phase
     currency
     basis

@@ -16,6 +16,7 @@ export const orderRoundForms = [
   defineForm('assignRoundPlace'),
   defineForm('acceptRoundFigures'),
   defineForm('answerRoundTaking'),
+  defineForm('answerNewPrices'),
   defineForm('billRound'),
   defineForm('cancelOrderRound'),
   defineForm('changeRoundCollection', { replacesRecord: true }),
@@ -53,6 +54,7 @@ export const orderRoundForms = [
   defineForm('skipRoundOrder'),
   defineForm('stateSupplierInterest'),
   defineForm('stopRepeatingRounds'),
+  defineForm('takeNewerPrices'),
   defineForm('voidRoundInvoice'),
   defineForm('withdrawRoundTaking'),
 ];

@@ -81,7 +81,8 @@ export class Trial {
   private carryOut({ type, association, data }: Consequence, index: number, cause: RecordedEvent, { now }: Command) {
     if (type === PostObligation.type) this.obligations.push(data as unknown as Obligation);
     const definition = billingCommands.get(type);
-    if (!definition) return;
+    // Repricing the other baskets of a round posts nothing, and can take hundreds of appends.
+    if (!definition || cause.type === 'BasketRepriced') return;
     const id = eventId(cause.eventId as string as CommandId, index) as string as CommandId;
     const origin = { actor: systemActor, cause, correlationId: id, causationId: cause.eventId };
     const command = { type, association, id, now, occurredAt: now, data, ...origin };
@@ -94,7 +95,7 @@ export class Trial {
   /** Streams that the trial has changed are looked up with these changes. */
   private asTried(known: Known): Known {
     const tried = (one: StreamState) => ({ ...one, state: this.states.get(one.stream) ?? one.state });
-    return Object.fromEntries(Object.entries(known).map(([name, one]) => [name, tried(one)]));
+    return { ...known, ...Object.fromEntries(Object.entries(known).map(([name, one]) => [name, tried(one)])) };
   }
 }
 

@@ -67,6 +67,7 @@ export const orderRound: Aggregate<RoundState, RoundEvent> = {
       commands.SetBasket,
       commands.MoveRoundBasket,
       commands.CorrectBasket,
+      commands.AnswerNewPrices,
     ]),
   ],
   deadlines,

@@ -27,6 +27,7 @@ import {
   withRecorderOf,
   withSkippedOrder,
 } from './extras/folds';
+import { withNewerPrices, withoutRepricingOf } from './newer-prices/state';
 import { isPlanFixed } from './rules/allotment';
 import { withCorrectedLines, withCorrectedOrder } from './rules/corrected-basket';
 import { afterCorrection } from './rules/correction';
@@ -57,7 +58,7 @@ function withBasket(round: Round, basket: Omit<Basket, 'number'>, eventId: Event
     number,
     ...(number > 0 && { statedIn: eventId }),
   });
-  return { ...round, baskets, numbered: Math.max(number, round.numbered) };
+  return { ...withoutRepricingOf(round, basket.enterpriseId), baskets, numbered: Math.max(number, round.numbered) };
 }
 
 const pendingAllotment = (of: 'ORDER' | 'RECEIPT', articles: readonly string[]) =>
@@ -210,6 +211,14 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
     // member has really changed its part.
     const isChanged = goods.minor !== (round.baskets.get(enterpriseId)?.goods ?? 0);
     return isChanged ? { ...next, progress: withChangedPart(round.progress, event) } : next;
+  },
+  RoundPricesChanged: (round, { data }) => withNewerPrices(round, data),
+  BasketRepriced: (round, event) => {
+    const { enterpriseId, lines, goods, limit, changes } = event.data;
+    const earlier = round.repricing?.baskets.get(enterpriseId);
+    const basket = { ...earlier, enterpriseId, lines, changes, goods: goods.minor, limit: limit.minor };
+    const progress = goods.minor === earlier?.goods ? round.progress : withChangedPart(round.progress, event);
+    return { ...withBasket(round, basket, event.eventId), progress };
   },
   BasketDropped: (round, { data: { enterpriseId }, eventId }) =>
     withBasket(withWaiver(round, enterpriseId, 0), { enterpriseId, lines: [], goods: 0, limit: 0 }, eventId),

@@ -17,7 +17,7 @@ const roundFact = ({ roundId }: Round, fact: FactWithoutAction): NewFact => ({
 
 const basketQuantity = (count: 0 | 1) => ({ value: String(count), unit: 'basket' });
 
-/** The commitment of a basket. One that was emptied or left out counts neither for nor against the member. */
+/** The commitment of a basket. One that was emptied, also by newer prices, or left out counts neither for nor against the member. */
 function committedFacts(
   before: RoundState,
   { data: { enterpriseId: enterprise }, eventId }: { data: { enterpriseId: EnterpriseId }; eventId: string },
@@ -53,6 +53,7 @@ function correctedTie(round: Round): NewFact[] {
 export const roundFacts: FactTable<RoundState, RoundEvent> = {
   BasketSet: committedFacts,
   BasketCorrected: committedFacts,
+  BasketRepriced: committedFacts,
   BasketDropped: committedFacts,
   BasketLeftOut: committedFacts,
   BasketMoved: (before, event, after) => {
@@ -80,6 +81,7 @@ export const roundFacts: FactTable<RoundState, RoundEvent> = {
     'RoundCollectionChanged',
     'RoundPlacesSet',
     'RoundPlaceChosen',
+    'RoundPricesChanged',
     'PhoneOrderRecorded',
     'PhoneOrderTold',
     'PoolProgressTold',

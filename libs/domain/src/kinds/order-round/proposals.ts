@@ -123,9 +123,13 @@ export const roundProposals: ProposalsOf<RoundEvent, Round> = {
   changesOfPapers: {
     SetBasket: {
       ...savedBasket,
-      effects: ({ enterpriseId, lines }, round) =>
-        Array.isArray(lines) && lines.length === 0 ? describeEmptiedBasket(round, enterpriseId as EnterpriseId) : {},
+      effects: ({ enterpriseId, lines }, round) => ({
+        version: undefined,
+        ...(Array.isArray(lines) && lines.length === 0 && describeEmptiedBasket(round, enterpriseId as EnterpriseId)),
+      }),
     },
+    // The API lists the lines with their prices, which the round's state does not contain.
+    AnswerNewPrices: { effects: () => ({ version: undefined, accepts: undefined }) },
     CorrectBasket: savedBasket,
     MoveRoundBasket: { effects: (said, round) => describeMovedBasket(said as unknown as MovedBetween, round) },
     VoidRoundInvoice: { effects: voidedPaper },

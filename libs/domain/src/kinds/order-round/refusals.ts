@@ -86,6 +86,24 @@ export const roundRefusals = {
   ],
   ROUND_OPENED_ALREADY: ['The round of this week has opened already. Call it off on its own page.', 'closesAt'],
 
+  NO_NEWER_PRICES: [
+    'The round has the newest approved prices. Change the list first, and have another person approve it.',
+    'ASK_SOMEBODY',
+  ],
+  NOT_THE_NEWEST_PRICES: [
+    'These are not the newest approved prices. Load the page again, and check what changes now.',
+    'REFRESH',
+  ],
+  ROUND_NEEDS_WEIGHTS:
+    'Members have accepted freight by weight in this round, and some articles of the newer list have no weight. Add the weights to the list.',
+  PAPERS_AT_FORMER_PRICES: [
+    'The newer prices change baskets on paper or by phone that are not decided yet ({count} in all). Have them confirmed or rejected first.',
+    'ASK_SOMEBODY',
+  ],
+  PRICES_CHANGED: ['The prices of this round have changed meanwhile. Check the new prices, and save again.', 'REFRESH'],
+  NO_LINE_WAITS: ['No line of this basket waits for an answer. Load the page again to see the basket.', 'REFRESH'],
+  LINE_DOES_NOT_WAIT: 'The article {code} does not wait for an answer in this basket. Leave it out.',
+
   ROUND_CALLED_OFF: 'This round was cancelled, or was not ordered in time. Open a new one.',
   BASKETS_CLOSED: [
     'The deadline has passed, so baskets can’t change. Ask a coordinator to move it or, if the order is placed, order in the next round.',

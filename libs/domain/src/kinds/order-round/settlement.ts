@@ -20,6 +20,7 @@ import type { Owed } from './events/billing';
  */
 export const roundSettlementProcess = defineProcessManager<RoundEvent>('round-settlement', {
   BasketSet: ({ data }) => (data.waiver ? noteWaiver(data.enterpriseId, actionOf(data)) : []),
+  BasketRepriced: ({ data }) => continueIfUnfinished(data),
   BasketDropped: ({ data }) => noteWaiver(data.enterpriseId, actionOf(data)),
   BasketMoved: ({ data }) => noteWaiver(data.fromEnterpriseId, actionOf(data)),
   BasketLeftOut: ({ data }) => noteWaiver(data.enterpriseId, actionOf(data)),

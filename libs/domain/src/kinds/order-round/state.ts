@@ -9,6 +9,7 @@ import type { GrossAmounts } from '../../invoices/decision-lines';
 import type { Progress } from '../../parts/progress';
 import type { RoundData } from './events';
 import type { ArticleQuantity, FreeLine, InvoicedLine, Owed, Sums } from './events/billing';
+import type { LineChange } from './events/newer-prices';
 import type { BasketLine, OrderLine } from './events/ordering';
 import type { RoundExtra } from './extras/articles';
 import type { Absent } from '../../framework/existing';
@@ -25,6 +26,8 @@ export interface Basket {
   readonly leftOut?: true;
   /** Set if an officer entered it without a paper. Only such a basket can be replaced in the same way. */
   readonly byPhone?: true;
+  /** What newer prices did to its lines since the member last answered. Those that don't count are not among `lines`. */
+  readonly changes?: readonly LineChange[];
   /** The event that stated the member's commitment last. */
   readonly statedIn?: EventId | undefined;
 }
@@ -100,6 +103,8 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   readonly waivers?: Waivers;
   /** The highest number of a basket. */
   readonly numbered: number;
+  /** Present while baskets remain to be brought under a newer list. They stand here as they were. */
+  readonly repricing?: { readonly formerListId: string; readonly baskets: OrderedMap<EnterpriseId, Basket> };
   readonly order?: Order;
   readonly allotted: Allotments;
   /** Only the articles that were allotted again after the receipt. */
@@ -153,9 +158,11 @@ export const takersIn = ({ baskets, handOuts, empties }: Round): Basket[] =>
 export const isInOrder = (basket: Basket | undefined): basket is Basket =>
   basket !== undefined && basket.lines.length > 0 && !basket.leftOut;
 
-/** Whether allotments or members' invoices remain to be recorded. */
-export const isBusy = ({ allotting, billing }: Round): boolean =>
-  allotting !== undefined || (billing !== undefined && billing.done < billing.members.length);
+/** Whether repriced baskets, allotments or members' invoices remain to be recorded. */
+export const isBusy = ({ repricing, allotting, billing }: Round): boolean =>
+  repricing !== undefined ||
+  allotting !== undefined ||
+  (billing !== undefined && billing.done < billing.members.length);
 
 export const isCalledOff = ({ status }: Pick<Round, 'status'>): boolean =>
   status === 'CANCELLED' || status === 'FAILED';

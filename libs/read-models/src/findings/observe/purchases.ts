@@ -160,6 +160,7 @@ export function observeRound(event: Recorded<RoundEvent | PriceListEvent>, table
     const limits = limitsKept(terms.ceiling, tables.associations.get(wholeAssociation)!.rules);
     if (Object.keys(limits).length > 0) put({ id, title, supplierId, priceListId, limits });
   }
+  if (known && event.type === 'RoundPricesChanged') put({ ...known, priceListId: event.data.priceListId });
   if (known && event.type === 'OrderRoundCancelled') put({ ...known, order: undefined });
   if (known && (event.type === 'RoundOrderPlaced' || event.type === 'RoundOrderCorrected')) {
     const names = indexBy(listedIn(known.priceListId), 'code');

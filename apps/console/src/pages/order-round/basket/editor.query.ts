@@ -1,4 +1,5 @@
 // Loads what the form of a basket shows: a page of articles, and the draft with its price.
+import { chunk, mapAsync } from 'es-toolkit';
 import { graphql } from '../../../api/graphql';
 import { readText } from '../../../forms/form-text';
 import type { MemberVisit } from '../../../visit';
@@ -8,9 +9,10 @@ import { findChanges, findUnsaved, keepChanges, type BasketId } from './unsaved'
 
 const articlesDocument = graphql(
   `
-    query BasketArticles($id: ID!, $after: String, $search: String, $section: String, $chosen: [BasketLineInput!]!) {
+    query BasketArticles($id: ID!, $after: String, $search: String, $section: String, $codes: [String!]!) {
       orderRound(id: $id) {
         basis
+        version
         unprovenArticles
         sections {
           name
@@ -25,11 +27,9 @@ const articlesDocument = graphql(
             ...ArticleFields
           }
         }
-        basketQuote(lines: $chosen) {
-          lines {
-            article {
-              ...ArticleFields
-            }
+        chosen: articles(first: 100, codes: $codes) {
+          nodes {
+            ...ArticleFields
           }
         }
       }
@@ -96,26 +96,13 @@ async function loadArticles(
   draft: Draft,
   { search, section, after }: ReturnType<typeof readPlace>,
 ) {
-  const codes = [...draft.keys()];
-  const ask = async (start: number) => {
-    // The quote serves only to look up the draft's articles by their codes, so the quantities don't matter.
-    const chosen = codes.slice(start, start + mostLines).map((article) => ({ article, quantity: '0' }));
-    return (
-      await query(articlesDocument, {
-        id,
-        chosen,
-        search: search || null,
-        section: section || null,
-        after: after || null,
-      })
-    ).orderRound!;
-  };
+  const page = { id, search: search || null, section: section || null, after: after || null };
+  const ask = async (codes: string[]) => (await query(articlesDocument, { ...page, codes })).orderRound!;
   // A draft that is too long keeps its lines, so that the member can choose which to remove.
-  const answers = [await ask(0), ...(codes.length > mostLines ? [await ask(mostLines)] : [])];
-  return {
-    ...answers[0]!,
-    chosen: answers.flatMap(({ basketQuote }) => basketQuote.lines.map(({ article }) => article)),
-  };
+  const [firstCodes = [], ...moreCodes] = chunk([...draft.keys()].slice(0, 2 * mostLines), 100);
+  const first = await ask(firstCodes);
+  const answers = [first, ...(await mapAsync(moreCodes, ask))];
+  return { ...first, chosen: answers.flatMap(({ chosen }) => chosen.nodes) };
 }
 
 /** Prices the draft. `errors` are by article code, and `problem` is the one that is shown above the form. */
@@ -156,8 +143,10 @@ export async function loadEditing(visit: MemberVisit, basket: BasketId, baskets:
   const { saved, last = [] } = baskets;
   const usual = new Map([...last, ...saved].map(({ article, quantity }) => [article.code, quantity]));
   const form = visit.form?.has('searched') ? visit.form : undefined;
-  const [typed, place] = [chooseDraft(visit, basket, baskets, form), readPlace(form)];
-  const { articles, sections, chosen, basis, unprovenArticles } = await loadArticles(visit, id, typed, place);
+  const [sent, place] = [chooseDraft(visit, basket, baskets, form), readPlace(form)];
+  const { articles, sections, chosen, basis, unprovenArticles, version } = await loadArticles(visit, id, sent, place);
+  // The round may have taken a newer list since the draft was begun.
+  const typed = new Map([...sent].filter(([code]) => chosen.some((one) => one.code === code)));
   const stepOf = (code: string) => [...articles.nodes, ...chosen].find((one) => one.code === code)?.step;
   const draft = form ? applyStep(typed, readText(form, 'ask'), stepOf, visit.format) : typed;
   const elsewhere = chosen.filter(({ code }) => draft.has(code) && !articles.nodes.some((one) => one.code === code));
@@ -165,6 +154,8 @@ export async function loadEditing(visit: MemberVisit, basket: BasketId, baskets:
   if (form) keepChanges(visit, basket, changes);
   return {
     draft,
+    // A form keeps the version with which it began, until a refusal has told the person of newer prices.
+    version: (!visit.refused && form && readText(form, 'version')) || String(version),
     isUnsaved: changes.length > 0,
     usual,
     isNew: saved.length === 0,

@@ -212,6 +212,7 @@ export function BasketEditor({ editing, roundId, enterpriseId, isFromPaper }: Ed
   return (
     <MutationForm mutation="setBasket" values={{ roundId, enterpriseId }} {...next} data-kept>
       <Stack>
+        <Hidden values={{ version: editing.version }} />
         <Hidden values={{ searched: place.key, after: place.after, isNew: editing.isNew ? 'true' : undefined }} />
         {problem && !refused && <Alert>{problem}</Alert>}
         <Search editing={editing} />

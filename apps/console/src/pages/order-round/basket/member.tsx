@@ -16,6 +16,8 @@ import { BasketEditor } from './editor';
 import { loadEditing } from './editor.query';
 import { BasketLines } from './lines';
 import { memberDocument, type MemberRound } from './member.query';
+import { PriceChanges } from './price-changes';
+import { loadPriceChanges } from './price-changes.query';
 import { loadToFill, ToFillContext } from './to-fill';
 import { findUnsaved } from './unsaved';
 import { withHeader } from '../../../parts/page-content';
@@ -60,7 +62,10 @@ function SameAsLastTime({ round }: Props) {
         total={[t('round.basket.youPayAtMost'), last.limitWithTax]}
       />
       <Row>
-        <Form {...basketForm(visit, round, Object.fromEntries(fields))} submit={t('round.last.submit')} />
+        <Form
+          {...basketForm(visit, round, { ...Object.fromEntries(fields), version: String(round.version) })}
+          submit={t('round.last.submit')}
+        />
         <LinkButton href={linkTo('rounds', round.id, 'again')}>{t('round.last.change')}</LinkButton>
       </Row>
     </Card>
@@ -139,7 +144,8 @@ function Standing({ round, changes }: Props) {
         {basket.leftOutReason}
       </Notice>
     );
-  if (basket?.status !== 'FILLED') return basket?.paperWaits ? null : <Notice>{t('round.basket.none')}</Notice>;
+  if (basket?.status !== 'FILLED')
+    return basket?.paperWaits || basket?.priceChanges.length ? null : <Notice>{t('round.basket.none')}</Notice>;
   const { limitWithTax, provenSavingOnGoods: saving, goods, isPaidAhead, credit, waived } = basket;
   const needed = waived ? subtract(limitWithTax, waived) : limitWithTax;
   return (
@@ -225,6 +231,12 @@ export const memberPage: Page = async (visit, id = '', part) => {
       <ProposalsToDecide all={phoneOrders} />
       <OwnTakings round={round} />
       {basket?.paperWaits && phoneOrders.length === 0 && <Notice tone="wait">{t('round.basket.paperWaits')}</Notice>}
+      <PriceChanges
+        round={isCalledOff(round) ? undefined : await loadPriceChanges(visit, id, basket)}
+        enterpriseId={firm.id}
+        mayAnswer={maySend(round, 'answerNewPrices')}
+        isEditing={isEditing}
+      />
       {hasUnsaved && !editing && !round.orderedAt && <Notice tone="wait">{t('round.basket.neverSaved')}</Notice>}
       <OwnPlace round={round} basket={basket} isOrdering={editing !== undefined} />
       {editing ? (

@@ -111,7 +111,10 @@ export async function articlePage(visit: MemberVisit, agreement: Agreement): Pro
   const { t, format, linkTo, address } = visit;
   const id = (versionWith(agreement, 'PROPOSED') ?? versionWith(agreement, 'CURRENT'))?.priceList?.id;
   if (!id) return undefined;
-  const [code, then] = [address.searchParams.get('code'), linkTo('rounds', agreement.id)];
+  const code = address.searchParams.get('code');
+  // Somebody who came from a round goes back there, to let it take the change once that is approved.
+  const roundId = /^round_[\w-]+$/.exec(address.searchParams.get('round') ?? '')?.[0];
+  const then = linkTo('rounds', roundId ?? agreement.id);
   const header = {
     title: t('round.oneArticle.title'),
     note: t('round.oneArticle.about'),

@@ -7,7 +7,8 @@ import { Send } from '../../../parts/members/send';
 import { placeColumn } from '../places/words';
 import { subpage, tabPage, type RoundPage } from './head';
 import { PlaceOrder } from './place-order';
-import { loadAnswers, loadRound, type StaffRound } from './query';
+import { loadAnswers } from './answers.query';
+import { loadRound, type StaffRound } from './query';
 import type { MemberVisit } from '../../../visit';
 import { nameColumn } from '../../../parts/members/member-column';
 import { mayCorrectBasket, mayCorrectBaskets } from './basket-correction';
@@ -18,8 +19,10 @@ type Answer = Awaited<ReturnType<typeof loadAnswers>>[number];
 
 function memberColumns(visit: MemberVisit, round: StaffRound): TableColumns<Answer> {
   const { t, linkTo } = visit;
-  const statusOf = ({ status, paperWaits, isPaidAhead, waived }: Answer) => {
+  const statusOf = ({ status, paperWaits, priceChanges, isPaidAhead, waived }: Answer) => {
     if (paperWaits) return { text: t('round.answer.paper'), tone: 'wait' } as const;
+    if (priceChanges.some(({ awaitsAnswer }) => awaitsAnswer))
+      return { text: t('round.answer.newPrices'), tone: 'wait' } as const;
     if (status === 'FILLED' && isPaidAhead !== null)
       return isPaidAhead
         ? ({ text: t(waived ? 'round.answer.waived' : 'round.answer.paid'), tone: 'good' } as const)

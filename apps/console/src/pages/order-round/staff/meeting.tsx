@@ -18,7 +18,8 @@ import { nameOfBook, withParameter, useMemberVisit, type MemberVisit } from '../
 import { articleFields, type Article } from '../fields.query';
 import { getListPrice, describePack } from '../words';
 import { subpage } from './head';
-import { loadAnswers, type StaffProps, type StaffRound } from './query';
+import { loadAnswers } from './answers.query';
+import type { StaffProps, StaffRound } from './query';
 
 const document = graphql(
   `
@@ -98,7 +99,7 @@ async function articleChooser(visit: MemberVisit, { id }: StaffRound, codes: rea
 type Member = { readonly id: string; readonly name: string; readonly row: number };
 type GridProps = StaffProps & { readonly members: readonly Member[]; readonly articles: readonly Article[] };
 
-function Grid({ round: { id }, members, articles }: GridProps) {
+function Grid({ round: { id, version }, members, articles }: GridProps) {
   const { t, linkTo, address } = useMemberVisit();
   const isLong = members.length > rowsPerForm;
   const column = ({ code, name, unit }: Article, place: number): Column<Member> => ({
@@ -128,7 +129,7 @@ function Grid({ round: { id }, members, articles }: GridProps) {
       {...(isLong && { hasSearch: true, title: t('round.meeting.title'), note: t('table.saveEachPage') })}
       form={{
         mutation: 'setBaskets',
-        values: { roundId: id, isSignedList: 'true' },
+        values: { roundId: id, version: String(version), isSignedList: 'true' },
         then: isLong ? address.pathname + address.search : linkTo('rounds', id),
       }}
       columns={{

@@ -4,11 +4,14 @@ import { Card, EmptyState, Form, Notice } from '../../../components';
 import { BasketEditor } from '../basket/editor';
 import { loadEditing } from '../basket/editor.query';
 import { BasketLines } from '../basket/lines';
+import { PriceChanges } from '../basket/price-changes';
+import { loadPriceChanges } from '../basket/price-changes.query';
 import { basketFields, type Basket } from '../fields.query';
 import { AssignPlace } from '../places/choice';
 import { isPositive } from '../words';
 import { CorrectBasketForm } from './basket-correction';
 import { subpage, type RoundPage } from './head';
+import { takesPrices } from './newer-prices';
 import { OtherArticles } from './other-articles';
 import type { StaffProps } from './query';
 import { TakeOutBasket } from './take-out';
@@ -89,8 +92,20 @@ export const memberPage: RoundPage = async (visit, round, enterpriseId = '') => 
     </>
   );
   const back = [linkTo('rounds', round.id, 'baskets'), round.title] as const;
-  return subpage(visit, round, { title: format.name(basket.enterprise), note, back, isNarrow: true }, [
-    <AssignPlace round={round} basket={basket} />,
-    content,
-  ]);
+  return subpage(
+    visit,
+    round,
+    { title: format.name(basket.enterprise), note, back, isNarrow: true },
+    <>
+      <PriceChanges
+        round={await loadPriceChanges(visit, round.id, basket)}
+        enterpriseId={enterpriseId}
+        isFromPaper
+        mayAnswer={takesPrices(round)}
+        isEditing={isFromPaper}
+      />
+      <AssignPlace round={round} basket={basket} />
+      {content}
+    </>,
+  );
 };

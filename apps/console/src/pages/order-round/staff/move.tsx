@@ -3,7 +3,8 @@ import { Card, Form, Input, SignedPaperInput } from '../../../components';
 import { membersByName } from '../../../parts/pickers/members-by-name';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
 import { subpage, type RoundPage } from './head';
-import { loadAnswers, type StaffProps, type StaffRound } from './query';
+import { loadAnswers } from './answers.query';
+import type { StaffProps, StaffRound } from './query';
 
 export const mayMoveBaskets = (visit: MemberVisit, { phase }: StaffRound): boolean =>
   keepsBooks(visit) && phase !== 'CANCELLED' && phase !== 'FAILED';

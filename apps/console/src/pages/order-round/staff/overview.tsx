@@ -25,6 +25,8 @@ import { BillingCard, isTreasurer } from './billing';
 import { HandOutsToConfirm } from './confirmation';
 import { isViewersStep, tabPage, type RoundPage } from './head';
 import { InvoiceForm } from './invoice';
+import { linkToArticle, PricesOfRound, takesPrices } from './newer-prices';
+import { loadRoundPrices } from './newer-prices.query';
 import { PlaceOrder } from './place-order';
 import type { OrderLine, StaffProps } from './query';
 import { ReceiptForm } from './receipt';
@@ -75,7 +77,7 @@ function Articles({ round }: StaffProps) {
     <Table
       name={reference}
       title={t('round.articles')}
-      note={`${t(orderedAt ? 'round.withoutTax' : 'round.cases.about')} ${t('round.price.follows')}`}
+      note={orderedAt ? `${t('round.withoutTax')} ${t('round.price.follows')}` : t('round.cases.about')}
       rows={order.lines}
       hasSearch={order.lines.length > 12}
       download={receivedAt ? 'round.received' : orderedAt ? 'round' : 'round.open'}
@@ -96,6 +98,11 @@ function Articles({ round }: StaffProps) {
         received: receivedAt !== null && quantityColumn(t('round.received'), 'received'),
         taken: receivedAt !== null && quantityColumn(t('round.taken'), 'taken'),
         amount: { label: t('common.amount'), value: (one) => (one.invoiced ?? one).amount, total: true, place: 'key' },
+        change: takesPrices(round) && {
+          label: t('mend.correct'),
+          cell: ({ article }) => <CorrectLink href={linkToArticle(visit, round, article.code)} name={article.name} />,
+          place: 'end',
+        },
         correct: receivedAt !== null &&
           (maySend(round, 'recordRoundReceipt') || isTreasurer(round)) && {
             label: t('mend.correct'),
@@ -138,7 +145,8 @@ function NextStep({ round }: StaffProps) {
 }
 
 function ChangeRound({ round }: StaffProps) {
-  const { t } = useVisit();
+  const visit = useMemberVisit();
+  const { t } = visit;
   const [mayMove, mayCancel] = [maySend(round, 'changeRoundDeadline'), maySend(round, 'cancelOrderRound')];
   const [values, isOpen] = [{ roundId: round.id }, round.phase === 'OPEN'];
   const mayChangeCollection = maySend(round, 'changeRoundCollection');
@@ -176,12 +184,13 @@ function ChangeRound({ round }: StaffProps) {
         </FoldedForm>
       )}
       <EditPlacesLink round={round} />
+      {takesPrices(round) && <a href={linkToArticle(visit, round)}>{t('round.newPrices.changeArticle')}</a>}
       {mayCancel && <FormWithReason title={t('mend.callOff')} mutation="cancelOrderRound" values={values} />}
     </Card>
   );
 }
 
-export const overviewPage: RoundPage = (visit, round) => {
+export const overviewPage: RoundPage = async (visit, round) => {
   const isCounting = round.nextStep?.command === 'recordRoundReceipt' && isViewersStep(round, 'recordRoundReceipt');
   const rejected = round.rejectedPapers.map(({ enterprise, reason, proposedAt }) => ({
     text: visit.format.name(enterprise),
@@ -194,6 +203,7 @@ export const overviewPage: RoundPage = (visit, round) => {
     <>
       <RoundDecisions all={round.proposals} />
       <OwnTakings round={round} />
+      <PricesOfRound round={round} prices={await loadRoundPrices(visit, round)} />
       <NextStep round={round} />
       {!isCounting && !round.orderSkippedAt && <Articles round={round} />}
       {!round.orderedAt && rejected.length > 0 && (

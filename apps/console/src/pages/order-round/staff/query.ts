@@ -1,4 +1,3 @@
-import { loadAll } from '../../../api/all';
 import { graphql, type ResultField } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
 import type { MemberVisit } from '../../../visit';
@@ -244,56 +243,3 @@ export async function loadRound(
 export interface StaffProps {
   readonly round: StaffRound;
 }
-
-const answersDocument = graphql(`
-  query RoundAnswers($id: ID!, $after: String, $status: BasketStatus, $orderBy: MemberOrder) {
-    orderRound(id: $id) {
-      baskets(first: 100, after: $after, status: $status, orderBy: $orderBy) {
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
-        nodes {
-          status
-          paperWaits
-          isPaidAhead
-          waived {
-            amount
-          }
-          leftOutReason
-          place {
-            placeId
-            name
-          }
-          removedPlace
-          enterprise {
-            id
-            name
-          }
-          goods {
-            amount
-            currency
-          }
-          limitWithTax {
-            amount
-            currency
-          }
-          bill {
-            total {
-              amount
-              currency
-            }
-          }
-        }
-      }
-    }
-  }
-`);
-
-/** The members that have answered, or those that have not. */
-export const loadAnswers = (
-  { query }: MemberVisit,
-  id: string,
-  status: 'NO_ANSWER' | null = null,
-  orderBy: 'NAME' | null = null,
-) => loadAll(async (after) => (await query(answersDocument, { id, after, status, orderBy })).orderRound?.baskets);

@@ -1,6 +1,15 @@
 // A coordinator proposes a price list and terms. The first proposal for a supplier makes its agreement.
 import type { Static } from '@sinclair/typebox';
-import { accept, daysAfter, defineCommand, described, named, optional, type Policy } from '@jointly/kernel';
+import {
+  accept,
+  daysAfter,
+  defineCommand,
+  described,
+  named,
+  optional,
+  type Policy,
+  type Refusal,
+} from '@jointly/kernel';
 import {
   bookOwnerCanAct,
   isNotClusterAgent,
@@ -19,10 +28,10 @@ import { priceListStream, supplyAgreementStream } from '../../../framework/strea
 import { moneyRefusal } from '../../../parts/amounts';
 import { hasNoConflict } from '../../../parts/conflict';
 import { evidenceSchema } from '../../../parts/evidence';
-import { articlesOf, type PriceListLookups } from '../price-list/price-list';
+import { articlesOf, type PriceListLookups, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { weightOf } from '../rules/weighing';
-import { agreementCodeSchema, supplyTermsSchema, type AgreementEvent } from './events';
+import { agreementCodeSchema, supplyTermsSchema, type AgreementEvent, type SupplyTerms } from './events';
 import { basisFields, withProvenList } from './proof';
 import { agreementIdOf, type AgreementState } from './state';
 
@@ -84,12 +93,14 @@ const highCeilingHasReason: Rule = ({ data: { terms, reason } }, _state, { assoc
   return needsReason && reason === undefined ? refusal('CEILING_NEEDS_REASON', { limit }) : undefined;
 };
 
-/** Otherwise the articles that have a weight would pay all the freight. */
-const hasAllWeights: Rule = ({ data: { terms } }, _state, known) => {
+/** Freight by weight needs all weights. Otherwise the articles that have one would pay all the freight. */
+export function weightRefusal(terms: SupplyTerms, articles: Articles): Refusal | undefined {
   const isShared = terms.freightBy === 'WEIGHT' && terms.freight.minor > 0;
-  const lacking = isShared ? articlesOf(known).filter((article) => weightOf(article) === undefined) : undefined;
+  const lacking = isShared ? articles.filter((article) => weightOf(article) === undefined) : undefined;
   return lacking?.size ? refusal('WEIGHT_MISSING', { name: lacking.first()!.name, count: lacking.size }) : undefined;
-};
+}
+
+const hasAllWeights: Rule = ({ data: { terms } }, _state, known) => weightRefusal(terms, articlesOf(known));
 
 /** Ends the proposal that waits, if there is one. */
 export function lapsedTermsEvents(state: AgreementState): AgreementEvent[] {

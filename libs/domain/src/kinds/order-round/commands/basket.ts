@@ -1,10 +1,22 @@
 // A member fills its basket. It binds from the deadline on.
-import { accept, Decimal, described, money, type EnterpriseId, type Refusal } from '@jointly/kernel';
+import {
+  accept,
+  Decimal,
+  described,
+  money,
+  optional,
+  type EnterpriseId,
+  type Instant,
+  type Refusal,
+} from '@jointly/kernel';
 import { waiverFields, withAccount } from '../../../accounts/member-record/allowance';
 import { consentOf, isWithinMandate, requiresMembership, type MemberLookups, type OnBehalf } from '../../../authority';
 import { notInOwnMatter } from '../../../parts/another-person';
 import { largeQuantityRefusal } from '../../../parts/item';
+import { versionNumberSchema } from '../agreement/events';
+import type { RoundData, RoundEvent } from '../events';
 import { basketLinesSchema, type BasketLine } from '../events/ordering';
+import { mayGetLinesBack } from '../newer-prices/state';
 import { minorAt, partRefusal, type Article } from '../price-list/article';
 import { millionths } from '../price-list/millionths';
 import { articlesOf, type Articles } from '../price-list/price-list';
@@ -18,6 +30,7 @@ import {
   linesRefusal,
   memberRoundCommand,
   roomRefusal,
+  type RoundLookups,
   type RoundRule,
 } from './round-command';
 
@@ -27,6 +40,18 @@ export const basketInput = {
     'All lines of the basket, 200 at most. They replace the earlier ones. Without lines, the member orders nothing.',
   ),
 };
+
+export const shownVersionField = {
+  version: optional(
+    versionNumberSchema,
+    'The round’s `version` whose prices the member has seen. If the round has taken newer prices since, the basket is refused.',
+  ),
+};
+
+/** A paper that still waits has no line that newer prices have changed. */
+export const isAtShownPrices: RoundRule<OnBehalf & { readonly version?: number }> = (round, { data }) =>
+  data.confirmed || (data.version ?? round.version) === round.version ? undefined : refusal('PRICES_CHANGED');
+
 export type BasketRule = RoundRule<
   OnBehalf & { readonly enterpriseId: EnterpriseId; readonly lines: readonly BasketLine[] },
   MemberLookups
@@ -75,7 +100,7 @@ const isCoveredByMandate: BasketRule = (round, command, known) => {
 const isMember: BasketRule = (round, command, known) => requiresMembership(command, round, known);
 
 /** What every basket has to meet before the order, whoever enters it. */
-export const basketRules: readonly BasketRule[] = [isMember, basketsAreOpen, hasRoom, hasValidLines];
+export const basketRules: readonly BasketRule[] = [isMember, basketsAreOpen, isAtShownPrices, hasRoom, hasValidLines];
 
 /** After the order, this command only takes a basket out, and not by its member. After the delivery, a hand-out comes first. */
 const isOpenOrTakenOut: BasketRule = (round, command, known) => {
@@ -96,24 +121,31 @@ export function pricedBasket(round: Round, articles: Articles, given: readonly B
   return { lines, goods: money(goods, round.currency), limit: money(limit, round.currency) };
 }
 
+type GivenBasket = Pick<RoundData<'BasketSet'>, 'enterpriseId' | 'consent'> & { readonly lines: readonly BasketLine[] };
+
+/** The event that makes these lines the member's whole basket. */
+export function basketSet(round: Round, given: GivenBasket, now: Instant, known: RoundLookups): RoundEvent {
+  const { roundId } = round;
+  const { enterpriseId, consent } = given;
+  const { lines, ...value } = pricedBasket(round, articlesOf(known), given.lines);
+  const waiver =
+    isWaivedByRecord(round) && waiverFields(limitWithTax(round, articlesOf(known), lines), roundId, now, known);
+  return { type: 'BasketSet', data: { roundId, enterpriseId, lines, consent, ...value, ...waiver } };
+}
+
 export const SetBasket = memberRoundCommand({
   type: 'SetBasket',
   description:
     'A member fills, changes or empties its basket. From the deadline on, it is bound to take anything from nothing to the most that it accepts, at no more than list prices. After the order, a coordinator can only empty a basket that the member never ordered, and its goods become leftovers. It takes two people unless the member’s own delegate does it.',
-  fields: basketInput,
+  fields: { ...basketInput, ...shownVersionField },
   mandate: 'COMMIT',
   binds: true,
   replacesUnconfirmed: true,
 
   lookupsOf: (round, association, data) =>
     isWaivedByRecord(round) ? withAccount(association, round.roundId, data) : {},
-  rules: [isMember, isOpenOrTakenOut, hasRoom, hasValidLines, isCoveredByMandate],
-  decide: ({ now, data }, round, known) => {
-    const { lines, ...value } = pricedBasket(round, articlesOf(known), data.lines);
-    const waiver =
-      isWaivedByRecord(round) && waiverFields(limitWithTax(round, articlesOf(known), lines), round.roundId, now, known);
-    return accept({ type: 'BasketSet', data: { ...data, lines, ...value, ...waiver } });
-  },
+  rules: [isMember, isOpenOrTakenOut, isAtShownPrices, hasRoom, hasValidLines, isCoveredByMandate],
+  decide: ({ now, data }, round, known) => accept(basketSet(round, data, now, known)),
 });
 
 export const DropBasket = leavingCommand({
@@ -122,7 +154,8 @@ export const DropBasket = leavingCommand({
   ends: (round, { enterpriseId, leftAt }) => {
     // A basket binds from the deadline on, so it stays if the member left later.
     const isUnbound = round.status === 'OPEN' || (round.status === 'CLOSED' && leftAt < round.closesAt);
-    if (!isUnbound || !isInOrder(round.baskets.get(enterpriseId))) return [];
+    const hasLines = isInOrder(round.baskets.get(enterpriseId)) || mayGetLinesBack(round, enterpriseId);
+    if (!isUnbound || !hasLines) return [];
     return [{ type: 'BasketDropped', data: { roundId: round.roundId, enterpriseId } }];
   },
   rejects: (_paper, round) => !isCalledOff(round),

@@ -15,6 +15,7 @@ export * from './goods';
 export * from './hand-out';
 export * from './invoice';
 export * from './move-basket';
+export * from './newer-prices';
 export * from './open';
 export * from './order';
 export * from './phone-order';

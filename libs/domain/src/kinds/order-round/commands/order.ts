@@ -7,6 +7,7 @@ import { supplyAgreementStream } from '../../../framework/streams';
 import { systemOnly } from '../../../framework/system-only';
 import { orderedInLastYear, type Agreement, type AgreementLookups } from '../agreement/state';
 import type { RoundEvent } from '../events';
+import { listIdsIn, lookUpLists, repricingEvents } from '../newer-prices/repricing';
 import { articleCodeSchema } from '../price-list/article';
 import { articlesIn } from '../extras/articles';
 import { articlesOf } from '../price-list/price-list';
@@ -43,7 +44,8 @@ const ordering = {
   ),
 };
 
-export const basketsAreBinding: RoundRule = ({ status, words: unconfirmed }) => {
+export const basketsAreBinding: RoundRule = ({ status, words: unconfirmed, repricing }) => {
+  if (repricing) return refusal('ROUND_BUSY');
   if (status === 'OPEN') return refusal('BASKETS_STILL_OPEN');
   return unconfirmed.isEmpty() ? undefined : refusal('PAPER_BASKETS_WAIT');
 };
@@ -105,11 +107,13 @@ export const PlaceRoundOrder = roundCommand<RoundLookups & AgreementLookups, typ
 /** Does nothing if there is nothing to continue. */
 export const ContinueRound = roundCommand({
   type: 'ContinueRound',
-  description: 'The system records the next allotments or members’ invoices of a decision that needs several appends.',
+  description:
+    'The system records the next repriced baskets, allotments or members’ invoices of a decision that needs several appends.',
   allowed: [systemOnly],
   allowedWhenClosed: true,
-  decide: (_command, round, known: RoundLookups) => {
+  decide: ({ association }, round, known: RoundLookups) => {
     if (!isBusy(round)) return accept();
+    if (round.repricing) return accept(...repricingEvents(round, lookUpLists(known, association, listIdsIn(round))));
     return accept(...(round.allotting ? allotmentEvents : memberBillEvents)(round, articlesIn(round, known)));
   },
 });

@@ -18,7 +18,7 @@ import type { RoundData, RoundEvent } from '../events';
 import { articlesOf } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import type { Round } from '../state';
-import { basketInput, basketRules, pricedBasket, type BasketRule } from './basket';
+import { basketInput, basketRules, pricedBasket, shownVersionField, type BasketRule } from './basket';
 import { roundCommand, withRoundMember, type RoundLookups } from './round-command';
 
 export const isByPhone = ({ said }: UnconfirmedCommand): boolean => said['byPhone'] === true;
@@ -30,7 +30,11 @@ const leavesOwnBasket: BasketRule = ({ baskets, words }, { data: { enterpriseId 
   return hasPaper || (basket && !basket.byPhone) ? refusal('MEMBER_HAS_ANSWERED') : undefined;
 };
 
-const order = { enterpriseId: described(enterpriseIdSchema, 'The member that ordered.'), ...basketInput };
+const order = {
+  enterpriseId: described(enterpriseIdSchema, 'The member that ordered.'),
+  ...basketInput,
+  ...shownVersionField,
+};
 
 export const RecordPhoneOrder = roundCommand<RoundLookups & MemberLookups, typeof order>({
   type: 'RecordPhoneOrder',
@@ -40,7 +44,7 @@ export const RecordPhoneOrder = roundCommand<RoundLookups & MemberLookups, typeo
   lookups: withRoundMember,
   allowed: coordinatorsAndTreasurers,
   rules: [...basketRules, leavesOwnBasket],
-  decide: ({ id, data }, round, known) =>
+  decide: ({ id, data: { version: _shown, ...data } }, round, known) =>
     accept<RoundEvent | PaperEvent>(...rejectReplacedPapers(round, data.enterpriseId), {
       type: 'PhoneOrderRecorded',
       data: { wordId: newWordId(id), ...data, ...pricedBasket(round, articlesOf(known), data.lines) },

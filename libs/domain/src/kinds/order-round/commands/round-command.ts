@@ -46,9 +46,12 @@ export const {
     const list = (known as Partial<PriceListLookups>).priceList?.state;
     return list?.status === 'COMPLETE' ? withCodes(list.articles, data) : data;
   },
-  isUnderway: (round, _command, known) => {
+  isUnderway: (round, { association }, known) => {
     // The price list was not looked up if the round was opened in the same moment.
     if (!('priceList' in (known as object))) return notFound;
+    // The former list was looked up if the round took a newer one in the same moment.
+    if ((known as PriceListLookups).priceList.stream !== priceListStream(association, round.priceListId))
+      return refusal('ROUND_BUSY');
     return isCalledOff(round) ? refusal('ROUND_CALLED_OFF') : undefined;
   },
 });

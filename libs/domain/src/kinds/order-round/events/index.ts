@@ -5,10 +5,11 @@ import { collectEvents } from '../../../framework/collect';
 import * as billing from './billing';
 import * as corrections from './corrections';
 import * as extras from './extras';
+import * as newerPrices from './newer-prices';
 import * as ordering from './ordering';
 import * as places from './places';
 
-export const roundEvents = collectEvents(ordering, places, billing, corrections, extras);
+export const roundEvents = collectEvents(ordering, places, billing, corrections, extras, newerPrices);
 export type RoundEvent = EventOf<typeof roundEvents> | EventOf<typeof PoolProgressTold> | ActionEditEvent;
 
 /** The data of the event of this type. */

@@ -46,7 +46,7 @@ export const roundFields = {
   ...collectionFields,
 };
 
-/** What a round takes over from its agreement and from the association's rules. It never changes. */
+/** What a round takes over from its agreement and from the association's rules. Only newer prices change a part of it. */
 export const frozenFields = {
   reference: described(
     nameSchema,

@@ -1,6 +1,6 @@
 // What changes if a basket was entered for the wrong member, and is moved to the right one.
 import { Map } from 'immutable';
-import { money, type EnterpriseId, type EventId } from '@jointly/kernel';
+import { ifSet, money, type EnterpriseId, type EventId } from '@jointly/kernel';
 import { withWaiver } from '../../../accounts/rules/waiver';
 import type { Values } from '../../../framework/changes';
 import { getOrThrow } from '../../../framework/get-or-throw';
@@ -19,7 +19,15 @@ function moveBaskets({ baskets, numbered }: Round, move: MovedBetween, statedIn?
   const { fromEnterpriseId: wrong, enterpriseId: right } = move;
   const basket = getOrThrow(baskets, wrong);
   const { lines, goods, limit } = isInOrder({ ...basket }) ? basket : noLines;
-  const moved: Basket = { enterpriseId: right, number: basket.number, lines, goods, limit, statedIn };
+  const moved: Basket = {
+    enterpriseId: right,
+    number: basket.number,
+    lines,
+    goods,
+    limit,
+    statedIn,
+    ...ifSet({ changes: basket.changes }),
+  };
   const number = baskets.get(right)?.number || numbered + 1;
   return {
     baskets: baskets.set(right, moved).set(wrong, { enterpriseId: wrong, number, ...noLines }),

@@ -1,0 +1,115 @@
+// A round takes newer prices, and members say whether they accept those that are higher.
+import { accept, Decimal, described, refuse } from '@jointly/kernel';
+import { withAccount } from '../../../accounts/member-record/allowance';
+import { coordinatorsOnly, isWithinMandate, requiresMembership, type MemberLookups } from '../../../authority';
+import { requireExisting } from '../../../framework/existing';
+import { firstRefusalIn } from '../../../framework/first-refusal';
+import { listSchema, type FieldValues } from '../../../framework/schemas';
+import { supplyAgreementStream } from '../../../framework/streams';
+import { versionNumberSchema } from '../agreement/events';
+import type { AgreementLookups } from '../agreement/state';
+import type { RoundEvent } from '../events';
+import type { BasketLine } from '../events/ordering';
+import { asLine, listIdsIn, lookUpLists, repricingEvents } from '../newer-prices/repricing';
+import { linesAwaitingYes, withNewerPrices } from '../newer-prices/state';
+import { takingOf, takingRefusal } from '../newer-prices/taking';
+import { articleCodeSchema } from '../price-list/article';
+import { articlesOf } from '../price-list/price-list';
+import { refusal } from '../refusals';
+import { basketValue, isWaivedByRecord } from '../rules/order';
+import type { Basket, Round } from '../state';
+import { basketRefusal, basketSet, isAtShownPrices } from './basket';
+import {
+  isNotBusy,
+  isNotOrdered,
+  memberRoundCommand,
+  roundCommand,
+  withRound,
+  type RoundLookups,
+  type RoundRule,
+} from './round-command';
+
+const taking = {
+  version: described(versionNumberSchema, 'The newest approved version of the agreement, as `newerPrices` shows it.'),
+};
+
+const isNewestVersion: RoundRule<FieldValues<typeof taking>, AgreementLookups> = (round, { data }, known) => {
+  const { approved } = requireExisting(known.agreement.state);
+  if (!approved) return refusal('AGREEMENT_ENDED');
+  if (approved.version <= round.version) return refusal('NO_NEWER_PRICES');
+  if (round.closesAt > approved.terms.expiresAt) return refusal('NO_AGREED_PRICES');
+  return data.version === approved.version ? undefined : refusal('NOT_THE_NEWEST_PRICES');
+};
+
+export const TakeNewerPrices = roundCommand<RoundLookups & AgreementLookups, typeof taking>({
+  type: 'TakeNewerPrices',
+  description:
+    'A coordinator lets a round that is not ordered yet take the newest approved version of its agreement. Lower prices apply at once. Lines that cost more count only if their member accepts that, and dearer freight is not passed on. One person is enough: another person has approved the prices, and no member owes more than it accepted.',
+  fields: taking,
+  lookups: withRound,
+  lookupsOf: ({ agreementId }, association) => ({ agreement: supplyAgreementStream(association, agreementId) }),
+  allowed: coordinatorsOnly,
+  rules: [isNotOrdered, isNotBusy, isNewestVersion],
+  decide: ({ association }, round, known) => {
+    const { approved } = requireExisting(known.agreement.state);
+    if (!approved) return refuse(refusal('AGREEMENT_ENDED'));
+    const lists = lookUpLists(known, association, [...listIdsIn(round), approved.priceListId]);
+    const refused = takingRefusal(round, approved, lists);
+    if (refused) return refuse(refused);
+    const data = takingOf(round, approved, lists);
+    return accept<RoundEvent>(
+      { type: 'RoundPricesChanged', data },
+      ...repricingEvents(withNewerPrices(round, data), lists),
+    );
+  },
+});
+
+const answer = {
+  version: described(versionNumberSchema, 'The round’s `version` whose prices the member has seen.'),
+  accepts: described(
+    listSchema(articleCodeSchema, 200),
+    'The codes of the waiting lines that the member orders at the new prices. The others drop out.',
+  ),
+};
+export type PriceAnswer = FieldValues<typeof answer> & Pick<Basket, 'enterpriseId'>;
+type AnswerRule = RoundRule<PriceAnswer, MemberLookups>;
+
+/** The member's basket with the waiting lines that it accepts. */
+export function linesAfterAnswer({ baskets }: Round, { enterpriseId, accepts }: PriceAnswer): BasketLine[] {
+  const basket = baskets.get(enterpriseId);
+  const accepted = linesAwaitingYes(basket).filter(({ article }) => accepts.includes(article));
+  return [...(basket?.lines ?? []), ...accepted.map(asLine)];
+}
+
+const namesWaitingLines: AnswerRule = (round, { data }, known) => {
+  const waiting = linesAwaitingYes(round.baskets.get(data.enterpriseId)).map(({ article }) => article);
+  if (waiting.length === 0) return refusal('NO_LINE_WAITS');
+  return (
+    firstRefusalIn(data.accepts, (code, place) =>
+      waiting.includes(code) ? undefined : refusal('LINE_DOES_NOT_WAIT', { code, field: `accepts.${place}` }),
+    ) ?? basketRefusal(round, articlesOf(known), linesAfterAnswer(round, data))
+  );
+};
+
+/** Any delegate who may order can say no, since that adds nothing to the basket. */
+const isCoveredByMandate: AnswerRule = (round, command, known) => {
+  const limit = () => new Decimal(basketValue(round, articlesOf(known), linesAfterAnswer(round, command.data)).limit);
+  return command.data.accepts.length > 0 ? isWithinMandate('COMMIT', limit)(round, command, known) : undefined;
+};
+
+const isMember: AnswerRule = (round, command, known) => requiresMembership(command, round, known);
+
+export const AnswerNewPrices = memberRoundCommand({
+  type: 'AnswerNewPrices',
+  description:
+    'A member says which of its waiting lines it orders at the round’s new prices. It can do so until the order is placed, also after the deadline. It takes two people unless the member’s own delegate does it.',
+  fields: answer,
+  mandate: 'COMMIT',
+  binds: true,
+  replacesUnconfirmed: 'SAME_MATTER',
+  lookupsOf: (round, association, data) =>
+    isWaivedByRecord(round) ? withAccount(association, round.roundId, data) : {},
+  rules: [isMember, isNotOrdered, isNotBusy, isAtShownPrices, namesWaitingLines, isCoveredByMandate],
+  decide: ({ now, data }, round, known) =>
+    accept(basketSet(round, { ...data, lines: linesAfterAnswer(round, data) }, now, known)),
+});

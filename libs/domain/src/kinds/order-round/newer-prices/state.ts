@@ -1,0 +1,43 @@
+// How newer prices change the state of a round.
+import { omit } from 'es-toolkit';
+import { OrderedMap } from 'immutable';
+import type { EnterpriseId } from '@jointly/kernel';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import type { RoundData } from '../events';
+import type { LineChange } from '../events/newer-prices';
+import type { Basket, Round } from '../state';
+import { needsYes, stillCounts } from './line-outcome';
+
+/** The lines that the member asked for, and that don't count at the round's present prices. */
+export const linesSetAside = (basket: Basket | undefined): LineChange[] =>
+  basket?.changes?.filter((change) => !stillCounts(change)) ?? [];
+
+/** The lines that count if the member says yes before the order. */
+export const linesAwaitingYes = (basket: Basket | undefined): LineChange[] => basket?.changes?.filter(needsYes) ?? [];
+
+/** Whether lines of this member may count later, even if none does now. */
+export const mayGetLinesBack = ({ baskets, repricing }: Round, member: EnterpriseId): boolean =>
+  linesSetAside(baskets.get(member)).length > 0 || repricing?.baskets.has(member) === true;
+
+/** The baskets that change are empty until their own events, so that no line ever counts under two lists. */
+export function withNewerPrices(
+  round: Round,
+  { repriced, progress, ...prices }: RoundData<'RoundPricesChanged'>,
+): Round {
+  const waiting = OrderedMap(repriced.map((member) => [member, getOrThrow(round.baskets, member)] as const));
+  const emptied = waiting.map((basket): Basket => ({ ...omit(basket, ['changes']), lines: [], goods: 0, limit: 0 }));
+  return {
+    ...omit(round, ['unprovenArticles']),
+    ...prices,
+    progress: { ...round.progress, told: progress ?? round.progress.told },
+    baskets: round.baskets.merge(emptied),
+    ...(repriced.length > 0 && { repricing: { formerListId: round.priceListId, baskets: waiting } }),
+  };
+}
+
+/** The round once a basket no longer waits to be repriced. */
+export function withoutRepricingOf(round: Round, member: EnterpriseId): Round {
+  if (!round.repricing) return round;
+  const baskets = round.repricing.baskets.delete(member);
+  return baskets.isEmpty() ? omit(round, ['repricing']) : { ...round, repricing: { ...round.repricing, baskets } };
+}
