@@ -249,7 +249,7 @@ test('an order round over HTTP', async () => {
     const { supplyAgreement } = await coordinator.ask(`{ supplyAgreement(id: "${agreementId}") {
       nextRound { number closesAt cluster { id } refusal { code } } versions { status } viewerActions { command refusal { code } } } }`);
     const { number, closesAt, cluster, refusal } = supplyAgreement.nextRound;
-    expect([number, closesAt, refusal]).toEqual([2, '2026-01-12T08:00:00.000Z', null]);
+    expect([number, closesAt, refusal]).toEqual([2, '2026-01-09T14:00:00.000Z', null]);
     expect(supplyAgreement.versions).toEqual([{ status: 'CURRENT' }, { status: 'REPLACED' }]);
     expect(supplyAgreement.viewerActions).toContainEqual({ command: 'proposeSupplyTerms', refusal: null });
     ({ roundId } = await coordinator.does(

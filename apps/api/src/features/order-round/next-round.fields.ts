@@ -15,7 +15,17 @@ import {
   type RoundDates,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { daysAfter, described, ifSet, later, latest, nullable } from '@jointly/kernel';
+import {
+  days,
+  daysAfter,
+  described,
+  ifSet,
+  later,
+  latest,
+  millisecondsBetween,
+  nullable,
+  type Instant,
+} from '@jointly/kernel';
 import { defineDocument, orderRounds, supplyAgreementShape, type OrderRoundDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { userError, userErrorShape } from '../../core/graphql/types/mutation-payload';
@@ -45,11 +55,15 @@ async function datesAsLastTime(last: OrderRoundDocument | undefined, models: Rea
   );
   if (!last) return { closesAt: calendarLater(now, { days: 7 }, timeZone) };
   const deliveryAt = last.firstDeliveryAt ?? last.deliveryAt;
-  const weekly = { closesAt: last.firstClosesAt, ...ifSet({ deliveryAt }), everyWeeks: 1, timeZone };
+  // A round that closed months early must not put off the next one, so the weeks are counted from before now.
+  const weeksAhead = Math.max(0, Math.ceil(millisecondsBetween(now, last.firstClosesAt) / days(7)));
+  const back = (at: Instant) => calendarLater(at, { days: -7 * weeksAhead }, timeZone);
+  const first = { closesAt: back(last.firstClosesAt), ...ifSet({ deliveryAt: deliveryAt && back(deliveryAt) }) };
+  const weekly = { ...first, everyWeeks: 1, timeZone };
   const coming = datesAfter(weekly, latest(last.closesAt, later(daysAfter(now, 1), -1)));
   for (;;) {
     const dates = coming.next().value;
-    if (dates.closesAt > last.firstClosesAt && !standsFor(last, dates, timeZone)) return dates;
+    if (!standsFor(last, dates, timeZone)) return dates;
   }
 }
 
