@@ -6,6 +6,7 @@ import { parsedField, readText } from '../../forms/form-text';
 import { keepLongValues } from '../../forms/kept-values';
 import { unclear } from '../../texts/typed';
 import type { MemberVisit } from '../../visit';
+import { withoutSubject } from './fields';
 import { changesIn, layoutIn, readSaid, toChoices, type Said } from './said';
 
 const rememberedDocument = graphql(`
@@ -89,12 +90,11 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
   if ('reason' in reading) return reading.reason;
   if (reading.rows.filter(({ value }) => value).length > mostRows) return 'TOO_MANY_ROWS';
   const choices = toChoices(said, kind.meanings);
-  // A question stays once it is answered, so that the answer can be changed.
+  // A question stays once it is answered, so that the answer can be changed. One that is now asked about other subjects goes.
+  const asked = new Set(reading.questions.map(({ code }) => withoutSubject(code)));
+  const stays = ({ code }: Question) => said[`answer.${code}`] && !asked.has(withoutSubject(code));
   const answered = Object.values(parsedField(readText(form, 'questions') || '[]')) as Question[];
-  const questions = uniqBy(
-    [...reading.questions, ...first.questions, ...answered.filter(({ code }) => said[`answer.${code}`])],
-    ({ code }) => code,
-  );
+  const questions = uniqBy([...reading.questions, ...first.questions, ...answered.filter(stays)], ({ code }) => code);
   const isConfirmed = !said['unconfirmed'] && isSettled(reading, choices);
   const carried = keepLongValues(isAlone, {
     ...content,
