@@ -44,11 +44,10 @@ function changedLayout(form: FormData, fields: ReturnType<typeof saidOf>, severa
       ([field]) =>
         meaningOf(field) === meaning && (!several.includes(meaning) || form.get(`was.field.${field}`) === column),
     );
-  const kept = saidOf(shown, 'column.').map(([column, meaning]) => [
-    column,
-    isGivenUp(column, meaning) ? 'none' : meaning,
-  ]);
-  const taken = fields.flatMap(([field, column]) => (isColumn(column) ? [[column, meaningOf(field)]] : []));
+  const kept = saidOf(shown, 'column.').map(
+    ([column, meaning]) => [column, isGivenUp(column, meaning) ? 'none' : meaning] as const,
+  );
+  const taken = fields.flatMap(([field, column]) => (isColumn(column) ? [[column, meaningOf(field)] as const] : []));
   return Object.fromEntries([...kept, ...taken].map(([column, meaning]) => [`column.${column}`, meaning]));
 }
 
