@@ -30,6 +30,7 @@ const aloneBecause: Readonly<Record<string, string>> = {
     'InviteSuppliers>WithdrawInvitation MoveBidDeadline>WithdrawInvitation',
   'All bills stay until somebody who did not record the delivery has inspected it again.':
     'InspectDelivery>WithdrawInspection',
+  'The goods still waited for the member’s yes, and were not billed.': 'RecordRoundExtra>WithdrawRoundTaking',
   'It changes only words. The bills stay as they were approved.':
     'ProposeDues>EditBatchTitle ProposeCharges>EditBatchTitle',
   'It enters the thing anew, which took one person the first time too.':

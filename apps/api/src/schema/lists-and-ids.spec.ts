@@ -50,7 +50,7 @@ it('Everything that a thing, a page or a payload holds has an id, except what is
       'Lines of a document that never changes':
         'ArticleChange ArticleSection BatchLine EditedRow FreeLine InvoiceLine MemberInvoiceLine MemberInvoiceTax OfferCharge PutAside SkippedOccurrence SupplyTerms',
       'Records that are only added to': 'CashBookLine GatePrices JournalEntry LogEntry ReadingCorrection StatementLine',
-      'Lists that are replaced as a whole': 'BidderAnswer CollectionPlace LawRule StatutesRule',
+      'Lists that are replaced as a whole': 'BidderAnswer CollectionPlace LawRule RoundExtra StatutesRule',
       'Figures that are computed':
         'ActionResult AgedDebt ClusterMonth ConsortiumYear DeclineCount MemberParticipation Participation PlaceGoods Readiness Reliability ResultRow Stake Savings TargetResult UninvoicedCost',
       'Views of things that have ids':

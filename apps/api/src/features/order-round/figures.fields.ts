@@ -18,7 +18,7 @@ import { takerShape } from './extras.fields';
 import { loadRound, seesBaskets } from './reading';
 
 const figureShape = defineDocument('RoundFigure', 'A price or a difference that a second officer has to accept.', {
-  key: described(idSchema, 'For `accepts`. It changes with anything that is shown here.'),
+  key: described(Type.String(), 'For `accepts`. It changes with anything that is shown here.'),
   kind: figureKindSchema,
   article: described(articleSchema, 'The goods, with the price and the deposit that were entered.'),
   listPrice: optional(unitPriceSchema, 'What the same goods cost on the list. Null if they are not on it.'),

@@ -1,5 +1,6 @@
 // The goods that members are asked to confirm in place of a slip.
 import { Type } from '@sinclair/typebox';
+import { uniq } from 'es-toolkit';
 import { articleSchema, askedOf, costOfTaking, memberIdSchema, sharesCharges } from '@jointly/domain';
 import { described, moneySchema, quantityValueSchema, type EnterpriseId } from '@jointly/kernel';
 import { defineDocument, orderRoundShape } from '@jointly/read-models';
@@ -41,7 +42,7 @@ export const takingsToConfirm = defineField(orderRoundShape, 'takingsToConfirm',
     const loaded = await loadRound(id, models);
     const { asked, declined } = loaded.round;
     const own = await viewer.ownEnterprises();
-    return [...new Set([...(asked?.keys() ?? []), ...(declined?.keys() ?? [])])]
+    return uniq([...(asked?.keys() ?? []), ...(declined?.keys() ?? [])])
       .filter((member) => seesBaskets(viewer, loaded.round) || own.includes(member))
       .map((member) => ({ ...describeTaking(loaded, member), isOwn: own.includes(member) }));
   },
