@@ -123,9 +123,10 @@ function checkCost(play: Play, { name, action, lines, items, invoices, prepaid }
   const tax = sumBy(invoices, ({ total }) => total.minor) - sumMinor(billed);
   const isTaxed = billed.some(({ taxRate }) => taxRate !== undefined);
   requireThat(!isTaxed || billed.every(({ taxRate }) => taxRate), `${name} has a line that leaves the tax as it was.`);
+  // Salt and a round's own articles have no price alone, so they are not compared.
   const hasOtherThings =
     play.ids(action.id, 'line').includes('Posters') ||
-    billed.some(({ kind, code }) => kind === 'DEPOSIT' || code === 'SALT');
+    billed.some(({ kind, code }) => kind === 'DEPOSIT' || code === 'SALT' || code?.startsWith('+'));
   // Exception: returned empties pay a part of the bill in kind.
   if (billed.some(({ kind }) => kind === 'EMPTIES')) return;
   const paid = payable(items);
