@@ -75,6 +75,9 @@ describe('Unused columns', () => {
     const columns = [{ column: 'D', meaning: 'none' }];
     expect(await read(list, { columns })).toEqual(['Ada 45', 'UNUSED_COLUMNS B, Paid, Note']);
   });
+
+  it('are named without a heading while the rows wait for an answer', async () =>
+    expect(await read('Name;;Opening balance;Closing balance\nAda;x;300;45')).toContain('UNUSED_COLUMNS B'));
 });
 
 describe('The columns that a person is shown', () => {

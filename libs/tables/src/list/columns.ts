@@ -82,8 +82,7 @@ function unusedIn<Meaning extends string>(kind: Kind<Meaning>, table: ListTable<
       (line) =>
         line.isTotal ||
         !line.text(index) ||
-        line.status !== 'TAKEN' ||
-        line.value === undefined ||
+        (line.status !== 'WAITING' && line.value === undefined) ||
         line.remarks.some(({ values }) => values['column'] === columnName(index)),
     );
   return range(width)

@@ -53,12 +53,18 @@ export function articleReader(table: PriceTable, known: PriceListKnown, remarks:
 
 const nameAt = ({ table }: PriceLine) => (table.columns.name ? 'name' : 'article');
 
+/** "Shirt" does not have "S", and "1.5 l" does not have "5". */
+const hasWords = (text: string, words: string): boolean => {
+  const spaced = (one: string) => ` ${one.match(/(?:[\p{L}\p{N}]|(?<=\d)[.,/](?=\d))+|\S/gu)?.join(' ')} `;
+  return spaced(text).includes(spaced(words));
+};
+
 /** "Apples" with the variety "Gala". */
 function nameIn(line: PriceLine): string {
   const name = line.text(nameAt(line));
   if (!/[\p{L}\p{N}]/u.test(name)) throw line.refuse('NOT_FILLED', nameAt(line));
   const varieties = (line.table.columns.variety ?? []).map((index) => line.text(index));
-  return [name, ...varieties.filter((text) => /[\p{L}1-9]/u.test(text) && !name.includes(text))].join(' ');
+  return [name, ...varieties.filter((text) => /[\p{L}1-9]/u.test(text) && !hasWords(name, text))].join(' ');
 }
 
 /** Gives the function that skips what is not on offer, and doubts what may not be. */

@@ -16,7 +16,7 @@ import {
   type PriceTable,
 } from './meanings';
 import { measureOf } from './packs';
-import { findSections, loneTextIn } from './sections';
+import { findSections, loneTextIn, noteFootnotes, sectionChecker } from './sections';
 import { mentions } from './words';
 
 export const prices: ListKind<Meaning, ListedArticle, PriceListKnown> = {
@@ -49,12 +49,16 @@ function rowReader(table: PriceTable, known: PriceListKnown) {
   if (!hasClearPrices(table, known, remarks)) return () => undefined;
   const read = articleReader(table, known, remarks);
   const { sections, headingRows } = findSections(table, loneTexts);
+  const checkSection = sectionChecker(table);
+  noteFootnotes(table, loneTexts);
   const filter = isBnn(table) ? bnnFilter(table) : undefined;
   return (line: PriceLine): ListedArticle | undefined => {
-    const section = sections.get(line.row);
+    const levels = sections.get(line.row);
     if (loneTexts.get(line.row) && !headingRows.has(line.row)) throw line.skip('NO_PRICE');
     filter?.(line);
-    return section === undefined ? undefined : read(line, section);
+    if (!levels) return undefined;
+    checkSection(line, levels);
+    return read(line, levels.map(({ text }) => text).join(' · '));
   };
 }
 

@@ -21,7 +21,7 @@ export function asPlainTable(rows: Rows): Rows {
     );
     if (areHeadings && find('', [joined]).some(isWhole)) return rows.with(upper, []).with(upper + 1, joined);
   }
-  return rows;
+  return found.length === 1 ? stacked(rows, found[0]?.heading.row ?? 0) : rows;
 }
 
 /** If the very same headings repeat to the right, those tables continue below the first. */

@@ -1,4 +1,4 @@
-import { articles, untaxed } from './reading.fixture';
+import { articles, read, remarks, untaxed } from './reading.fixture';
 
 const sectionsOf = async (...rows: string[]) =>
   (await articles(['Name,Price', ...rows], untaxed)).map(({ name, section }) => `${section}: ${name}`);
@@ -23,4 +23,42 @@ describe('The layout of a price list', () => {
     const found = await articles(list, untaxed);
     expect(found.map(({ name, tiers }) => `${name} ${tiers[0]?.price}`)).toEqual(['Mint 1', 'Thyme 2', 'Kale 3']);
   });
+
+  it('has tables side by side whose headings are unknown', async () => {
+    const list = ['Tuote,Hinta,,Tuote,Hinta', 'Minttu,1,,Kaali,3', 'Timjami,2,,,'];
+    const columns = [
+      { column: 'A', meaning: 'name' },
+      { column: 'B', meaning: 'price' },
+    ];
+    expect((await articles(list, { ...untaxed, columns })).map(({ name }) => name)).toEqual([
+      'Minttu',
+      'Timjami',
+      'Kaali',
+    ]);
+  });
+
+  it('doubts a section where the next one may begin beside an article', async () => {
+    const list = ['Grower,Name,Price', 'Hill Farm,,', ',Leek,2', 'Vale Farm,Kale,3', ',Chard,4'];
+    expect(await remarks(list, untaxed)).toEqual(['4 TAKEN OTHER_SECTION']);
+    const marked = ['Grower,Name,Price', 'Greens,,', 'Hill Farm,Leek,2', 'Vale Farm,Kale,3'];
+    expect(await remarks(marked, untaxed)).toEqual([]);
+  });
+
+  it('repeats what stands below the last article', async () => {
+    const { notes } = await read(
+      ['Name,Price', 'Greens,', 'Leek,2', 'Grey rows are sold out,', 'Ask for trays,'],
+      untaxed,
+    );
+    expect(notes).toEqual([{ code: 'FOOTNOTES', values: { text: 'Grey rows are sold out · Ask for trays' } }]);
+  });
+
+  it.each([
+    ['Shirt', 'S', 'Shirt S'],
+    ['Primrose', 'rose', 'Primrose rose'],
+    ['Pot 1.5 l', '1', 'Pot 1.5 l 1'],
+    ['Pot 1.5 l', '5', 'Pot 1.5 l 5'],
+    ['Iris (blue)', 'blue', 'Iris (blue)'],
+  ])('adds a variety unless the name has it as whole words: %s and %s', async (name, variety, joined) =>
+    expect(await articles(['Name,Variety,Price', `${name},${variety},2`], untaxed)).toMatchObject([{ name: joined }]),
+  );
 });

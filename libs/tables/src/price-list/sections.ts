@@ -3,7 +3,7 @@ import { uniq } from 'es-toolkit';
 import { textIn, type Cell } from '../cell';
 import { listPrices } from './columns';
 import { roughly } from './figures';
-import type { PriceLine, PriceTable } from './meanings';
+import { unusedIn, type PriceLine, type PriceTable } from './meanings';
 
 /** The text of a row that has no figure for a price and only one text. */
 export function loneTextIn(line: PriceLine): string | undefined {
@@ -31,6 +31,7 @@ function standsAlone(line: PriceLine, text: string): boolean {
 interface Heading {
   readonly row: number;
   readonly text: string;
+  readonly column: number;
   /** Its column, and whether it is in capitals. */
   readonly style: string;
 }
@@ -40,20 +41,43 @@ interface Heading {
  * without a price. It is a heading if the list begins with two levels, or if it is written in another style.
  */
 export function findSections({ lines }: PriceTable, loneTexts: ReadonlyMap<number, string | undefined>) {
-  const [sections, headingRows] = [new Map<number, string>(), new Set<number>()];
+  const [sections, headingRows] = [new Map<number, Heading[]>(), new Set<number>()];
   let waiting: Heading[] = [];
   let levels: Heading[] = [];
   for (const line of lines) {
     const text = loneTexts.get(line.row);
-    const style = `${line.cells.findIndex((cell) => textIn(cell) === text)} ${text === text?.toUpperCase()}`;
-    if (text) waiting = standsAlone(line, text) ? [...waiting.slice(-1), { row: line.row, text, style }] : waiting;
+    const column = line.cells.findIndex((cell) => textIn(cell) === text);
+    const style = `${column} ${text === text?.toUpperCase()}`;
+    if (text)
+      waiting = standsAlone(line, text) ? [...waiting.slice(-1), { row: line.row, text, column, style }] : waiting;
     if (text !== undefined) continue;
     if (waiting.length > 0) levels = nextLevels(levels, waiting, sections.size === 0);
     for (const { row } of levels) headingRows.add(row);
-    sections.set(line.row, levels.map((level) => level.text).join(' · '));
+    sections.set(line.row, levels);
     waiting = [];
   }
   return { sections, headingRows };
+}
+
+/** Gives the function that doubts an article with words in an unused column in which its section's heading stands alone. */
+export function sectionChecker(table: PriceTable) {
+  const unused = unusedIn(table);
+  const standingAlone = new Set<Heading>();
+  return (line: PriceLine, levels: readonly Heading[]): void => {
+    for (const heading of levels.filter(({ column }) => unused.includes(column) && !line.text('section'))) {
+      const text = line.text(heading.column);
+      if (!text) standingAlone.add(heading);
+      else if (standingAlone.has(heading) && /\p{L}{3}/u.test(text) && text !== heading.text)
+        line.doubt('OTHER_SECTION', heading.column, { section: heading.text.slice(0, 60) });
+    }
+  };
+}
+
+/** What stands below the last article may concern all of them, so it is repeated before the list is imported. */
+export function noteFootnotes({ lines, report }: PriceTable, loneTexts: ReadonlyMap<number, string | undefined>): void {
+  const below = lines.slice(lines.findLastIndex(({ row }) => loneTexts.get(row) === undefined) + 1);
+  const texts = below.flatMap((line) => (line.isTotal ? [] : loneTexts.get(line.row) || []));
+  if (texts.length > 0) report.note('FOOTNOTES', { text: texts.join(' · ').slice(0, 1_000) });
 }
 
 function nextLevels([upper, lower]: readonly Heading[], found: readonly Heading[], isFirst: boolean): Heading[] {

@@ -1,5 +1,6 @@
 // The fields and buttons of a preview. See said.ts.
 import type { ComponentChildren } from 'preact';
+import { uniq } from 'es-toolkit';
 import type { Translate } from '@jointly/languages';
 import type { Remark } from '@jointly/tables';
 import { Checkbox, Field, Hidden, type FieldProps } from '../../components';
@@ -44,3 +45,7 @@ export const withoutSubject = (code: string): string => code.split(':')[0]!;
 /** A row that waits for an answer has the code of the question. */
 export const remarkText = (t: Translate, { code, values }: Remark): string =>
   t.optional(`list.remarks.${withoutSubject(code)}`, values) ?? t('list.remarks.OPEN_QUESTION');
+
+/** Two cells of a row can have the same remark, which is said once. */
+export const remarkTexts = (t: Translate, remarks: readonly Remark[]): string[] =>
+  uniq(remarks.map((remark) => remarkText(t, remark)));

@@ -3,7 +3,7 @@ import { range } from 'es-toolkit';
 import { columnName, rowText, textIn, type ListRow } from '@jointly/tables';
 import { Card, Row, Table, type CardProps, type TableColumns } from '../../components';
 import { useVisit } from '../../visit';
-import { ListField, remarkText, UpdateButton } from './fields';
+import { ListField, remarkTexts, UpdateButton } from './fields';
 import type { Said } from './said';
 
 interface Props<Shown> extends Pick<CardProps, 'action' | 'note' | 'count'> {
@@ -93,8 +93,8 @@ function Correction({ row, isOpen }: { readonly row: ListRow<unknown>; readonly 
   const indexes = range(Math.min(100, Math.max(headings.length, cells.length))).filter(isShown);
   return (
     <>
-      {remarks.map((remark) => (
-        <p class={status === 'WRONG' ? 'error' : undefined}>{remarkText(t, remark)}</p>
+      {remarkTexts(t, remarks).map((text) => (
+        <p class={status === 'WRONG' ? 'error' : undefined}>{text}</p>
       ))}
       {original && <small>{t('list.correctedFrom', { text: rowText(original).slice(0, 200) })}</small>}
       <details class="edit" open={isOpen || status === 'WRONG' || status === 'LEFT_OUT'}>

@@ -3,7 +3,7 @@ import { groupBy, orderBy, pickBy, uniqBy } from 'es-toolkit';
 import type { ListRow } from '@jointly/tables';
 import { Notice, type TableColumns } from '../../components';
 import { useVisit } from '../../visit';
-import { remarkText } from './fields';
+import { remarkTexts } from './fields';
 import { OwnCells, PagedRows } from './rows';
 import type { Said } from './said';
 
@@ -35,8 +35,8 @@ export function Shapes<Shown extends ListRow<unknown>>({ rows, columns, said }: 
     <>
       <b>{t('list.alike', { row: row.place, count: row.alike - 1 })}</b>
       <OwnCells row={row} />
-      {row.remarks.map((remark) => (
-        <p>{remarkText(t, remark)}</p>
+      {remarkTexts(t, row.remarks).map((text) => (
+        <p>{text}</p>
       ))}
     </>
   );
