@@ -103,7 +103,7 @@ export async function countClicks(
   await home(coordinator);
   await click(button(coordinator, 'Open MILL-2'));
   for (const member of members) await orderAsLastTime(member);
-  await moveClock(server, '2026-01-13T09:00:00.000Z');
+  await moveClock(server, '2026-01-20T09:00:00.000Z');
 
   await task(coordinator, 'Place the order');
   await click(button(coordinator, 'Place order for 962.00 ETB'));
@@ -119,7 +119,7 @@ export async function countClicks(
   await click(button(treasurer, 'Record and bill 962.00 ETB'));
   expect(await text(treasurer)).toMatch(/Billed to members\s+962.00/);
   await home(treasurer);
-  const buffer = Buffer.from(`Date;Text;Amount\n13/01/2026;${await referenceOf(members[0]!)};100.00`);
+  const buffer = Buffer.from(`Date;Text;Amount\n20/01/2026;${await referenceOf(members[0]!)};100.00`);
   await treasurer.locator('[name=file]').setInputFiles({ name: 'bank.csv', mimeType: 'text/csv', buffer });
   await click(button(treasurer, 'Preview'));
   await confirmColumns(treasurer);
