@@ -135,3 +135,17 @@ it.each([
   const { rows } = await reading([`Date,Amount,${headings}`, `2026-03-02,10.00,${cells}`]);
   expect(rows[0]?.value).toMatchObject({ text, reference: 'T-1' });
 });
+
+it.each([
+  ['Transaction ID', 'TRF 12345'],
+  ['Reference', '20250117'],
+])('The bank’s number below "%s" can be "%s"', async (heading, reference) => {
+  const { rows } = await reading([`Date,Name,Amount,${heading}`, `2026-03-02,Moor,10.00,${reference}`]);
+  expect(rows[0]?.value).toMatchObject({ text: 'Moor', reference });
+});
+
+it('An available balance beside the booked one needs no question', async () => {
+  const list = ['Date,Amount,Available balance,Balance', '2026-03-02,10.00,510.00,10.00', '2026-03-03,-4.00,506.00,6.00'];
+  expect(await read(list)).toEqual(['+10', '-4']);
+  expect((await reading(list)).columns[3]).toMatchObject({ meaning: 'balance' });
+});

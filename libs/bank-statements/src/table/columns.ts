@@ -31,7 +31,9 @@ export function decideColumns(table: BankTable, books: Books): Columns<Meaning> 
     currency: findCurrencyColumn(sample),
     status: findStatus(sample),
   };
-  const used = [...days, ...Object.values(columns).flat(), ...sample.headed('side', 'currency', 'status')];
+  // A bank's own number can look like a day.
+  const otherDays = difference(days, sample.whole('reference'));
+  const used = [...otherDays, ...Object.values(columns).flat(), ...sample.headed('side', 'currency', 'status')];
   return { ...columns, ...findTextColumns(sample, amounts, difference(sample.columns, used)) };
 }
 

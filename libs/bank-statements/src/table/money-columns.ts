@@ -99,7 +99,10 @@ function findPayments(sample: Sample, amounts: readonly number[]): MoneyColumns 
 function findBalance(sample: Sample, headed: number[], unknown: readonly number[], paid: readonly number[]): number[] {
   if (headed.length === 1) return headed;
   const following = (headed.length > 0 ? headed : unknown).filter((column) => isBalanceOf(sample, paid, column));
-  return following.length > 0 ? following : headed;
+  const candidates = following.length > 0 ? following : headed;
+  // What is available includes an overdraft, and lacks what is held back.
+  const booked = candidates.filter((column) => !/availab|disponib/i.test(sample.table.headingOf(column)));
+  return booked.length > 0 ? booked : candidates;
 }
 
 /** If only one heading is known, the other direction is in the column beside it that is filled in the other rows. */

@@ -29,7 +29,10 @@ export function askAboutPlainAmounts(entries: readonly Entry[], table: BankTable
   if (!example || (!isCard && entries.some(({ balance }) => balance !== undefined))) return;
   const { line, written, text } = example;
   const values = { row: line.place, amount: line.text(written.column), text: text.slice(0, 60) };
-  const proposed = isCard && !isUnattended ? undefined : 'IN';
+  // The lists of an account and of its card can have the same headings.
+  const isOtherKind = table.report.earlier('PLAIN_AMOUNTS') === (isCard ? 'IN' : 'OUT');
+  if (isOtherKind) table.report.forget('PLAIN_AMOUNTS');
+  const proposed = isOtherKind || (isCard && !isUnattended) ? undefined : 'IN';
   const isIn = table.report.require('PLAIN_AMOUNTS', ['IN', 'OUT'], values, proposed) === 'IN';
   const isAllIn = isIn && plain.length === payments.length;
   if (isAllIn) table.report.note('ALL_RECEIVED');

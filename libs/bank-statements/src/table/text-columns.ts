@@ -18,7 +18,10 @@ export function findTextColumns(sample: Sample, amounts: readonly number[], free
     () => true,
     numbered.filter((column) => free.includes(column)),
   );
-  const withWords = filled.filter((column) => lines.some((line) => hasWords(line.text(column))));
+  // Below "Transaction ID", "TRF 12345" is the bank's number.
+  const isNumbered = (column: number) =>
+    !namesReference(table.headingOf(column)) && lines.every((line) => /\d|^$/.test(line.text(column)));
+  const withWords = filled.filter((column) => !isNumbered(column) && lines.some((line) => hasWords(line.text(column))));
   const chosen = sample.headed('reference').filter((column) => table.chosen.has(column));
   const reference = [...chosen, ...difference(filled, withWords)].slice(0, 1);
   const ofPayer = filled.filter((column) => withWords.includes(column) || namesReference(table.headingOf(column)));

@@ -30,7 +30,7 @@ export class Report {
   /** @param usual the answers for an earlier list */
   constructor(
     private readonly answers: Answers = [],
-    private readonly usual: Answers = [],
+    private usual: Answers = [],
   ) {}
 
   note(code: string, values: Remark['values'] = {}): void {
@@ -49,7 +49,17 @@ export class Report {
 
   /** What the person said about this list, or else about an earlier one. */
   given(code: string): string | undefined {
-    return this.answerTo(code) ?? this.usual.find(({ question }) => question === code)?.answer;
+    return this.answerTo(code) ?? this.earlier(code);
+  }
+
+  /** What the person said about an earlier list. */
+  earlier(code: string): string | undefined {
+    return this.usual.find(({ question }) => question === code)?.answer;
+  }
+
+  /** The answer for an earlier list does not fit this one. */
+  forget(code: string): void {
+    this.usual = this.usual.filter(({ question }) => question !== code);
   }
 
   /** Asks whatever was answered before, since that did not settle it. */

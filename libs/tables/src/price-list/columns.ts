@@ -1,5 +1,5 @@
 // Checks by the cells what the headings of a price list propose. The preview shows the result.
-import { uniq } from 'es-toolkit';
+import { partition, uniq } from 'es-toolkit';
 import { wordsOf, type Columns } from '../headings';
 import { isContainer } from '../units';
 import { countsRows } from './codes';
@@ -32,7 +32,7 @@ const deciding =
     return Object.fromEntries(uniq([...meanings.values()]).map((meaning) => [meaning, meanings.of(meaning)]));
   };
 
-export const decideColumns = deciding(takeProposed, decideNames, decideUnit, decidePrices, decideTiers, keepOnePrice);
+export const decideColumns = deciding(takeProposed, dropSideTexts, decideNames, decideUnit, decidePrices, decideTiers, keepOnePrice);
 
 /** A person may call a lower price just a price. */
 export const decideChosenPrices = deciding(decideTiers);
@@ -63,8 +63,7 @@ function takeProposed(table: PriceTable, meanings: Meanings): void {
     const heading = ` ${wordsOf(table.headingOf(index))}`;
     const isKnown = meanings.get(index) === 'pack' && !table.proposed.pack?.includes(index);
     if (isKnown || !pricedPer.test(heading) || mentions(heading, 'price')) continue;
-    if (mentions(heading, 'case') && (mentions(heading, 'piece') || mentions(heading, 'count')))
-      meanings.set(index, 'pack');
+    if (mentions(heading, 'case') && countsUnits(table, heading)) meanings.set(index, 'pack');
     else meanings.delete(index);
   }
   // Only one column tells what is available.
@@ -73,6 +72,26 @@ function takeProposed(table: PriceTable, meanings: Meanings): void {
   const words = meanings.of('pack').filter((index) => !table.hasMostly(index, (text) => /[1-9]/.test(text)));
   if (words.length < meanings.of('pack').length) for (const index of words) meanings.delete(index);
 }
+
+/** "Bottles per crate" counts the units of a case, unless the crate itself is the unit. */
+function countsUnits(table: PriceTable, heading: string): boolean {
+  const counted = heading.slice(0, heading.search(pricedPer)).trim().replace(/s$/, '');
+  const isUnit = counted !== '' && table.hasMostly('unit', (text) => wordsOf(text).split(' ').includes(counted));
+  const isInCase = isContainer(counted) && !table.hasMostly('unit', (text) => means(text, 'case'));
+  return mentions(heading, 'piece') || mentions(heading, 'count') || isUnit || isInCase;
+}
+
+/** "Description" beside "Name", "Name 2" and "VAT code" are no second candidates. */
+function dropSideTexts(table: PriceTable, meanings: Meanings): void {
+  const free = (meaning: Meaning) => meanings.of(meaning).filter((index) => !table.chosen.has(index));
+  const isSideText = (heading: string) => mentions(heading, 'description') || /\D[2-9]$/.test(heading);
+  const [sideTexts, names] = partition(free('name'), (index) => isSideText(table.headingOf(index)));
+  if (names.some((index) => hasNames(table, index))) meanings.setAll(sideTexts, 'other');
+  for (const index of free('code')) if (mentions(table.headingOf(index), 'tax')) meanings.set(index, 'other');
+}
+
+const hasNames = (table: PriceTable, index: number | undefined): boolean =>
+  table.hasMostly(index, (text) => /\p{L}{3}/u.test(text) && !/^\S*\d\S*$/.test(text));
 
 function decideNames(table: PriceTable, meanings: Meanings): void {
   const isFree = (index: number) => !table.chosen.has(index);

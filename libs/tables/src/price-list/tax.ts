@@ -18,11 +18,13 @@ export function inclusionAsker(table: PriceTable, price: number, remarks: readon
   const note = [heading, table.headingOf(columns.tax?.[0] ?? -1), ...remarks].find(
     (text) => includesTax(text) && !mentions(text, 'shop') && (mentions(text, 'price') || !mentions(heading, 'net')),
   );
-  const proposed = isGross ? 'YES' : 'NO';
+  const usual = isGross ? 'YES' : 'NO';
+  // The last list said in a note that it has tax. This one may only lack the note.
+  const proposed = !isGross && table.report.earlier('WITH_TAX') === 'YES' ? undefined : usual;
   return (line: PriceLine, column: number): boolean =>
     (note && !isGross
       ? line.ask('WITH_TAX', ['YES', 'NO'], column, undefined, { text: note.slice(0, 120) })
-      : line.ask(`TAX_INCLUDED:${proposed}`, ['YES', 'NO'], column, proposed)) === 'YES';
+      : line.ask(`TAX_INCLUDED:${usual}`, ['YES', 'NO'], column, proposed)) === 'YES';
 }
 
 /**

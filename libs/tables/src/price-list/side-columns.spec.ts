@@ -1,0 +1,26 @@
+import { articles, remarks, untaxed } from './reading.fixture';
+
+it.each([
+  ['Name;Description', 'Oats;Finely rolled'],
+  ['Product description;Product name', 'Finely rolled;Oats'],
+  ['Bezeichnung;Bezeichnung 2', 'Oats;fein'],
+  ['Name;VAT code', 'Oats;R'],
+])('A list with the columns "%s" needs no question', async (headings, cells) => {
+  const list = [`Code;${headings};Price`, `A1;${cells};2.10`];
+  expect(await articles(list, untaxed)).toMatchObject([{ code: 'A1', name: 'Oats' }]);
+});
+
+it('The person is asked for the names if the column "Name" has codes', async () => {
+  expect(await remarks(['Name;Description;Price', 'OAT-500;Oats;2.10'], untaxed)).toEqual(['COLUMN:name']);
+});
+
+it.each([
+  ['Bottles per crate', 'bottle', '6'],
+  ['Bottles per crate', '750 ml', '6'],
+  ['Bouteilles par carton', 'bouteille', '6'],
+  ['Jars per case', 'jar', '6'],
+  ['Bottles per crate', 'crate', '1'],
+  ['Seeds per pack', 'packet', '1'],
+])('A 6 below "%s" beside the unit "%s" gives a case of %s', async (heading, unit, caseSize) => {
+  expect(await articles([`Name;Unit;Price;${heading}`, `Oil;${unit};2.10;6`], untaxed)).toMatchObject([{ caseSize }]);
+});
