@@ -78,7 +78,7 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
   // An answer that the person has emptied does not come back from an earlier list.
   const remembered = ((await query(rememberedDocument, key)).rememberedListChoices ?? []).map((earlier) => ({
     ...earlier,
-    answers: earlier.answers.filter(({ question }) => given[`answer.${question}`] !== ''),
+    answers: earlier.answers.filter((one) => isLasting(one) && given[`answer.${one.question}`] !== ''),
   }));
   const list = { content: content.text ?? Buffer.from(content.file, 'base64'), known, remembered };
   const readWith = (some: Said) => readList(kind, { ...list, choices: toChoices(some, kind.meanings) });
@@ -124,7 +124,13 @@ const saidEarlier = ({ remembered, questions }: Reading<unknown, unknown>): Said
     ...questions.flatMap(({ code, answer }) => (answer ? [[`answer.${code}`, answer] as const] : [])),
   ]);
 
-/** Empty if it is remembered already. An answer stays until it is replaced. A cell too many is looked at in each list. */
+/** These answers overrule what one row or note says. The next list may say something else, so it is asked again. */
+const forOneList = ['EXTRA_CELL', 'CURRENCY', 'TWO_PRICES', 'WITH_TAX NO', 'PACK_IN_WORDS COUNT'];
+
+const isLasting = ({ question, answer }: NonNullable<ListChoices['answers']>[number]): boolean =>
+  !forOneList.includes(question) && !forOneList.includes(`${question} ${answer}`);
+
+/** Empty if it is remembered already. An answer stays until it is replaced. */
 function toRemember({ layout, remembered }: Reading<unknown, unknown>, choices: ListChoices, key: object): string {
   const write = ({ columns = [], answers = [] }: ListChoices = {}) => {
     const all = uniqBy([...answers, ...(remembered?.answers ?? [])], ({ question }) => question);
@@ -132,7 +138,7 @@ function toRemember({ layout, remembered }: Reading<unknown, unknown>, choices: 
       ...key,
       layout,
       columns,
-      answers: all.filter(({ question }) => question !== 'EXTRA_CELL').slice(0, 20),
+      answers: all.filter(isLasting).slice(0, 20),
     });
   };
   return layout && write(choices) !== write(remembered) ? write(choices) : '';
