@@ -145,7 +145,11 @@ it.each([
 });
 
 it('An available balance beside the booked one needs no question', async () => {
-  const list = ['Date,Amount,Available balance,Balance', '2026-03-02,10.00,510.00,10.00', '2026-03-03,-4.00,506.00,6.00'];
+  const list = [
+    'Date,Amount,Available balance,Balance',
+    '2026-03-02,10.00,510.00,10.00',
+    '2026-03-03,-4.00,506.00,6.00',
+  ];
   expect(await read(list)).toEqual(['+10', '-4']);
   expect((await reading(list)).columns[3]).toMatchObject({ meaning: 'balance' });
 });

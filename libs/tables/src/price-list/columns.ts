@@ -32,7 +32,15 @@ const deciding =
     return Object.fromEntries(uniq([...meanings.values()]).map((meaning) => [meaning, meanings.of(meaning)]));
   };
 
-export const decideColumns = deciding(takeProposed, dropSideTexts, decideNames, decideUnit, decidePrices, decideTiers, keepOnePrice);
+export const decideColumns = deciding(
+  takeProposed,
+  dropSideTexts,
+  decideNames,
+  decideUnit,
+  decidePrices,
+  decideTiers,
+  keepOnePrice,
+);
 
 /** A person may call a lower price just a price. */
 export const decideChosenPrices = deciding(decideTiers);

@@ -17,10 +17,11 @@ const hasName = ({ name, confirmedName }: KnownDelegate, listed: string): boolea
   [name, confirmedName].some((one) => one && hasSameParts(one, listed));
 
 /** Officers enter their own phone for members who have none, so a part of the name has to fit too. */
-function hasContact({ name, contacts }: KnownDelegate, row: Listed): boolean {
+function hasContact({ name, contacts, isAgent }: KnownDelegate, row: Listed): boolean {
   const sharesName = intersection(partsOf(name), partsOf(row.person ?? row.name)).length > 0;
   const hasEmail = contacts.some((contact) => contact.toLowerCase() === row.email?.toLowerCase());
-  return sharesName ? hasEmail || intersection(contacts, row.phones ?? []).length > 0 : hasEmail && !row.person;
+  if (sharesName) return hasEmail || intersection(contacts, row.phones ?? []).length > 0;
+  return hasEmail && !row.person && !isAgent;
 }
 
 /** The only officer with the row's name and a contact of it, or else with one of the two. */

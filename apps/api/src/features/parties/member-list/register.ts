@@ -12,7 +12,6 @@ import {
 } from '@jointly/domain';
 import { wholeList, type EnterpriseDocument, type MandateDocument, type PersonDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import type { PersonId } from '@jointly/kernel';
 import { plain } from '../../../core/lists/search';
 import { hasEnded } from '../has-ended';
 import { nextMemberNumber } from '../member-numbers.queries';
@@ -32,6 +31,8 @@ export interface KnownMember extends Pick<EnterpriseDocument, 'membership' | 'me
 
 /** A delegate of the enterprise. The mandate may still wait for confirmation. */
 export interface KnownDelegate {
+  /** True for a cluster development agent, who can't act for a member. */
+  readonly isAgent?: boolean;
   readonly id: string;
   /** The latest name, which may still wait for a second person. */
   readonly name: string | null;
@@ -91,7 +92,7 @@ export async function loadRegister(models: ReadModels): Promise<Register> {
   return {
     nextNumber: nextMemberNumber([...entries, ...entries.flatMap(({ id }) => duplicatesOf(id))]),
     takeLeftPerson: await leftPeople(people, models),
-    officers: (await loadOfficerIds(models)).flatMap((id) => people.get(id) ?? []),
+    officers: await loadOfficers(people, models),
     withId: (id) => byId(id)[0],
     withName: (name) => byName(plain(name)),
     withContact: buildLookup(all, ({ delegates }) => delegates.flatMap(({ contacts }) => contacts)),
@@ -99,9 +100,14 @@ export async function loadRegister(models: ReadModels): Promise<Register> {
   };
 }
 
-async function loadOfficerIds({ association, load, clock }: ReadModels): Promise<PersonId[]> {
-  const grants = grantsIn((await load<AssociationState>(associationStream(association))).state);
-  return uniq(grants.flatMap(({ personId, end }) => (end === undefined || clock.now() < end ? personId : [])));
+async function loadOfficers(people: ReadonlyMap<string, KnownDelegate>, { association, load, clock }: ReadModels) {
+  const { state } = await load<AssociationState>(associationStream(association));
+  const grants = grantsIn(state).filter(({ end }) => end === undefined || clock.now() < end);
+  const agents = new Set(grants.flatMap(({ personId, role }) => (role === 'CDA' ? personId : [])));
+  return uniq(grants.map(({ personId }) => personId)).flatMap((id) => {
+    const person = people.get(id);
+    return person ? { ...person, isAgent: agents.has(id) } : [];
+  });
 }
 
 /** The enterprise that the number is reserved for, unless a correction has freed the number. */
