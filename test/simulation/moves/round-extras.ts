@@ -86,8 +86,13 @@ export const extrasAfterBilling: Detours = {
   'a member returns crates': billing(returnCrates),
 };
 
-export const sellFromShelfOnly = billing((play, roundId) => {
-  play.officer(domain.ChangeRoundDeadline, { roundId });
-  play.officer(domain.SkipRoundOrder, { roundId });
-  takeExtra(play, roundId);
-});
+const sellFromShelfAfter = (dayCount: number) =>
+  billing((play, roundId) => {
+    play.officer(domain.ChangeRoundDeadline, { roundId });
+    play.wait(dayCount);
+    play.officer(domain.SkipRoundOrder, { roundId });
+    takeExtra(play, roundId);
+  });
+
+export const sellFromShelfOnly = sellFromShelfAfter(0);
+export const sellFromShelfAfterFailure = sellFromShelfAfter(15);

@@ -10,7 +10,7 @@ import { correctBasket } from './round-correcting';
 import { otherPapers } from './round-papers';
 import { assignPlace, choosePlaces } from './round-places';
 import { repeatForSomeWeeks } from './round-repeating';
-import { extrasAfterBilling, sellFromShelfOnly, withExtras } from './round-extras';
+import { extrasAfterBilling, sellFromShelfAfterFailure, sellFromShelfOnly, withExtras } from './round-extras';
 import { articlesIn, changePrices } from './round-prices';
 import { afterBilling, afterReceipt, handOut, invoiceAndBill, receive, roundOf } from './round-settling';
 
@@ -95,6 +95,7 @@ const whileOpen: Detours = {
   'a member leaves the association': leave,
   'it is called off': ending((play, roundId) => play.officer(domain.CancelOrderRound, { roundId, reason })),
   'nothing is ordered, and a member buys from the shelf': ending(sellFromShelfOnly),
+  'it fails, and then a member buys from the shelf': ending(sellFromShelfAfterFailure),
   'a member empties its basket': (play, roundId) =>
     play.member(domain.SetBasket, { roundId, enterpriseId: play.dice.pick(members), lines: [] }),
   'members choose among several places': choosePlaces,

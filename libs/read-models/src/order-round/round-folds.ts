@@ -189,6 +189,7 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
     RoundOrderSkipped: ({ occurredAt: at }) => ({
       phase: 'RECEIVED',
       work: 'WAITS',
+      calledOffAt: null,
       orderSkippedAt: at,
       orderedAt: at,
       receivedAt: at,

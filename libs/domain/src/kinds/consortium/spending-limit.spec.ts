@@ -2,6 +2,7 @@ import {
   article,
   ConsortiumStory,
   etb,
+  honey,
   kg,
   memberId,
   paper,
@@ -9,6 +10,7 @@ import {
   RoundStory,
   rulesWith,
   SaleStory,
+  takeExtra,
 } from '../../testing';
 import { RecordSaleDelivery, type SaleTerms } from '../joint-sale';
 import { PlaceRoundOrder } from '../order-round';
@@ -40,6 +42,12 @@ describe('A consortium’s order round', () => {
     const invoicedAt = (birr: number) =>
       round.invoice({ lines: [{ article: 'MILK', unitPrice: price(String(birr)) }], total: etb(12 * birr) });
     expect([invoicedAt(12).refusal?.code, invoicedAt(11).refusal]).toEqual([refused, undefined]);
+  });
+
+  it('takes no invoice for unlisted goods above the limit', () => {
+    const round = closedRound(withLimit('132')).ordered().received();
+    takeExtra(round, memberId(1), { ...honey, source: 'DELIVERY', quantity: '2' });
+    expect(round.invoice().refusal?.code).toBe(refused);
   });
 });
 

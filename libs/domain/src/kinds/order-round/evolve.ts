@@ -24,6 +24,7 @@ import {
   withAsked,
   withExtra,
   withoutAsked,
+  withoutBilledRecorders,
   withRecorderOf,
   withSkippedOrder,
 } from './extras/folds';
@@ -281,7 +282,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   }),
   RoundInvoiceVoided: (round, { data }) => withVoidedPaper(round, data.invoiceId),
   RoundBilled: (round, { data }) => ({
-    ...omit(withCheckedReceipt(round), ['recorders']),
+    ...withoutBilledRecorders(withCheckedReceipt(round)),
     status: 'BILLED',
     billing: { ...data, done: 0 },
     handOuts: asBilled(round.handOuts),

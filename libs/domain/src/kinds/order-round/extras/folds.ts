@@ -4,7 +4,7 @@ import { Map, OrderedMap } from 'immutable';
 import { Decimal, ifSet, money, type EnterpriseId, type Instant, type PersonId } from '@jointly/kernel';
 import type { RoundData } from '../events';
 import { receivedOf, takenOf } from '../rules/quantities';
-import type { HandedOut, Round } from '../state';
+import { basketsIn, withLeftOut, type HandedOut, type Round } from '../state';
 import { stockCodeOf, type RoundExtra } from './articles';
 
 /** Notes who changed a figure of these articles, until the next billing. */
@@ -13,6 +13,15 @@ export function withRecorderOf(round: Round, codes: readonly string[], person: P
   const add = (recorders: Round['recorders'], code: string) =>
     (recorders ?? Map()).update(code, (people = []) => union(people, [person]));
   return { ...round, ...ifSet({ recorders: all.reduce(add, round.recorders) }) };
+}
+
+/** A billing shows no price of an article that nobody takes or returns. So those who entered it stay its recorders. */
+export function withoutBilledRecorders(round: Round): Round {
+  const { recorders, extras, handOuts, empties } = round;
+  const isOn = (entries: Round['empties'], code: string) =>
+    entries?.some((lines) => (lines.get(code)?.quantity ?? '0') !== '0');
+  const unseen = recorders?.filter((_people, code) => extras?.has(code) && !isOn(handOuts, code) && !isOn(empties, code));
+  return unseen?.size ? { ...round, recorders: unseen } : omit(round, ['recorders']);
 }
 
 /** The articles whose count a corrected receipt changes. The first receipt shares a shortage, so it causes no difference. */
@@ -86,12 +95,14 @@ export function withAcceptedFigure(round: Round, data: RoundData<'RoundFigureAcc
   return { ...round, accepted };
 }
 
-/** The round is like one whose order of nothing has arrived. */
+/** The round is like one whose order of nothing has arrived. Its baskets and papers bind nobody. */
 export function withSkippedOrder(round: Round, at: Instant, recordedBy: PersonId): Round {
   const nothing = money(0, round.currency);
+  const members = basketsIn(round).map(({ enterpriseId }) => enterpriseId);
   return {
-    ...round,
+    ...withLeftOut(round, members),
     status: 'RECEIVED',
+    words: Map(),
     order: { orderedAt: at, lines: Map(), goods: nothing, freight: nothing, total: nothing },
     receipt: { receivedAt: at, recordedBy, differences: Map() },
   };

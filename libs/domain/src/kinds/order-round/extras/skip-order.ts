@@ -1,14 +1,22 @@
 // A week without an order still has goods from the shelf, and empties.
 import { accept } from '@jointly/kernel';
-import { coordinatorsOnly } from '../../../authority';
+import { bookOwnerCanAct, coordinatorsOnly } from '../../../authority';
 import { basketsAreBinding } from '../commands/order';
-import { isNotOrdered, roundCommand } from '../commands/round-command';
+import { isNotBusy, isNotOrdered, roundCommand, type RoundRule } from '../commands/round-command';
+import { refusal } from '../refusals';
+
+const isNotCancelled: RoundRule = ({ status }) => (status === 'CANCELLED' ? refusal('ROUND_CALLED_OFF') : undefined);
+
+/** The papers of a round that failed have lapsed. Its consortium may have been dissolved since. */
+const hasFinalBaskets: RoundRule = (round, command, known) =>
+  round.status === 'FAILED' ? bookOwnerCanAct(command, round, known) : basketsAreBinding(round, command, known);
 
 export const SkipRoundOrder = roundCommand({
   type: 'SkipRoundOrder',
   description:
-    'A coordinator lets a round go on without an order, after its deadline. Baskets get nothing, and members can be billed for goods from the shelf and return empties. One person is enough: nobody owes more because of it.',
+    'A coordinator lets a round go on without an order, after its deadline, also if it has failed since. Baskets get nothing, and members can be billed for goods from the shelf and return empties. One person is enough: nobody owes more because of it.',
   allowed: coordinatorsOnly,
-  rules: [isNotOrdered, basketsAreBinding],
+  allowedWhenClosed: true,
+  rules: [isNotCancelled, isNotOrdered, isNotBusy, hasFinalBaskets],
   decide: ({ data }) => accept({ type: 'RoundOrderSkipped', data }),
 });

@@ -203,3 +203,9 @@ describe('A round with newer approved prices', () => {
     expect([...story.round.baskets.values()].map(({ goods }) => goods)).toEqual(Array(12).fill(20_000));
   });
 });
+
+it('A member can name the line that it accepts by an alias', () => {
+  const story = withCheese(article('CHEESE', '1.8'));
+  story.takes([article('CHEESE', '18', { aliases: ['4711'] }), salt]);
+  expect([story.answers(['4711']).refusal, story.basket()[0]]).toEqual([undefined, ['CHEESE', 'SALT']]);
+});

@@ -13,7 +13,7 @@ const codesByAlias = oncePerState((articles: Articles) => {
 export const codeIn = (articles: Articles, written: string): string => codesByAlias(articles).get(written) ?? written;
 
 /** The fields of an input that name articles. */
-const namingFields = new Set(['article', 'roundUp']);
+const namingFields = new Set(['article', 'roundUp', 'basedOn', 'accepts']);
 
 /** The input with codes in place of aliases, at any depth. It is the same object if it has no alias. */
 export function withCodes<Input>(articles: Articles, input: Input): Input {

@@ -48,7 +48,8 @@ export function takenAtAnyPrice(round: Round, member: EnterpriseId, article: str
 /** Under another price list the article may have had no deposit, so the member's invoice says what counts. */
 export function gotWithDeposit(other: Round, { priceListId }: Round, member: EnterpriseId, article: string): Decimal {
   const extra = other.extras?.get(article);
-  if (extra) return new Decimal(extra.deposit ? takenOf(other, member, article) : 0);
+  // The deposit on a listed article at another price counts under the listed code.
+  if (extra) return new Decimal(extra.deposit && !extra.basedOn ? takenOf(other, member, article) : 0);
   if (other.priceListId === priceListId) return takenAtAnyPrice(other, member, article);
   const isOfArticle = (code = '') => (other.extras?.get(code)?.basedOn ?? code) === article;
   const deposits = other.bills.get(member)?.lines.filter(({ kind, code }) => kind === 'DEPOSIT' && isOfArticle(code));

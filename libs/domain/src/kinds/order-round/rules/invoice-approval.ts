@@ -1,7 +1,9 @@
 // When the papers of a round ask for more than was agreed, and need a second person.
-import { sumBy } from 'es-toolkit';
+import { clamp, sumBy } from 'es-toolkit';
 import { Decimal, indexBy, type PersonId } from '@jointly/kernel';
+import { getOrThrow } from '../../../framework/get-or-throw';
 import type { ApprovalGround, InvoicedLine } from '../events/billing';
+import { minorAt } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import type { Round } from '../state';
 import {
@@ -37,13 +39,28 @@ export function hasPlainInvoice(round: Round): boolean {
   return papers.length < 2 && papers.every((one) => !one.freeLines && one.owed.supplierId === round.supplierId);
 }
 
-/** What free lines and further invoices add to the order, for the ceiling. */
+/** What the round's own articles on invoices add to its order. Those that replace ordered goods add nothing. */
+export function unlistedBeyondOrder(round: Round, articles: Articles): number {
+  const { extras, order } = round;
+  if (!extras || !order) return 0;
+  const { lines } = invoicedIn(round);
+  const valueOf = ({ article, quantity }: InvoicedLine) =>
+    minorAt(agreedLine(round, getOrThrow(articles, article)).unitPrice, quantity);
+  const unlisted = sumBy(lines, (line) => (extras.has(line.article) ? valueOf(line) : 0));
+  return clamp(sumBy(lines, valueOf) - order.goods.minor, 0, unlisted);
+}
+
+/** What free lines, further invoices and unlisted goods add to the order, for the ceiling. */
 export const amountBeyondOrder = (round: Round, articles: Articles): number =>
-  hasPlainInvoice(round) ? 0 : Math.max(0, excessIn(round, articles));
+  unlistedBeyondOrder(round, articles) + (hasPlainInvoice(round) ? 0 : Math.max(0, excessIn(round, articles)));
 
 /** Whether the discounts that members share are worth more than the goods. */
 const isBelowZero = ({ lines, ...rest }: Invoiced): boolean =>
   lines.length > 0 && netAmountOf({ lines, freight: 0, freeLines: sharedLinesOf(rest) }) < 0;
+
+/** The round's own articles raise the agreed amount, also for a paper that does not charge them. */
+const hasEnteredDelivery = ({ extras }: Round, person: PersonId): boolean =>
+  extras?.some(({ source, recordedBy }) => source === 'DELIVERY' && recordedBy === person) === true;
 
 interface Circumstances {
   readonly recorder: PersonId;
@@ -62,9 +79,7 @@ export function approvalGrounds(round: Round, articles: Articles, known: Circums
   const lineBefore = ({ article }: InvoicedLine) => earlier.get(article) ?? agreedLine(round, articles.get(article)!);
   const newFreeLines = paper.freeLines?.slice(credited?.freeLines?.length) ?? [];
   const grounds: Record<ApprovalGround, boolean> = {
-    SAME_RECORDER:
-      round.receipt!.recordedBy === recorder ||
-      paper.lines.some(({ article }) => round.extras?.get(article)?.recordedBy === recorder),
+    SAME_RECORDER: round.receipt!.recordedBy === recorder || hasEnteredDelivery(round, recorder),
     OTHER_TAX_RATE: paper.lines.some((line) => !new Decimal(line.taxRate).eq(lineBefore(line).taxRate)),
     OTHER_SUPPLIER: !credited && paper.lines.length > 0 && paper.owed.supplierId !== round.supplierId,
     ABOVE_AGREED: credited

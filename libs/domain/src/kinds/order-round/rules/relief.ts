@@ -7,6 +7,12 @@ import type { Basket, Round } from '../state';
 import { basketValue, limitWithTax } from './order';
 import { acceptedIn } from './slips';
 
+/** What earlier versions billed at a higher rate of tax stays. A bill with an article of the round is not one of theirs. */
+function totalThatStays({ bills, extras }: Round, { enterpriseId }: Basket): number {
+  const bill = bills.get(enterpriseId);
+  return !bill || bill.lines.some(({ code = '' }) => extras?.has(code)) ? 0 : bill.sums.total;
+}
+
 /** Makes the function that says by how much lines exceed the most of the basket, without tax or with it. */
 function excessMeter(round: Round, articles: Articles, basket: Basket, charged: readonly BilledLine[]) {
   // The most grows by the goods that the member takes beyond it.
@@ -14,9 +20,7 @@ function excessMeter(round: Round, articles: Articles, basket: Basket, charged: 
   for (const { kind, code = '', quantity = '0' } of charged)
     if (kind === 'GOODS') accepted.set(code, Decimal.max(quantity, accepted.get(code) ?? 0).toFixed());
   const most = [...accepted].map(([article, quantity]) => ({ article, quantity }));
-  // What earlier versions billed at a higher rate of tax stays.
-  const hasSharedLines = charged.some(({ kind }) => kind === 'OTHER');
-  const billed = hasSharedLines ? 0 : (round.bills.get(basket.enterpriseId)?.sums.total ?? 0);
+  const billed = charged.some(({ kind }) => kind === 'OTHER') ? 0 : totalThatStays(round, basket);
   const mostWithTax = Math.max(billed, limitWithTax(round, articles, most).minor);
   const { limit } = basketValue(round, articles, most);
   return (lines: readonly BilledLine[]) => Math.max(0, sumMinor(lines) - limit, sumWithTax(lines) - mostWithTax);

@@ -4,13 +4,13 @@ import { higherCostsRefusal } from '../../../parts/higher-costs';
 import { articlesIn } from '../extras/articles';
 import type { Articles, PriceListLookups } from '../price-list/price-list';
 import type { Round } from '../state';
-import { excessIn } from './invoice-approval';
+import { excessIn, unlistedBeyondOrder } from './invoice-approval';
 
 /** The order, and what invoices ask for beyond it. In minor units, without tax. */
 function totalCost(round: Round, articles: Articles): number {
   if (!round.order) return 0;
   const excess = round.invoices.length > 0 ? Math.max(0, excessIn(round, articles)) : 0;
-  return round.order.goods.minor + round.order.freight.minor + excess;
+  return round.order.goods.minor + round.order.freight.minor + excess + unlistedBeyondOrder(round, articles);
 }
 
 /** The refusal if a consortium may not spend what its round costs after a command. */

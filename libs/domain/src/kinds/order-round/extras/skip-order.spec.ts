@@ -1,0 +1,57 @@
+import * as rounds from '..';
+import { article, basketLines, billAccepting, honey, memberId, RoundStory, takeExtra } from '../../../testing';
+
+const [ama, bekele] = [memberId(1), memberId(2)];
+
+const opened = () => new RoundStory().agreed([article('MILK', '10')]).opened();
+
+function failed(story: RoundStory) {
+  story.world.now = rounds.orderDueAt(story.round);
+  story.world.tick(story.stream);
+  expect(story.round.status).toBe('FAILED');
+  return story;
+}
+
+const skips = (story: RoundStory) => story.tries(rounds.SkipRoundOrder, {}).refusal?.code;
+
+describe('A round that failed', () => {
+  it('goes on without an order, so that goods from the shelf are billed', () => {
+    const story = failed(opened().closedWith());
+    expect(skips(story)).toBeUndefined();
+    takeExtra(story, bekele, honey);
+    billAccepting(story);
+    expect([story.owes(bekele), story.round.status]).toEqual([11_00, 'BILLED']);
+  });
+
+  it('is not held up by a paper that lapsed with it', () => {
+    const story = opened();
+    story.does(rounds.SetBasket, { enterpriseId: ama, lines: basketLines({ MILK: 1 }), evidence: story.paper });
+    expect(skips(story.closedWith())).toBe('PAPER_BASKETS_WAIT');
+    expect([skips(failed(story)), story.round.words.size]).toEqual([undefined, 0]);
+  });
+});
+
+it('A round that was called off stays so', () => {
+  const story = opened().closedWith();
+  story.does(rounds.CancelOrderRound, { reason: 'The mill is closed.' });
+  expect(skips(story)).toBe('ROUND_CALLED_OFF');
+});
+
+describe('A basket in a round without an order', () => {
+  function skipped() {
+    const story = opened().closedWith({ MILK: 5 });
+    story.does(rounds.SkipRoundOrder, {});
+    return story;
+  }
+
+  it('no longer stands in for a slip', () => {
+    const members = [{ enterpriseId: ama, lines: basketLines({ MILK: 5 }) }];
+    expect(skipped().tries(rounds.RecordRoundHandOut, { members }).refusal?.code).toBe('SLIP_NEEDED');
+  });
+
+  it('can’t be corrected into an order', () => {
+    const story = skipped();
+    const correction = { enterpriseId: ama, lines: basketLines({ MILK: 6 }), evidence: story.paper };
+    expect(story.tries(rounds.CorrectBasket, correction).refusal?.code).toBe('NO_BASKET');
+  });
+});
