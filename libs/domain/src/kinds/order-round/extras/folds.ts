@@ -20,7 +20,9 @@ export function withoutBilledRecorders(round: Round): Round {
   const { recorders, extras, handOuts, empties } = round;
   const isOn = (entries: Round['empties'], code: string) =>
     entries?.some((lines) => (lines.get(code)?.quantity ?? '0') !== '0');
-  const unseen = recorders?.filter((_people, code) => extras?.has(code) && !isOn(handOuts, code) && !isOn(empties, code));
+  const unseen = recorders?.filter(
+    (_people, code) => extras?.has(code) && !isOn(handOuts, code) && !isOn(empties, code),
+  );
   return unseen?.size ? { ...round, recorders: unseen } : omit(round, ['recorders']);
 }
 

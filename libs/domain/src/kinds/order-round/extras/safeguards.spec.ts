@@ -37,7 +37,11 @@ it('A treasurer can’t accept a price that she lowered before an earlier billin
   const story = received();
   story.invoice();
   story.does(rounds.RecordRoundExtra, { ...honey, enterpriseId: bekele, quantity: '9', asksMember: true });
-  story.does(rounds.RecordRoundExtra, { ...honey, unitPrice: price('0.01'), corrects: lastExtraCode(story) }, treasurer);
+  story.does(
+    rounds.RecordRoundExtra,
+    { ...honey, unitPrice: price('0.01'), corrects: lastExtraCode(story) },
+    treasurer,
+  );
   story.billed();
   answerTaking(story, bekele, true);
   expect(billAccepting(story).refusal?.code).toBe('SAME_PERSON');
