@@ -55,6 +55,8 @@ const fittingCells: Partial<Record<Meaning, (text: string) => boolean>> = {
   priceAlone: isAmount,
   deposit: isAmount,
   discount: isAmount,
+  step: isAmount,
+  weight: (text) => isAmount(text) || amountIn(text, roughly)?.unit === 'kg',
   available: (text) => isStatus(text) || /^\d+$/.test(text),
   unavailable: isStatus,
   currency: (text) => /^(?:[A-Z]{3}|\p{Sc})$/u.test(text),
@@ -74,6 +76,8 @@ function takeProposed(table: PriceTable, meanings: Meanings): void {
     if (mentions(heading, 'case') && countsUnits(table, heading)) meanings.set(index, 'pack');
     else meanings.delete(index);
   }
+  // "Weight of a crate" is not that of one unit.
+  for (const index of table.proposed.weight ?? []) if (mentions(table.headingOf(index), 'case')) meanings.delete(index);
   // Only one column tells what is available.
   for (const index of meanings.of('available').slice(1)) meanings.delete(index);
   // Beside a column of counts, "Packaging" only says what the pack is made of.

@@ -24,3 +24,12 @@ it.each([
 ])('A 6 below "%s" beside the unit "%s" gives a case of %s', async (heading, unit, caseSize) => {
   expect(await articles([`Name;Unit;Price;${heading}`, `Oil;${unit};2.10;6`], untaxed)).toMatchObject([{ caseSize }]);
 });
+
+it.each([
+  ['Shipping weight (kg)', { weight: '2', step: '1' }],
+  ['Minimum order step', { weight: undefined, step: '2' }],
+  ['Weight of a crate (kg)', { weight: undefined, step: '1' }],
+])('A 2 below "%s" gives %j', async (heading, expected) => {
+  const [article] = await articles([`Name;Unit;Price;${heading}`, 'Oil;bottle;2.10;2'], untaxed);
+  expect({ weight: article?.weight, step: article?.step }).toEqual(expected);
+});
