@@ -18,3 +18,25 @@ test('A member can have the e-mail address of an agent, but not the agent as its
   );
   expect(enterprises.nodes).toEqual([{ name: 'Ambo Oil', mandates: [{ person: { name: 'Ambo Oil' } }] }]);
 });
+
+test('A coordinator’s list can name another officer for the coordinator’s own firm, and a second person confirms that', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 0, ['coordinator', 'treasurer']);
+  const { coordinator, treasurer } = village.by;
+  await giveRole(server, village, 'hawi', { role: 'INSPECTOR' }, { name: 'Hawi Tola' });
+  const { me } = await coordinator.ask('{ me { person { name } } }');
+  const enter = (person: string) =>
+    coordinator.does('registerEnterprises', {
+      members: [{ name: 'Ambo Oil', registrationNumber: 'OR-1', person }],
+      evidence,
+    });
+  const listWaiting = async (): Promise<{ id: string }[]> => (await treasurer.ask('{ proposals { id } }')).proposals;
+
+  await enter(me.person.name);
+  const decisions = (await listWaiting()).map(({ id }) => ({ proposalId: id, verdict: 'FOR' }));
+  await treasurer.does('decide', { decisions });
+  await enter('Hawi Tola');
+
+  expect(await listWaiting()).toHaveLength(1);
+});

@@ -81,10 +81,12 @@ const findAppointingMandate = (enterprise: EnterpriseState, { actor, now, data }
  * could bind any enterprise without its consent.
  */
 const isAuthorised: AppointDelegateRule = (command, enterprise, known) => {
-  // This mandate takes effect without a confirmation, so the new delegate's login is checked now.
-  if (findAppointingMandate(enterprise, command)) return hasThisLogin(command, enterprise, known);
   const refused = roleRefusal(known.association.state, command, ['COORDINATOR'], 'the enterprise’s own delegate');
-  return refused ?? (command.data.evidence ? undefined : refusal('EVIDENCE_NEEDED'));
+  if (!findAppointingMandate(enterprise, command))
+    return refused ?? (command.data.evidence ? undefined : refusal('EVIDENCE_NEEDED'));
+  // A delegate's word needs no confirmation, so the login is checked now. Without it, a coordinator can still use a paper.
+  const wrongLogin = hasThisLogin(command, enterprise, known);
+  return wrongLogin && !refused && command.data.evidence ? undefined : wrongLogin;
 };
 
 const endsInTheFuture: AppointDelegateRule = ({ now, data: { start = now, end } }) =>
@@ -110,9 +112,9 @@ export const AppointDelegate = enterpriseCommand({
   lookups: withPerson,
   fields: appointDelegateFields,
   rules: [isRegistered, isAuthorised, personIsKnown, personIsNoDuplicate, isNoAgent, endsInTheFuture],
-  decide: (command, enterprise) => {
+  decide: (command, enterprise, known) => {
     const { identity: _, evidence, ...mandate } = command.data;
-    const actorsMandate = findAppointingMandate(enterprise, command);
+    const actorsMandate = !hasThisLogin(command, enterprise, known) && findAppointingMandate(enterprise, command);
     const consent = actorsMandate
       ? { how: 'DELEGATE' as const, mandateId: actorsMandate.mandateId }
       : { how: 'RECORDED_ON_BEHALF' as const, evidence: evidence! };
