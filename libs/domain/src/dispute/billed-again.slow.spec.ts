@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { RecordRoundEmpties } from '../kinds/order-round';
 import { CorrectMeterReading } from '../kinds/shared-asset/commands';
 import { article, AssetStory, custodian, Disputes, etb, memberId, price, RoundStory, tomorrow } from '../testing';
+import { billAccepting, honey, takeExtra } from '../testing';
 
 const ama = memberId(1);
 
@@ -48,6 +49,19 @@ it('After a decision on its bill, a member still gets the deposit back for its e
   };
   const takes = (MILK: number) => story.handedOut(ama, { MILK }).billed().owes(ama) / 100;
   expect([returns('5'), takes(9), takes(5), takes(10), returns('2'), returns('0')]).toEqual([65, 65, 45, 65, 68, 70]);
+});
+
+it('After a decision on its bill, a member also gets the deposit back if it buys from the shelf at the same time', () => {
+  const story = new RoundStory().agreed([article('MILK', '9', { deposit: price('3') })]).opened();
+  story.closedWith({ MILK: 10 }).ordered().received().billed();
+  const disputes = new Disputes(story);
+  const [lineId = ''] = Object.keys(story.openOn(ama));
+  const action = { kind: 'orderRound', id: story.round.roundId };
+  disputes.decides(disputes.opens({ enterpriseId: ama, lineId, action }), { amount: etb(70) });
+  story.does(RecordRoundEmpties, { enterpriseId: ama, lines: [{ article: 'MILK', quantity: '10' }] });
+  takeExtra(story, ama, honey);
+  billAccepting(story);
+  expect(story.owes(ama)).toBe(70_00 - 30_00 + 11_00);
 });
 
 it('After a disputed use of an asset is corrected down and back, a member owes the decided amount', () => {

@@ -61,8 +61,9 @@ export const roundSettlementProcess = defineProcessManager<RoundEvent>('round-se
     const correction = { undoes, corrects: true as const, ...(corrects !== undefined && { revises: true as const }) };
     // Empties correct no bill, so what a dispute took off the bill does not use them up.
     const isForEmpties =
-      lines.some(({ kind }) => kind === 'EMPTIES') &&
-      lines.every(({ kind }) => kind === 'EMPTIES' || kind === 'SUPPLIER_TAX');
+      data.isForEmpties ??
+      (lines.some(({ kind }) => kind === 'EMPTIES') &&
+        lines.every(({ kind }) => kind === 'EMPTIES' || kind === 'SUPPLIER_TAX'));
     const posting = postDebt(memberParty(data.enterpriseId), isForEmpties ? debt : { ...debt, ...correction });
     return [...posting, ...continueIfUnfinished(data)];
   },

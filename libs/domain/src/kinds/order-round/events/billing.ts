@@ -226,6 +226,8 @@ export const RoundMemberBilled = defineEvent('RoundMemberBilled', 'A member got 
   sums: sumsSchema,
   /** What this document changes in the amount for goods that the member did not agree to, in minor units. */
   unsigned: optional(Type.Integer()),
+  /** Set on a credit note that has further goods, and is a credit only because of returned empties. */
+  isForEmpties: optional(Type.Literal(true)),
   goesOn,
 });
 

@@ -133,6 +133,13 @@ export function billingEvents(
   return [{ type: 'RoundBilled', data: billed }, ...documents];
 }
 
+/** Whether returned empties outweigh goods of the round's own that the member takes with them. */
+function isCreditByEmpties({ extras }: Round, { lines, total }: RoundData<'RoundMemberBilled'>['memberInvoice']) {
+  const others = lines.filter(({ kind }) => kind !== 'EMPTIES' && kind !== 'SUPPLIER_TAX');
+  const hasEmpties = lines.some(({ kind }) => kind === 'EMPTIES');
+  return total.minor < 0 && hasEmpties && sumMinor(others) >= 0 && others.some(({ code = '' }) => extras?.has(code));
+}
+
 /**
  * The invoices or credit notes of as many waiting members as fit in one append. The round can't change until all of
  * them are recorded.
@@ -179,6 +186,7 @@ export function memberBillEvents(round: Round, articles: Articles): RoundEvent[]
         memberInvoice,
         sums: correctBill.sums,
         ...(unsigned !== 0 && { unsigned }),
+        ...(earlier && isCreditByEmpties(round, memberInvoice) && { isForEmpties: true }),
         ...goesOn,
       },
     };
