@@ -5,7 +5,7 @@ import { articleSchema, askedOf, costOfTaking, memberIdSchema, sharesCharges } f
 import { described, moneySchema, quantityValueSchema, type EnterpriseId } from '@jointly/kernel';
 import { defineDocument, orderRoundShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
-import { loadRound, seesBaskets, type LoadedRound } from './reading';
+import { loadRound, type LoadedRound } from './reading';
 
 const lineShape = defineDocument('AskedArticle', 'Goods that an officer recorded for a member without a slip.', {
   article: described(articleSchema, 'The goods. Their first price is the most that the member pays.'),
@@ -43,7 +43,7 @@ export const takingsToConfirm = defineField(orderRoundShape, 'takingsToConfirm',
     const { asked, declined } = loaded.round;
     const own = await viewer.ownEnterprises();
     return uniq([...(asked?.keys() ?? []), ...(declined?.keys() ?? [])])
-      .filter((member) => seesBaskets(viewer, loaded.round) || own.includes(member))
+      .filter((member) => viewer.seesMembers || viewer.holds('INSPECTOR') || own.includes(member))
       .map((member) => ({ ...describeTaking(loaded, member), isOwn: own.includes(member) }));
   },
 });
