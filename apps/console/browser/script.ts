@@ -111,6 +111,20 @@
     }
   };
 
+  /** The basket in which something was typed that the server has not seen. */
+  let typedIn: HTMLFormElement | null = null;
+  const readTyped = (basket: HTMLFormElement): URLSearchParams => {
+    const texts = [...new FormData(basket)].filter((field): field is [string, string] => typeof field[1] === 'string');
+    return new URLSearchParams([...texts, ['ask', 'update']]);
+  };
+
+  /** The answer to another form on the page, such as the choice of a place, shows the basket as the server last saw it. */
+  const keepTyped = async (sent: FormData): Promise<void> => {
+    if (!typedIn?.isConnected) return;
+    const body = readTyped(typedIn);
+    if (body.get('do') !== sent.get('do')) await fetch(typedIn.action, { method: 'post', body }).catch(() => {});
+  };
+
   document.addEventListener('submit', (event) => {
     const form = event.target as HTMLFormElement;
     // The browser itself sends forms for other pages, and those marked with `data-plain` below.
@@ -126,7 +140,7 @@
       };
       // The button `ask` only asks for the price of what is typed. The answer to every other button is always shown.
       const isPriceQuestion = data.has('ask');
-      void shrinkPhotos(form, data).then(() =>
+      void Promise.all([keepTyped(data), shrinkPhotos(form, data)]).then(() =>
         send(form.action, { method: 'post', body: data }, sendByBrowser, !isPriceQuestion),
       );
       return;
@@ -231,7 +245,6 @@
   });
 
   // The server keeps an unsaved basket as it last saw it. What was typed since is sent when the person leaves the page.
-  let typedIn: HTMLFormElement | null = null;
   for (const type of ['input', 'change'])
     document.addEventListener(type, ({ target }) => {
       const { form, dataset } = target as HTMLInputElement;
@@ -243,8 +256,7 @@
   });
   const sendTyped = (): void => {
     if (!typedIn?.isConnected) return;
-    const texts = [...new FormData(typedIn)].filter((field): field is [string, string] => typeof field[1] === 'string');
-    navigator.sendBeacon(typedIn.action, new URLSearchParams([...texts, ['ask', 'update']]));
+    navigator.sendBeacon(typedIn.action, readTyped(typedIn));
     typedIn = null;
   };
   addEventListener('pagehide', sendTyped);

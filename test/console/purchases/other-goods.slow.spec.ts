@@ -1,5 +1,5 @@
 import { caughtUp } from '../../harness/caught-up';
-import { proposals, verdict } from '../../harness/client';
+import { moveClock, proposals, verdict } from '../../harness/client';
 import { expectSoundLog } from '../../harness/command-line';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
@@ -39,17 +39,22 @@ test('Goods that are not on the list, and differences of scales, in the pages of
 
   const roundId = await opened(village, proposal.agreementId, 1);
   const url = urlOf(roundId);
+  const codeOf = async (name: string): Promise<string> => {
+    const { orderRound } = await by.coordinator.ask(`{ orderRound(id: "${roundId}") { extras { code name } } }`);
+    return orderRound.extras.find((extra: { name: string }) => extra.name === name).code;
+  };
   const ofAma = { roundId, enterpriseId: first?.enterpriseId };
   await first?.by.does('setBasket', { ...ofAma, lines: [{ article: 'C1', quantity: '0.2' }] });
   await by.coordinator.does('changeRoundDeadline', { roundId });
   await by.coordinator.does('placeRoundOrder', { roundId });
-  await by.coordinator.does('recordRoundReceipt', { roundId, lines: [] });
   await caughtUp(server);
 
   await step('records a delivered replacement and a crate, which the invoice then has', async () => {
-    await officer.goto(`${url}/extras`);
-    await officer.getByLabel('Delivered now').check();
+    await officer.goto(url);
+    await send(officer, 'Save, and enter unlisted goods');
+    expect(await officer.getByLabel('Delivered now').isChecked()).toBe(true);
     await record('Presser 0', { Name: 'Brie', Unit: 'piece', 'Price without': '5', 'Tax in %': '10', Quantity: '2' });
+    expect(await officer.getByRole('main').innerText()).toContain('5.00 per piece · plus 10% tax');
     await officer.getByLabel('Delivered now').check();
     await record('Presser 0', { Name: 'Crate', Unit: 'crate', 'Deposit in': '3', Quantity: '2' });
     await biller.goto(`${url}/invoice`);
@@ -59,6 +64,8 @@ test('Goods that are not on the list, and differences of scales, in the pages of
   await step('asks a member without a basket, who confirms with one button', async () => {
     await officer.goto(`${url}/extras`);
     await record('Presser 1', { Name: 'Honey', Unit: 'jar', 'Price without': '8', Quantity: '1' }, false);
+    await follow(officer, 'Print slips to sign');
+    expect(await officer.locator('article.print').innerText()).toMatch(/Presser 1[^]*Honey, 1 jar[^]*Received by/);
     expect(await textAt(biller, `${url}/billing`)).toContain('Some goods of Presser 1 are not confirmed');
     expect(await textAt(ama, url)).not.toContain('Honey');
     await openTask(ben, 'Confirm what you took');
@@ -98,11 +105,33 @@ test('Goods that are not on the list, and differences of scales, in the pages of
     await record('Presser 0', { Quantity: '2' });
     await follow(officer, 'Empties');
     await officer.getByLabel('Member', { exact: true }).selectOption({ label: 'Presser 0' });
-    await officer.getByLabel('Some are from earlier rounds').check();
     await send(officer, 'Record empties', { Quantity: '1' });
     await biller.goto(urlOf(next));
     await send(biller, 'Accept these and bill 9.00 ETB');
     expect(await billOf(ama, urlOf(next))).toBe('9.00');
+  });
+
+  await step('gives what is left of a replacement at a lower price', async () => {
+    const taken = [{ enterpriseId: first?.enterpriseId, lines: [{ article: await codeOf('Brie'), quantity: '1' }] }];
+    await by.coordinator.does('recordRoundHandOut', { roundId, members: taken });
+    await officer.goto(`${url}/leftovers`);
+    await follow(officer, 'Lower the price: Brie');
+    await record('Presser 1', { 'Price without': '2', Quantity: '1' });
+    expect(await textAt(officer, `${url}/leftovers`)).not.toContain('Brie');
+    await biller.goto(`${url}/billing`);
+    await send(biller, 'Accept these and bill the differences');
+    expect(await billOf(ben, url)).toBe('8.20');
+  });
+
+  await step('sells from the shelf after a round has failed', async () => {
+    const failed = await opened(village, proposal.agreementId, 3);
+    await by.coordinator.does('changeRoundDeadline', { roundId: failed });
+    const { orderRound } = await by.coordinator.ask(`{ orderRound(id: "${failed}") { nextStep { dueAt } } }`);
+    await moveClock(server, orderRound.nextStep.dueAt);
+    await caughtUp(server);
+    expect(await textAt(officer, urlOf(failed))).not.toContain('Place the order');
+    await send(officer, 'Go on without an order');
+    expect(await officer.getByRole('main').innerText()).toContain('Goods at a price of their own');
   });
 
   await step('lists them in the auditor’s review', async () => {

@@ -94,6 +94,17 @@ test('A basket that is not saved yet', async () => {
     );
   });
 
+  await step('has what was typed before a place was chosen, in a browser with scripts', async () => {
+    if (!hasBrowser('choosing a place while typing')) return;
+    await coordinator.does('setRoundPlaces', { roundId, places: [{ name: 'Hall' }, { name: 'School' }] });
+    await phone.goto(`${round}/basket`);
+    const browser = (await withScript(phone)) as BrowserPage;
+    await quantity(browser, 'Salt').fill('13');
+    await button(browser, 'Collect at: Hall').click();
+    await browser.getByText('You collect at: Hall').waitFor();
+    expect(await quantity(browser, 'Salt').inputValue()).toBe('13');
+  });
+
   await step('is said not to count once the round has closed', async () => {
     await phone.goto(`${round}/basket`);
     await button(phone, 'More of Salt').click();

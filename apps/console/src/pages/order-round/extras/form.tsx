@@ -21,15 +21,21 @@ export const dropPricesOfCrates: Check = (form) => {
 };
 
 interface FieldsProps extends StaffProps {
+  readonly extras: readonly Extra[];
   readonly first: Partial<Extra>;
   readonly isCorrection?: boolean;
 }
 
-/** A long list has too many articles to choose from, so its code is typed. */
-function ListedArticle({ round: { articles }, first }: FieldsProps) {
+/** A long list has too many articles to choose from, so its code is typed. A replacement can have leftovers too. */
+function ListedArticle({ round: { articles }, extras, first }: FieldsProps) {
   const { t } = useMemberVisit();
   const field = { name: 'basedOn', hint: t('round.extras.basedOnHint'), value: first.basedOn };
-  const options = articles.nodes.map((article) => ({ id: article.code, name: nameWithCode(article) }));
+  const options = [
+    ...articles.nodes.map((article) => ({ id: article.code, name: nameWithCode(article) })),
+    ...extras
+      .filter(({ code, source }) => source === 'DELIVERY' && code === first.basedOn)
+      .map(({ code, name }) => ({ id: code, name })),
+  ];
   return articles.pageInfo.hasNextPage ? (
     <Input {...field} label={t('round.extras.basedOnCode')} size={10} />
   ) : (
@@ -37,7 +43,7 @@ function ListedArticle({ round: { articles }, first }: FieldsProps) {
   );
 }
 
-function ArticleFields({ round, first, isCorrection }: FieldsProps) {
+function ArticleFields({ round, extras, first, isCorrection }: FieldsProps) {
   const { t } = useMemberVisit();
   const { currency, orderSkippedAt } = round;
   const sources = t.labels('round.extras.source', orderSkippedAt ? ['SHELF'] : ['SHELF', 'DELIVERY', 'LEFTOVERS']);
@@ -52,7 +58,7 @@ function ArticleFields({ round, first, isCorrection }: FieldsProps) {
         options={sources}
         value={first.source ?? 'SHELF'}
       />
-      <ListedArticle round={round} first={first} />
+      <ListedArticle round={round} extras={extras} first={first} />
       <div class="inline">
         <Input name="name" label={t('common.name')} value={first.name} size={24} />
         <Input name="unit" value={first.unit} size={8} />
@@ -86,7 +92,7 @@ function Received({ round, value }: StaffProps & { readonly value?: string | nul
   return <Input name="received" {...words} value={value} expected={null} size={6} />;
 }
 
-export function ExtraForm({ round, first, members }: FieldsProps & { readonly members: Options }) {
+export function ExtraForm({ round, extras, first, members }: FieldsProps & { readonly members: Options }) {
   const { t, linkTo } = useMemberVisit();
   return (
     <Card title={t('round.extras.record')} note={t('round.extras.about')}>
@@ -96,7 +102,7 @@ export function ExtraForm({ round, first, members }: FieldsProps & { readonly me
         submit={t('round.extras.submit')}
         then={linkTo('rounds', round.id, 'extras')}
       >
-        <ArticleFields round={round} first={first} />
+        <ArticleFields round={round} extras={extras} first={first} />
         <div class="inline">
           <Input name="enterpriseId" label={t('common.member')} options={members} blank="" />
           <Input name="quantity" label={t('round.extras.quantity')} size={6} />
@@ -109,7 +115,7 @@ export function ExtraForm({ round, first, members }: FieldsProps & { readonly me
   );
 }
 
-export function ExtraCorrectionForm({ round, extra }: StaffProps & { readonly extra: Extra }) {
+export function ExtraCorrectionForm({ round, extras, extra }: Omit<FieldsProps, 'first'> & { readonly extra: Extra }) {
   const { t, linkTo } = useMemberVisit();
   const back = linkTo('rounds', round.id, 'extras');
   return (
@@ -122,7 +128,7 @@ export function ExtraCorrectionForm({ round, extra }: StaffProps & { readonly ex
         then={back}
         cancel={back}
       >
-        <ArticleFields round={round} first={extra} isCorrection />
+        <ArticleFields round={round} extras={extras} first={extra} isCorrection />
         <Received round={round} value={extra.received} />
         <Input name="evidence" label={t('round.extras.newSlips')} hint={t('round.extras.newSlipsHint')} />
         <TreasurerWarning />

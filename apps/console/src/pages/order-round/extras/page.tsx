@@ -10,10 +10,10 @@ import { subpage, tabPage, type RoundPage } from '../staff/head';
 import type { StaffProps } from '../staff/query';
 import { ExtraCorrectionForm, ExtraForm } from './form';
 import { extrasDocument, type Extra } from './query';
-import { WaitingTakings } from './takings';
+import { SlipsToSign, WaitingTakings } from './takings';
 import { describePrice, describeTakers } from './words';
 
-type Choice = 'correct' | 'again' | 'earlier' | 'leftovers';
+type Choice = 'correct' | 'again' | 'earlier' | 'leftovers' | 'show';
 
 /** The address of this page with its form filled in. */
 export function linkToExtra({ linkTo, address }: MemberVisit, roundId: string, choice: Choice, value: string): string {
@@ -96,7 +96,11 @@ function findFirstValues(
 ): Partial<Extra> {
   const chosen = (choice: Choice) => address.searchParams.get(choice);
   const former = earlier.find(({ name }) => name === chosen('earlier'));
-  if (former) return { ...former, source: former.source === 'LEFTOVERS' ? 'SHELF' : former.source };
+  if (former) {
+    const basedOn = former.basedOn?.startsWith('+') ? null : former.basedOn;
+    return { ...former, basedOn, source: former.source === 'LEFTOVERS' ? 'SHELF' : former.source };
+  }
+  if (chosen('show') === 'delivered') return { source: 'DELIVERY' };
   if (chosen('leftovers')) return { source: 'LEFTOVERS', basedOn: chosen('leftovers') };
   return extras.find(({ code }) => code === chosen('again')) ?? {};
 }
@@ -105,6 +109,8 @@ export const extrasPage: RoundPage = async (visit, round) => {
   const { t, address, linkTo } = visit;
   const { orderRound } = await visit.query(extrasDocument, { id: round.id });
   if (!orderRound || !round.receivedAt) return undefined;
+  if (address.searchParams.get('show') === 'slips')
+    return subpage(visit, round, { title: t('round.taking.list') }, <SlipsToSign round={round} />);
   const { extras, earlierExtras } = orderRound;
   const members = maySend(round, 'recordRoundHandOut') && (await loadMembers(visit));
   const corrected = members && extras.find(({ code }) => code === address.searchParams.get('correct'));
@@ -114,17 +120,17 @@ export const extrasPage: RoundPage = async (visit, round) => {
       note: t('round.extras.correct'),
       isNarrow: true,
     };
-    return subpage(visit, round, header, <ExtraCorrectionForm round={round} extra={corrected} />);
+    return subpage(visit, round, header, <ExtraCorrectionForm round={round} extras={extras} extra={corrected} />);
   }
   const first = findFirstValues(visit, extras, earlierExtras);
-  const form = members && <ExtraForm round={round} first={first} members={members} />;
+  const form = members && <ExtraForm round={round} extras={extras} first={first} members={members} />;
   const earlier = earlierExtras.filter(({ name }) => !extras.some((extra) => extra.name === name));
   return tabPage(
     visit,
     round,
     <>
       {first.source && form}
-      <WaitingTakings round={round} />
+      <WaitingTakings round={round} slips={linkToExtra(visit, round.id, 'show', 'slips')} />
       <Extras round={round} extras={extras} />
       {!first.source && form}
       {members && <EarlierExtras round={round} extras={earlier} />}

@@ -1,9 +1,9 @@
 // Goods that a member confirms in place of a slip: its own button, and the officers' list.
 import { maySend } from '../../../api/mutations';
-import { Card, Facts, FoldedForm, Form, Input, Notice, Row, Table } from '../../../components';
+import { Card, EmptyState, Facts, FoldedForm, Form, Input, Notice, PrintSheet, Row, Table } from '../../../components';
 import { FormsInCell } from '../../../parts/corrections/row-forms';
 import { nameColumn } from '../../../parts/members/member-column';
-import { isCoordinator, useMemberVisit, type MemberVisit } from '../../../visit';
+import { isCoordinator, nameOfBook, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { StaffProps } from '../staff/query';
 import { getListPrice } from '../words';
 import type { Taking } from './takings.query';
@@ -29,17 +29,49 @@ const answerValues = (
   'total.currency': total.currency,
 });
 
-function TakingCard({ roundId, taking }: { readonly roundId: string; readonly taking: Taking }) {
+function TakenGoods({ taking }: { readonly taking: Taking }) {
   const visit = useMemberVisit();
-  const { t, format } = visit;
+  const { t } = visit;
   const lines = taking.lines.map((line) => {
     const price = describePrice(visit, { ...line.article, unitPrice: getListPrice(line.article) });
     return [nameLine(visit, line), price] as const;
   });
   return (
-    <Card title={t('round.taking.title')} note={t('round.taking.about', { name: format.name(taking.enterprise) })}>
+    <>
       <Facts of={lines} total={[t('round.taking.total'), taking.total]} />
       {taking.sharesFreight && <small>{t('round.taking.freight')}</small>}
+    </>
+  );
+}
+
+/** A member without a phone confirms on paper what others confirm with a button. */
+export function SlipsToSign({ round }: StaffProps) {
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  const waiting = round.takingsToConfirm?.filter(({ isDeclined }) => !isDeclined) ?? [];
+  if (waiting.length === 0) return <EmptyState icon="check" title={t('round.taking.noneWaits')} />;
+  return (
+    <>
+      {waiting.map((taking) => (
+        <PrintSheet
+          from={nameOfBook(visit)}
+          title={format.name(taking.enterprise)}
+          details={round.reference}
+          signatures={[t('round.slips.receivedBy'), t('round.slips.handedOutBy')]}
+        >
+          <TakenGoods taking={taking} />
+        </PrintSheet>
+      ))}
+    </>
+  );
+}
+
+function TakingCard({ roundId, taking }: { readonly roundId: string; readonly taking: Taking }) {
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  return (
+    <Card title={t('round.taking.title')} note={t('round.taking.about', { name: format.name(taking.enterprise) })}>
+      <TakenGoods taking={taking} />
       <Row>
         <Form
           mutation="answerRoundTaking"
@@ -95,7 +127,8 @@ function WaysToMend({ round, taking }: StaffProps & { readonly taking: Taking })
   );
 }
 
-export function WaitingTakings({ round }: StaffProps) {
+/** @param slips the address of the slips to sign */
+export function WaitingTakings({ round, slips }: StaffProps & { readonly slips: string }) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   if (!round.takingsToConfirm?.length) return null;
@@ -104,6 +137,7 @@ export function WaitingTakings({ round }: StaffProps) {
       id="takings"
       title={t('round.taking.list')}
       note={t('round.taking.notBilled')}
+      action={<a href={slips}>{t('round.taking.print')}</a>}
       rows={round.takingsToConfirm}
       columns={{
         member: { ...nameColumn(visit), note: ({ lines }) => format.list(lines.map((line) => nameLine(visit, line))) },

@@ -1,6 +1,6 @@
 // A coordinator adds, renames and removes the places of a round.
 import { maySend } from '../../../api/mutations';
-import { Checkbox, FieldGroup, Form, Hidden, Input } from '../../../components';
+import { Checkbox, FieldGroup, Form, Hidden, Input, Notice } from '../../../components';
 import type { Check } from '../../../forms/define-form';
 import { toForm } from '../../../forms/requests';
 import { formPage } from '../../../parts/page-content';
@@ -54,6 +54,9 @@ export const editPlacesPage: RoundPage = (visit, round) => {
         <PlaceRow place={place} row={row} />
       ))}
       <small>{t('round.places.whoIsTold')}</small>
+      {round.pickUp && !round.deliveryAddress && (
+        <Notice>{t('round.places.address', { address: round.pickUp })}</Notice>
+      )}
     </Form>,
   );
 };

@@ -9,9 +9,9 @@ import { unclear } from '../../../texts/typed';
 import { tabPage, type RoundPage, subpage } from './head';
 import { quantityColumn, LineInput, TreasurerWarning } from '../article-lines';
 import { nameColumn } from '../../../parts/members/member-column';
-import { type MemberVisit } from '../../../visit';
+import { useVisit, type MemberVisit } from '../../../visit';
 import { CorrectLink } from './correct-link';
-import { type StaffRound } from './query';
+import { type StaffProps, type StaffRound } from './query';
 
 const document = graphql(`
   query RoundEmpties($id: ID!) {
@@ -46,6 +46,13 @@ export const refuseUnnoticedReplacement: Check = (form) => {
   return form.getAll('recorded').includes(entry) && !form.has('replaces') ? unclear('EMPTIES_RECORDED', {}) : form;
 };
 
+/** In a round without an order, that goes without saying. */
+function FromEarlierRounds({ round }: StaffProps) {
+  const { t } = useVisit();
+  if (round.orderSkippedAt) return <Hidden values={{ isFromEarlierRounds: 'true' }} />;
+  return <Checkbox name="isFromEarlierRounds">{t('round.empties.earlier')}</Checkbox>;
+}
+
 export const emptiesPage: RoundPage = async (visit, round, memberId) => {
   const { t, format, linkTo } = visit;
   const { orderRound } = await visit.query(document, { id: round.id });
@@ -68,7 +75,7 @@ export const emptiesPage: RoundPage = async (visit, round, memberId) => {
             <Input name="enterpriseId" options={members} blank="" required />
             <Input name="lines.0.article" options={articles} blank="" required />
             <Input name="lines.0.quantity" size={6} required />
-            <Checkbox name="isFromEarlierRounds">{t('round.empties.earlier')}</Checkbox>
+            <FromEarlierRounds round={round} />
             {orderRound.empties.length > 0 && <Checkbox name="replaces">{t('round.empties.replaces')}</Checkbox>}
             {orderRound.empties.map(({ enterprise, article }) => (
               <Hidden values={{ recorded: `${enterprise?.id} ${article.code}` }} />
@@ -129,7 +136,7 @@ function correctionPage(visit: MemberVisit, round: StaffRound, returned: Returne
             required
           />
         ))}
-        <Checkbox name="isFromEarlierRounds">{t('round.empties.earlier')}</Checkbox>
+        <FromEarlierRounds round={round} />
         <TreasurerWarning />
       </Form>
     </Card>,

@@ -27,7 +27,7 @@ import { isViewersStep, tabPage, type RoundPage } from './head';
 import { InvoiceForm } from './invoice';
 import { linkToArticle, PricesOfRound, takesPrices } from './newer-prices';
 import { loadRoundPrices } from './newer-prices.query';
-import { PlaceOrder } from './place-order';
+import { PlaceOrder, SkipOrder } from './place-order';
 import type { OrderLine, StaffProps } from './query';
 import { ReceiptForm } from './receipt';
 import { articleColumn, quantityColumn } from '../article-lines';
@@ -205,6 +205,12 @@ export const overviewPage: RoundPage = async (visit, round) => {
       <OwnTakings round={round} />
       <PricesOfRound round={round} prices={await loadRoundPrices(visit, round)} />
       <NextStep round={round} />
+      {round.phase === 'FAILED' && maySend(round, 'skipRoundOrder') && (
+        <Card>
+          <SkipOrder roundId={round.id} />
+        </Card>
+      )}
+      {round.orderSkippedAt && !round.nextStep && <EmptyState icon="basket" title={visit.t('round.skip.done')} />}
       {!isCounting && !round.orderSkippedAt && <Articles round={round} />}
       {!round.orderedAt && rejected.length > 0 && (
         <Card title={visit.t('round.paper.rejected')}>

@@ -35,6 +35,22 @@ function FullCase({ line, mayChange }: { readonly line: OrderLine; readonly mayC
   );
 }
 
+export function SkipOrder({ roundId }: { readonly roundId: string }) {
+  const { t, linkTo } = useMemberVisit();
+  return (
+    <>
+      <small>{t('round.skip.about')}</small>
+      <Form
+        mutation="skipRoundOrder"
+        values={{ roundId }}
+        submit={t('round.skip.submit')}
+        look="plain"
+        then={linkTo('rounds', roundId, 'extras')}
+      />
+    </>
+  );
+}
+
 /** The members whose baskets the order leaves out. `round.order` has to be without them. */
 type LeftOut = readonly { readonly id: string; readonly name: string }[];
 
@@ -59,14 +75,7 @@ export function PlaceOrder({ round: { id, order, terms }, leftOut = [] }: StaffP
       {order.refusal ? (
         <>
           <Notice tone="bad">{format.refusal(order.refusal)}</Notice>
-          <small>{t('round.skip.about')}</small>
-          <Form
-            mutation="skipRoundOrder"
-            values={{ roundId: id }}
-            submit={t('round.skip.submit')}
-            look="plain"
-            then={linkTo('rounds', id, 'extras')}
-          />
+          <SkipOrder roundId={id} />
         </>
       ) : (
         <Form

@@ -3,6 +3,7 @@ import { Card, FollowUpButton, Input, MutationForm, Row, Stack } from '../../../
 import type { Ask } from '../../../forms/define-form';
 import { showCorrection } from '../../../parts/corrections/compared-figures';
 import { KeepingTyped } from '../../../parts/lists/list-preview';
+import { linkToExtra } from '../extras/page';
 import { LinesTable } from './lines-table';
 import { describePack, isPositive } from '../words';
 import { subpage, type RoundPage } from './head';
@@ -48,7 +49,9 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
       <Row>
         <button class="primary">{t(receivedAt ? 'round.receipt.save' : 'round.receipt.submit')}</button>
         <FollowUpButton then={linkTo('rounds', id, 'sheet')}>{t('round.receipt.submitAndSheet')}</FollowUpButton>
-        <FollowUpButton then={linkTo('rounds', id, 'extras')}>{t('round.extras.afterReceipt')}</FollowUpButton>
+        <FollowUpButton then={linkToExtra(visit, id, 'show', 'delivered')}>
+          {t('round.extras.afterReceipt')}
+        </FollowUpButton>
       </Row>
     </Stack>
   );

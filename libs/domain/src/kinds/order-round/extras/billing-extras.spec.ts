@@ -78,6 +78,16 @@ it('Leftovers at a lower price count against what arrived, and their bottles com
   expect(story.round.billing).toMatchObject({ members: [{ enterpriseId: chala }] });
 });
 
+it('Leftovers of a replacement can go at a lower price too', () => {
+  const story = received();
+  takeExtra(story, ama, { ...honey, source: 'DELIVERY', received: '3', quantity: '1' });
+  const basedOn = lastExtraCode(story);
+  takeExtra(story, chala, { source: 'LEFTOVERS', basedOn, unitPrice: price('1'), quantity: '2' });
+  expect(rounds.takenInAll(story.round).get(basedOn)?.toFixed()).toBe('3');
+  billAccepting(story);
+  expect(sumsOf(story, chala)).toMatchObject({ goods: 2_00, freight: 0 });
+});
+
 it('Empties come back in a later round, also after their article has left the list', () => {
   const story = received();
   takeExtra(story, ama, { ...crate, quantity: '2' });

@@ -6,12 +6,12 @@ import { didNotRecordInvoice } from '../commands/goods';
 import { handOutEvents, handOutRefusal, quantityRefusal, type Enterprises } from '../commands/hand-out';
 import { isNotBusy, isReceived, roundCommand, withRound, type RoundLookups } from '../commands/round-command';
 import type { RoundData, RoundEvent } from '../events';
-import { articlesOf } from '../price-list/price-list';
+import { articlesOf, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { receivedOf, takenInAll } from '../rules/quantities';
 import { findLineToSign } from '../rules/slips';
 import type { Round } from '../state';
-import { articlesIn, asArticle } from './articles';
+import { articlesIn, asArticle, deliverableIn } from './articles';
 import { withExtra } from './folds';
 import {
   extraInput,
@@ -37,8 +37,14 @@ function receivedAfter(round: Round, code: string, { received, quantity = '0' }:
   return quantity === '0' ? receivedOf(round, code) : Decimal.max(receivedOf(round, code), taken).toFixed();
 }
 
+/** What the goods can be at another price. Leftovers can also be those of a delivered replacement. */
+function basesFor(round: Round, { source, corrects = '' }: ExtraInput, known: Lookups): Articles {
+  if (source !== 'LEFTOVERS') return articlesOf(known);
+  return deliverableIn(round, known).filter(({ code }) => code !== corrects);
+}
+
 function readChange(round: Round, input: ExtraInput, known: Lookups): ExtraSet {
-  const extra = readExtra(round, articlesOf(known), articlesIn(round, known), input);
+  const extra = readExtra(round, basesFor(round, input, known), articlesIn(round, known), input);
   const earlier = round.extras?.get(extra.code);
   return {
     roundId: round.roundId,
@@ -97,7 +103,11 @@ export const RecordRoundExtra = roundCommand<Lookups, typeof extraInput>({
     ...(data.enterpriseId && { [`enterprise:${data.enterpriseId}`]: enterpriseStream(association, data.enterpriseId) }),
   }),
   allowed: [requiresRole('COORDINATOR', 'INSPECTOR')],
-  rules: [isReceived, isNotBusy, (round, { data }, known) => missingFieldRefusal(round, articlesOf(known), data)],
+  rules: [
+    isReceived,
+    isNotBusy,
+    (round, { data }, known) => missingFieldRefusal(round, basesFor(round, data, known), data),
+  ],
   decide(command, round, known) {
     const { roundId, enterpriseId, quantity = '0', evidence, asksMember } = command.data;
     const change = readChange(round, command.data, known);

@@ -49,7 +49,7 @@ export function takenAtAnyPrice(round: Round, member: EnterpriseId, article: str
 export function gotWithDeposit(other: Round, { priceListId }: Round, member: EnterpriseId, article: string): Decimal {
   const extra = other.extras?.get(article);
   // The deposit on a listed article at another price counts under the listed code.
-  if (extra) return new Decimal(extra.deposit && !extra.basedOn ? takenOf(other, member, article) : 0);
+  if (extra) return extra.deposit && !extra.basedOn ? takenAtAnyPrice(other, member, article) : new Decimal(0);
   if (other.priceListId === priceListId) return takenAtAnyPrice(other, member, article);
   const isOfArticle = (code = '') => (other.extras?.get(code)?.basedOn ?? code) === article;
   const deposits = other.bills.get(member)?.lines.filter(({ kind, code }) => kind === 'DEPOSIT' && isOfArticle(code));
