@@ -60,6 +60,19 @@ describe('A bank statement', () => {
     expect(await read(text, { columns: [{ column: 'D', meaning: 'none' }] })).toEqual(both);
   });
 
+  it('reads each unknown status as the person says, and a known one as before', async () => {
+    const text = 'Date;Text;Amount;Status\n2026-04-14;Mill;52;Stage 2\n2026-04-15;Oil;7;Stage 1\n2026-04-16;Tea;9;Failed';
+    const answers = [
+      { question: 'STATUS:Stage 2', answer: 'BOOKED' },
+      { question: 'STATUS:Stage 1', answer: 'NOT_BOOKED' },
+    ];
+    expect(await read(text, { answers })).toEqual([both[0], 'NOT_COMPLETED', 'NOT_COMPLETED']);
+  });
+
+  it.each(['14 giu 2026. 09:15:00', '14 juni 2026'])('reads the month in %s', async (day) =>
+    expect(await read(`Date;Text;Amount\n${day};Mill;52`)).toEqual(['2026-06-14 +52 Mill']),
+  );
+
   it.each(['26/01/18', '26.01.12'])('asks for the date order if the year in %s can be first or last', async (day) => {
     const text = `Date;Text;Amount\n${day};Mill;52`;
     await expect(read(text)).rejects.toMatchObject({ question: 'DAY_ORDER' });

@@ -47,8 +47,8 @@ export function corrected(rows: Rows, { cells = [] }: ListChoices, prefix = ''):
   return result;
 }
 
-/** The API takes no more choices, and no column beyond ZZ. */
-const [mostColumns, widest] = [60, 702];
+/** Each column that is shown is an option of every field. The API takes no column beyond ZZ. */
+const [mostColumns, widest] = [150, 702];
 
 function firstValues(lines: readonly Line[], index: number): string[] {
   const values = new Set<string>();

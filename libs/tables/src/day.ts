@@ -15,7 +15,7 @@ export interface WrittenDay {
   readonly order?: DayOrder;
 }
 
-const languages = ['en', 'fr', 'es', 'pt', 'de'];
+const languages = ['en', 'fr', 'es', 'pt', 'de', 'it', 'nl'];
 
 type MonthNames = readonly (readonly [name: string, month: number])[];
 const namesByLanguage = new Map<string, MonthNames>();

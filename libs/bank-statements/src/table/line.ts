@@ -70,10 +70,21 @@ export function readLine(line: BankLine, format: TableFormat): Written | NoPayme
   const status = line.text('status');
   if (isNotCompleted(status)) return { remark: 'NOT_COMPLETED', at: 'status' };
   if (!day) return { remark: 'NO_DAY', at: 'day' };
-  if (status !== '' && !isCompleted(status)) return { remark: 'UNKNOWN_STATUS', at: 'status' };
+  const answer = status === '' || isCompleted(status) ? 'BOOKED' : askAboutStatus(line, status);
+  if (answer !== 'BOOKED') return { remark: answer ? 'NOT_COMPLETED' : 'UNKNOWN_STATUS', at: 'status' };
   const currency = currencyIn(line.text('currency').toUpperCase(), format.books);
   if (currency === 'UNKNOWN') return { remark: 'NO_CURRENCY', at: 'currency' };
   return { ...amounts, day, currency: currency ?? amounts.currency ?? format.currency };
+}
+
+const mostStatuses = 6;
+
+/** Each unknown status is asked about once. A column with many different or long texts has no statuses. */
+function askAboutStatus({ table: { report }, place }: BankLine, text: string) {
+  const code = `STATUS:${text}`;
+  const others = report.questions.filter((one) => one.code.startsWith('STATUS:') && one.code !== code);
+  if (others.length >= mostStatuses || text.length > 60) return undefined;
+  return report.ask(code, ['BOOKED', 'NOT_BOOKED'], { row: place, text });
 }
 
 /** A line has one amount that is not zero, perhaps with fees and the amount after them. */

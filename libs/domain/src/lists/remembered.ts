@@ -9,6 +9,9 @@ import { listChoicesStream } from '../framework/streams';
 
 const word = (description: string) => described(Type.String({ maxLength: 30 }), description);
 
+/** From A to ZZ. */
+export const mostListColumns = 702;
+
 export const columnChoiceSchema = named(
   'ColumnChoice',
   'What a column of a list contains.',
@@ -25,7 +28,7 @@ export const listAnswerSchema = named(
   'ListAnswer',
   'The answer to a question about a list that can be read in several ways.',
   objectSchema({
-    question: word('Its code, such as "EXTRA_CELL".'),
+    question: described(Type.String({ maxLength: 100 }), 'Its code, such as "EXTRA_CELL".'),
     answer: word('One of its options, such as "IGNORE".'),
   }),
 );
@@ -33,7 +36,7 @@ export const listAnswerSchema = named(
 export const rememberedFields = {
   list: described(textSchema(200), 'The kind of list and whose it is, such as "prices" and the supplier’s id.'),
   layout: word('Identifies the headings of the list.'),
-  columns: described(listSchema(columnChoiceSchema, 60), 'The columns that were chosen.'),
+  columns: described(listSchema(columnChoiceSchema, mostListColumns), 'The columns that were chosen.'),
   answers: described(listSchema(listAnswerSchema, 20), 'The answers that were given.'),
 };
 const fields = { ...rememberedFields, ...bookField };

@@ -82,12 +82,12 @@ describe('Unused columns', () => {
 
 describe('The columns that a person is shown', () => {
   it('include a used one far to the right, and the cells of one that is filled only far below', async () => {
-    const [gap, rows] = [';x'.repeat(70), Array.from({ length: 300 }, () => 'Ada;')];
+    const [gap, rows] = [';x'.repeat(170), Array.from({ length: 300 }, () => 'Ada;')];
     const { columns } = await reading(
       [`Name;Note${gap};Balance`, ...[...rows, 'Bo;late'].map((row) => `${row}${gap};5`)].join('\n'),
     );
-    expect(columns).toHaveLength(60);
-    expect([columns[1], columns.at(-1)]).toMatchObject([{ examples: ['late'] }, { column: 'BU', meaning: 'balance' }]);
+    expect(columns).toHaveLength(150);
+    expect([columns[1], columns.at(-1)]).toMatchObject([{ examples: ['late'] }, { column: 'FQ', meaning: 'balance' }]);
   });
 });
 

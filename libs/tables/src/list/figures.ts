@@ -1,5 +1,6 @@
 // Reads the figures of a list. The whole column is examined first, since one cell alone can be ambiguous.
-import type { Cell } from '../cell';
+import { once } from 'es-toolkit';
+import { textIn, type Cell } from '../cell';
 import { decimalsIn, intendedValue, writtenFigure, type Language, type WrittenFigure } from '../figure';
 import type { Report } from './report';
 
@@ -19,6 +20,11 @@ const marks: Readonly<Record<string, string>> = { DOT: '.', COMMA: ',' };
 export function figureReader(cells: readonly Cell[], decimals: number, language: Language, report: Report) {
   const written = cells.flatMap((cell) => (typeof cell === 'string' ? (writtenFigure(cell) ?? []) : []));
   const mark = marks[report.answerTo('DECIMAL_MARK') ?? ''] ?? findDecimalMark(written, decimals);
+  // A figure can be a part of a cell, such as a weight in a list whose prices have the other mark.
+  const ambiguity = once((text: string) => {
+    const whole = cells.find((one) => typeof one === 'string' && one.includes(text)) ?? text;
+    return { text, cell: textIn(whole).slice(0, 80) };
+  });
   return (cell: Cell): Figure | undefined => {
     if (typeof cell === 'number') return { isNegative: cell < 0, value: decimalText(Math.abs(cell)), words: '' };
     const figure = writtenFigure(cell);
@@ -28,7 +34,7 @@ export function figureReader(cells: readonly Cell[], decimals: number, language:
     const valueBy = (decimalMark?: string) => (second && second.mark === decimalMark ? second : first!);
     const { value } =
       (decimals > 0 && mark ? valueBy(mark) : intendedValue(figure, decimals, language)) ??
-      valueBy(marks[report.require('DECIMAL_MARK', ['DOT', 'COMMA'], { text: cell })]);
+      valueBy(marks[report.require('DECIMAL_MARK', ['DOT', 'COMMA'], ambiguity(cell))]);
     return { isNegative: figure.isNegative, value, words: figure.words };
   };
 }

@@ -89,7 +89,7 @@ function withCorrections<Value>(rows: readonly ListRow<Value>[], corrections: Co
   return [...rows, ...others].map((row) => ({ ...row, original: corrections.get(row.place)?.original }));
 }
 
-/** The shape of each taken line. Lines with other remarks, or below other headings, have another. */
+/** The shape of each taken line. Lines with other remarks or questions, or below other headings, have another. */
 function shapesIn<Meaning extends string, Value, Known>(
   kind: ListKind<Meaning, Value, Known, unknown>,
   table: ListTable<Meaning>,
@@ -97,7 +97,7 @@ function shapesIn<Meaning extends string, Value, Known>(
   const taken = table.lines.filter(({ value }) => value !== undefined) as TakenLine<Meaning, Value>[];
   const shapes = kind.shapeOf ? taken.map(kind.shapeOf) : shapesOf(taken, usedIn(kind, table));
   const layout = layoutOf(table);
-  return new Map(taken.map((line, at) => [line.row, withRemarks(`${layout} ${shapes[at]}`, line)]));
+  return new Map(taken.map((line, at) => [line.row, withRemarks([layout, shapes[at], ...line.asked].join(' '), line)]));
 }
 
 function rowsOf<Meaning extends string, Value, Known>(

@@ -27,11 +27,16 @@ export class Report {
   readonly questions: Question[] = [];
   readonly told = { faults: this.faults, notes: this.notes, questions: this.questions };
 
+  private readonly answers;
+
   /** @param usual the answers for an earlier list */
   constructor(
-    private readonly answers: Answers = [],
+    answers: Answers = [],
     private usual: Answers = [],
-  ) {}
+  ) {
+    // Of two answers to one question, the first counts.
+    this.answers = new Map(answers.toReversed().map(({ question, answer }) => [question, answer]));
+  }
 
   note(code: string, values: Remark['values'] = {}): void {
     this.notes.push({ code, values });
@@ -44,7 +49,7 @@ export class Report {
 
   /** What the person said about this very list. It counts before what the cells suggest. */
   answerTo(code: string): string | undefined {
-    return this.answers.find(({ question }) => question === code)?.answer;
+    return this.answers.get(code);
   }
 
   /** What the person said about this list, or else about an earlier one. */

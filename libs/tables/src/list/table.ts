@@ -111,6 +111,8 @@ export class ListLine<Meaning extends string, Value = unknown> {
   status: ListRow<Value>['status'] = 'TAKEN';
   value: Value | undefined;
   remarks: Remark[] = [];
+  /** The codes of the questions whose answers it was read by. */
+  readonly asked = new Set<string>();
   /** It may still be an entry, such as "Total Energy". The kind decides. */
   readonly isTotal: boolean;
 
@@ -129,7 +131,7 @@ export class ListLine<Meaning extends string, Value = unknown> {
   /** For a meaning, the first of its cells that is filled, or its constant if it has no column. */
   cell(at: At<Meaning>): Cell {
     const index = this.indexOf(at);
-    return (index === undefined && typeof at === 'string' ? this.table.constants[at] : this.cells[index ?? -1]) ?? '';
+    return (index === undefined && typeof at === 'string' ? this.constantFor(at) : this.cells[index ?? -1]) ?? '';
   }
 
   text(at: At<Meaning>): string {
@@ -169,7 +171,14 @@ export class ListLine<Meaning extends string, Value = unknown> {
     proposed?: Option,
     values: Remark['values'] = {},
   ): Option {
+    this.asked.add(code);
     return this.table.report.require(code, options, { row: this.place, ...this.describe(at), ...values }, proposed);
+  }
+
+  /** The answer to `ROW:<meaning>:<place>` is one row's exception from the value for all rows. */
+  private constantFor(meaning: Meaning): string | undefined {
+    const { constants, report } = this.table;
+    return constants[meaning] && (report.answerTo(`ROW:${meaning}:${this.place}`)?.trim() || constants[meaning]);
   }
 
   private indexOf(at: At<Meaning>): number | undefined {

@@ -62,7 +62,7 @@ const hasWords = (text: string, words: string): boolean => {
 /** "Apples" with the variety "Gala". */
 function nameIn(line: PriceLine): string {
   const name = line.text(nameAt(line));
-  if (!/[\p{L}\p{N}]/u.test(name)) throw line.refuse('NOT_FILLED', nameAt(line));
+  if (!/[\p{L}\p{N}]/u.test(name)) throw line.refuse('NOT_FILLED', nameAt(line), { subject: 'name' });
   const varieties = (line.table.columns.variety ?? []).map((index) => line.text(index));
   return [name, ...varieties.filter((text) => /[\p{L}1-9]/u.test(text) && !hasWords(name, text))].join(' ');
 }

@@ -90,7 +90,7 @@ function refuseRepeated(lines: readonly Taken[], hasCode: (line: Taken) => boole
     if (!same) seen.set(line.value.code, line);
     else if (isEqual(toCompare(same, isCoded), toCompare(line, isCoded)))
       line.skip('SAME_ARTICLE', undefined, { first: same.place });
-    else line.refuse('CODE_REPEATED', undefined, { code, first: same.place });
+    else line.refuse('CODE_REPEATED', undefined, { code, first: same.place, subject: isCoded ? 'code' : 'name' });
   }
 }
 

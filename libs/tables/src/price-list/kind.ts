@@ -84,11 +84,11 @@ function hasClearPrices(table: PriceTable, { currency }: PriceListKnown, remarks
   return report.faults.length === faults;
 }
 
-/** "6 x 500 g" and "12x1 kg" are both "9x9m": a figure, a measure, and "a" for other words. */
+/** "6 x 500 g" and "12x1 kg" are both "9x9m": a figure, a measure, and "a" for other words. "1.250" is "8". */
 const patternOf = (text: string): string =>
   text
     .replace(/\p{L}+/gu, (word) => (measureOf(word) ? 'm' : word.toLowerCase() === 'x' ? 'x' : 'a'))
-    .replace(/\d+(?:[.,]\d+)*/g, '9')
+    .replace(/\d+(?:[.,]\d+)*/g, (figure) => (/^[1-9]\d{0,2}[.,]\d{3}$/.test(figure) ? '8' : '9'))
     .replace(/[\s.]/g, '')
     .replace(/a+/g, 'a');
 

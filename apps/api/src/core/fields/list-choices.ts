@@ -1,7 +1,7 @@
 // What a person says about a list that was not understood, and the columns that they decide by.
 import { Type } from '@sinclair/typebox';
 import { Value } from '@sinclair/typebox/value';
-import { columnChoiceSchema, listAnswerSchema, listSchema } from '@jointly/domain';
+import { columnChoiceSchema, listAnswerSchema, listSchema, mostListColumns } from '@jointly/domain';
 import { described, named, optional } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { cellPattern, UnreadableTable, type ListChoices } from '@jointly/tables';
@@ -26,7 +26,7 @@ export const listChoicesSchema = named(
   'What a person says about a list that was not understood. It applies to the first table of the list.',
   Type.Object({
     columns: optional(
-      listSchema(columnChoiceSchema, 60),
+      listSchema(columnChoiceSchema, mostListColumns),
       'Columns that contain something else than they were taken for.',
     ),
     cells: optional(listSchema(cellCorrection, 500), 'Corrected cells, 500 at most.'),
@@ -34,7 +34,7 @@ export const listChoicesSchema = named(
       listSchema(Type.String({ maxLength: 70 }), 10_000),
       'The rows that are not imported, such as "6" or "Seed!6".',
     ),
-    answers: optional(listSchema(listAnswerSchema, 20), 'Answers to questions about the list.'),
+    answers: optional(listSchema(listAnswerSchema, 500), 'Answers to questions about the list.'),
   }),
 );
 

@@ -53,8 +53,8 @@ export function requirePayments(list: BankList) {
   const isKnown = ({ code }: Remark) => code in questions;
   const [open] = [
     ...(firstRow ? list.faults : []).filter(isKnown),
-    // A row with a cell too many is listed as not read, and the others are read.
-    ...list.questions.filter(({ answer, code }) => !answer && code !== 'EXTRA_CELL'),
+    // A row with a cell too many or an unknown status is listed as not read, and the others are read.
+    ...list.questions.filter(({ answer, code }) => !answer && !/^(?:EXTRA_CELL|STATUS:)/.test(code)),
     ...(payments.length === 0 ? list.rows.flatMap(({ remarks }) => remarks) : []).filter(isKnown),
   ];
   if (!open) return payments;

@@ -42,8 +42,9 @@ export function UpdateButton({ says = {}, isPrimary, children }: ButtonProps) {
 /** A code can name its subject behind a colon, as "TAX_KEY:2" does. The texts are the same for all subjects. */
 export const withoutSubject = (code: string): string => code.split(':')[0]!;
 
-/** A row that waits for an answer has the code of the question. */
+/** A row that waits for an answer has the code of the question. The value `subject` can have a text of its own. */
 export const remarkText = (t: Translate, { code, values }: Remark): string =>
+  t.optional(`list.remarks.${code}.${values['subject']}`, values) ??
   t.optional(`list.remarks.${withoutSubject(code)}`, values) ?? t('list.remarks.OPEN_QUESTION');
 
 /** Two cells of a row can have the same remark, which is said once. */

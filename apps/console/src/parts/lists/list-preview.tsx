@@ -16,7 +16,7 @@ import { keepLongValues } from '../../forms/kept-values';
 import { useMemberVisit, useVisit, VisitContext } from '../../visit';
 import { remarkText, UpdateButton } from './fields';
 import type { LoadedList } from './load-list';
-import { Mapping } from './mapping';
+import { Mapping, useConstantNames } from './mapping';
 import { Questions } from './questions';
 import { Rows } from './rows';
 import { Shapes } from './shapes';
@@ -66,8 +66,9 @@ export function ListPreview<Value>({
   const taken = sortBy(takenRows(list), [({ remarks, original }) => (remarks.length > 0 ? 0 : original ? 1 : 2)]);
   const doubts = taken.filter(({ remarks }) => remarks.length > 0).length;
   const leaveOutAll = Object.fromEntries(wrong.map(({ place }) => [`out.${place}`, 'true']));
+  const constants = useConstantNames(list);
   const isShort = taken.length <= mostShownWhole;
-  const allRows = <Rows group="TAKEN" rows={taken} showsCells={isShort} {...{ columns, said, pageSize }} />;
+  const allRows = <Rows group="TAKEN" rows={taken} showsCells={isShort} {...{ columns, said, pageSize, constants }} />;
   const buttons = (
     <Row>
       {isReady && submit && <button class="primary">{submit}</button>}
@@ -86,6 +87,7 @@ export function ListPreview<Value>({
       <Rows
         group="WRONG"
         rows={wrong}
+        constants={constants}
         said={said}
         action={<UpdateButton says={leaveOutAll}>{t('list.leaveOutAll', { count: wrong.length })}</UpdateButton>}
       />

@@ -7,7 +7,7 @@ import { keepLongValues } from '../../forms/kept-values';
 import { unclear } from '../../texts/typed';
 import type { MemberVisit } from '../../visit';
 import { withoutSubject } from './fields';
-import { changesIn, layoutIn, readSaid, toChoices, type Said } from './said';
+import { changesIn, isAboutOneRow, layoutIn, readSaid, toChoices, type Said } from './said';
 
 const rememberedDocument = graphql(`
   query RememberedListChoices($list: String!, $book: ID) {
@@ -92,7 +92,10 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
   const choices = toChoices(said, kind.meanings);
   // A question stays once it is answered, so that the answer can be changed. One that is now asked about other subjects goes.
   const asked = new Set(reading.questions.map(({ code }) => withoutSubject(code)));
-  const stays = ({ code }: Question) => said[`answer.${code}`] && !asked.has(withoutSubject(code));
+  // So does one about a cell, if other columns were chosen.
+  const hasOtherColumns = Object.keys(changesIn(form)).some((name) => name.startsWith('field.'));
+  const stays = ({ code, values }: Question) =>
+    said[`answer.${code}`] && !asked.has(withoutSubject(code)) && !(hasOtherColumns && values['column']);
   const answered = Object.values(parsedField(readText(form, 'questions') || '[]')) as Question[];
   const questions = uniqBy([...reading.questions, ...first.questions, ...answered.filter(stays)], ({ code }) => code);
   const isConfirmed = !said['unconfirmed'] && isSettled(reading, choices);
@@ -128,7 +131,7 @@ const saidEarlier = ({ remembered, questions }: Reading<unknown, unknown>): Said
 const forOneList = ['EXTRA_CELL', 'CURRENCY', 'TWO_PRICES', 'WITH_TAX NO', 'PACK_IN_WORDS COUNT'];
 
 const isLasting = ({ question, answer }: NonNullable<ListChoices['answers']>[number]): boolean =>
-  !forOneList.includes(question) && !forOneList.includes(`${question} ${answer}`);
+  !isAboutOneRow(question) && !forOneList.includes(question) && !forOneList.includes(`${question} ${answer}`);
 
 /** Empty if it is remembered already. An answer stays until it is replaced. */
 function toRemember({ layout, remembered }: Reading<unknown, unknown>, choices: ListChoices, key: object): string {

@@ -73,6 +73,14 @@ const useFieldName = ({ kind }: Props['of']) => {
   return (meaning: string): string => t.optional(`list.meanings.${kind.name}.${meaning}`) ?? meaning;
 };
 
+/** The names of the fields that have one value for all rows, by their meanings. */
+export function useConstantNames(list: Props['of']): Record<string, string> {
+  const nameOf = useFieldName(list);
+  const isConstant = (meaning: string) =>
+    list.said[`answer.ALL:${meaning}`] && !list.columns.some((column) => column.meaning === meaning);
+  return Object.fromEntries((list.kind.constants ?? []).filter(isConstant).map((meaning) => [meaning, nameOf(meaning)]));
+}
+
 function Summary({ of: list }: Props) {
   const { t } = useVisit();
   const nameOf = useFieldName(list);

@@ -12,6 +12,8 @@ interface Props<Shown> extends Pick<CardProps, 'action' | 'note' | 'count'> {
   /** Without them, each row is shown as the list has it. */
   readonly columns?: TableColumns<Shown>;
   readonly said: Said;
+  /** The names of the fields that have one value for all rows, by their meanings. A row can have another. */
+  readonly constants?: Readonly<Record<string, string>> | undefined;
   readonly pageSize?: number | undefined;
 }
 
@@ -48,14 +50,14 @@ export function PagedRows<Shown>(props: Props<Shown>) {
 
 export function Rows<Shown extends ListRow<unknown>>(props: Props<Shown> & { readonly showsCells?: boolean }) {
   const { t } = useVisit();
-  const { columns, said, showsCells } = props;
+  const { columns, said, showsCells, constants } = props;
   const isLong = pageOf(props).shown.length > 100;
   // The fields of all rows would make a long page too large, so a row without doubts gets them on request.
   const correction = (row: Shown) => (
     <>
       {showsCells && <OwnCells row={row} />}
       {!isLong || row.original || row.remarks[0] || row.place === said.edit ? (
-        <Correction row={row} isOpen={row.place === said.edit} />
+        <Correction {...{ row, said, constants }} />
       ) : (
         <UpdateButton says={{ edit: row.place }}>{t('list.editRow', { row: row.place })}</UpdateButton>
       )}
@@ -72,18 +74,24 @@ export function Rows<Shown extends ListRow<unknown>>(props: Props<Shown> & { rea
   );
 }
 
-/** The cells that a row was read from, each behind its heading. */
-export function OwnCells({ row: { cells, headings = [], used } }: { readonly row: ListRow<unknown> }) {
+/** The cells that a row was read from, each behind its heading. Without `used`, all of them. */
+export function withHeadings({ cells, headings = [], used }: Pick<ListRow<unknown>, 'cells' | 'headings' | 'used'>): string {
   const filled = [...cells.keys()].filter((index) => textIn(cells[index]) && (!used || used.includes(index)));
   const write = (index: number) =>
     [textIn(headings[index]).slice(0, 60), textIn(cells[index]).replace(/(?<=^.{120}).+/s, '…')]
       .filter(Boolean)
       .join(': ');
-  return <small>{rowText(filled.slice(0, 30).map(write))}</small>;
+  return rowText(filled.slice(0, 30).map(write));
+}
+
+export const OwnCells = ({ row }: { readonly row: ListRow<unknown> }) => <small>{withHeadings(row)}</small>;
+
+interface CorrectionProps extends Pick<Props<unknown>, 'said' | 'constants'> {
+  readonly row: ListRow<unknown>;
 }
 
 /** What is said about a row, and the fields that correct it or leave it out. */
-function Correction({ row, isOpen }: { readonly row: ListRow<unknown>; readonly isOpen: boolean }) {
+function Correction({ row, said, constants = {} }: CorrectionProps) {
   const { t } = useVisit();
   const { place, status, cells, headings = [], used, original } = row;
   // An open question is asked once, above the rows. Its answer comes before any row is left out.
@@ -97,7 +105,7 @@ function Correction({ row, isOpen }: { readonly row: ListRow<unknown>; readonly 
         <p class={status === 'WRONG' ? 'error' : undefined}>{text}</p>
       ))}
       {original && <small>{t('list.correctedFrom', { text: rowText(original).slice(0, 200) })}</small>}
-      <details class="edit" open={isOpen || status === 'WRONG' || status === 'LEFT_OUT'}>
+      <details class="edit" open={place === said.edit || status === 'WRONG' || status === 'LEFT_OUT'}>
         <summary>{t('list.editRow', { row: place })}</summary>
         {status !== 'LEFT_OUT' && used && (
           <div class="group inline">
@@ -114,6 +122,14 @@ function Correction({ row, isOpen }: { readonly row: ListRow<unknown>; readonly 
                 />
               );
             })}
+            {Object.entries(constants).map(([meaning, field]) => (
+              <ListField
+                name={`answer.ROW:${meaning}:${place}`}
+                label={t('list.inRow', { field, row: place })}
+                value={said[`answer.ROW:${meaning}:${place}`] || said[`answer.ALL:${meaning}`]}
+                size={14}
+              />
+            ))}
           </div>
         )}
         {!isWaiting && (

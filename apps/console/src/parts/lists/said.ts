@@ -4,12 +4,16 @@
  * twin, such as `was.cell.C6`, so that a change is told from what the preview proposed. The columns are chosen by
  * field, as in `field.price.0`. `unconfirmed` is set from such a change until the person confirms the columns.
  */
+import { sortBy } from 'es-toolkit';
 import { cellPattern, type ListChoices, type ListColumn } from '@jointly/tables';
 import { parsedField, readText } from '../../forms/form-text';
 
 export type Said = Readonly<Record<string, string>>;
 
 const isColumn = (text: string): boolean => /^[A-Z]{1,2}$/.test(text);
+
+/** Whether an answer is one row's exception from a value for all rows. */
+export const isAboutOneRow = (question: string): boolean => question.startsWith('ROW:');
 
 /** What follows the prefix in each such name, with its value. */
 const saidOf = (said: Said, prefix: string) =>
@@ -77,8 +81,8 @@ export function toChoices(said: Said, meanings: readonly string[]): ListChoices 
       .slice(0, 500)
       .map(([cell, text]) => ({ cell, text: text.slice(0, 500) })),
     leftOut: saidOf(said, 'out.').flatMap(([place, isTicked]) => (isTicked ? place : [])),
-    answers: saidOf(said, 'answer.').flatMap(([question, answer]) =>
-      answer ? { question, answer: answer.slice(0, 30) } : [],
-    ),
+    answers: sortBy(saidOf(said, 'answer.'), [([question]) => Number(isAboutOneRow(question))])
+      .flatMap(([question, answer]) => (answer ? { question, answer: answer.slice(0, 30) } : []))
+      .slice(0, 500),
   };
 }
