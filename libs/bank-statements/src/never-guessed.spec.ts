@@ -61,7 +61,8 @@ describe('A bank statement', () => {
   });
 
   it('reads each unknown status as the person says, and a known one as before', async () => {
-    const text = 'Date;Text;Amount;Status\n2026-04-14;Mill;52;Stage 2\n2026-04-15;Oil;7;Stage 1\n2026-04-16;Tea;9;Failed';
+    const text =
+      'Date;Text;Amount;Status\n2026-04-14;Mill;52;Stage 2\n2026-04-15;Oil;7;Stage 1\n2026-04-16;Tea;9;Failed';
     const answers = [
       { question: 'STATUS:Stage 2', answer: 'BOOKED' },
       { question: 'STATUS:Stage 1', answer: 'NOT_BOOKED' },

@@ -20,7 +20,10 @@ export function readStatement(content: Uint8Array | string, known: Books, given:
 /** The payments of a list and all that is said about it. @throws the first question that stops the reading */
 export async function readBankList(text: string, books: Books, answers: Answers = {}) {
   const { rows, questions, faults, notes, columns, summary } = await readStatement(text, books, answers);
-  const [open] = [...faults, ...questions.filter(({ answer, code }) => !answer && !/^(?:EXTRA_CELL|STATUS:)/.test(code))];
+  const [open] = [
+    ...faults,
+    ...questions.filter(({ answer, code }) => !answer && !/^(?:EXTRA_CELL|STATUS:)/.test(code)),
+  ];
   if (open) throw Object.assign(new Error(open.code), { question: open.code, example: open.values['text'] });
   const remarks = rows.flatMap(({ place, status, remarks: all }) =>
     all.map(({ code }) => ({ row: Number(place), status, reason: code })),

@@ -49,7 +49,9 @@ test('A coordinator settles the odd rows of a price list', async () => {
 
   await step('sees the whole row beside an open question', async () => {
     await bring('Name;Unit;Pack;Price;VAT;Remark', 'Film;roll;6;3.00;7%;18.00 for six');
-    expect(await text()).toMatch(/What are such prices for\?[^]*Unit: roll[^]*Remark: 18\.00 for six[^]*Rows that wait/);
+    expect(await text()).toMatch(
+      /What are such prices for\?[^]*Unit: roll[^]*Remark: 18\.00 for six[^]*Rows that wait/,
+    );
   });
 
   await step('is no longer asked about a column that is not used any more', async () => {

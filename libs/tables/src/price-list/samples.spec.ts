@@ -16,6 +16,12 @@ describe('A row has a sample of its own', () => {
 });
 
 it('The question about the decimal mark quotes the whole cell', async () => {
-  const { questions } = await read(['Name;Pack;Price', 'Cod;tray of 1.5 kg;12,00', 'Hake;tray of 1.250 kg;11,00'], untaxed);
-  expect(questions.find(({ code }) => code === 'DECIMAL_MARK')?.values).toEqual({ text: '1.250', cell: 'tray of 1.250 kg' });
+  const { questions } = await read(
+    ['Name;Pack;Price', 'Cod;tray of 1.5 kg;12,00', 'Hake;tray of 1.250 kg;11,00'],
+    untaxed,
+  );
+  expect(questions.find(({ code }) => code === 'DECIMAL_MARK')?.values).toEqual({
+    text: '1.250',
+    cell: 'tray of 1.250 kg',
+  });
 });

@@ -45,7 +45,8 @@ export const withoutSubject = (code: string): string => code.split(':')[0]!;
 /** A row that waits for an answer has the code of the question. The value `subject` can have a text of its own. */
 export const remarkText = (t: Translate, { code, values }: Remark): string =>
   t.optional(`list.remarks.${code}.${values['subject']}`, values) ??
-  t.optional(`list.remarks.${withoutSubject(code)}`, values) ?? t('list.remarks.OPEN_QUESTION');
+  t.optional(`list.remarks.${withoutSubject(code)}`, values) ??
+  t('list.remarks.OPEN_QUESTION');
 
 /** Two cells of a row can have the same remark, which is said once. */
 export const remarkTexts = (t: Translate, remarks: readonly Remark[]): string[] =>

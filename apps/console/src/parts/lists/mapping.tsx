@@ -78,7 +78,9 @@ export function useConstantNames(list: Props['of']): Record<string, string> {
   const nameOf = useFieldName(list);
   const isConstant = (meaning: string) =>
     list.said[`answer.ALL:${meaning}`] && !list.columns.some((column) => column.meaning === meaning);
-  return Object.fromEntries((list.kind.constants ?? []).filter(isConstant).map((meaning) => [meaning, nameOf(meaning)]));
+  return Object.fromEntries(
+    (list.kind.constants ?? []).filter(isConstant).map((meaning) => [meaning, nameOf(meaning)]),
+  );
 }
 
 function Summary({ of: list }: Props) {

@@ -14,14 +14,24 @@ export function Questions({ of: { questions, said, rows } }: { readonly of: Load
   return (
     <Card title={t('list.questionsTitle')} footer={<UpdateButton />}>
       {sortBy(shown, ['code']).map((question) => (
-        <QuestionField {...question} answer={said[`answer.${question.code}`]} row={rows.find(({ place }) => place === question.values['row'])} />
+        <QuestionField
+          {...question}
+          answer={said[`answer.${question.code}`]}
+          row={rows.find(({ place }) => place === question.values['row'])}
+        />
       ))}
     </Card>
   );
 }
 
 /** A subject can have a text of its own, as `list.questions.ALL.unit` for "ALL:unit". An open choice shows its whole row. */
-function QuestionField({ code, values, options, answer, row }: Question & { readonly row: ListRow<unknown> | undefined }) {
+function QuestionField({
+  code,
+  values,
+  options,
+  answer,
+  row,
+}: Question & { readonly row: ListRow<unknown> | undefined }) {
   const { t } = useVisit();
   const labels = options.map((one) => [one, t.optional(`list.answers.${withoutSubject(code)}.${one}`, values) ?? one]);
   return (
@@ -31,7 +41,12 @@ function QuestionField({ code, values, options, answer, row }: Question & { read
         t.optional(`list.questions.${code.replace(':', '.')}`, values) ??
         t.optional(`list.questions.${withoutSubject(code)}`, values)
       }
-      hint={row && !answer && options.length > 0 && withHeadings({ cells: row.cells, headings: row.headings ?? [] }).slice(0, 500)}
+      hint={
+        row &&
+        !answer &&
+        options.length > 0 &&
+        withHeadings({ cells: row.cells, headings: row.headings ?? [] }).slice(0, 500)
+      }
       value={answer}
       {...(labels.length > 0 ? { type: 'radio', options: Object.fromEntries(labels) } : { size: 8 })}
     />

@@ -75,7 +75,11 @@ export function Rows<Shown extends ListRow<unknown>>(props: Props<Shown> & { rea
 }
 
 /** The cells that a row was read from, each behind its heading. Without `used`, all of them. */
-export function withHeadings({ cells, headings = [], used }: Pick<ListRow<unknown>, 'cells' | 'headings' | 'used'>): string {
+export function withHeadings({
+  cells,
+  headings = [],
+  used,
+}: Pick<ListRow<unknown>, 'cells' | 'headings' | 'used'>): string {
   const filled = [...cells.keys()].filter((index) => textIn(cells[index]) && (!used || used.includes(index)));
   const write = (index: number) =>
     [textIn(headings[index]).slice(0, 60), textIn(cells[index]).replace(/(?<=^.{120}).+/s, '…')]
