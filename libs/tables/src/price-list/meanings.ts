@@ -69,4 +69,5 @@ export interface ListedArticle {
   readonly tiers: readonly { readonly from: string; readonly price: string }[];
   readonly priceAlone?: string;
   readonly deposit?: string;
+  readonly depositTaxRate?: string;
 }

@@ -7,7 +7,14 @@ import { measureOf } from './packs';
 import type { Sale } from './sale';
 import { includesTax, means, mentions } from './words';
 
-type ArticlePrices = Pick<ListedArticle, 'tiers' | 'priceAlone' | 'deposit'>;
+type ArticlePrices = Pick<ListedArticle, 'tiers' | 'priceAlone' | 'deposit' | 'depositTaxRate'>;
+
+/** A deposit that is taxed like its goods is listed as they are, with tax or without. */
+function withTax(line: PriceLine, deposit: number, taxRate: number, hasTax: boolean) {
+  const isTaxed = taxRate > 0 && line.ask('DEPOSIT_TAX', ['NONE', 'AS_GOODS'], undefined, 'NONE') === 'AS_GOODS';
+  if (!isTaxed) return { deposit: decimal(deposit) };
+  return { deposit: decimal(hasTax ? deposit / (1 + taxRate) : deposit), depositTaxRate: decimal(taxRate) };
+}
 
 export class Prices {
   private readonly shopHeading;
@@ -43,7 +50,7 @@ export class Prices {
     return {
       tiers: tiers.map((tier) => ({ from: decimal(tier.from), price: decimal(tier.price) })),
       ...(alone >= 0.000_001 && { priceAlone: decimal(alone) }),
-      ...(deposit >= 0.000_001 && { deposit: decimal(deposit) }),
+      ...(deposit >= 0.000_001 && withTax(line, deposit, taxRate, hasTax)),
     };
   }
 

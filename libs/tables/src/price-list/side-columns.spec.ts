@@ -33,3 +33,12 @@ it.each([
   const [article] = await articles([`Name;Unit;Price;${heading}`, 'Oil;bottle;2.10;2'], untaxed);
   expect({ weight: article?.weight, step: article?.step }).toEqual(expected);
 });
+
+it.each([
+  ['Price', {}, ['0.119', undefined]],
+  ['Price', { DEPOSIT_TAX: 'AS_GOODS' }, ['0.119', '0.19']],
+  ['Price incl. VAT', { DEPOSIT_TAX: 'AS_GOODS' }, ['0.1', '0.19']],
+])('A deposit beside "%s" with the answers %j has the amount and rate %j', async (heading, answers, expected) => {
+  const [article] = await articles([`Name;${heading};Deposit;VAT`, 'Juice;2.38;0.119;19'], { answers });
+  expect([article?.deposit, article?.depositTaxRate]).toEqual(expected);
+});
