@@ -35,7 +35,7 @@ test('A round takes a corrected price and a sold-out article, and members answer
     expect(await text(coordinator)).toContain('After that, this round can take it');
     await approver.goto(`${server.url}/mill/rounds/${agreementId}`);
     await send(approver, 'Approve');
-    await coordinator.goto(round);
+    await openTask(coordinator, 'Decide on newer prices');
     expect(await text(coordinator)).toContain('Baskets that change: 3. Members that have to say yes: 3.');
     await send(coordinator, 'Take the new prices');
     expect(await text(coordinator)).toContain('3 members have not answered');

@@ -4,7 +4,14 @@ import type { OrderRoundDocument } from '@jointly/read-models';
 import type { ActionStage, Kind } from '../joint-actions/kind';
 import { findRhythmsWithoutPrices } from './rhythm.fields';
 import { roundList } from './round.fields';
-import { findBasketsToFill, findPricesToAnswer, findRoundSteps, findTakingsToConfirm, roundCommands } from './tasks';
+import {
+  findBasketsToFill,
+  findNewerPrices,
+  findPricesToAnswer,
+  findRoundSteps,
+  findTakingsToConfirm,
+  roundCommands,
+} from './tasks';
 
 const stages: Readonly<Record<RoundPhase, ActionStage>> = {
   OPEN: 'GATHERING',
@@ -24,5 +31,12 @@ export const roundKind: Kind = {
   supplierOf: async ({ supplierId }: OrderRoundDocument) => supplierId,
   dueAt: (round: OrderRoundDocument) =>
     ({ OPEN: round.closesAt, CLOSED: orderDueAt(round) })[round.phase as string] ?? null,
-  tasks: [findRoundSteps, findTakingsToConfirm, findBasketsToFill, findPricesToAnswer, findRhythmsWithoutPrices],
+  tasks: [
+    findRoundSteps,
+    findNewerPrices,
+    findTakingsToConfirm,
+    findBasketsToFill,
+    findPricesToAnswer,
+    findRhythmsWithoutPrices,
+  ],
 };

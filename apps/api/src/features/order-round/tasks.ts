@@ -16,7 +16,7 @@ import { askToAnswer, searchLimit, type FindTasks } from '../joint-actions/tasks
 import { handOutsToConfirm } from './confirmation.fields';
 import { figuresToAccept } from './figures.fields';
 import { nextStep } from './next-step.fields';
-import { loadRound } from './reading';
+import { loadAgreement, loadRound } from './reading';
 import { wholeList } from '@jointly/read-models';
 
 export const roundCommands: CommandTarget = {
@@ -49,6 +49,18 @@ export const findRoundSteps: FindTasks = async ({ viewer, models }) => {
       return [{ command: 'acceptRoundFigures', dueAt, subjectId: id }];
     const [action] = await actionsOn(roundCommands, { roundId: id }, viewer, models, [command]);
     return action && action.refusal?.remedy !== 'ASK_SOMEBODY' ? [{ command, dueAt, subjectId: id }] : [];
+  });
+};
+
+/** A coordinator decides whether a round that still takes baskets gets the prices that were approved since. */
+export const findNewerPrices: FindTasks = async ({ viewer, models }) => {
+  if (!(await hasRoleOrOfficeAnywhere(viewer, models))) return [];
+  const { entries } = await models.orderRounds.rounds(wholeList, { phase: 'OPEN' });
+  return flatMapAsync(entries, async ({ id, agreementId, version, closesAt }) => {
+    const { approved } = await loadAgreement(agreementId, models);
+    if (!approved || approved.version <= version) return [];
+    const [action] = await actionsOn(roundCommands, { roundId: id }, viewer, models, ['takeNewerPrices']);
+    return action && !action.refusal ? [{ command: 'takeNewerPrices', dueAt: closesAt, subjectId: id }] : [];
   });
 };
 
