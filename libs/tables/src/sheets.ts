@@ -2,28 +2,39 @@
 import { sumBy } from 'es-toolkit';
 import { isFilled } from './cell';
 import { decodeText } from './decoded';
-import { rowsOfText } from './text';
+import { rowsOfText, withoutPaddingTabs } from './text';
 import { UnreadableTable } from './unreadable';
 import { isWorkbook, sheetsOf, type Sheet } from './workbook';
 
 export const limits = { bytes: 20 * 2 ** 20, rows: 50_000 } as const;
 
 /** Empty rows are kept, so the index of a row plus 1 is its number in a spreadsheet. There is always one sheet. */
-export type Sheets = Awaited<ReturnType<typeof sheetsOf>>;
+export type Sheets = Awaited<ReturnType<typeof sheetsOf>> & {
+  /** Whether its tabs may only pad cells that commas or semicolons separate. */
+  readonly mayBePadded?: boolean;
+};
 
 /**
  * The sheets of a workbook. A text with any separator and ordinary encoding is one sheet, unless `ownFormat` reads it.
+ * @param keepsTabs whether tabs separate cells even if they look like padding
  * @throws UnreadableTable
  */
 export async function readSheets<Own = never>(
   content: Uint8Array | string,
   ownFormat?: (text: string) => Own | undefined,
+  keepsTabs = false,
 ): Promise<Sheets | Own> {
   if (content.length > limits.bytes) throw new UnreadableTable('TOO_LARGE');
   if (isWorkbook(content)) return withinLimit(await sheetsOf(content));
   const text = typeof content === 'string' ? content : decodeText(content);
   if (text.includes('\0') || text.startsWith('%PDF')) throw new UnreadableTable('OTHER_FORMAT');
-  return ownFormat?.(text) ?? withinLimit({ sheets: [sheetOfText(text)], hidden: [] });
+  return ownFormat?.(text) ?? sheetsOfText(text, keepsTabs);
+}
+
+function sheetsOfText(text: string, keepsTabs: boolean): Sheets {
+  const unpadded = withoutPaddingTabs(text);
+  const sheet = sheetOfText(keepsTabs ? text : (unpadded ?? text));
+  return { ...withinLimit({ sheets: [sheet], hidden: [] }), ...(unpadded && { mayBePadded: true }) };
 }
 
 function sheetOfText(text: string): Sheet {

@@ -23,6 +23,13 @@ export function rowsOfText(text: string, merged?: Map<string, number>): Cell[][]
   return rows.map((row) => row.map(cellText));
 }
 
+/** Banks put a tab beside a figure, so that a spreadsheet keeps it as text. Undefined unless all tabs look like that. */
+export function withoutPaddingTabs(text: string): string | undefined {
+  if (!/\t"?[,;]|[,;]"?\t/.test(text)) return undefined;
+  const unpadded = text.replace(/\t(?="?(?:[,;]|$))|(?<=(?:^|[,;])"?)\t/gm, '');
+  return unpadded.includes('\t') ? undefined : unpadded;
+}
+
 function splitBySeparator(text: string): string[][] {
   const unwrapped = withoutQuotesAroundLines(text);
   const inner = unwrapped && separatorOf(unwrapped);

@@ -20,10 +20,11 @@ export async function readList<Meaning extends string, Value, Known, Summary>(
 ): Promise<Reading<Value, Summary>> {
   const { content, known, choices = {} } = list;
   const report = new Report(choices.answers);
-  const sheets = await readSheets(content, (text) => {
+  const inOwnFormat = (text: string) => {
     const own = unlessUnanswered(() => kind.ownFormat?.(text, known, report));
     return own ?? (report.questions.length > 0 ? { rows: [], summary: undefined } : undefined);
-  });
+  };
+  const sheets = await readSheets(content, inOwnFormat, report.answerTo('TABS') === 'SEPARATOR');
   if ('sheets' in sheets) return readTables(kind, list, sheets);
   const leftOut = new Set(choices.leftOut);
   const lines = sheets.rows.map(({ cells }) => ({ text: (index: number) => textIn(cells[index]) }));
@@ -43,10 +44,11 @@ const asLeftOut = { status: 'LEFT_OUT', value: undefined, remarks: [] } as const
 function readTables<Meaning extends string, Value, Known, Summary>(
   kind: ListKind<Meaning, Value, Known, Summary>,
   list: ListToRead<Known>,
-  { sheets, hidden }: Sheets,
+  { sheets, hidden, mayBePadded }: Sheets,
 ): Reading<Value, Summary> {
   const { all, main, corrections, layout, remembered } = prepareTables(kind, list, sheets);
   const { report, title } = main;
+  if (mayBePadded) report.ask('TABS', ['PADDING', 'SEPARATOR'], {}, 'PADDING');
   for (const { sheet, rows } of hidden)
     report.note('HIDDEN', { sheet, count: rows.length, rows: rows.slice(0, 20).join(', ') });
   if (title) report.note('TITLE', { text: title.replaceAll(' \n ', ' · ').slice(0, 300) });

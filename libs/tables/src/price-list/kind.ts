@@ -17,6 +17,7 @@ import {
 } from './meanings';
 import { measureOf } from './packs';
 import { findSections, loneTextIn, noteFootnotes, sectionChecker } from './sections';
+import { noteLevels, withUnclearHeadings } from './unclear-sections';
 import { mentions } from './words';
 
 export const prices: ListKind<Meaning, ListedArticle, PriceListKnown> = {
@@ -44,15 +45,18 @@ export const prices: ListKind<Meaning, ListedArticle, PriceListKnown> = {
 
 function rowReader(table: PriceTable, known: PriceListKnown) {
   if (table.chosen.size > 0) table.columns = decideChosenPrices(table);
-  const loneTexts = new Map(table.lines.map((line) => [line.row, loneTextIn(line)]));
-  const remarks = [...table.title.split(' \n '), ...loneTexts.values()].filter((text) => text !== undefined);
+  const clearTexts = new Map(table.lines.map((line) => [line.row, loneTextIn(line)]));
+  const remarks = [...table.title.split(' \n '), ...clearTexts.values()].filter((text) => text !== undefined);
   if (!hasClearPrices(table, known, remarks)) return () => undefined;
   const read = articleReader(table, known, remarks);
+  const { loneTexts, askAbout } = withUnclearHeadings(table, clearTexts, known.isPreview);
   const { sections, headingRows } = findSections(table, loneTexts);
   const checkSection = sectionChecker(table);
   noteFootnotes(table, loneTexts);
+  if (known.isPreview) noteLevels(table, loneTexts);
   const filter = isBnn(table) ? bnnFilter(table) : undefined;
   return (line: PriceLine): ListedArticle | undefined => {
+    askAbout(line);
     const levels = sections.get(line.row);
     if (loneTexts.get(line.row) && !headingRows.has(line.row)) throw line.skip('NO_PRICE');
     filter?.(line);

@@ -21,8 +21,11 @@ export function loneTextIn(line: PriceLine): string | undefined {
 /** A name with a row's number or a category beside it is an article. A text with an amount in it may be several cells. */
 function standsAlone(line: PriceLine, text: string): boolean {
   const { name, article, section } = line.table.columns;
+  const prices = listPrices.flatMap((meaning) => line.table.columns[meaning] ?? []);
   const saysMore = (index: number) =>
-    line.text(index) !== text && (section?.includes(index) ? /\p{L}/u : /[\p{L}1-9]/u).test(line.text(index));
+    !prices.includes(index) &&
+    line.text(index) !== text &&
+    (section?.includes(index) ? /\p{L}/u : /[\p{L}1-9]/u).test(line.text(index));
   return (
     !/\d[.,]\d\d\b/.test(text) && !(line.text((name ?? article)?.[0]) === text && [...line.cells.keys()].some(saysMore))
   );
@@ -40,8 +43,9 @@ interface Heading {
  * The section of each article, and the rows that are headings. Of two texts in a row, the upper one may be an article
  * without a price. It is a heading if the list begins with two levels, or if it is written in another style.
  */
-export function findSections({ lines }: PriceTable, loneTexts: ReadonlyMap<number, string | undefined>) {
+export function findSections({ lines, report }: PriceTable, loneTexts: ReadonlyMap<number, string | undefined>) {
   const [sections, headingRows] = [new Map<number, Heading[]>(), new Set<number>()];
+  const hasOneLevel = report.given('LEVELS') === 'ONE';
   let waiting: Heading[] = [];
   let levels: Heading[] = [];
   for (const line of lines) {
@@ -51,7 +55,7 @@ export function findSections({ lines }: PriceTable, loneTexts: ReadonlyMap<numbe
     if (text)
       waiting = standsAlone(line, text) ? [...waiting.slice(-1), { row: line.row, text, column, style }] : waiting;
     if (text !== undefined) continue;
-    if (waiting.length > 0) levels = nextLevels(levels, waiting, sections.size === 0);
+    if (waiting.length > 0) levels = hasOneLevel ? waiting.slice(-1) : nextLevels(levels, waiting, sections.size === 0);
     for (const { row } of levels) headingRows.add(row);
     sections.set(line.row, levels);
     waiting = [];

@@ -117,7 +117,9 @@ function Remarks({ of: { faults, notes, kind } }: { readonly of: LoadedList<unkn
         <Alert>{remarkText(t, { code, values: { ...values, ...withMeaning(values) } })}</Alert>
       ))}
       {shown.map((note) => (
-        <Notice tone={['TITLE', 'FOOTNOTES'].includes(note.code) ? undefined : 'wait'}>{remarkText(t, note)}</Notice>
+        <Notice tone={['TITLE', 'FOOTNOTES', 'SECTIONS'].includes(note.code) ? undefined : 'wait'}>
+          {remarkText(t, note)}
+        </Notice>
       ))}
     </>
   );

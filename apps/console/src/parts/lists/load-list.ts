@@ -128,7 +128,7 @@ const saidEarlier = ({ remembered, questions }: Reading<unknown, unknown>): Said
   ]);
 
 /** These answers overrule what one row or note says. The next list may say something else, so it is asked again. */
-const forOneList = ['EXTRA_CELL', 'CURRENCY', 'TWO_PRICES', 'WITH_TAX NO', 'PACK_IN_WORDS COUNT'];
+const forOneList = ['EXTRA_CELL', 'TABS', 'NAME_ONLY', 'CURRENCY', 'TWO_PRICES', 'WITH_TAX NO', 'PACK_IN_WORDS COUNT'];
 
 const isLasting = ({ question, answer }: NonNullable<ListChoices['answers']>[number]): boolean =>
   !isAboutOneRow(question) && !forOneList.includes(question) && !forOneList.includes(`${question} ${answer}`);
