@@ -3,6 +3,7 @@ import {
   accept,
   Decimal,
   described,
+  ifSet,
   money,
   optional,
   type EnterpriseId,
@@ -121,16 +122,16 @@ export function pricedBasket(round: Round, articles: Articles, given: readonly B
   return { lines, goods: money(goods, round.currency), limit: money(limit, round.currency) };
 }
 
-type GivenBasket = Pick<RoundData<'BasketSet'>, 'enterpriseId' | 'consent'> & { readonly lines: readonly BasketLine[] };
+type GivenBasket = Pick<RoundData<'BasketSet'>, 'enterpriseId' | 'consent' | 'byPhone'> & { readonly lines: readonly BasketLine[] };
 
 /** The event that makes these lines the member's whole basket. */
 export function basketSet(round: Round, given: GivenBasket, now: Instant, known: RoundLookups): RoundEvent {
   const { roundId } = round;
-  const { enterpriseId, consent } = given;
+  const { enterpriseId, consent, byPhone } = given;
   const { lines, ...value } = pricedBasket(round, articlesOf(known), given.lines);
   const waiver =
     isWaivedByRecord(round) && waiverFields(limitWithTax(round, articlesOf(known), lines), roundId, now, known);
-  return { type: 'BasketSet', data: { roundId, enterpriseId, lines, consent, ...value, ...waiver } };
+  return { type: 'BasketSet', data: { roundId, enterpriseId, lines, consent, ...ifSet({ byPhone }), ...value, ...waiver } };
 }
 
 export const SetBasket = memberRoundCommand({
