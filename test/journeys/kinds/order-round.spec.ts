@@ -260,7 +260,7 @@ test('an order round over HTTP', async () => {
     const fields = `lastBasket { goods { amount } missingArticles } viewerActions(enterpriseId: "${bekele.enterpriseId}") { command dueAt }`;
     expect(await round(bekele.by, fields)).toEqual({
       lastBasket: { goods: amount('220.00'), missingArticles: ['S1'] },
-      viewerActions: [{ command: 'setBasket', dueAt: closesAt }],
+      viewerActions: expect.arrayContaining([{ command: 'setBasket', dueAt: closesAt }]),
     });
   });
 

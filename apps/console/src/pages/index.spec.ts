@@ -21,7 +21,7 @@ describe('The import pages for lists', () => {
     );
   });
 
-  it('mark columns with unknown headings as "Not used"', async () => {
+  it('name the columns with unknown headings as not used', async () => {
     const form = new FormData();
     form.set('cells', 'Name\tVillage\tAge\t\nMill\tAmbo\t45\tx');
     const answer = () => ({
@@ -30,33 +30,33 @@ describe('The import pages for lists', () => {
       memberListChanges: [{ outcome: 'NEW', enterprises: [], differences: [] }],
     });
     const html = await shown(visitBy(['COORDINATOR'], answer, { form, readList }), 'members', 'import');
-    const chosen = [...html.matchAll(/Column ([A-Z][^<"]*)[^]*?<option[^>]* selected[^>]*>([^<]*)/g)];
-    const unused = chosen.filter(([, , meaning]) => meaning === 'Not used').map(([, column]) => column);
-    expect(unused).toEqual(['C: Age', 'D']);
+    expect(html).toMatch(/These columns are not used: [^<]*Age[^<]*D/);
   });
+
+  const confirmed = { 'column.A': 'name', 'column.B': 'village' };
 
   async function previewOf(length: number): Promise<string> {
     const form = new FormData();
+    form.set('said', JSON.stringify(confirmed));
     form.set('cells', ['Name\tVillage', ...Array.from({ length }, (_, n) => `Mill ${n}\tAmbo`)].join('\n'));
     const memberListChanges = Array.from({ length }, () => ({ outcome: 'NEW', enterprises: [], differences: [] }));
     const answer = () => ({ association: { timeZone: 'UTC', locale: null }, memberListChanges });
     return shown(visitBy(['COORDINATOR'], answer, { form, readList }), 'members', 'import');
   }
 
-  it('show the import button above the rows of the preview', async () => {
-    const inOrder = ['2 members found', 'Import 2 members', '>Mill 1<'];
+  it('show the rows of a short list above the import button', async () => {
+    const inOrder = ['>Mill 1<', '2 members found', 'Import 2 members'];
     expect((await previewOf(2)).match(new RegExp(inOrder.join('|'), 'g'))).toEqual(inOrder);
   });
 
-  it('say beside the import button how many rows are not imported, and fold many columns away', async () => {
+  it('say beside the import button how many rows are not imported, and fold confirmed columns away', async () => {
     const form = new FormData();
-    const others = Array.from({ length: 12 }, (_, n) => `\tNote ${n}`).join('');
-    form.set('cells', `Name\tVillage${others}\nMill\tAmbo\nPress\tAmbo`);
-    form.set('said', JSON.stringify({ 'out.3': 'true' }));
+    form.set('cells', 'Name\tVillage\nMill\tAmbo\nPress\tAmbo');
+    form.set('said', JSON.stringify({ ...confirmed, 'out.3': 'true' }));
     const memberListChanges = [{ outcome: 'NEW', enterprises: [], differences: [] }];
     const answer = () => ({ association: { timeZone: 'UTC', locale: null }, memberListChanges });
     const html = await shown(visitBy(['COORDINATOR'], answer, { form, readList }), 'members', 'import');
-    expect(html).toMatch(/<details><summary>Show 14 columns[^]*1 row is not imported[^]*Import 1 member/);
+    expect(html).toMatch(/<details[^>]*><summary>Change the columns[^]*1 row is not imported[^]*Import 1 member/);
   });
 
   it('format every count of members with a thousands separator', async () => {

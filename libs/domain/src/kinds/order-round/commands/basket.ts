@@ -122,7 +122,9 @@ export function pricedBasket(round: Round, articles: Articles, given: readonly B
   return { lines, goods: money(goods, round.currency), limit: money(limit, round.currency) };
 }
 
-type GivenBasket = Pick<RoundData<'BasketSet'>, 'enterpriseId' | 'consent' | 'byPhone'> & { readonly lines: readonly BasketLine[] };
+type GivenBasket = Pick<RoundData<'BasketSet'>, 'enterpriseId' | 'consent' | 'byPhone'> & {
+  readonly lines: readonly BasketLine[];
+};
 
 /** The event that makes these lines the member's whole basket. */
 export function basketSet(round: Round, given: GivenBasket, now: Instant, known: RoundLookups): RoundEvent {
@@ -131,7 +133,10 @@ export function basketSet(round: Round, given: GivenBasket, now: Instant, known:
   const { lines, ...value } = pricedBasket(round, articlesOf(known), given.lines);
   const waiver =
     isWaivedByRecord(round) && waiverFields(limitWithTax(round, articlesOf(known), lines), roundId, now, known);
-  return { type: 'BasketSet', data: { roundId, enterpriseId, lines, consent, ...ifSet({ byPhone }), ...value, ...waiver } };
+  return {
+    type: 'BasketSet',
+    data: { roundId, enterpriseId, lines, consent, ...ifSet({ byPhone }), ...value, ...waiver },
+  };
 }
 
 export const SetBasket = memberRoundCommand({
