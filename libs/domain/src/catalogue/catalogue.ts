@@ -22,6 +22,7 @@ import { legalIdentityEvents } from '../parties/legal-identity/state';
 import { messages } from '../parties/messages/commands';
 import { network } from '../parties/network/commands';
 import { spendingProcess } from '../kinds/consortium/spending-process';
+import { repeatingRoundsProcess } from '../kinds/order-round/repeating/opening';
 import { networkMandatesProcess } from '../parties/network/mandates';
 import { correctionEvents } from '../parties/entry/corrections';
 import { ClusterCorrected, entryEvents, TextEdited, TitleCorrected } from '../parties/entry/events';
@@ -116,6 +117,7 @@ export const allProcesses = [
   networkMandatesProcess,
   loginProcess,
   spendingProcess,
+  repeatingRoundsProcess,
 ];
 
 /** What a second person decides on: the events that open it, the commands that decide, the events that end it. */

@@ -10,7 +10,6 @@ import { roundResults } from './results';
 import { ArticlesListed, priceList, type PriceListEvent, type PriceListState } from './price-list/price-list';
 import { agreementProposals, roundProposals } from './proposals';
 import { roundRefusals } from './refusals';
-import { repeatingRoundsProcess } from './repeating/opening';
 import { roundSettlementProcess } from './settlement';
 
 export const orderRoundKinds = [
@@ -24,7 +23,6 @@ export const orderRoundKinds = [
     events: agreementEvents,
     facts: agreementFacts,
     proposals: agreementProposals,
-    process: repeatingRoundsProcess,
   }),
   defineKind({
     refusals: ['Price lists, supply agreements and order rounds', roundRefusals],
