@@ -15,7 +15,10 @@ export type Given = Readonly<Record<string, string>>;
 
 /** A server takes 4,000 tokens in a document. */
 const mostTokens = 3_500;
-const tokensIn = (selection: string): number => selection.match(/[{}():]|[^\s{}():]+/g)!.length;
+/** With a round's other fields, these would cost more than a request may. So each fills a document. */
+const costly = /: (earlierExtras|formerDepositArticles|goodsByPlace|newerPrices)\b/;
+const tokensIn = (selection: string): number =>
+  costly.test(selection) ? mostTokens : selection.match(/[{}():]|[^\s{}():]+/g)!.length;
 
 /** The depth that is left inside a field. Undefined if the field is not asked. */
 export type Descend = (field: GraphQLField<unknown, unknown>, depth: number) => number | undefined;
