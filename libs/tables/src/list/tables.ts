@@ -84,7 +84,9 @@ function findMain<Meaning extends string, Known>(
 }
 
 function decide<Meaning extends string, Known>(kind: Kind<Meaning, Known>, known: Known, table: ListTable<Meaning>) {
-  const constants = (kind.constants ?? []).map((meaning) => [meaning, table.report.given(`ALL:${meaning}`)?.trim()]);
+  const constants = (kind.constants ?? []).map(
+    (meaning) => [meaning, table.report.given(`ALL:${meaning}`)?.trim()] as const,
+  );
   table.constants = Object.fromEntries(constants.filter(([, text]) => text));
   table.use(withProposed(kind, table), kind.several);
   if (kind.decide) table.use(kind.decide(table, known), kind.several);

@@ -1,10 +1,29 @@
 // What the API shows of baskets and of billing.
 import { Type, type Static } from '@sinclair/typebox';
-import { articleSchema, collectionPlaceSchema, idSchema, memberIdSchema, unitPriceSchema } from '@jointly/domain';
+import {
+  articleSchema,
+  collectionPlaceSchema,
+  idSchema,
+  lineOutcomeSchema,
+  memberIdSchema,
+  unitPriceSchema,
+} from '@jointly/domain';
 import { described, enumSchema, moneySchema, nullable, quantityValueSchema } from '@jointly/kernel';
 import { defineDocument, sealedText } from '@jointly/read-models';
 import { userErrorShape } from '../../core/graphql/types/mutation-payload';
-import { lineChangeShape } from './line-changes';
+
+export const changeFields = {
+  outcome: lineOutcomeSchema,
+  before: described(articleSchema, 'The article as it was accepted.'),
+  after: nullable(articleSchema, 'The article in the newer list. Null if that has none with its code.'),
+};
+
+const lineChangeShape = defineDocument('BasketLineChange', 'A line of a basket that newer prices have changed.', {
+  ...changeFields,
+  quantity: described(quantityValueSchema, 'What the member asked for, in the unit of `before`.'),
+  most: described(quantityValueSchema, 'The most that it accepted.'),
+  awaitsAnswer: described(Type.Boolean(), 'Whether the member can still order it with `answerNewPrices`.'),
+});
 
 /** What is billed to one member, or to all. */
 export const sumFields = {

@@ -19,7 +19,8 @@ import { described, groupBy, moneySchema, nullable } from '@jointly/kernel';
 import { defineDocument, orderRoundShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { userError, userErrorShape } from '../../core/graphql/types/mutation-payload';
-import { changeFields, loadLists } from './line-changes';
+import { changeFields } from './basket-shapes';
+import { loadLists } from './line-changes';
 import { changeCountFields, compareLists, countChanges } from './list-changes.fields';
 import { loadAgreement, loadRound } from './reading';
 

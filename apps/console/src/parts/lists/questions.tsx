@@ -33,7 +33,9 @@ function QuestionField({
   row,
 }: Question & { readonly row: ListRow<unknown> | undefined }) {
   const { t } = useVisit();
-  const labels = options.map((one) => [one, t.optional(`list.answers.${withoutSubject(code)}.${one}`, values) ?? one]);
+  const labels = options.map(
+    (one) => [one, t.optional(`list.answers.${withoutSubject(code)}.${one}`, values) ?? one] as const,
+  );
   return (
     <ListField
       name={`answer.${code}`}

@@ -11,7 +11,7 @@ function withTwoPlaces() {
   story.does(ChangeRoundCollection, { pickUp: 'The mill yard' });
   story.does(SetRoundPlaces, { places: [hall, school] });
   const [hallId = '', schoolId = ''] = idsIn(story);
-  const [enterpriseId, rival] = story.members as readonly EnterpriseId[] as [EnterpriseId, EnterpriseId];
+  const [enterpriseId, rival] = story.members as [EnterpriseId, EnterpriseId];
   return { story, hallId, schoolId, enterpriseId, rival };
 }
 

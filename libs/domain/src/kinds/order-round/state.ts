@@ -11,7 +11,7 @@ import type { RoundData } from './events';
 import type { ArticleQuantity, FreeLine, InvoicedLine, Owed, Sums } from './events/billing';
 import type { LineChange } from './events/newer-prices';
 import type { BasketLine, OrderLine } from './events/ordering';
-import type { RoundExtra } from './extras/articles';
+import type { Extra } from './events/extras';
 import type { Absent } from '../../framework/existing';
 
 export type RoundPhase = 'OPEN' | 'CLOSED' | 'ORDERED' | 'RECEIVED' | 'BILLED' | 'CANCELLED' | 'FAILED';
@@ -87,6 +87,8 @@ export interface MemberBill {
 
 /** What the free lines of an invoice are shared by. */
 type LineSharing = Omit<NonNullable<RoundData<'RoundBilled'>['invoiceWeights']>[number], 'invoiceId'>;
+
+export type RoundExtra = Extra & { readonly recordedBy: PersonId };
 
 export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   readonly status: RoundPhase;

@@ -54,7 +54,7 @@ export const acceptanceEvents = (round: Round, command: Command<Accepting>, know
       const goods = { article: article.code, name: article.name, unit: article.unit, ...ifSet({ listPrice }) };
       const people = {
         acceptedById: command.actor,
-        ownFirmIds: findOwnFirms(round, figure, command as Command, known),
+        ownFirmIds: findOwnFirms(round, figure, command, known),
       };
       return {
         type: 'RoundFigureAccepted',

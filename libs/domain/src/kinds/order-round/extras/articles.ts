@@ -1,11 +1,10 @@
 // A round can have articles of its own. Added to its list, they are received, handed out and billed like the others.
-import { ifSet, oncePerState, partId, type Currency, type PersonId } from '@jointly/kernel';
+import { ifSet, oncePerState, partId, type Currency } from '@jointly/kernel';
 import type { Extra } from '../events/extras';
 import type { Article } from '../price-list/article';
 import { articlesOf, type Articles, type PriceListLookups } from '../price-list/price-list';
 import type { Round } from '../state';
 
-export type RoundExtra = Extra & { readonly recordedBy: PersonId };
 type WithExtras = Pick<Round, 'extras' | 'currency'>;
 
 /** It has no price alone, so it adds no saving. */

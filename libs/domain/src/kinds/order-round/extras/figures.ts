@@ -9,8 +9,8 @@ import type { Articles } from '../price-list/price-list';
 import { membersPrices } from '../rules/invoice';
 import { receivedOf, takenBy, takenInAll } from '../rules/quantities';
 import { mostToTake } from '../rules/weighing';
-import { takersIn, type Round } from '../state';
-import { sharesCharges, stockCodeOf, type RoundExtra } from './articles';
+import { takersIn, type Round, type RoundExtra } from '../state';
+import { sharesCharges, stockCodeOf } from './articles';
 
 interface Taker {
   readonly enterpriseId: EnterpriseId;

@@ -4,8 +4,8 @@ import { Map, OrderedMap } from 'immutable';
 import { Decimal, ifSet, money, type EnterpriseId, type Instant, type PersonId } from '@jointly/kernel';
 import type { RoundData } from '../events';
 import { receivedOf, takenOf } from '../rules/quantities';
-import { basketsIn, withLeftOut, type HandedOut, type Round } from '../state';
-import { stockCodeOf, type RoundExtra } from './articles';
+import { basketsIn, withLeftOut, type HandedOut, type Round, type RoundExtra } from '../state';
+import { stockCodeOf } from './articles';
 
 /** Notes who changed a figure of these articles, until the next billing. */
 export function withRecorderOf(round: Round, codes: readonly string[], person: PersonId): Round {

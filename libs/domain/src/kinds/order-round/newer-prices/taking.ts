@@ -39,7 +39,7 @@ export const keepsFreight = (round: Round, offered: SupplyTerms): boolean =>
 export function termsAfter(round: Round, offered: SupplyTerms): SupplyTerms {
   if (!hasAnswers(round)) return offered;
   const kept = [...memberTerms, ...(keepsFreight(round, offered) ? freightTerms : [])];
-  return { ...omit(offered, kept), ...pick(round.terms, kept) } as SupplyTerms;
+  return { ...omit(offered, kept), ...pick(round.terms, kept) };
 }
 
 /** The published step follows from the former one alone, so it reveals nothing about a basket. */
