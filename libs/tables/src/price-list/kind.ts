@@ -15,6 +15,7 @@ import {
   type PriceListKnown,
   type PriceTable,
 } from './meanings';
+import { newHeadingAsker } from './new-headings';
 import { measureOf } from './packs';
 import { findSections, loneTextIn, noteFootnotes, sectionChecker } from './sections';
 import { noteLevels, withUnclearHeadings } from './unclear-sections';
@@ -52,6 +53,7 @@ function rowReader(table: PriceTable, known: PriceListKnown) {
   const { loneTexts, askAbout } = withUnclearHeadings(table, clearTexts, known.isPreview);
   const { sections, headingRows } = findSections(table, loneTexts);
   const checkSection = sectionChecker(table);
+  const askAboutHeading = newHeadingAsker(table, known.isPreview);
   noteFootnotes(table, loneTexts);
   if (known.isPreview) noteLevels(table, loneTexts);
   const filter = isBnn(table) ? bnnFilter(table) : undefined;
@@ -61,6 +63,7 @@ function rowReader(table: PriceTable, known: PriceListKnown) {
     if (loneTexts.get(line.row) && !headingRows.has(line.row)) throw line.skip('NO_PRICE');
     filter?.(line);
     if (!levels) return undefined;
+    askAboutHeading(line);
     checkSection(line, levels);
     return read(line, levels.map(({ text }) => text).join(' · '));
   };
