@@ -66,9 +66,13 @@ const currencyCodes = new Set(Intl.supportedValuesOf('currency'));
 
 export const isCurrencyCode = (text: string): boolean => currencyCodes.has(text);
 
+/** A sign with letters, such as "R$", is not the dollar's. */
+const withoutOwnSign = (text: string, currency: string): string =>
+  text.replace(/\p{Lu}{1,2}\p{Sc}/gu, (sign) => (namesMeasure(sign, { currency }) ? '' : sign));
+
 /** Whether a text has the sign or the code of another currency. @param pattern finds the words that may be one */
 export const namesOtherCurrency = (text: string, currency: string, pattern = /\p{Sc}|\b[A-Z]{3}\b/gu): boolean =>
-  (text.match(pattern) ?? []).some(
+  (withoutOwnSign(text, currency).match(pattern) ?? []).some(
     (word) => (word.length < 3 || currencyCodes.has(word)) && !namesMeasure(word, { currency }),
   );
 

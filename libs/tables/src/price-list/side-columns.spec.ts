@@ -42,3 +42,10 @@ it.each([
   const [article] = await articles([`Name;${heading};Deposit;VAT`, 'Juice;2.38;0.119;19'], { answers });
   expect([article?.deposit, article?.depositTaxRate]).toEqual(expected);
 });
+
+it.each([
+  ['BRL', []],
+  ['EUR', ['PRICES_IN_OTHER_CURRENCY']],
+])('Prices in R$ for an association that counts in %s give %j', async (currency, expected) => {
+  expect(await remarks(['Name;Price R$', 'Rice;2.10'], { ...untaxed, currency })).toEqual(expected);
+});
