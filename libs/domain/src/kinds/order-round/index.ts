@@ -25,9 +25,9 @@ export { approvalGroundSchema, freeLineSchema, type Sums } from './events/billin
 export { basketLineSchema, basketLinesSchema, frozenFields, roundFields, type BasketLine } from './events/ordering';
 export { collectionPlaceSchema, type CollectionPlace } from './events/places';
 export * from './price-list/aliases';
-export { extraFields, extraSourceSchema, figureKindSchema } from './events/extras';
+export { extraFields, figureKindSchema } from './events/extras';
 export * from './extras';
-export { lineOutcomeSchema, type LineChange, type LineOutcome } from './events/newer-prices';
+export { lineOutcomeSchema, type LineChange } from './events/newer-prices';
 export { listAnswerChanges } from './newer-prices/answer-effects';
 export { needsYes } from './newer-prices/line-outcome';
 export { changesIn, listIdsIn, type Lists } from './newer-prices/repricing';

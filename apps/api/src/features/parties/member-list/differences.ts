@@ -20,7 +20,7 @@ export interface Differences {
 export const listContacts = ({ phones = [], email }: Listed): string[] => [...phones, ...(email ? [email] : [])];
 
 /** If the list names no person, the member's name is that of a person. */
-export function listedPerson({ name, person, phones = [], email, sex, yearOfBirth }: Listed): Values {
+function listedPerson({ name, person, phones = [], email, sex, yearOfBirth }: Listed): Values {
   const [phone, ...others] = phones;
   if (!person && !phone && !email) return {};
   const otherPhones = others.length > 0 ? others.join(' ') : undefined;

@@ -15,7 +15,7 @@ import { articleCodeSchema, articleSchema } from '../price-list/article';
 import { articleQuantitySchema } from './billing';
 import { ofMember, ofRound } from './ordering';
 
-export const extraSourceSchema = enumSchema('ExtraSource', 'Where goods at a price of their own come from.', {
+const extraSourceSchema = enumSchema('ExtraSource', 'Where goods at a price of their own come from.', {
   DELIVERY: 'The supplier delivered them with this round, and invoices them.',
   LEFTOVERS: 'They are leftovers of a listed article in this round.',
   SHELF: 'They were paid for earlier, such as the leftovers of an earlier round.',

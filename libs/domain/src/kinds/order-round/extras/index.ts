@@ -1,5 +1,5 @@
 export { AcceptRoundFigures, mostFiguresAtOnce } from './accepting';
-export { asArticle, sharesCharges, withExtras } from './articles';
+export { sharesCharges, withExtras } from './articles';
 export * from './asking';
 export * from './figures';
 export * from './record-extra';
