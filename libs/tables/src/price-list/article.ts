@@ -80,7 +80,10 @@ function offerChecker(table: PriceTable, known: PriceListKnown, codeAt: number |
       throw line.skip('TOTAL');
     if (!isBlank(unavailable) && !means(unavailable, 'no')) throw line.skip('NOT_AVAILABLE', 'unavailable');
     const isGone = means(available, 'no') || means(available, 'soldOut') || /^n\/?a$/i.test(available);
-    if (isGone || (isStatus && available === 'x') || roughly(available) === 0)
+    if (isStatus && /^[01]$/.test(available)) {
+      const offered = line.ask('STATUS_OFFERED', ['1', '0', 'BOTH'], 'available', known.isPreview ? undefined : '1');
+      if (offered !== available && offered !== 'BOTH') throw line.skip('NOT_AVAILABLE', 'available');
+    } else if (isGone || (isStatus && available === 'x') || roughly(available) === 0)
       throw line.skip('NOT_AVAILABLE', 'available');
     if (!namesMeasure(line.text('currency'), known))
       throw line.refuse('NOT_OWN_CURRENCY', 'currency', { currency: known.currency });

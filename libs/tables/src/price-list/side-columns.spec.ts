@@ -1,4 +1,4 @@
-import { articles, remarks, untaxed } from './reading.fixture';
+import { articles, remarks, taken, untaxed } from './reading.fixture';
 
 it.each([
   ['Name;Description', 'Oats;Finely rolled'],
@@ -48,4 +48,25 @@ it.each([
   ['EUR', ['PRICES_IN_OTHER_CURRENCY']],
 ])('Prices in R$ for an association that counts in %s give %j', async (currency, expected) => {
   expect(await remarks(['Name;Price R$', 'Rice;2.10'], { ...untaxed, currency })).toEqual(expected);
+});
+
+describe('A status of 0 or 1', () => {
+  const list = ['Name;Price;Status', 'Rice;2.10;1', 'Oats;1.20;0'];
+
+  it('is asked about in the preview', async () => {
+    expect(await remarks(list, { ...untaxed, isPreview: true })).toContain('STATUS_OFFERED');
+  });
+
+  it.each([
+    [{}, ['Rice']],
+    [{ STATUS_OFFERED: '0' }, ['Oats']],
+    [{ STATUS_OFFERED: 'BOTH' }, ['Rice', 'Oats']],
+  ])('with the answers %j offers %j', async (answers, names) => {
+    expect((await taken(list, { ...untaxed, answers })).map(({ name }) => name)).toEqual(names);
+  });
+});
+
+it('Two levels of sections are not proposed if the preview can’t show all of them', async () => {
+  const groups = Array.from({ length: 60 }, (_, at) => [`Fruit of valley ${at};`, 'Early;', `Apple ${at};2.10`]);
+  expect(await remarks(['Name;Price', ...groups.flat()], { ...untaxed, isPreview: true })).toContain('LEVELS');
 });

@@ -44,9 +44,11 @@ export function noteLevels(table: PriceTable, loneTexts: LoneTexts): void {
   const all = uniq([...sections.values()]);
   const hasLevels = table.report.given('LEVELS') === 'ONE' || all.some(({ length }) => length > 1);
   if (table.columns.section || !hasLevels || headingRows.size === 0) return;
-  table.report.ask('LEVELS', ['TWO', 'ONE'], {}, 'TWO');
   const names = all.filter(({ length }) => length > 0).map((levels) => levels.map(({ text }) => text).join(' · '));
-  table.report.note('SECTIONS', { text: listed(uniq(names)) });
+  const text = listed(uniq(names));
+  // Nothing is proposed if the person can't see all that it leads to.
+  table.report.ask('LEVELS', ['TWO', 'ONE'], {}, text === uniq(names).join('; ') ? 'TWO' : undefined);
+  table.report.note('SECTIONS', { text });
   const lastRow = [...sections.keys()].at(-1) ?? 0;
   const unused = [...loneTexts].flatMap(([row, text]) => (text && row < lastRow && !headingRows.has(row) ? text : []));
   if (unused.length > 0) table.report.note('UNUSED_HEADINGS', { text: listed(uniq(unused)) });
