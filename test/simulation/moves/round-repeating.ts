@@ -8,8 +8,8 @@ export function repeatForSomeWeeks(play: Play, agreementId: string): string[] {
   const [first, second] = [play.inDays(6), play.inDays(13)];
   play.officer(domain.RepeatRounds, { agreementId, closesAt: first, everyWeeks: 1, daysOpen: 5 });
   for (const closesAt of [first, second]) play.officer(domain.SkipRoundDate, { agreementId, closesAt });
-  play.officer(domain.RestoreRoundDate, { agreementId, closesAt: play.dice.pick([first, second]) });
-  play.wait(play.dice.pick([2, 9, 16]));
+  play.officer(domain.RestoreRoundDate, { agreementId, closesAt: play.dice.pick([second, first]) });
+  play.wait(play.dice.pick([9, 2, 16]));
   play.officer(domain.StopRepeatingRounds, { agreementId });
   const opened = play.world.log.slice(eventsBefore).filter(({ type }) => type === 'OrderRoundOpened');
   return opened.map(({ data }) => data['roundId'] as string);
