@@ -35,18 +35,31 @@ function billedParts(facts: StandingFacts): Part[] {
     enterprise: part.enterprise,
     action: { part: facts.about(part, 'invoiced')[0]?.invoice ?? part.action.part },
   });
-  return [...groupBy(facts.named('compared'), (part) => placeKey(billOf(part))).values()].flatMap((parts) => {
+  const byBill = groupBy(facts.named('compared'), (part) => placeKey(billOf(part)));
+  const counted = new Set(byBill.keys());
+  return [...byBill.values()].flatMap((parts) => {
     const billed = sumBy(parts, ({ bill }) => bill);
+    const corrections = takeCorrections(facts, parts, counted);
     return parts.map((part) => {
       const place = billOf(part);
-      const total = billed + sumMinor(facts.about(place, 'disputed')) + facts.unbilledReduction(place);
-      const bill = { total, items: facts.about(place, 'item') };
+      const places = [place, ...corrections];
+      const disputed = sumMinor(places.flatMap((one) => facts.about(one, 'disputed')));
+      const total = billed + disputed + facts.unbilledReduction(place);
+      const bill = { total, items: places.flatMap((one) => facts.about(one, 'item')) };
       const isUnproven = facts.about(part, 'tookPart')[0]?.isUnconfirmed && !isPaid(bill);
       const baselines = isUnproven ? part.baselines.map(asSoft) : part.baselines;
       const compared = scale(part.compared, bill.total, billed);
       return { ...part, at: facts.dateOf(part), baselines, compared, subsidy: 0, bill };
     });
   });
+}
+
+/** The monthly invoices that have only corrections. Each counts once, with the first bill that it corrects. */
+function takeCorrections(facts: StandingFacts, parts: readonly FactNamed<'compared'>[], counted: Set<string>) {
+  return parts
+    .flatMap((part) => facts.about(part, 'invoicedAgain'))
+    .map(({ enterprise, id }) => ({ enterprise, action: { part: id } }))
+    .filter((place) => !counted.has(placeKey(place)) && counted.add(placeKey(place)));
 }
 
 const isPaid = ({ items }: Bill): boolean =>

@@ -21,6 +21,8 @@ interface MemberFacts {
   compared: { bill: number; compared: number; baselines: readonly AmountAlone[]; at: Instant };
   /** The bill of this part is on a monthly invoice, which is another part of the joint action. */
   invoiced: { invoice: string };
+  /** A correction of that bill is on the monthly invoice with this id. */
+  invoicedAgain: { id: string };
   /** A bill or a credit on its account. `lost` was written off. A contribution buys a share or joins a funding. */
   item: {
     id: string;

@@ -29,14 +29,13 @@ export const sharedAssetResults: ResultTable<Asset, SharedAssetEvent> = {
   UsageBilled: comparedUse,
   UseComparedAgain: comparedUse,
   UsesInvoiced: (asset, { data: { enterpriseId: enterprise, memberInvoice } }) =>
-    usesOfNextInvoice(asset)
-      .filter(({ replaces }) => !replaces?.amount.minor)
-      .map(({ bookingId }) => ({
-        fact: 'invoiced',
-        action: partOf(asset, bookingId),
-        enterprise,
-        invoice: memberInvoice.corrects ?? memberInvoice.billingId,
-      })),
+    usesOfNextInvoice(asset).map(({ bookingId, replaces }) => {
+      const use = { action: partOf(asset, bookingId), enterprise };
+      const invoice = memberInvoice.corrects ?? memberInvoice.billingId;
+      return replaces?.amount.minor
+        ? { fact: 'invoicedAgain', ...use, id: invoice }
+        : { fact: 'invoiced', ...use, invoice };
+    }),
 
   RunCompleted: (asset, { data: { runId, at, absent } }) =>
     [...getOrThrow(asset.runs, runId).participants.keys()]
