@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Client } from '../harness/client';
-import { SpawnedServer } from '../harness/spawned-server';
+import { freshDirectory, SpawnedServer } from '../harness/spawned-server';
 import { found } from '../scenes/village';
 import { castFor } from './cast';
 import { pageOf } from './page';
@@ -12,7 +12,7 @@ describe('Every query and mutation of the API', () => {
   let server: SpawnedServer;
   let cast: Awaited<ReturnType<typeof castFor>>;
   beforeAll(async () => {
-    server = await SpawnedServer.here();
+    server = await SpawnedServer.here(freshDirectory(), { JOINTLY_WORK_PER_PERSON: '1000000' });
     cast = await castFor(server, roles);
   });
   afterAll(() => server.discard());
