@@ -257,10 +257,11 @@ test('an order round over HTTP', async () => {
       { agreementId, number, closesAt, clusterId: cluster.id },
       'roundId',
     ));
+    const answers = ['answerRoundTaking', 'answerNewPrices'].map((command) => ({ command, dueAt: null }));
     const fields = `lastBasket { goods { amount } missingArticles } viewerActions(enterpriseId: "${bekele.enterpriseId}") { command dueAt }`;
     expect(await round(bekele.by, fields)).toEqual({
       lastBasket: { goods: amount('220.00'), missingArticles: ['S1'] },
-      viewerActions: expect.arrayContaining([{ command: 'setBasket', dueAt: closesAt }]),
+      viewerActions: [{ command: 'setBasket', dueAt: closesAt }, ...answers],
     });
   });
 
