@@ -30,8 +30,9 @@ export interface Bench {
   /**
    * Everything it measures, interleaved so that a noisy minute falls on both sides.
    * @param part a word that chooses some of its figures
+   * @param beside the folder of another built checkout, which `peers` measures in the same rounds
    */
-  run(size?: number, part?: string): Promise<readonly (Figure | Cost)[]>;
+  run(size?: number, part?: string, beside?: string): Promise<readonly (Figure | Cost)[]>;
 }
 
 /** @throws RangeError when there is nothing to take the median of */
@@ -45,21 +46,28 @@ export function median(values: readonly number[]): number {
 }
 
 /**
- * Runs both in turn, `rounds` times; each returns how much it did per second.
+ * Runs the programs in turn, `rounds` times, and returns the results of each.
  * @param warmUp the number of rounds before these, which are not counted
  */
+export async function takeTurns(
+  rounds: number,
+  programs: readonly (() => Promise<number>)[],
+  warmUp = 0,
+): Promise<number[][]> {
+  const turns = programs.map((run) => ({ run, results: [] as number[] }));
+  for (let round = 0; round < warmUp + rounds; round++) for (const { run, results } of turns) results.push(await run());
+  return turns.map(({ results }) => results.slice(warmUp));
+}
+
+/** The same for two programs, each of which returns how much it did per second. */
 export async function interleaved(
   rounds: number,
-  ours: () => Promise<number>,
-  bare: () => Promise<number>,
+  runOurs: () => Promise<number>,
+  runBare: () => Promise<number>,
   warmUp = 0,
 ): Promise<{ ours: number[]; bare: number[] }> {
-  const rates = { ours: [] as number[], bare: [] as number[] };
-  for (let round = 0; round < warmUp + rounds; round++) {
-    rates.bare.push(await bare());
-    rates.ours.push(await ours());
-  }
-  return { ours: rates.ours.slice(warmUp), bare: rates.bare.slice(warmUp) };
+  const [bare = [], ours = []] = await takeTurns(rounds, [runBare, runOurs], warmUp);
+  return { ours, bare };
 }
 
 /** How much per second `work` does, when it says how much it did. */

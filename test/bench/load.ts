@@ -1,6 +1,6 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { join } from 'node:path';
+import { resolve } from 'node:path';
 import autocannon from 'autocannon';
 
 export const listQuery = `query ($first: Int!) {
@@ -13,14 +13,14 @@ export const listQuery = `query ($first: Int!) {
   }
 }`;
 
-/** Starts a program of `servers`, and returns what it tells when it is ready. */
+/** Starts a program of `servers`, or one with a whole path, and returns what it tells when it is ready. */
 export async function start<Message>(
   file: string,
   ...args: string[]
 ): Promise<{ child: ChildProcess; told: () => Promise<Message> }> {
   // The options of `npm start`.
   const execArgv = ['--max-old-space-size=768', '--max-semi-space-size=32'];
-  const child = fork(join(__dirname, 'servers', file), args, { execArgv });
+  const child = fork(resolve(__dirname, 'servers', file), args, { execArgv });
   // If a bench fails, its servers would otherwise go on, and the command would never end.
   process.once('exit', () => child.kill());
   const message = once(child, 'message') as Promise<[Message]>;
@@ -40,9 +40,9 @@ export async function load(options: autocannon.Options): Promise<number> {
   const start = performance.now();
   let last = start;
   // The generator itself only looks at its clock once a second.
-  const { non2xx, errors, timeouts, requests } = await new Promise<autocannon.Result>((resolve, reject) => {
+  const { non2xx, errors, timeouts, requests } = await new Promise<autocannon.Result>((finish, reject) => {
     const running = autocannon({ method: 'POST', ...options }, (error: Error | null, result) =>
-      error ? reject(error) : resolve(result),
+      error ? reject(error) : finish(result),
     );
     running.on('response', () => (last = performance.now()));
   });

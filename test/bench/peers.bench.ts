@@ -1,16 +1,18 @@
 // `npm run bench -- peers booking` compares one request alone: the one whose name has that word.
 import { randomUUID } from 'node:crypto';
-import { rmSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
+import { resolve } from 'node:path';
 import type autocannon from 'autocannon';
+import { mapAsync } from 'es-toolkit';
 import { caughtUp } from '../harness/caught-up';
 import { linesInBasket, linesOf } from './baskets';
 import type { Jointly } from './demand';
-import { interleaved, type Bench, type Figure } from './figures';
+import { takeTurns, type Bench, type Figure } from './figures';
 import { headersFor, listQuery, load, start } from './load';
 import { startPostgres } from './postgres';
 import { isMeasurable, processorTime } from './processor-time';
 
-const rounds = 3;
+const rounds = 5;
 const warmUp = 6;
 const counts = { enterprises: 500, invited: warmUp + rounds, listed: 60 };
 
@@ -130,43 +132,62 @@ const demands = writing(mutation('registerDemand', 'RegisterDemandInput'), deman
 const baskets = writing(mutation('setBasket', 'SetBasketInput'), basket);
 const onePurchase = reading(purchase, ({ purchaseIds }) => ({ id: purchaseIds[0] }));
 
-const compared: readonly (readonly [name: string, goal: number, ask: (peer: Peer) => Promise<number>])[] = [
-  ['a member’s tasks', 1.2, reading(toDo, undefined, true)],
-  ['registerDemand', 1.2, demands],
+type Ask = (peer: Peer) => Promise<number>;
+type Request = readonly [name: string, goal: number, ask: Ask];
+
+const compared: readonly Request[] = [
+  ['a member’s tasks', 2, reading(toDo, undefined, true)],
+  ['registerDemand', 2, demands],
   ['a booking', 1, writing(mutation('requestBooking', 'RequestBookingInput'), booking)],
-  ['what a member will pay', 2.28, reading(whatWillIPay, ({ quotedId }) => ({ id: quotedId }), true)],
-  ['a purchase with 30 members', 1.36, onePurchase],
-  ['a list of 50 purchases', 2.5, reading(listQuery, () => ({ first: 50 }))],
-  [`a basket of ${linesInBasket} lines`, 1, baskets],
+  ['what a member will pay', 5, reading(whatWillIPay, ({ quotedId }) => ({ id: quotedId }), true)],
+  ['a purchase with 30 members', 3, onePurchase],
+  ['a list of 50 purchases', 5, reading(listQuery, () => ({ first: 50 }))],
+  [`a basket of ${linesInBasket} lines`, 2, baskets],
 ];
 
 type Told = Omit<Peer, 'pids' | 'finished'>;
 
-async function compare(chosen: typeof compared, told: Jointly & Told, pid: number, plain: Peer): Promise<Figure[]> {
-  let ours: Peer = { ...told, pids: [pid], finished: () => caughtUp(told) };
+/** Starts the server of this checkout, or of the one in a folder. */
+async function startJointly(checkout?: string): Promise<Peer & Jointly> {
+  const program = checkout ? resolve(checkout, 'dist/test/bench/servers/jointly.js') : 'jointly.js';
+  if (checkout && !existsSync(program))
+    throw new Error(`${program} is missing. Run "npm ci" and "node scripts/build.mjs test" in ${checkout}.`);
+  const server = await start<Jointly & Told>(program, JSON.stringify(counts));
+  const told = await server.told();
+  process.once('exit', () => rmSync(told.directory, { recursive: true, force: true }));
+  return { ...told, pids: [server.child.pid!], finished: () => caughtUp(told) };
+}
+
+/** Compares one request. The first server is this checkout's, and a second one is the other checkout's. */
+async function compare([name, goal, ask]: Request, servers: readonly Peer[], plain: Peer): Promise<Figure[]> {
+  for (const server of servers) await server.finished();
+  const turns = [plain, ...servers].map((peer) => () => ask(peer));
+  const [bare = [], ours = [], other] = await takeTurns(rounds, turns, warmUp);
+  const ratios = (rates: readonly number[]) => rates.map((rate, round) => (rate / bare[round]!).toFixed(2)).join(', ');
+  const figure = (rates: readonly number[]) => ({ ours: rates, bare, unit: 'requests', note: `rounds: ${ratios(rates)}` });
+  return [
+    { name: `${name}, beside NestJS and PostgreSQL`, goal, ...figure(ours) },
+    ...(other ? [{ name: 'the same in the other checkout', ...figure(other) }] : []),
+  ];
+}
+
+async function compareAll(chosen: readonly Request[], started: readonly (Peer & Jointly)[], plain: Peer) {
   const figures: Figure[] = [];
-  for (const [name, goal, ask] of chosen) {
-    if (ask === baskets) ours = { ...ours, roundIds: await openRounds(told) };
+  for (const request of chosen) {
+    const ask = request[2];
+    const withRounds = async (server: Peer & Jointly) => ({ ...server, roundIds: await openRounds(server) });
+    const servers = ask === baskets ? await mapAsync(started, withRounds) : started;
     // The members of the purchase have stated their demand, also if it is measured alone.
-    if (ask === onePurchase && !chosen.some(([, , other]) => other === demands))
-      for (const peer of [ours, plain]) await demands(peer);
-    await ours.finished();
-    const rates = await interleaved(
-      rounds,
-      () => ask(ours),
-      () => ask(plain),
-      warmUp,
-    );
-    const ratios = rates.ours.map((rate, round) => (rate / rates.bare[round]!).toFixed(2));
-    const note = `rounds: ${ratios.join(', ')}`;
-    figures.push({ name: `${name}, beside NestJS and PostgreSQL`, unit: 'requests', goal, note, ...rates });
+    if (ask === onePurchase && !chosen.some((earlier) => earlier[2] === demands))
+      for (const peer of [...servers, plain]) await demands(peer);
+    figures.push(...(await compare(request, servers, plain)));
   }
   return figures;
 }
 
 /** The same requests to a plain program with NestJS and PostgreSQL, see `servers/plain.ts`. */
 export const bench: Bench = {
-  async run(_size, part = ''): Promise<readonly Figure[]> {
+  async run(_size, part = '', beside): Promise<readonly Figure[]> {
     const chosen = compared.filter(([name]) => name.toLowerCase().includes(part.toLowerCase()));
     if (chosen.length === 0) throw new Error(`No request has "${part}" in its name.`);
     const postgres = isMeasurable ? await startPostgres() : 'processor time can’t be read on this system';
@@ -174,15 +195,12 @@ export const bench: Bench = {
       console.log(`| peers: skipped, since ${postgres} | | | | | |`);
       return [];
     }
-    const ours = await start<Jointly & Told>('jointly.js', JSON.stringify(counts));
     const plain = await start<Told>('plain.js', postgres.socket, JSON.stringify(counts));
     try {
-      const told = await ours.told();
-      process.once('exit', () => rmSync(told.directory, { recursive: true, force: true }));
+      const servers = await mapAsync(beside ? [undefined, beside] : [undefined], startJointly);
       const bare = { ...(await plain.told()), pids: [plain.child.pid!, postgres.pid], finished: async () => undefined };
-      return await compare(chosen, told, ours.child.pid!, bare);
+      return await compareAll(chosen, servers, bare);
     } finally {
-      ours.child.kill();
       plain.child.kill();
       await postgres.stop();
     }

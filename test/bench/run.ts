@@ -2,23 +2,29 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { cpus, totalmem } from 'node:os';
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import { median, type Bench, type Cost, type Figure } from './figures';
 
 // One bench after another, each in its own process, so that none inherits another's heap or warmed-up code.
 // `npm run bench -- round` runs those whose name contains "round". A number after it is the size, and a word is the
-// part to run, for benches that have them.
+// part to run, for benches that have them. `--beside FOLDER` makes `peers` measure another built checkout too.
 const suffix = '.bench.js';
-const given = process.argv.slice(2);
+const { values: options, positionals: words } = parseArgs({
+  options: { one: { type: 'string' }, beside: { type: 'string' } },
+  allowPositionals: true,
+});
 
-if (given[0] === '--one') void runOne(given[1]!, given.slice(2));
-else runAll(given);
+if (options.one) void runOne(options.one, words);
+else runAll(words[0]);
 
 async function runOne(name: string, [asked, ...more]: readonly string[]): Promise<void> {
   const { bench } = (await import(join(__dirname, name + suffix))) as { bench: Bench };
   const size = more.map(Number).find((number) => number > 0);
   const part = more.find((word) => Number.isNaN(Number(word)));
   if (bench.onRequest && asked !== name) console.log(`| ${name}: only with \`npm run bench -- ${name}\` | | | | | |`);
-  else for (const figure of await bench.run(size, part)) console.log('used' in figure ? costRow(figure) : row(figure));
+  else
+    for (const figure of await bench.run(size, part, options.beside))
+      console.log('used' in figure ? costRow(figure) : row(figure));
   process.exit(0);
 }
 
@@ -31,12 +37,12 @@ function benchesFor(asked: string): string[] {
   return process.exit(1);
 }
 
-function runAll([asked = '', ...more]: readonly string[]): void {
+function runAll(asked = ''): void {
   const names = benchesFor(asked);
   console.log(`${machine()}\n`);
   console.log('| what | Jointly | bare | ratio | goal | |\n| --- | ---: | ---: | ---: | ---: | --- |');
   for (const name of names) {
-    const { stdout, status } = spawnSync(process.execPath, [__filename, '--one', name, asked, ...more], {
+    const { stdout, status } = spawnSync(process.execPath, [__filename, '--one', name, ...process.argv.slice(2)], {
       encoding: 'utf8',
       stdio: ['ignore', 'pipe', 'inherit'],
     });
