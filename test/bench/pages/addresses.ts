@@ -2,14 +2,15 @@
 import type { Browsing } from '../../harness/sign-in';
 import { timeOfThreads } from './meter';
 
-const year = 'from=2026-01-01&until=2026-12-31';
-
-/** These are reached by forms. */
-const unlinked = [
-  `/village/money/journal?${year}&download=xlsx`,
-  `/village/money/journal?${year}&download=csv`,
-  `/village/money/journal?${year}&download=hledger`,
-];
+/** The pages and downloads of a year that are reached by forms. */
+function listUnlinked(year: number): string[] {
+  const period = `from=${year}-01-01&until=${year}-12-31`;
+  return [
+    ...['xlsx', 'csv', 'hledger'].map((format) => `/village/money/journal?${period}&download=${format}`),
+    ...['xlsx', 'csv'].map((format) => `/village/audit/history?from=${year}-01-01&to=${year}-12-31&download=${format}`),
+    ...['presser', 'transfer', '200'].map((words) => `/village/search?q=${words}`),
+  ];
+}
 
 export const isDownload = (address: string): boolean => /[?&.]download=|\/export\/log|\.ics/.test(address);
 
@@ -17,7 +18,7 @@ export const isDownload = (address: string): boolean => /[?&.]download=|\/export
 export const kindOf = (address: string): string =>
   address
     .replace(/\/[^/?]*(_|%)[^/?]*|\/\d+(?=\/|\?|$)/g, '/…')
-    .replace(/([?&][^=&]+)=[^&]*/g, (whole, name: string) => (/download|show|tab|view/.test(name) ? whole : name))
+    .replace(/([?&][^=&]+)=[^&]*/g, (whole, name: string) => (/download|show|tab|view|\bq$/.test(name) ? whole : name))
     .replace(/^\/village/, '') || '/';
 
 /** Rounds and purchases have other pages in each stage, so more than one is opened. The newest are listed first. */
@@ -32,8 +33,9 @@ const isPlain = (address: string): boolean =>
  * The addresses that answer with a page or a file, and the server's processor time for this first visit.
  * @param counts how many pages of each kind were opened; officers share it, since they mostly see the same
  */
-export async function findAddresses(pid: number, open: Browsing, counts: Map<string, number>) {
-  const queue = new Set(['/village', '/village/tasks', ...unlinked.filter((one) => !counts.has(kindOf(one)))]);
+export async function findAddresses(pid: number, open: Browsing, counts: Map<string, number>, year: number) {
+  const unlinked = listUnlinked(year);
+  const queue = new Set(['/village', '/village/tasks', ...unlinked.filter((address) => !counts.has(kindOf(address)))]);
   const found = new Map<string, number>();
   for (const address of queue) {
     const before = timeOfThreads(pid);

@@ -1,5 +1,5 @@
-// A year of an association, played through the API: dues, a round in each month, two purchases, and one joint action
-// of each other kind.
+// Years of an association, played through the API. Each has dues, a purchase and a round in each month, and is closed in
+// the next one. The first year also has one joint action of each other kind.
 import { chunk } from 'es-toolkit';
 import { caughtUp } from '../../harness/caught-up';
 import { moveClock, proposals, verdict } from '../../harness/client';
@@ -14,7 +14,14 @@ type Member = Village['members'][number];
 
 const linesInBasket = 15;
 
-const day = (month: number, date: number): string => new Date(Date.UTC(2026, month, date, 8)).toISOString();
+/** The controlled clock begins in this year. */
+export const firstYear = 2026;
+
+/** Months count from 0 for the January of the first year. */
+const day = (month: number, date: number): string => new Date(Date.UTC(firstYear, month, date, 8)).toISOString();
+
+/** The midnight in Addis Ababa with which a month begins. */
+const startOf = (month: number): string => new Date(Date.UTC(firstYear, month, 1, -3)).toISOString();
 
 const priceList = (articles: number): string =>
   [
@@ -34,7 +41,7 @@ async function each(members: readonly Member[], send: (member: Member, at: numbe
   await Promise.all(Array.from({ length: 20 }, sender));
 }
 
-class Year {
+class Years {
   private rounds = 0;
   private agreementId = '';
   private now = day(0, 5);
@@ -44,23 +51,36 @@ class Year {
     private readonly village: Village,
   ) {}
 
-  async play(): Promise<void> {
-    const { by, members } = this.village;
-    ({ agreementId: this.agreementId } = await agreed(this.village, priceList(5 * members.length)));
+  async play(years: number): Promise<void> {
     await this.startOtherKinds();
-    const period = { periodStartsAt: '2025-12-31T21:00:00Z', periodEndsAt: '2026-12-31T21:00:00Z', dueAt: day(1, 1) };
+    for (let year = 0; year < years; year++) await this.playYear(12 * year);
+    const permit = { role: 'AUDITOR', scope: { purpose: 'The yearly audit' }, end: day(12 * years, 4) };
+    await giveRole(this.server, this.village, 'auditor@village', permit);
+    // The last bills stay open. One more round waits for its invoice, and another round and a purchase are running.
+    await this.receive(await this.filledRound());
+    await this.filledRound();
+    await this.committedPurchase(12 * years);
+    await caughtUp(this.server);
+  }
+
+  private async playYear(january: number): Promise<void> {
+    const { by, members } = this.village;
+    if (january > 0) await this.closeYearBefore(january);
+    const terms = { expiresAt: day(january + 11, 31) };
+    ({ agreementId: this.agreementId } = await agreed(this.village, priceList(5 * members.length), terms));
+    const period = { periodStartsAt: startOf(january), periodEndsAt: startOf(january + 12), dueAt: day(january + 1, 1) };
     await by.treasurer.doesApproved('proposeDues', { title: 'Dues', ...period, rates: [{ amount: birr(200) }] });
-    await this.settle(await this.committedPurchase(0));
-    for (let month = 0; month < 12; month++) {
+    await this.settle(await this.committedPurchase(january), january);
+    for (let month = january; month < january + 12; month++) {
       await this.moveTo(day(month, 25));
       await this.payAll();
       await this.bill(await this.receive(await this.filledRound()));
     }
-    // The last bills stay open. One more round waits for its invoice, and another round and a purchase are running.
-    await this.receive(await this.filledRound());
-    await this.filledRound();
-    await this.committedPurchase(12);
-    await caughtUp(this.server);
+  }
+
+  private async closeYearBefore(january: number): Promise<void> {
+    await this.moveTo(day(january, 5));
+    await this.village.by.treasurer.doesApproved('closeYear', { yearEndsAt: startOf(january), cashCounted: birr(0) });
   }
 
   private async moveTo(time: string): Promise<void> {
@@ -80,8 +100,6 @@ class Year {
     const { consortiumId } = await coordinator.does('proposeConsortium', { clusterId, ...company }, 'consortiumId');
     for (const { by: delegate, enterpriseId } of members.slice(0, 10))
       await delegate.does('signStatutes', { consortiumId, enterpriseId, shares: 1, statutesVersion: 1 });
-    const scope = { purpose: 'The yearly audit' };
-    await giveRole(this.server, this.village, 'auditor@village', { role: 'AUDITOR', scope, end: day(12, 4) });
   }
 
   /** All members take part. */
@@ -111,15 +129,15 @@ class Year {
     return purchaseId;
   }
 
-  private async settle(purchaseId: string): Promise<void> {
+  private async settle(purchaseId: string, month: number): Promise<void> {
     const { by, members, supplierId } = this.village;
     const quantity = kg(100 * members.length);
-    await this.moveTo(day(0, 16));
+    await this.moveTo(day(month, 16));
     await by.coordinator.does('confirmPurchase', { purchaseId });
     const { deliveryId } = await by.coordinator.does('recordDelivery', { purchaseId, quantity }, 'deliveryId');
     await by.inspector.does('inspectDelivery', { deliveryId, accepted: quantity, rejected: kg(0) });
     const lines = [{ kind: 'GOODS', amount: birr(1_000 * members.length) }];
-    await by.treasurer.does('recordInvoice', { purchaseId, supplierId, number: 'P-1', lines, evidence });
+    await by.treasurer.does('recordInvoice', { purchaseId, supplierId, number: `P-${month}`, lines, evidence });
   }
 
   /** Two thirds of the members order, among them about 70 % of the articles. */
@@ -174,7 +192,7 @@ class Year {
 }
 
 /** Makes the association `village` with this many members, and `other` with one. */
-export async function playYear(server: SpawnedServer, members: number): Promise<void> {
+export async function playYears(server: SpawnedServer, members: number, years: number): Promise<void> {
   await found(server, 'other', 1, ['coordinator', 'treasurer']);
-  await new Year(server, await found(server, 'village', members)).play();
+  await new Years(server, await found(server, 'village', members)).play(years);
 }

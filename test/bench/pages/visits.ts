@@ -1,0 +1,88 @@
+// Visits the pages of one association. A payment is recorded before each visit, as on a working day.
+import { caughtUp } from '../../harness/caught-up';
+import { Client, proposals, verdict } from '../../harness/client';
+import { codesFor, withCode, type Browsing } from '../../harness/sign-in';
+import type { SpawnedServer } from '../../harness/spawned-server';
+import { birr, type Village } from '../../scenes/village';
+import { personOf } from '../../scenes/workshop';
+import { findAddresses, isDownload, kindOf } from './addresses';
+import { longestWait, measure, type Measured } from './meter';
+
+const roles = { treasurer: 'treasurer', coordinator: 'coordinator', auditor: 'auditor', member: 'delegate0' };
+
+/** A page or a download, as one person opens it. */
+export interface Visit {
+  readonly isFile: boolean;
+  /** The processor time of the first visit after a start, in milliseconds. */
+  readonly first: number;
+  measure(): Promise<Measured>;
+  /** How long another person waits meanwhile, in milliseconds. */
+  measureWait(): Promise<number>;
+}
+
+export class Visits {
+  private payments = 0;
+
+  private constructor(
+    private readonly server: SpawnedServer,
+    private readonly by: Readonly<Record<'coordinator' | 'treasurer' | 'cashier' | 'other', Client>>,
+    private readonly payerId: string,
+    private readonly year: number,
+  ) {}
+
+  /** @param year the last one that was played */
+  static async to(server: SpawnedServer, year: number): Promise<Visits> {
+    const clientOf = (who: string, association = 'village') => Client.of(server, `${who}@${association}`, association);
+    const by = {
+      coordinator: await clientOf('coordinator'),
+      treasurer: await clientOf('treasurer'),
+      cashier: await clientOf('cashier'),
+      other: await clientOf('delegate0', 'other'),
+    };
+    const { enterprises } = await by.treasurer.ask('{ enterprises(first: 1) { nodes { id } } }');
+    return new Visits(server, by, enterprises.nodes[0].id, year);
+  }
+
+  /** Opens every kind of page once, and returns them by names such as "treasurer: /rounds/… (2)". */
+  async findAll(): Promise<Map<string, Visit>> {
+    const visits = new Map<string, Visit>();
+    const seenByOfficers = new Map<string, number>();
+    for (const [role, subject] of Object.entries(roles)) {
+      const browse = await this.signIn(subject);
+      const seen = role === 'member' ? new Map<string, number>() : seenByOfficers;
+      const kinds: string[] = [];
+      for (const [address, first] of await findAddresses(this.server.pid, browse, seen, this.year)) {
+        const earlier = kinds.filter((kind) => kind === kindOf(address)).length;
+        kinds.push(kindOf(address));
+        const name = `${role}: ${kindOf(address)}${earlier > 0 ? ` (${earlier + 1})` : ''}`;
+        visits.set(name, this.visit(address, browse, first));
+      }
+    }
+    return visits;
+  }
+
+  private visit(address: string, browse: Browsing, first: number): Visit {
+    const { pid } = this.server;
+    const open = () => browse(address);
+    return {
+      isFile: isDownload(address),
+      first,
+      measure: () => this.pay().then(() => measure(pid, open)),
+      measureWait: () => this.pay().then(() => longestWait(pid, this.by.other, open)),
+    };
+  }
+
+  private async signIn(subject: string): Promise<Browsing> {
+    const personId = await personOf(await Client.of(this.server, `${subject}@village`, 'village'));
+    const [halves] = await codesFor({ by: this.by } as unknown as Village, [personId]);
+    return withCode(this.server, halves!.join(''));
+  }
+
+  private async pay(): Promise<void> {
+    const { treasurer, cashier } = this.by;
+    const paid = { amount: birr((++this.payments / 100).toFixed(2)), paidAt: `${this.year}-12-25T08:00:00Z` };
+    const payment = { party: { kind: 'MEMBER', id: this.payerId }, direction: 'IN', reference: 'Part', ...paid };
+    await cashier.does('decide', verdict(await treasurer.does('enterPayments', { payments: [payment] }, proposals)));
+    await caughtUp(this.server);
+  }
+}
