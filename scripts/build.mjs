@@ -12,6 +12,9 @@ const entries = [
 
 const { values, positionals } = parseArgs({ options: { 'no-bundle': { type: 'boolean' } }, allowPositionals: true });
 
+// The benches measure a server that is bundled like the one that ships.
+if (positionals.includes('test')) entries.push('test/bench/servers/jointly.ts');
+
 await compile(['apps', 'libs', ...positionals], entries).catch((error) => {
   // The compiler's message shows the place in the source.
   console.error(error.message);

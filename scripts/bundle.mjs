@@ -1,7 +1,7 @@
 // Joins the sources of the server, of its threads and of the pages into one file each, together with the packages that
 // they need. Otherwise, Node would have to find, read and compile some 2,700 small files at every start.
 import { createHash } from 'node:crypto';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, extname, join, parse, posix, relative, resolve } from 'node:path';
 import { build, transform } from 'esbuild';
 import { bundleFolder, outputOf } from './compile.mjs';
@@ -126,7 +126,8 @@ async function joinSources(entry) {
 
 /** Replaces the compiled file of a source by one that loads its bundle, unless it does so already. */
 export async function bundle(entry) {
-  if (readFileSync(outputOf(entry), 'utf8').includes('.loadBundle(')) return;
+  const loaded = /\.loadBundle\(.*\/([\w.]+)'/.exec(readFileSync(outputOf(entry), 'utf8'))?.[1];
+  if (loaded && existsSync(join(bundleFolder, loaded))) return;
   const code = await joinSources(entry);
   const name = `${parse(entry).name}.${createHash('sha256').update(code).digest('hex').slice(0, 12)}.js`;
   mkdirSync(bundleFolder, { recursive: true });

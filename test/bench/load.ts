@@ -20,7 +20,10 @@ export async function start<Message>(
 ): Promise<{ child: ChildProcess; told: () => Promise<Message> }> {
   // The options of `npm start`.
   const execArgv = ['--max-old-space-size=768', '--max-semi-space-size=32'];
-  const child = fork(resolve(__dirname, 'servers', file), args, { execArgv });
+  const child = fork(resolve(__dirname, 'servers', file), args, {
+    execArgv,
+    env: { ...process.env, NODE_ENV: 'production' },
+  });
   // If a bench fails, its servers would otherwise go on, and the command would never end.
   process.once('exit', () => child.kill());
   const message = once(child, 'message') as Promise<[Message]>;

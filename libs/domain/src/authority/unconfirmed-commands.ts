@@ -162,8 +162,10 @@ export const noWithdrawalWaits = ({ words: unconfirmed }: HasUnconfirmedCommands
  * Whether a command only recorded something that waits for confirmation, so that what it would create does not exist
  * yet.
  */
-export const isOnlyUnconfirmed = (state: unknown, command: CommandId): boolean =>
-  (state as Partial<HasUnconfirmedCommands>).words?.has(newWordId(command)) ?? false;
+export function isOnlyUnconfirmed(state: unknown, command: CommandId): boolean {
+  const { words } = state as Partial<HasUnconfirmedCommands>;
+  return words !== undefined && words.size > 0 && words.has(newWordId(command));
+}
 
 /** Whether an event is only about confirmation, and changes nothing that people look at. */
 export const isAboutConfirmation = ({ type }: DomainEvent): boolean =>

@@ -57,8 +57,11 @@ export const bookField = {
 
 /** The book that a command names, or that its joint action or dispute belongs to; by default the association's. */
 export function bookOfCommand(data: unknown): string {
-  const { book, disputeId, line, action = line?.action, advanceFor, ...ids } = data as NamesBook;
-  const named = ownedIdFields.map((field) => ids[field]).find((id) => id !== undefined);
+  const fields = data as NamesBook;
+  const { book, disputeId, line, action = line?.action, advanceFor } = fields;
+  // A draft throws when a required field is read that it does not have yet.
+  const idField = ownedIdFields.find((field) => field in fields && fields[field] !== undefined);
+  const named = idField && fields[idField];
   return book ?? bookOf(named ?? action?.id ?? advanceFor?.id ?? disputeId ?? associationBook);
 }
 

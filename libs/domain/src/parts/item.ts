@@ -48,9 +48,9 @@ export function quantityRefusal(
  * quantities is still a valid quantity, as is needed for demands beside commitments or for deliveries with a tolerance.
  * The limit applies to each member and not to the sum, so that a refusal reveals nothing about what others take.
  */
-const largestShare = new Decimal(10).pow(11).div(2_000);
+const largestShare = 10 ** 11 / 2_000;
 
 export const largeQuantityRefusal = (quantity: Quantity | undefined, field: string): Refusal | undefined =>
-  !quantity || quantityToDecimal(quantity).lte(largestShare)
+  !quantity || Number(quantity.value) <= largestShare
     ? undefined
-    : refusal('QUANTITY_TOO_LARGE', { most: quantityOf(largestShare, quantity.unit), field });
+    : refusal('QUANTITY_TOO_LARGE', { most: quantityOf(new Decimal(largestShare), quantity.unit), field });

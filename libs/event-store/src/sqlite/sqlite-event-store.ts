@@ -52,6 +52,8 @@ class SqliteEventStore implements EventStore, SequenceReader {
    * would keep both threads busy, but on a slow disk two small groups take twice as long as one large group.
    */
   private outbox: RecordedAppend[] = [];
+  /** The end of the log while no append waits. Nobody else writes to the log, so it stays until the next append. */
+  private headAtRest: Position | undefined;
   private emptied: (() => void) | undefined;
   private closed: Promise<void> | undefined;
 
@@ -69,6 +71,7 @@ class SqliteEventStore implements EventStore, SequenceReader {
     if (this.lastStatus.error !== undefined) throw new LogUnreachable(this.lastStatus.error);
     if (this.waiting.length >= this.options.queueLimit || this.waitingBytes >= queueBytes) throw new Overloaded();
     const recorded = record(append);
+    this.headAtRest = undefined;
     return new Promise((resolve, reject) => {
       this.waiting.push({ append: recorded, resolve, reject });
       this.waitingBytes += recorded.bytes;
@@ -86,7 +89,8 @@ class SqliteEventStore implements EventStore, SequenceReader {
   }
 
   async head(): Promise<Position> {
-    return this.reader.head();
+    if (this.waiting.length > 0) return this.reader.head();
+    return (this.headAtRest ??= this.reader.head());
   }
 
   status(): LogStatus {

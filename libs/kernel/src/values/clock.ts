@@ -13,6 +13,8 @@ export interface Clock {
 
 const datePattern = /^(\d{4}-\d\d-\d\d)(T\d\d:\d\d(:\d\d(\.\d{1,9})?)?(Z|[+-]\d\d:\d\d))?$/;
 
+const instantPattern = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
+
 const firstInstant = Date.parse('0000-01-01T00:00:00.000Z');
 const lastInstant = Date.parse('9999-12-31T23:59:59.999Z');
 
@@ -33,8 +35,7 @@ export function instant(value: string | number | Date): Instant {
  * Whether the text is an instant in the form that this system writes, exists in the calendar, and has a plausible year.
  */
 export function isInstant(text: string): text is Instant {
-  const time = Date.parse(text);
-  return text >= '1900' && text < '2201' && !Number.isNaN(time) && new Date(time).toISOString() === text;
+  return text >= '1900' && text < '2201' && instantPattern.test(text) && isCalendarDay(text);
 }
 
 // A pattern checks digits only: it would accept the 45th day of a 13th month.
@@ -45,11 +46,8 @@ export const instantSchema = Type.Unsafe<Instant>(
   Type.String({ format: 'instant', must: 'be a time in the years 1900 to 2200, such as 2025-03-01T08:30:00.000Z' }),
 );
 
-/** Without this check, JavaScript would read 30 February as 2 March. */
-const isCalendarDay = (day: string | undefined): boolean => {
-  const date = new Date(day ?? NaN);
-  return !Number.isNaN(date.getTime()) && date.toISOString().startsWith(`${day}T`);
-};
+/** Whether a date, or a time in UTC, is on the day that it names. JavaScript would read 30 February as 2 March. */
+const isCalendarDay = (text = ''): boolean => new Date(text).getUTCDate() === Number(text.slice(8, 10));
 
 export const later = (from: Instant, milliseconds: number): Instant => instant(Date.parse(from) + milliseconds);
 
@@ -71,4 +69,13 @@ export const earliest = (a: Instant, b: Instant): Instant => (a < b ? a : b);
 
 export const latest = (a: Instant, b: Instant): Instant => (a > b ? a : b);
 
-export const wallClock: Clock = { kind: 'wall', now: () => instant(Date.now()) };
+/** A request reads the clock many times within a millisecond, and writing the time as text is slow. */
+let lastReading = { time: NaN, text: '' as Instant };
+
+function readWallClock(): Instant {
+  const time = Date.now();
+  if (time !== lastReading.time) lastReading = { time, text: instant(time) };
+  return lastReading.text;
+}
+
+export const wallClock: Clock = { kind: 'wall', now: readWallClock };

@@ -1,6 +1,6 @@
 import type { Database, Statement } from '@jointly/sqlite';
 import { LRUCache } from 'lru-cache';
-import { upToEntries, type AssociationId } from '@jointly/kernel';
+import { getOrAdd, upToEntries, type AssociationId } from '@jointly/kernel';
 import { MissingDocument } from '../errors';
 import {
   columnsOf,
@@ -55,8 +55,8 @@ type Waiting<Document> = { readonly document: () => Document } & Readonly<Place>
 class DocumentWriter<Document extends object> implements Documents<Document>, TableWriter {
   /** Documents that wait to be written. */
   private readonly changed = new Map<string, Waiting<Document>>();
-  /** A cache of documents as the file contains them. */
-  private readonly known = new LRUCache<string, Document>(upToEntries(maxCachedDocuments));
+  /** A cache of documents as the file contains them. False stands for one that it does not contain. */
+  private readonly known = new LRUCache<string, Document | false>(upToEntries(maxCachedDocuments));
   private readonly select: Statement<[string], string>;
   private readonly upsert: Statement<SqlValue[]>;
   private readonly extract: readonly ((document: Document) => SqlValue)[];
@@ -85,7 +85,7 @@ class DocumentWriter<Document extends object> implements Documents<Document>, Ta
 
   get(id: DocumentId): Document | undefined {
     const key = this.key(id);
-    return this.changed.get(key)?.document() ?? this.known.get(key) ?? this.read(key);
+    return this.changed.get(key)?.document() ?? this.stored(key);
   }
 
   getOrThrow(id: DocumentId): Document {
@@ -110,7 +110,7 @@ class DocumentWriter<Document extends object> implements Documents<Document>, Ta
     // oxlint-disable-next-line jointly/no-hand-written-idiom -- a rebuild sorts every changed document, and sortBy does more work for each comparison
     const inOrder = [...this.changed].sort(([, one], [, other]) => one.sequence - other.sequence);
     for (const [key, { document, ...place }] of inOrder)
-      yield { before: this.known.get(key) ?? this.read(key), after: document(), ...place };
+      yield { before: this.stored(key), after: document(), ...place };
   }
 
   flush(): void {
@@ -135,12 +135,12 @@ class DocumentWriter<Document extends object> implements Documents<Document>, Ta
     return documentKey(this.place.association, id);
   }
 
-  private read(key: string): Document | undefined {
-    const text = this.select.get(key);
-    if (text === undefined) return undefined;
-    const document = JSON.parse(text) as Document;
-    this.known.set(key, document);
-    return document;
+  private stored(key: string): Document | undefined {
+    const read = (): Document | false => {
+      const text = this.select.get(key);
+      return text !== undefined && (JSON.parse(text) as Document);
+    };
+    return getOrAdd(this.known, key, read) || undefined;
   }
 }
 

@@ -5,7 +5,7 @@ import { mapPage, readPage, type Page, type PageRequest } from '../paging';
 import type { Reader, Select } from '../reader';
 import { readCashBook, type CashBookRequest } from './cash-book';
 import { sumCashBook } from './cash-totals';
-import type { ItemDocument, LedgerDocument, StatementLine } from './documents';
+import type { AccountItemKind, ItemDocument, LedgerDocument, StatementLine } from './documents';
 import type { MovingItem } from './movements';
 import { readMisdirected, type MisdirectedFinder } from './outflows/member-payments';
 import { mostOutflows, readOutflows, type ReviewPeriod } from './outflows/queries';
@@ -27,6 +27,8 @@ interface Compared extends Pick<MovingItem, 'partyId' | 'bookId'> {
   readonly minor: number;
   readonly since?: number;
 }
+
+const bySince = sql`ORDER BY since`;
 
 const waitsBefore = ({ since = Infinity }: Compared) => sql<boolean>`(status = 'ENTERED' AND since < ${since})`;
 
@@ -94,6 +96,11 @@ export class AccountQueries {
   async items(page: PageRequest, only: ItemFilter = {}): Promise<Page<ItemDocument>> {
     const found = await readPage(this.itemsWhere(only).select('document'), page, { by: 'since' });
     return mapPage(found, parseDocument<ItemDocument>);
+  }
+
+  /** A party's items in all books, in the order in which they arose: the open ones, or those of one kind. */
+  itemsOfParty(party: string, only: { isOpen: 1 } | { kind: AccountItemKind }): Promise<ItemDocument[]> {
+    return this.reader.find('items', { party, ...only }, bySince);
   }
 
   /** The first items by their accounting dates, and the number of all. @param after the date and `since` of an item */

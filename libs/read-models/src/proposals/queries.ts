@@ -67,6 +67,7 @@ export class ProposalQueries {
    * they name others.
    */
   async sharedPapers(hashes: readonly string[]): Promise<ReadonlySet<string>> {
+    if (hashes.length === 0) return new Set();
     const hashByKey = new Map(hashes.map((hash) => [this.reader.key(hash), hash]));
     const found = await this.reader
       .from('papers', { key: [...hashByKey.keys()] })

@@ -42,6 +42,11 @@ export class BookingQueries {
     return mapPage(await readPage(query, page, { by: 'since', sorted }), parseShared<BookingDocument>);
   }
 
+  /** The bookings that are held for an enterprise, in the order of their start. */
+  heldFor(enterprise: string): Promise<BookingDocument[]> {
+    return this.reader.find('bookings', { enterprise, status: 'HELD' }, sql`ORDER BY start, since`);
+  }
+
   /** The bookings that a command displaced, in the order of their start. */
   displacedBy(asset: string, displacedBy: CommandId): Promise<BookingDocument[]> {
     return this.reader.find('bookings', { asset, status: 'DISPLACED', displacedBy }, sql`ORDER BY start`);

@@ -1,6 +1,7 @@
 // What a query is: the read models that it waits for, and its answer.
 import { uniq } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
+import { oncePerState } from '@jointly/kernel';
 import type { Viewer } from '../rights/viewer';
 
 /** A read model, by its projection. */
@@ -12,8 +13,10 @@ export interface ReadModel {
 /** Read models. A function stands for those that depend on what features register. */
 export type WaitsFor = readonly (ReadModel | (() => WaitsFor))[];
 
-export const readModelNames = (waitsFor: WaitsFor): string[] =>
-  uniq(waitsFor.flatMap((one) => (typeof one === 'function' ? readModelNames(one()) : one.name)));
+/** Call it only while answering, when all features have registered theirs. */
+export const readModelNames = oncePerState((waitsFor: WaitsFor): readonly string[] =>
+  uniq(waitsFor.flatMap((model) => (typeof model === 'function' ? readModelNames(model()) : model.name))),
+);
 
 /** A query: the read models that it needs, and how it is answered for a viewer. */
 export interface QueryDefinition<Args, Answer> {

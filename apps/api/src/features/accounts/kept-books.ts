@@ -4,7 +4,9 @@ import { associationBook, EnterPayment } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { idsOf, ifSet } from '@jointly/kernel';
 import { wholeList } from '@jointly/read-models';
+import { filterAsync } from '../../core/queries/filter-async';
 import { refusalNow } from '../../core/queries/refusal';
+import { hasRoleOrOfficeAnywhere } from '../../core/rights/offices';
 import type { Viewer } from '../../core/rights/viewer';
 import type { FindTasks, TaskSearch } from '../joint-actions/tasks';
 
@@ -14,13 +16,17 @@ export async function mayEnterOn(id: string, book: string | null, person: Viewer
   return !(await refusalNow(EnterPayment, { party, ...ifSet({ book }) }, person, models));
 }
 
-/** Looks for tasks in each book that the viewer keeps. Null stands for the association's own. */
+/** Only a role or an office lets a person keep a book. Null stands for the association's own. */
+async function listKeptBooks({ viewer, models }: TaskSearch): Promise<(string | null)[]> {
+  if (!(await hasRoleOrOfficeAnywhere(viewer, models))) return [];
+  const { entries } = await models.consortia.consortia(wholeList);
+  return filterAsync([null, ...idsOf(entries)], (book) => mayEnterOn(associationBook, book, viewer, models));
+}
+
+/** Looks for tasks in each book that the viewer keeps. */
 export const inKeptBooks =
   (find: (book: string | null, search: TaskSearch) => ReturnType<FindTasks>): FindTasks =>
   async (search) => {
-    const { viewer, models } = search;
-    const { entries } = await models.consortia.consortia(wholeList);
-    return flatMapAsync([null, ...idsOf(entries)], async (book) =>
-      (await mayEnterOn(associationBook, book, viewer, models)) ? find(book, search) : [],
-    );
+    const books = await search.viewer.once(listKeptBooks, '', () => listKeptBooks(search));
+    return flatMapAsync(books, (book) => find(book, search));
   };

@@ -7,10 +7,9 @@ import {
   itemShape,
   defineDocument,
   enterpriseShape,
-  wholeList,
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { mapAsync, sortBy } from 'es-toolkit';
+import { flatMapAsync, sortBy } from 'es-toolkit';
 import { badInput } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { upToPage, type ListPage } from '../../core/lists/paging';
@@ -38,12 +37,9 @@ export const openItems = defineField('Query', 'openItems', {
 
 /** What these enterprises owe in all books, the earliest due date first. */
 export async function loadBills(parties: readonly string[], models: ReadModels): Promise<Item[]> {
-  const only = { open: true, inFavourOf: 'ASSOCIATION' } as const;
-  const owed = await mapAsync(parties, (party) => models.accounts.items(wholeList, { party, ...only }));
-  return sortBy(
-    owed.flatMap(({ entries }) => entries),
-    [({ dueAt }) => dueAt ?? ''],
-  ).map(itemAt(models.clock.now()));
+  const open = await flatMapAsync(parties, (party) => models.accounts.itemsOfParty(party, { isOpen: 1 }));
+  const owed = open.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');
+  return sortBy(owed, [({ dueAt }) => dueAt ?? '']).map(itemAt(models.clock.now()));
 }
 
 export const myObligations = defineField('Query', 'myObligations', {

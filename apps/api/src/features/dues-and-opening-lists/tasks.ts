@@ -1,7 +1,6 @@
 import { days, later } from '@jointly/kernel';
 import { flatMapAsync } from 'es-toolkit';
 import type { FindTasks } from '../joint-actions/tasks';
-import { wholeList } from '@jointly/read-models';
 
 const timeToCheck = days(14);
 
@@ -11,9 +10,8 @@ const timeToCheck = days(14);
  */
 export const findOpeningsToCheck: FindTasks = ({ own, models }) =>
   flatMapAsync(own, async (enterpriseId) => {
-    const only = { party: enterpriseId, kinds: ['OPENING'] } as const;
-    const { entries } = await models.accounts.items(wholeList, only);
-    const recent = entries.filter(
+    const openings = await models.accounts.itemsOfParty(enterpriseId, { kind: 'OPENING' });
+    const recent = openings.filter(
       ({ recordedAt, amount }) => amount.minor > 0 && later(recordedAt, timeToCheck) > models.clock.now(),
     );
     const [first] = recent;

@@ -2,7 +2,7 @@
 import { flatMapAsync } from 'es-toolkit';
 import type { HasChanges } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { streamId, type AnyCommandDefinition } from '@jointly/kernel';
+import { streamId, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
 import { fieldName } from '../../core/graphql/types/field-name';
 import { draftCommand, type Who } from '../../core/queries/refusal';
 import { kindOf } from './kinds';
@@ -19,8 +19,7 @@ export const listWaitingMutations = (id: string, { association, load }: ReadMode
 /** Whether the command waits for a second person already, about the same things. */
 export async function isWaiting(definition: AnyCommandDefinition, input: object, who: Who, models: ReadModels) {
   const { state } = await models.load(definition.stream(draftCommand(definition, input, who, models.clock.now())));
-  const ids = Object.entries(input).filter(([field]) => field.endsWith('Id'));
-  return listChanges(state).some(
-    ({ command, said }) => command === definition.type && ids.every(([field, id]) => said[field] === id),
-  );
+  const isAboutSame = (said: JsonObject) =>
+    Object.entries(input).every(([field, id]) => !field.endsWith('Id') || said[field] === id);
+  return listChanges(state).some(({ command, said }) => command === definition.type && isAboutSame(said));
 }

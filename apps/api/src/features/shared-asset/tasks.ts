@@ -81,9 +81,8 @@ async function findHandOversAndReturns(
 /** Bookings that are held until the enterprise confirms them. Some of them wait for an approval instead. */
 export const findBookingsToConfirm: FindTasks = ({ own, models }) =>
   flatMapAsync(own, async (enterpriseId) => {
-    const only = { enterprise: enterpriseId, statuses: ['HELD'] } as const;
-    const { entries } = await models.bookings.bookings(wholeList, only);
-    return entries.map(({ id, assetId, expiresAt }) => ({
+    const held = await models.bookings.heldFor(enterpriseId);
+    return held.map(({ id, assetId, expiresAt }) => ({
       definition: ConfirmBooking,
       input: { assetId, bookingId: id, enterpriseId },
       subjectId: id,

@@ -3,7 +3,6 @@
 import { omit } from 'es-toolkit';
 import {
   decide,
-  eventId,
   indexBy,
   lookUpFurther,
   parseStreamId,
@@ -12,6 +11,7 @@ import {
   type Command,
   type CommandId,
   type DomainEvent,
+  type EventId,
   type RecordedEvent,
   type StreamId,
   type StreamState,
@@ -83,7 +83,7 @@ export class Trial {
     const definition = billingCommands.get(type);
     // Repricing the other baskets of a round posts nothing, and can take hundreds of appends.
     if (!definition || cause.type === 'BasketRepriced') return;
-    const id = eventId(cause.eventId as string as CommandId, index) as string as CommandId;
+    const id = triedId(cause.eventId, index) as CommandId;
     const origin = { actor: systemActor, cause, correlationId: id, causationId: cause.eventId };
     const command = { type, association, id, now, occurredAt: now, data, ...origin };
     const stream = definition.stream(command);
@@ -103,11 +103,14 @@ export class Trial {
 const asIfChargedAtOnce = (event: RecordedEvent): RecordedEvent =>
   event.type === 'UsageBilled' ? { ...event, data: omit(event.data, ['invoiceAt']) as RecordedEvent['data'] } : event;
 
+/** The ids in a trial only have to differ from each other, so they need no hash. */
+const triedId = (causeId: string, index: number): string => `${causeId}_${index}`;
+
 /** An event that is only folded and never stored. So its revision, salt and authority are empty values. */
 function asRecorded(event: DomainEvent, index: number, command: Command, stream: StreamId): RecordedEvent {
   const { id: commandId, type, association, actor, now: recordedAt, occurredAt, correlationId, causationId } = command;
   const origin = { actor, command: type, commandId, correlationId, causationId };
   const metadata = { ...origin, authority: [], clock: 'controlled' as const, salt: '' };
-  const place = { eventId: eventId(commandId, index), stream, association, revision: 0 };
+  const place = { eventId: triedId(commandId, index) as EventId, stream, association, revision: 0 };
   return { occurredAt, ...event, ...place, recordedAt, metadata };
 }

@@ -69,13 +69,22 @@ export const graphqlOptions = (reading: DocumentReader, budget: WorkBudget): Mer
 const payingForParsing = (budget: WorkBudget) => async (_schema: unknown, document: DocumentNode, context: object) =>
   budget.spend((context as RequestContext).holder, costOfParsing(document), 'isPage' in context);
 
+const uses = new WeakMap<DocumentNode, number>();
+
+/** Counts a use. After the one in which it compiles a document, Mercurius checks all variables that are sent itself. */
+function isPastCompiling(document: DocumentNode): boolean {
+  const earlierUses = uses.get(document) ?? 0;
+  uses.set(document, earlierUses + 1);
+  return earlierUses > limits.usesBeforeCompiling && isCompilable(document);
+}
+
 /** Checks a request, charges its cost, and decides whether its document may be compiled. */
 const prepareExecution =
   (budget: WorkBudget) =>
   async (schema: GraphQLSchema, document: DocumentNode, context: object, variableValues?: Record<string, unknown>) => {
     const request = context as MutationRequest;
     request.sent = { schema, document, variableValues, operationName: request.operationName, contextValue: request };
-    requireExecutable(request.sent);
+    if (!variableValues || !isPastCompiling(document)) requireExecutable(request.sent);
     const cost = costOfDocument(document) + costOfList(totalTextLength(variableValues ?? {}));
     budget.spend(request.holder, cost, request.isPage);
     // Mercurius always interprets a document that this hook returns.

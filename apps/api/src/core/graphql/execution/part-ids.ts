@@ -15,10 +15,11 @@ import type { RequestContext } from '../context';
 import type { Link } from '../types/links';
 import { changeResult, type Field, type Values } from './change-result';
 import { objectTypesOf } from './object-types';
+import { asksForId } from './selections';
 
 export const cacheIdText = 'For caches: it is the same in each answer about this thing. `node` does not find it.';
 
-/** Where a part has the function that makes its id. Few requests ask for the id, so it is made only then. */
+/** Where a part has the function that makes its id. */
 const makeId = Symbol('makeId');
 
 /** The fields that tell the entries of a list apart. Entries that have none of them are values, and get no id. */
@@ -67,14 +68,14 @@ const idField = {
 /** A getter computes a costly field only if it is asked for. Spreading would call it. */
 const copyWithGetters = (part: Values): Values => Object.defineProperties({}, Object.getOwnPropertyDescriptors(part));
 
-/** The id of a part follows from its owner, the field with its arguments, and its keys. */
+/** The id of a part follows from its owner, the field with its arguments, and its keys. Few requests ask for it. */
 function placeParts(field: Field, keys: readonly string[], ownerId: Field | undefined): void {
   const idOf = (owner: Values, context: RequestContext) =>
     ownerId
       ? (ownerId.resolve?.(owner, {}, context, undefined as never) ?? owner['id'])
       : [context.holder.subject, context.association];
   const isMany = isList(field);
-  changeResult<Values & readonly Values[]>(field, (result, args, owner, context) => {
+  const addIds = (result: Values & readonly Values[], args: Values, owner: Values, context: RequestContext) => {
     const parts = isMany ? result : [result];
     const listKeys = once(() => parts.map((part) => JSON.stringify(keys.map((key) => part[key]))));
     const placed = parts.map((part, index) =>
@@ -88,5 +89,6 @@ function placeParts(field: Field, keys: readonly string[], ownerId: Field | unde
       }),
     );
     return isMany ? placed : placed[0];
-  });
+  };
+  changeResult(field, addIds, asksForId);
 }

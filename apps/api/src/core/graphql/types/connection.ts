@@ -65,6 +65,19 @@ export function decodeCursor(cursor: string): readonly (string | number)[] | und
   }
 }
 
+/** Few requests ask for the cursor of each entry, so it is made only then. */
+class LazyEdge<Row, Node> {
+  constructor(
+    readonly node: Node,
+    private readonly row: Row,
+    private readonly cursorOf: (row: Row) => string,
+  ) {}
+
+  get cursor(): string {
+    return this.cursorOf(this.row);
+  }
+}
+
 /** A page as clients see it. The caller adds `totalCount` if it is known. */
 export function connection<Row, Node>(
   rows: readonly Row[],
@@ -72,7 +85,7 @@ export function connection<Row, Node>(
   cursorOf: (row: Row) => string,
   nodeOf: (row: Row) => Node,
 ): Connection<Node> {
-  const edges = rows.map((row) => ({ cursor: cursorOf(row), node: nodeOf(row) }));
+  const edges = rows.map((row) => new LazyEdge(nodeOf(row), row, cursorOf));
   return {
     edges,
     nodes: edges.map(({ node }) => node),

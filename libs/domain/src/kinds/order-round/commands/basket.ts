@@ -22,7 +22,7 @@ import { minorAt, partRefusal, type Article } from '../price-list/article';
 import { millionths } from '../price-list/millionths';
 import { articlesOf, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
-import { basketValue, isWaivedByRecord, limitWithTax } from '../rules/order';
+import { basketLimit, basketValue, isWaivedByRecord, limitWithTax } from '../rules/order';
 import { takenBy } from '../rules/quantities';
 import { isCalledOff, isInOrder, type Round } from '../state';
 import {
@@ -84,8 +84,7 @@ function lineRefusal(
 
 /** The refusal for lines that no basket can have. */
 export const basketRefusal = (round: Round, articles: Articles, lines: readonly BasketLine[]): Refusal | undefined =>
-  linesRefusal(articles, lines, 'lines', lineRefusal) ??
-  partRefusal(basketValue(round, articles, lines).limit, 'lines');
+  linesRefusal(articles, lines, 'lines', lineRefusal) ?? partRefusal(basketLimit(round, articles, lines), 'lines');
 
 const hasValidLines: BasketRule = (round, { data }, known) => basketRefusal(round, articlesOf(known), data.lines);
 
@@ -94,7 +93,7 @@ export const wantedLines = (lines: readonly BasketLine[]): BasketLine[] =>
   lines.filter(({ quantity, most = quantity }) => most !== '0');
 
 const isCoveredByMandate: BasketRule = (round, command, known) => {
-  const limit = () => new Decimal(basketValue(round, articlesOf(known), wantedLines(command.data.lines)).limit);
+  const limit = () => new Decimal(basketLimit(round, articlesOf(known), wantedLines(command.data.lines)));
   return isWithinMandate('COMMIT', limit)(round, command, known);
 };
 

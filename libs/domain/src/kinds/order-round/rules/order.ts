@@ -116,10 +116,14 @@ function highestAmounts({ terms, fee, salesTax = '0' }: Round, articles: Article
   return [...costs, ownFee, ...depositsOn(articles, accepted)];
 }
 
-/** A basket's quantities at list prices, and the most that it can cost without tax. */
+/** The most that a basket can cost without tax. */
+export const basketLimit = (round: Round, articles: Articles, lines: readonly BasketLine[]): number =>
+  sumMinor(highestAmounts(round, articles, lines));
+
+/** A basket's quantities at list prices, and its limit. */
 export const basketValue = (round: Round, articles: Articles, lines: readonly BasketLine[]) => ({
   goods: valueAtListPrices(articles, lines),
-  limit: sumMinor(highestAmounts(round, articles, lines)),
+  limit: basketLimit(round, articles, lines),
 });
 
 /** The most that a basket can cost, with tax. */

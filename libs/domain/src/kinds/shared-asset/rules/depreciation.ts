@@ -6,6 +6,7 @@ import {
   later,
   millisecondsBetween,
   money,
+  oncePerState,
   subtractMoney,
   type Deadline,
   type Instant,
@@ -39,11 +40,15 @@ function lossUntil({ acquiredAt, price, salvage, lifeYears }: Acquisition, at: I
 const entryInterval = days(30);
 
 /** The next entry, as long as the asset still loses value. */
-export function depreciationDue({ acquisition, status }: Asset): Deadline[] {
-  const { depreciatedUntil: from } = acquisition ?? {};
-  const losesValue = from && status === 'SHARED' && depreciation(acquisition!, from, farFuture).minor > 0;
+export const depreciationDue = ({ acquisition, status }: Asset): readonly Deadline[] =>
+  acquisition && status === 'SHARED' ? nextEntry(acquisition) : [];
+
+/** Every command on an asset asks for its deadlines, and few change its acquisition. */
+const nextEntry = oncePerState((acquisition: Acquisition): readonly Deadline[] => {
+  const { depreciatedUntil: from } = acquisition;
+  const losesValue = from && depreciation(acquisition, from, farFuture).minor > 0;
   return losesValue ? [{ name: 'depreciation', due: later(from, entryInterval) }] : [];
-}
+});
 
 /** A time after the end of every asset's life. */
 const farFuture = '9999' as Instant;
