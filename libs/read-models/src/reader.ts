@@ -1,7 +1,7 @@
 // The only way to the tables of a read model. A reader is bound to one association, and finds nothing of another.
 import { indexBy, type AssociationId } from '@jointly/kernel';
 import { documentKey, wholeAssociation, type AnswerCache, type SchemaOf, type DocumentId } from '@jointly/projections';
-import { CompiledQuery, sql, type AliasedSelectQueryBuilder, type Kysely } from 'kysely';
+import { CompiledQuery, sql, type AliasedExpression, type Kysely } from 'kysely';
 import type { RawBuilder, SelectQueryBuilder } from 'kysely';
 import { parseShared } from './documents';
 import { firstPage, reversed, type Page, type PageRequest } from './paging';
@@ -132,7 +132,7 @@ export class Reader<Model extends ReadModel> {
   }
 
   /** Begins a query on the result of another one. */
-  fromResult<Row, Alias extends string>(query: AliasedSelectQueryBuilder<Row, Alias>) {
+  fromResult<Row, Alias extends string>(query: AliasedExpression<Row, Alias>) {
     return this.database.selectFrom(query);
   }
 
@@ -176,6 +176,13 @@ function columnConditions(columns: Columns): { text: string; parameters: unknown
   }
   return { text: conditions.join(' AND '), parameters };
 }
+
+/** A list for `IN`. It is one parameter, so that one prepared statement serves for any length. */
+export const jsonList = <Value>(values: readonly Value[]) =>
+  sql<Value>`(SELECT value FROM json_each(${JSON.stringify(values)}))`;
+
+/** Keeps SQLite from using an index for a condition, where the index of another condition finds fewer rows. */
+export const unindexed = (condition: RawBuilder<unknown>): RawBuilder<boolean> => sql<boolean>`+(${condition})`;
 
 /** Joins conditions with AND. Those that are absent are left out. */
 export function allOf(

@@ -9,6 +9,7 @@ import { ownFirm } from './own-firm';
 import { partsAddUp } from './parts-add-up';
 import { periodReplay } from './period-replay';
 import { pocket } from './pocket';
+import { storedTotals } from './stored-totals';
 
 /** A backup has no checkpoints of processes, so a restored server handles the whole log again. */
 const startingOver: Law = {
@@ -33,6 +34,7 @@ export const laws: readonly Law[] = [
   ownFirm,
   allIsListed,
   startingOver,
+  storedTotals,
   everyReader,
   periodReplay,
 ];

@@ -19,8 +19,8 @@ import { hmac, type Secrets } from '../keys/secrets';
 export const erased = Object.freeze({ erased: true });
 type Erased = typeof erased;
 
-/** The most texts of one subject that stay open. A member has a name or two, which are shown again and again. */
-const mostOpenTexts = 10;
+/** The most texts of one subject that stay open. A member has a name or two, and some dozen payments a year. */
+const mostOpenTexts = 50;
 
 export interface Opener {
   /** The key that opens only this field; undefined once the subject is erased. */

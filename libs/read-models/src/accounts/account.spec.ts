@@ -200,8 +200,8 @@ describe('The books of an association', () => {
   it('give a balanced balance sheet for any date', async () => {
     const sheet = async (until: Instant) =>
       read(async (accounts) => {
-        const { balances, sequence: upTo } = await accounts.books({ until });
-        return buildBalanceSheet(balances, 'ETB', await accounts.yearsOfBook().totalDebts({ upTo }));
+        const balances = await accounts.balances({ until });
+        return buildBalanceSheet(balances, 'ETB', await accounts.yearsOfBook().totalDebts({ until }));
       });
     const nothing = etb(0);
     const others = { unshared: nothing, tax: nothing, grants: nothing, reserves: nothing, capital: etb(600_000) };

@@ -2,9 +2,8 @@
 import type { Observed, Period } from '@jointly/indicators';
 import { daysAfter, daysBefore, type Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
-import { parseDocument } from '../documents';
-import type { Reader } from '../reader';
-import { itemField } from './conditions';
+import { parseFields, selectFields } from '../some-fields';
+import { unindexed, type Reader } from '../reader';
 import type { ItemDocument } from './documents';
 import type { accounts } from './projection';
 
@@ -17,7 +16,8 @@ const daysToRecord = 7;
 /** A year has thousands of payments, so only these of their fields are read. */
 const fields = ['id', 'kind', 'partyId', 'actionId', 'settlesId', 'disputeId', 'isReserved'] as const;
 const times = ['datedAt', 'dueAt', 'openedAt', 'paidAt', 'recordedAt', 'settledAt'] as const;
-type Item = Pick<ItemDocument, (typeof fields | typeof times)[number]>;
+const names = [...fields, ...times];
+type Item = Pick<ItemDocument, (typeof names)[number]>;
 
 const isReceived = ({ kind }: Item): boolean => kind === 'PAYMENT_IN' || kind === 'DEPOSIT';
 
@@ -42,19 +42,16 @@ export class PromptnessQueries {
   constructor(private readonly reader: Reader<typeof accounts>) {}
 
   async cases({ from, until }: Period): Promise<ObservedItem[]> {
-    const field = (name: string) => sql`coalesce(${itemField(name)}, '')`;
-    // An item can be a case of the period only if its latest time is at most 30 days before the period begins.
-    const lastTime = sql<Instant>`max(${sql.join(['recordedAt', 'openedAt', 'dueAt'].map(field))})`;
-    const pairs = [...fields, ...times].map((name) => sql`${name}, document -> ${name}`);
     const found = await this.reader
-      .from('items', { status: 'POSTED', book: null })
-      .select(sql<string>`json_object(${sql.join(pairs)})`.as('document'))
+      .from('items', { book: null })
+      .select(selectFields(names).as('fields'))
       .where('kind', 'in', ['CREDIT', 'INVOICE', 'PAYMENT_IN', 'DEPOSIT', 'WRITE_OFF'])
       .where('minor', '>', 0)
-      .where(lastTime, '>=', daysBefore(from, daysToPay))
-      .where(sql<boolean>`("datedAt" < ${until} OR kind = 'WRITE_OFF')`)
+      // An item can be a case of the period only if its latest time is at most 30 days before the period begins.
+      .where('lastAt', '>=', daysBefore(from, daysToPay))
+      .where(unindexed(sql`status = 'POSTED' AND ("datedAt" < ${until} OR kind = 'WRITE_OFF')`))
       .execute();
-    const items = found.map(parseDocument<Item>);
+    const items = found.map((row) => parseFields<Item>(names, row.fields));
     const writtenOff = new Set(items.filter(({ kind }) => kind === 'WRITE_OFF').map(({ settlesId }) => settlesId));
     return items.flatMap((item) => {
       const { id, partyId, actionId } = item;

@@ -2,6 +2,7 @@
 import { getAccountingDate } from '@jointly/domain';
 import { localDay } from './days';
 import { classifyItem } from './item-kind';
+import { addToTotals } from './month-totals';
 import type { AccountTables, EventOfType } from './tables';
 import { moveToOpenYear } from './years/closings';
 
@@ -14,7 +15,13 @@ export function enterIntoBooks(event: EventOfType<'ItemPosted'>, tables: Account
   const day = localDay(datedAt, tables);
   const entry = { book, at, datedAt, belongsAt, day, kind: classifyItem(data), itemId, actionId: action?.id ?? null };
   const originalId = undoes === undefined ? null : findOriginalId(undoes, tables);
-  for (const line of lines) tables.entries.append({ ...entry, ...line, originalId, currency: amount.currency });
+  const isOfAction = lines.some(({ account }) => account.startsWith('action:'));
+  for (const line of lines) {
+    const fee = isOfAction && line.account === 'reserve' ? line.minor : 0;
+    const row = { ...entry, ...line, originalId, currency: amount.currency, fee };
+    tables.entries.append(row);
+    addToTotals(row, tables);
+  }
 }
 
 function findOriginalId(itemId: string, tables: AccountTables): string {

@@ -1,15 +1,16 @@
 // The cash book: every posting that moved money in the bank, in the cash box or in a mobile money account.
 import { Type, type Static } from '@sinclair/typebox';
 import { sql } from 'kysely';
-import { instantSchema, moneyPlaceSchema } from '@jointly/domain';
+import { getOrThrow, instantSchema, moneyPlaceSchema } from '@jointly/domain';
 import { described, money, moneySchema } from '@jointly/kernel';
-import { sortBy } from 'es-toolkit';
+import { omit, sortBy } from 'es-toolkit';
 import { defineDocument, type DocumentOf } from '../document';
 import { firstPage, readPage, type Page, type PageRequest } from '../paging';
-import type { Reader } from '../reader';
+import { jsonList, unindexed, type Reader } from '../reader';
 import { statementLineShape } from './documents';
 import type { accounts } from './projection';
-import { isWithin, type InBook } from './conditions';
+import { isEntryWithin, isWithin, type InBook } from './conditions';
+import { allTime, monthOf } from './month-totals';
 
 // The API has one enum for each list of words, so this one needs a copy to keep its released name.
 export const moneyAccountSchema = { ...moneyPlaceSchema, title: 'MoneyAccount', words: { ...moneyPlaceSchema.words } };
@@ -43,9 +44,39 @@ export interface CashBookRequest extends Pick<InBook, 'book' | 'datedFrom' | 'da
   readonly account?: MoneyAccount;
 }
 
-export function selectMoneyEntries(reader: Reader<typeof accounts>, { book, account }: CashBookRequest) {
-  const names = account ? [account.toLowerCase()] : ['bank', 'cash', 'mobile'];
-  return reader.from('entries', { book: book ?? null, account: names });
+export const namesOfAccounts = ({ account }: CashBookRequest): string[] =>
+  account ? [account.toLowerCase()] : ['bank', 'cash', 'mobile'];
+
+export const selectMoneyEntries = (reader: Reader<typeof accounts>, request: CashBookRequest) =>
+  reader.from('entries', { book: request.book ?? null, account: namesOfAccounts(request) });
+
+/** What each account holds after each of these entries: the totals of earlier months, and the entries since. */
+async function readBalances(
+  reader: Reader<typeof accounts>,
+  request: CashBookRequest,
+  entries: readonly { day: string; sequence: number }[],
+) {
+  const sortedDays = entries.map(({ day }) => day).sort();
+  const [firstDay = ''] = sortedDays;
+  const month = monthOf(firstDay);
+  const earlier = reader
+    .from('monthTotals', { book: request.book ?? null, account: namesOfAccounts(request) })
+    .where(sql<boolean>`month > ${allTime} AND month < ${month}`)
+    .select(['account', sql<number>`sum(minor)`.as('minor')])
+    .groupBy('account');
+  const running = selectMoneyEntries(reader, request)
+    .where(sql<boolean>`day BETWEEN ${month} AND ${sortedDays.at(-1) ?? ''}`)
+    .select(['account', 'day', 'sequence'])
+    .select(sql<number>`sum(minor) over (partition by account order by day, sequence)`.as('minor'));
+  const found = await reader
+    .fromResult(running.as('entries'))
+    .leftJoin(earlier.as('earlier'), 'earlier.account', 'entries.account')
+    .where(unindexed(sql`sequence IN ${jsonList(entries.map(({ sequence }) => sequence))}`))
+    .select(['entries.account', 'entries.sequence'])
+    .select(sql<number>`entries.minor + coalesce(earlier.minor, 0)`.as('balance'))
+    .execute();
+  const balances = new Map(found.map(({ account, sequence, balance }) => [`${account} ${sequence}`, balance]));
+  return (account: string, sequence: number): number => getOrThrow(balances, `${account} ${sequence}`);
 }
 
 /** The lines by their accounting days. Those of one day are in the order of posting. */
@@ -54,19 +85,21 @@ export async function readCashBook(
   page: PageRequest,
   request: CashBookRequest,
 ): Promise<Page<CashBookLine>> {
-  const entries = selectMoneyEntries(reader, request)
-    .select(['sequence', 'at', 'datedAt', 'day', 'kind', 'itemId', 'actionId'])
-    .select(['account', 'minor', 'currency']);
-  const withBalances = entries.select(
-    sql<number>`sum(minor) over (partition by account order by day, sequence)`.as('balance'),
-  );
-  const inPeriod = reader.fromResult(withBalances.as('lines')).selectAll().where(isWithin(request));
+  const inPeriod = selectMoneyEntries(reader, request)
+    .select(['sequence', 'at', 'datedAt', 'day', 'kind', 'itemId', 'actionId', 'account', 'minor', 'currency'])
+    .where(isWithin(request))
+    // With a cursor, the search in the index begins there and not at the edge of the period.
+    .where(
+      isEntryWithin(page.after === undefined ? request : omit(request, [page.backward ? 'datedUntil' : 'datedFrom'])),
+    );
   // A line has two entries at most. Reading twice as many entries, and one more, shows whether another page follows.
   const rowPage = { ...page, first: 2 * page.first + 1 };
-  const found = await readPage(inPeriod, rowPage, { by: 'sequence', sorted: { by: ['day'], rows: entries } });
+  const sorted = { by: ['day'], rows: reader.from('entries', { book: request.book ?? null }).selectAll() };
+  const { entries } = await readPage(inPeriod, rowPage, { by: 'sequence', sorted });
+  const balanceAfter = await readBalances(reader, request, entries);
   const lines = new Map<number, CashBookLine>();
-  for (const { sequence: since, account, minor, balance, currency, ...line } of found.entries) {
-    const amounts = { amount: money(minor, currency), balance: money(balance, currency) };
+  for (const { sequence: since, account, minor, currency, ...line } of entries) {
+    const amounts = { amount: money(minor, currency), balance: money(balanceAfter(account, since), currency) };
     const movement = { account: account.toUpperCase() as MoneyAccount, ...amounts };
     const movements = sortBy([...(lines.get(since)?.movements ?? []), movement], [({ amount }) => amount.minor]);
     lines.set(since, { ...line, since, movements });

@@ -1,8 +1,8 @@
 // The totals of a cash book. Every page and report that says how much money came in or went out takes it from here.
 import { sql } from 'kysely';
-import type { Reader } from '../reader';
-import { selectMoneyEntries, type CashBookRequest } from './cash-book';
-import { isWithin } from './conditions';
+import { unindexed, type Reader } from '../reader';
+import { namesOfAccounts, selectMoneyEntries, type CashBookRequest } from './cash-book';
+import { isEntryWithin } from './conditions';
 import type { accounts } from './projection';
 import { cutAt } from './years/cuts';
 import { YearQueries } from './years/queries';
@@ -14,18 +14,21 @@ export async function findClosing(reader: Reader<typeof accounts>, { book, dated
 
 /** The items that are reversed and not restored. */
 const selectReversed = (reader: Reader<typeof accounts>, request: CashBookRequest, closedBy: number | null) =>
-  selectMoneyEntries(reader, request)
-    .where('originalId', 'is not', null)
-    .where('sequence', '<', closedBy ?? Number.MAX_SAFE_INTEGER)
+  reader
+    .from('entries', { book: request.book ?? null })
+    .where('originalId', '>', '')
+    .where(unindexed(sql`account IN (${sql.join(namesOfAccounts(request))})`))
+    .where(unindexed(sql`sequence < ${closedBy ?? Number.MAX_SAFE_INTEGER}`))
     .select('originalId')
     .groupBy('originalId')
     // Reversals alternate: the first takes an item back, and the second restores it.
     .having(sql<boolean>`count(distinct sequence) % 2 = 1`);
 
 /** Before there were opening lists, an opening balance was a transfer from the reserve or from the losses. */
-const selectOpeningTransfers = (reader: Reader<typeof accounts>, { book }: CashBookRequest) =>
+const selectOpeningTransfers = (reader: Reader<typeof accounts>, request: CashBookRequest) =>
   reader
-    .from('entries', { book: book ?? null, account: ['reserve', 'loss'], kind: 'TRANSFER' })
+    .from('entries', { book: request.book ?? null, account: ['reserve', 'loss'], kind: 'TRANSFER' })
+    .where(isEntryWithin(request))
     .where('minor', '<', 0)
     .select('sequence');
 
@@ -36,7 +39,7 @@ const selectOpeningTransfers = (reader: Reader<typeof accounts>, { book }: CashB
 export async function sumCashBook(reader: Reader<typeof accounts>, request: CashBookRequest) {
   const reversed = selectReversed(reader, request, await findClosing(reader, request));
   const lines = selectMoneyEntries(reader, request)
-    .where(isWithin(request))
+    .where(isEntryWithin(request))
     .select(sql<number>`sum(minor)`.as('net'))
     .select(
       sql<string>`CASE
@@ -44,7 +47,8 @@ export async function sumCashBook(reader: Reader<typeof accounts>, request: Cash
         WHEN kind = 'OPENING' OR sequence IN ${selectOpeningTransfers(reader, request)} THEN 'opening'
         ELSE 'money' END`.as('part'),
     )
-    .groupBy('sequence');
+    // With the plus sign, SQLite sorts the period's entries and does not read all in the order of an index.
+    .groupBy(sql`+sequence`);
   return reader
     .fromResult(lines.as('lines'))
     .select([

@@ -1,5 +1,5 @@
 // Filters for items and entries, and the SQL for them.
-import { ifSet, type CommandId, type Instant } from '@jointly/kernel';
+import { days, ifSet, type CommandId, type Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
 import { allOf } from '../reader';
 import type { AccountItemKind, ItemDocument, ItemStatus } from './documents';
@@ -52,6 +52,27 @@ export function isWithin({ from, until, upTo, datedFrom, datedUntil }: InBook) {
     upTo !== undefined && sql`sequence <= ${upTo}`,
     datedFrom && sql`"datedAt" >= ${datedFrom}`,
     datedUntil && sql`"datedAt" < ${datedUntil}`,
+  ]);
+}
+
+/** The date of a posting before it was moved out of a closed year. */
+export const ownDate = sql<Instant>`coalesce("belongsAt", "datedAt")`;
+
+const lastDayInCalendar = Date.parse('9999-12-31');
+
+const dayAt = (time: number): string => new Date(Math.min(time, lastDayInCalendar)).toISOString().slice(0, 10);
+
+/** In every time zone, the day of a moment lies between these two. */
+export const dayBefore = (at: Instant): string => dayAt(Date.parse(at) - days(1));
+export const dayAfter = (at: Instant): string => dayAt(Date.parse(at) + days(1));
+
+/** Like `isWithin`, for the table of entries. Its indexes have the days, so the condition names them too. */
+export function isEntryWithin(period: InBook) {
+  const { datedFrom, datedUntil } = period;
+  return allOf([
+    datedFrom && sql`day >= ${dayBefore(datedFrom)}`,
+    datedUntil && sql`day <= ${dayAfter(datedUntil)}`,
+    isWithin(period),
   ]);
 }
 

@@ -82,6 +82,14 @@ export interface EntryRow extends DatedRow {
   readonly originalId: string | null;
   readonly actionId: string | null;
   readonly currency: string;
+  /** The amount again if a joint action puts it into the reserve, and otherwise 0. */
+  readonly fee: number;
+}
+
+/** The sum and the number of an account's entries in a month of their accounting days, such as "2026-12". */
+export interface MonthTotal extends Pick<EntryRow, 'book' | 'account' | 'currency' | 'minor' | 'fee'> {
+  readonly month: string;
+  readonly count: number;
 }
 
 /** A change of an item's open amount. It is zero if only the due date may have changed. */

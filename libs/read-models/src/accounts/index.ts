@@ -3,7 +3,7 @@ export { cashBookLineShape, moneyAccountSchema, type CashBookLine, type MoneyAcc
 export * from './balance-sheet';
 export * from './documents';
 export { reviewGroupSchema, type CountedOutflow, type ReviewGroup } from './outflows/documents';
-export type { MisdirectedPayment } from './outflows/member-payments';
+export type { CheckedPayment, MisdirectedPayment } from './outflows/member-payments';
 export type { ReviewPeriod } from './outflows/queries';
 export { PromptnessQueries } from './association-record';
 export { accounts } from './projection';

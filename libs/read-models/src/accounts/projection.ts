@@ -53,7 +53,7 @@ function retitleItems({ type, data }: Recorded<BatchEvent>, { items }: AccountTa
 /** The read model of accounts: every item with its history, and every entry in the books. */
 export const accounts = defineProjection({
   name: 'accounts',
-  foldVersion: 29,
+  foldVersion: 30,
   categories: ['account', 'association', 'financialYears', 'batch'],
   tables,
   fold(event: Recorded<AccountEvent | AssociationEvent | YearEvent | BatchEvent>, tables) {

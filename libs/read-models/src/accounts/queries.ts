@@ -2,16 +2,18 @@ import { ifSet, money, sumMinor, type Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
 import { parseDocument } from '../documents';
 import { mapPage, readPage, type Page, type PageRequest } from '../paging';
-import type { Reader, Select } from '../reader';
+import { jsonList, type Reader, type Select } from '../reader';
 import { readCashBook, type CashBookRequest } from './cash-book';
 import { sumCashBook } from './cash-totals';
 import type { AccountItemKind, ItemDocument, LedgerDocument, StatementLine } from './documents';
+import { allTime } from './month-totals';
 import type { MovingItem } from './movements';
 import { readMisdirected, type MisdirectedFinder } from './outflows/member-payments';
 import { mostOutflows, readOutflows, type ReviewPeriod } from './outflows/queries';
 import type { accounts } from './projection';
 import { readClosedBalances, YearQueries } from './years/queries';
 import { isOverdue, isWithin, itemField, matchesFilter, type InBook, type ItemFilter } from './conditions';
+import { sumAccounts } from './sums';
 import { readStatement, type StatementRequest } from './party-statement';
 
 /** What a party owes to the association's own book, in minor units. */
@@ -75,21 +77,18 @@ export class AccountQueries {
 
   /** The balance of every account or, with a start time, its change since then. All of them add up to zero. */
   async balances(period: InBook = {}): Promise<LedgerDocument[]> {
-    return (await this.books(period)).balances;
+    const sums = await sumAccounts(this.reader, period);
+    return sums.map(({ account, minor, currency }) => ({ account, balance: money(minor, currency) }));
   }
 
-  /** The same, with the number of the last event that changed these accounts. */
-  async books(period: InBook = {}) {
-    const found = await this.reader
-      .from('entries', { book: period.book ?? null })
+  /** The balances of the association's own book, with the number of the last event that changed them. */
+  async books(period: Pick<InBook, 'upTo'> = {}) {
+    const { sequence } = await this.reader
+      .from('entries', { book: null })
       .where(isWithin(period))
-      .select(['account', 'currency'])
-      .select(({ fn }) => [fn.sum<number>('minor').as('minor'), fn.max<number>('sequence').as('last')])
-      .groupBy(['account', 'currency'])
-      .orderBy('account')
-      .execute();
-    const balances = found.map(({ account, minor, currency }) => ({ account, balance: money(minor, currency) }));
-    return { balances, sequence: Math.max(0, ...found.map(({ last }) => last)) };
+      .select(sql<number>`coalesce(max(sequence), 0)`.as('sequence'))
+      .executeTakeFirstOrThrow();
+    return { balances: await this.balances({ upTo: sequence }), sequence };
   }
 
   /** Returns items in the order in which they arose. */
@@ -136,7 +135,7 @@ export class AccountQueries {
   partiesOfActions(actionIds: readonly string[]) {
     return this.itemsWhere({ status: 'POSTED' })
       .where(sql<boolean>`party NOT GLOB 'enterprise_*'`)
-      .where(itemField('actionId'), 'in', sql`(SELECT value FROM json_each(${JSON.stringify(actionIds)}))`)
+      .where(itemField('actionId'), 'in', jsonList(actionIds))
       .select([sql<string>`party`.as('party'), itemField<string>('actionId').as('actionId')])
       .select(sql<number>`max(${itemField('kind')} = 'CHARGE')`.as('isCharged'))
       .groupBy(['party', itemField('actionId')])
@@ -178,17 +177,22 @@ export class AccountQueries {
   /** What an account of money holds once all that was entered before an entry is approved. */
   async heldBefore(entry: Compared, account: string): Promise<number> {
     const book = entry.bookId;
-    const posted = this.reader.from('entries', { book, account }).select(sql<number>`total(minor)`.as('minor'));
+    const posted = this.reader
+      .from('monthTotals', { book, account, month: allTime })
+      .select(sql<number>`total(minor)`.as('minor'));
     const waiting = this.itemsWhere({ book })
       .where(waitsBefore(entry))
       .select(sql<number>`total(${itemField(`$.moved.${account}`)})`.as('minor'));
     return sumMinor([...(await posted.execute()), ...(await waiting.execute())]);
   }
 
-  /** All that parties owe or owed to a book, such as bills to members. */
-  bills(book?: string): Promise<{ id: string; partyId: string }[]> {
-    return this.itemsWhere({ book: book ?? null, inFavourOf: 'ASSOCIATION' })
+  /** What parties owe or owed to a book under these payment references, in the order in which it arose. */
+  billsReferredTo(references: readonly string[], book?: string) {
+    return this.itemsWhere({ book: book ?? null })
+      .where('paymentReference', 'in', jsonList(references))
       .select([itemField<string>('id').as('id'), sql<string>`party`.as('partyId')])
+      .select(sql<string>`"paymentReference"`.as('paymentReference'))
+      .orderBy(sql`+since`)
       .execute();
   }
 

@@ -1,7 +1,8 @@
 // The database tables of the read model of accounts. Every table also has the columns `association` and `sequence`.
 import { documents, rows, type RecordedOfType, type Writers } from '@jointly/projections';
-import type { AccountEvent } from '@jointly/domain';
-import type { EntryRow, ItemDocument, OpenChangeRow } from './documents';
+import { makePaymentReference, type AccountEvent } from '@jointly/domain';
+import { latest } from '@jointly/kernel';
+import type { EntryRow, ItemDocument, MonthTotal, OpenChangeRow } from './documents';
 import type { Outflow } from './outflows/documents';
 import type { BookYears } from './years/documents';
 
@@ -25,11 +26,30 @@ export const tables = {
       'actionId',
       'minor',
       'currency',
+      'fee',
     ],
     indexes: [
-      // It has all that a balance needs, so that sums don't read the table.
-      ['association', 'book', 'account', 'sequence', 'datedAt', 'belongsAt', 'currency', 'minor'],
-      ['association', 'book', 'sequence'],
+      ['association', 'book', 'account', 'day', 'sequence', 'minor'],
+      ['association', 'book', 'sequence', 'day'],
+      ['association', 'book', 'day'],
+      ['association', 'book', 'at'],
+      ['association', 'book', 'belongsAt'],
+      ['association', 'book', 'originalId'],
+    ],
+  }),
+  monthTotals: documents<MonthTotal, keyof MonthTotal>({
+    columns: {
+      book: 'book',
+      account: 'account',
+      currency: 'currency',
+      month: 'month',
+      minor: 'minor',
+      fee: 'fee',
+      count: 'count',
+    },
+    indexes: [
+      ['association', 'book', 'month'],
+      ['association', 'book', 'account', 'month'],
     ],
   }),
   /** The postings by which money left or a claim was given up, for the auditor's review. */
@@ -43,15 +63,30 @@ export const tables = {
   /** The open amount of an item at a time, or at an accounting date, is the sum of its rows until then. */
   openChanges: rows<OpenChangeRow>({
     columns: ['book', 'item', 'at', 'datedAt', 'belongsAt', 'minor', 'dueAt'],
-    indexes: [['association', 'book', 'item', 'sequence', 'at', 'datedAt', 'belongsAt', 'minor', 'dueAt']],
+    indexes: [
+      ['association', 'book', 'item', 'sequence', 'at', 'datedAt', 'belongsAt', 'minor', 'dueAt'],
+      ['association', 'book', 'sequence'],
+      ['association', 'book', 'datedAt'],
+      ['association', 'book', 'at'],
+    ],
   }),
   /**
    * An item is a debt, a payment, a write-off, a transfer, or the reversal of one. `since` is the number of the first
-   * event about it, and `changedBy` the command that changed it last.
+   * event about it, and `changedBy` the command that changed it last. `lastAt` is the latest of its times.
    */
   items: documents<
     ItemDocument,
-    'party' | 'book' | 'isOpen' | 'status' | 'since' | 'changedBy' | 'minor' | 'kind' | 'datedAt'
+    | 'party'
+    | 'book'
+    | 'isOpen'
+    | 'status'
+    | 'since'
+    | 'changedBy'
+    | 'minor'
+    | 'kind'
+    | 'datedAt'
+    | 'lastAt'
+    | 'paymentReference'
   >({
     columns: {
       party: 'partyId',
@@ -63,9 +98,14 @@ export const tables = {
       since: 'since',
       changedBy: 'changedBy',
       minor: ({ amount }) => amount.minor,
+      lastAt: ({ recordedAt, openedAt, dueAt }) => [openedAt, dueAt ?? openedAt].reduce(latest, recordedAt),
+      paymentReference: ({ id, inFavourOf }) => (inFavourOf === 'ASSOCIATION' ? makePaymentReference(id) : null),
     },
     indexes: [
       ['association', 'since'],
+      ['association', 'datedAt', 'since', 'book', 'kind'],
+      ['association', 'lastAt'],
+      ['association', 'paymentReference'],
       ['association', 'party', 'since'],
       ['association', 'isOpen', 'since'],
       ['association', 'status', 'since'],

@@ -1,5 +1,4 @@
 // Collects what an association knows about the payments on a bank statement.
-import { makePaymentReference } from '@jointly/domain';
 import { formatMoney, indexBy } from '@jointly/kernel';
 import { wholeList, type ItemDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
@@ -57,11 +56,6 @@ export function categoryFinder(earlier: readonly ItemDocument[], models: ReadMod
 }
 
 /** The bills whose payment references appear in the rows. */
-async function billsNamedBy(rows: readonly BankRow[], { accounts }: ReadModels, book?: string): Promise<Bill[]> {
-  const named = new Set(rows.flatMap(referencesIn));
-  if (named.size === 0) return [];
-  const bills = await accounts.bills(book);
-  return bills
-    .map((bill) => ({ ...bill, paymentReference: makePaymentReference(bill.id) }))
-    .filter(({ paymentReference }) => named.has(paymentReference));
+function billsNamedBy(rows: readonly BankRow[], { accounts }: ReadModels, book?: string): Promise<Bill[]> {
+  return accounts.billsReferredTo(rows.flatMap(referencesIn), book);
 }

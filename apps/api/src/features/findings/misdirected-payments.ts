@@ -1,39 +1,49 @@
 // Finds payments whose text names another member than the one on whose account they are.
-import { uniq } from 'es-toolkit';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { chunk, flatMapAsync, uniq } from 'es-toolkit';
 import { partyFinderAmong, significantWords, type KnownParty } from '@jointly/bank-statements';
 import { findPaymentReferences, makePaymentReference } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { groupBy } from '@jointly/kernel';
-import type { ItemDocument, MisdirectedPayment } from '@jointly/read-models';
+import type { CheckedPayment } from '@jointly/read-models';
 import { loadKnownParties } from '../accounts/known-for-rows';
 
 /** A payment with the text of its row. If somebody corrected the row, it is the text that the bank gave. */
 interface Payment {
-  readonly item: ItemDocument;
+  readonly item: CheckedPayment;
   readonly text: string;
+  /** The payment references in the text, if the money came in. */
+  readonly references: readonly string[];
 }
 
 /** A guarantor may pay for a member. */
 const isOwn = ({ item }: Payment, partyId: string): boolean => partyId === item.partyId || partyId === item.payerId;
 
-export async function findMisdirected(
-  items: readonly ItemDocument[],
-  models: ReadModels,
-): Promise<MisdirectedPayment[]> {
-  if (items.length === 0) return [];
-  const payments = items.map((item) => ({ item, text: models.name(item.correctedFrom ?? item.reference) ?? '' }));
+/** Other requests are answered after this many payments. */
+const paymentsInTurn = 1_000;
+
+function readText(item: CheckedPayment, models: ReadModels): Payment {
+  const text = models.name(item.correctedFrom ?? item.reference) ?? '';
+  return { item, text, references: item.inFavourOf === 'PARTY' ? findPaymentReferences(text) : [] };
+}
+
+/** The other member that each text names, by the id of its payment. */
+export async function findMisdirected(items: readonly CheckedPayment[], models: ReadModels) {
+  const named = new Map<string, string>();
+  if (items.length === 0) return named;
   const findOtherMember = nameChecker(await loadKnownParties(models));
-  const findOwners = await ownerFinder(payments, models);
-  const findNamedId = (payment: Payment) => {
-    const owners = findOwners(payment);
-    // The number of a bill is surer than a name, since a relative may pay from their own account.
-    if (owners.length === 0) return findOtherMember(payment);
-    return owners.some((id) => isOwn(payment, id)) ? undefined : owners[0];
-  };
-  return payments.flatMap((payment) => {
-    const namedId = findNamedId(payment);
-    return namedId ? { ...payment.item, namedId } : [];
-  });
+  for (const some of chunk(items, paymentsInTurn)) {
+    await nextTurn();
+    const payments = some.map((item) => readText(item, models));
+    const findOwners = await ownerFinder(payments, models);
+    for (const payment of payments) {
+      const owners = findOwners(payment);
+      // The number of a bill is surer than a name, since a relative may pay from their own account.
+      const namedId = owners[0] ?? findOtherMember(payment);
+      if (namedId && !owners.some((id) => isOwn(payment, id))) named.set(payment.item.id, namedId);
+    }
+  }
+  return named;
 }
 
 /** One word of a longer name is not enough, since "Seed order" does not name "Addis Seed Growers". */
@@ -54,18 +64,18 @@ function nameChecker(parties: readonly KnownParty[]): (payment: Payment) => stri
   };
 }
 
+const paysNamedBill = ({ item, references }: Payment): boolean =>
+  references.length > 0 && item.settlesId !== null && references.includes(makePaymentReference(item.settlesId));
+
 /** Finds the parties whose bills a payment names by their payment references. */
 async function ownerFinder(payments: readonly Payment[], { accounts }: ReadModels) {
-  const referencesIn = ({ item, text }: Payment) => (item.inFavourOf === 'PARTY' ? findPaymentReferences(text) : []);
-  const paysNamedBill = (payment: Payment) =>
-    payment.item.settlesId !== null && referencesIn(payment).includes(makePaymentReference(payment.item.settlesId));
-  // The bills of a book are read only if a payment names another bill than the one that it pays.
-  const doubtful = payments.filter((payment) => referencesIn(payment).length > 0 && !paysNamedBill(payment));
+  const doubtful = payments.filter((payment) => payment.references.length > 0 && !paysNamedBill(payment));
+  const references = doubtful.flatMap((payment) => payment.references);
   const books = uniq(doubtful.map(({ item }) => item.bookId ?? undefined));
-  const bills = (await Promise.all(books.map((book) => accounts.bills(book)))).flat();
-  const byReference = groupBy(bills, ({ id }) => makePaymentReference(id));
+  const bills = await flatMapAsync(books, (book) => accounts.billsReferredTo(references, book));
+  const byReference = groupBy(bills, ({ paymentReference }) => paymentReference);
   return (payment: Payment): string[] =>
     paysNamedBill(payment)
       ? [payment.item.partyId]
-      : referencesIn(payment).flatMap((one) => byReference.get(one)?.map(({ partyId }) => partyId) ?? []);
+      : payment.references.flatMap((reference) => byReference.get(reference)?.map(({ partyId }) => partyId) ?? []);
 }

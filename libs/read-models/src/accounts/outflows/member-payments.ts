@@ -1,6 +1,9 @@
 // Reads the payments from and to members whose text may name somebody else.
 import { sql } from 'kysely';
-import type { Reader } from '../../reader';
+import { getOrThrow } from '@jointly/domain';
+import { indexBy } from '@jointly/kernel';
+import { unindexed, type Reader } from '../../reader';
+import { parseFields, selectFields } from '../../some-fields';
 import { itemField } from '../conditions';
 import type { ItemDocument } from '../documents';
 import type { accounts } from '../projection';
@@ -9,7 +12,22 @@ import { boundsOf, type ReviewPeriod } from './queries';
 /** A payment with the other member that its text names. */
 export type MisdirectedPayment = ItemDocument & { readonly namedId: string };
 
-export type MisdirectedFinder = (payments: ItemDocument[]) => Promise<MisdirectedPayment[]>;
+const checkedFields = [
+  'id',
+  'partyId',
+  'payerId',
+  'bookId',
+  'inFavourOf',
+  'settlesId',
+  'reference',
+  'correctedFrom',
+] as const;
+
+/** What is needed to check a payment's text. */
+export type CheckedPayment = Pick<ItemDocument, (typeof checkedFields)[number]>;
+
+/** Gives the member that a text names, by the id of the payment. */
+export type MisdirectedFinder = (payments: CheckedPayment[]) => Promise<ReadonlyMap<string, string>>;
 
 /** Looks among the largest payments that are dated in the period and are not reversed. */
 export async function readMisdirected(
@@ -19,11 +37,18 @@ export async function readMisdirected(
   most: number,
 ) {
   const { start, end } = boundsOf(period);
-  const payments = await reader.find(
-    'items',
-    { status: 'POSTED', kind: ['PAYMENT_IN', 'DEPOSIT', 'PAYMENT_OUT', 'ADVANCE'] },
-    sql`AND party GLOB 'enterprise_*' AND "datedAt" >= ${start} AND "datedAt" < ${end} AND minor > 0
-      AND ${itemField('reference')} IS NOT NULL ORDER BY minor DESC LIMIT ${most + 1}`,
-  );
-  return { misdirected: await find(payments.slice(0, most)), areAllNamesChecked: payments.length <= most };
+  const rows = await reader
+    .from('items', { kind: ['PAYMENT_IN', 'DEPOSIT', 'PAYMENT_OUT', 'ADVANCE'] })
+    .select(selectFields(checkedFields).as('fields'))
+    .where(sql<boolean>`"datedAt" >= ${start} AND "datedAt" < ${end}`)
+    .where(unindexed(sql`status = 'POSTED' AND party GLOB 'enterprise_*'`))
+    .where(sql<boolean>`minor > 0 AND ${itemField('reference')} IS NOT NULL`)
+    .orderBy('minor', 'desc')
+    .orderBy('since')
+    .limit(most + 1)
+    .execute();
+  const named = await find(rows.slice(0, most).map(({ fields }) => parseFields<CheckedPayment>(checkedFields, fields)));
+  const items = indexBy(await reader.byIds('items', [...named.keys()]), 'id');
+  const misdirected = [...named].map(([id, namedId]): MisdirectedPayment => ({ ...getOrThrow(items, id), namedId }));
+  return { misdirected, areAllNamesChecked: rows.length <= most };
 }

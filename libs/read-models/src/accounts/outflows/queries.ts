@@ -2,10 +2,11 @@
 import { mapAsync, sumBy } from 'es-toolkit';
 import { sql } from 'kysely';
 import { momentBefore } from '@jointly/domain';
-import { ifSet, money, type Instant } from '@jointly/kernel';
+import { idsOf, ifSet, money, type Instant } from '@jointly/kernel';
 import { wholeAssociation } from '@jointly/projections';
-import type { Reader } from '../../reader';
+import { jsonList, unindexed, type Reader } from '../../reader';
 import { findClosing, sumCashBook } from '../cash-totals';
+import { allTime } from '../month-totals';
 import type { accounts } from '../projection';
 import { YearQueries } from '../years/queries';
 import type { CountedOutflow, Outflow } from './documents';
@@ -37,7 +38,12 @@ export async function readOutflows(reader: AccountReader, period: ReviewPeriod, 
   const { start, end } = boundsOf(period);
   const inPeriod = sql`(at >= ${start} AND at < ${end} OR datedAt >= ${start} AND datedAt < ${end})`;
   const found = await reader.find('outflows', {}, sql`AND ${inPeriod} ORDER BY minor DESC LIMIT ${most + 1}`);
-  const bookRows = await reader.from('entries').select('book').distinct().orderBy('book').execute();
+  const bookRows = await reader
+    .from('monthTotals', { month: allTime })
+    .select(sql<string | null>`book`.as('book'))
+    .distinct()
+    .orderBy('book')
+    .execute();
   const parts = await mapAsync(bookRows, ({ book }) => {
     const outflows = found.slice(0, most).filter((outflow) => outflow.book === book);
     return readBook(reader, book, outflows, period);
@@ -85,8 +91,8 @@ async function findUncovered(
   const payments = outflows.filter(({ isPayment }) => isPayment);
   const open = await reader
     .from('openChanges', { book })
-    .where('item', 'in', sql<string>`(SELECT value FROM json_each(${JSON.stringify(payments.map(({ id }) => id))}))`)
-    .where(sql<boolean>`"datedAt" < ${end}`)
+    .where('item', 'in', jsonList(idsOf(payments)))
+    .where(unindexed(sql`"datedAt" < ${end}`))
     .select(['item', sql<number>`sum(minor)`.as('minor')])
     .groupBy('item')
     .having(sql<boolean>`sum(minor) > 0`)

@@ -4,6 +4,7 @@ import { latest, type Instant } from '@jointly/kernel';
 import { withChange, type Change, type RecordedOfType } from '@jointly/projections';
 import { dataWithSealPlaces, documentsUnchanged, type FoldsInto } from '../../documents';
 import { localDay } from '../days';
+import { addToTotals } from '../month-totals';
 import type { AccountTables } from '../tables';
 import type { BookYears, Closing } from './documents';
 
@@ -35,7 +36,10 @@ function returnLatePostings(event: RecordedOfType<YearEvent, 'YearReopened'>, ta
     const entry = moveBack(row);
     tables.items.update(row.itemId, (item) => (item.datedAt === data.yearEndsAt ? moveBack(item) : item));
     if (tables.outflows.get(row.itemId)) tables.outflows.update(row.itemId, { datedAt: entry.datedAt });
-    return { ...entry, day: localDay(entry.datedAt, tables) };
+    const moved = { ...entry, day: localDay(entry.datedAt, tables) };
+    addToTotals(row, tables, -1);
+    addToTotals(moved, tables);
+    return moved;
   });
 }
 

@@ -2,7 +2,7 @@
 import { isChangeByDispute } from '@jointly/domain';
 import { ifSet, sumMinor } from '@jointly/kernel';
 import { sql } from 'kysely';
-import type { Reader } from '../../reader';
+import { unindexed, type Reader } from '../../reader';
 import type { accounts } from '../projection';
 import type { Cut } from './cuts';
 
@@ -16,7 +16,7 @@ export async function sumMediated(reader: Reader<typeof accounts>, book: string 
     .where(
       sql<boolean>`coalesce("belongsAt", "datedAt") < ${until} AND ("itemId" GLOB '*_loss' OR "itemId" GLOB '*_tax')`,
     )
-    .where('sequence', '<', sequence ?? Number.MAX_SAFE_INTEGER)
+    .where(unindexed(sql`sequence < ${sequence ?? Number.MAX_SAFE_INTEGER}`))
     .select(['itemId', 'minor'])
     .execute();
   const causeIds = losses.map(({ itemId }) => causeOf(itemId));

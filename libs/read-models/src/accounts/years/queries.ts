@@ -1,13 +1,14 @@
 import { associationBook, localTime, type Balances } from '@jointly/domain';
 import { groupBy, ifSet, instant, money, type Instant, type Money } from '@jointly/kernel';
-import { sql, type Expression, type SqlBool } from 'kysely';
+import { sql } from 'kysely';
 import { orderBy, sortBy, sum, sumBy } from 'es-toolkit';
-import { parseDocument } from '../../documents';
 import { mapPage, readPage, type Page, type PageRequest } from '../../paging';
 import type { AccountItemKind, ItemDocument, EntryRow } from '../documents';
 import type { accounts } from '../projection';
-import { allOf, type Reader, type Select } from '../../reader';
-import { isWithin, itemField, type InBook } from '../conditions';
+import type { Reader, Select } from '../../reader';
+import { isEntryWithin, isWithin, itemField, ownDate, type InBook } from '../conditions';
+import { readOpenItems, type OpenItemOptions } from '../open-in-past';
+import { sumAccounts, type AccountSum, type Counted } from '../sums';
 import { noYears } from './closings';
 import type { BookYears } from './documents';
 import type { Cut, YearCuts } from './cuts';
@@ -21,31 +22,25 @@ export interface Posting extends Pick<EntryRow, 'itemId' | 'at' | 'datedAt' | 'b
   readonly lines: readonly { readonly account: string; readonly amount: Money }[];
 }
 
-/** The date of a posting before it was moved out of a closed year. */
-const ownDate = sql<Instant>`coalesce("belongsAt", "datedAt")`;
-
 type Entries = Select<typeof accounts, 'entries'>;
 
-async function sumByAccount(entries: Entries): Promise<Balances> {
-  const found = await entries
-    .select(({ fn }) => ['account', fn.sum<number>('minor').as('minor')])
-    .groupBy('account')
-    .orderBy('account')
-    .execute();
-  return new Map(found.flatMap(({ account, minor }) => (minor === 0 ? [] : [[account, minor] as const])));
-}
+const toBalances = (sums: readonly AccountSum[]): Balances =>
+  new Map(sums.flatMap(({ account, minor }) => (minor === 0 ? [] : [[account, minor] as const])));
 
-async function sumWithFees(entries: Entries): Promise<Balances> {
-  // All names that begin with "action:", since ";" follows ":" in ASCII. SQLite uses the index for a range, and not for
-  // LIKE.
-  const actionPostings = entries.where('account', '>', 'action:').where('account', '<', 'action;').select('sequence');
-  const fees = await sumByAccount(entries.where('account', '=', 'reserve').where('sequence', 'in', actionPostings));
-  return new Map([...(await sumByAccount(entries)), ...feeLines(fees.get('reserve') ?? 0)]);
-}
+const withFees = (sums: readonly AccountSum[]): Balances =>
+  new Map([...toBalances(sums), ...feeLines(sumBy(sums, ({ fee }) => fee))]);
+
+const toCounted = ({ until, sequence }: Cut): Counted => ({
+  ownUntil: until,
+  ...(sequence !== null && { upTo: sequence - 1 }),
+});
 
 async function countPostings(entries: Entries): Promise<number> {
-  return (await entries.select(sql<number>`count(distinct sequence)`.as('n')).executeTakeFirstOrThrow()).n;
+  return (await entries.select(sql<number>`count(distinct +sequence)`.as('n')).executeTakeFirstOrThrow()).n;
 }
+
+/** The texts of instants all have one length, so this sorts right after the instant, even after the last one. */
+const momentAfter = (at: Instant) => `${at} ` as Instant;
 
 type Line = [account: string, minor: number];
 
@@ -54,18 +49,6 @@ function withFeeLines(lines: readonly Line[]): Line[] {
   const isOfAction = lines.some(([account]) => account.startsWith('action:'));
   const [, toReserve = 0] = lines.find(([account]) => account === 'reserve') ?? [];
   return orderBy([...lines, ...feeLines(isOfAction ? toReserve : 0)], [([, one]) => Math.sign(one)], ['desc']);
-}
-
-const otherSide = { ASSOCIATION: 'PARTY', PARTY: 'ASSOCIATION' } as const;
-
-/**
- * An item with the amount that was open at an earlier time. That is below zero between a backdated write-off and the day
- * on which the item was open again, and the other side is then entitled to it.
- */
-function withOpenAmount({ dueAt, ...row }: { document: string; open: number; dueAt: Instant | null }): ItemDocument {
-  const item = parseDocument<ItemDocument>(row);
-  const inFavourOf = row.open < 0 ? otherSide[item.inFavourOf] : item.inFavourOf;
-  return { ...item, dueAt, inFavourOf, open: money(Math.abs(row.open), item.open.currency) };
 }
 
 function sumDebts(open: readonly ItemDocument[]): Balances {
@@ -90,13 +73,13 @@ export class YearQueries {
 
   /** The earliest accounting date; null while the book is empty. */
   async firstDate(): Promise<Instant | null> {
-    const found = this.entries().select(sql<Instant | null>`min("datedAt")`.as('first'));
-    return (await found.executeTakeFirstOrThrow()).first;
+    const first = this.entries().select('datedAt').orderBy('day').orderBy('datedAt').limit(1);
+    return (await first.executeTakeFirst())?.datedAt ?? null;
   }
 
   /** The sums of the postings. */
-  posted(cut: Cut): Promise<Balances> {
-    return sumByAccount(this.entriesBefore(cut));
+  async posted(cut: Cut): Promise<Balances> {
+    return toBalances(await this.sums(toCounted(cut)));
   }
 
   /** The cash in the books at the end of the day of a count. The books of a closed year are those at its closing. */
@@ -107,36 +90,35 @@ export class YearQueries {
   }
 
   /** The sums of the postings, with the fees of joint actions as income. */
-  balances(cut: Cut): Promise<Balances> {
-    return sumWithFees(this.entriesBefore(cut));
+  async balances(cut: Cut): Promise<Balances> {
+    return withFees(await this.sums(toCounted(cut)));
   }
 
   /** The same of all that counts before a moment. Late postings count on their first open day. */
-  balancesCounting(until: Instant): Promise<Balances> {
-    return sumWithFees(this.datedBetween(null, until));
+  async balancesCounting(datedUntil: Instant): Promise<Balances> {
+    return withFees(await this.sums({ datedUntil }));
   }
 
   /** What each party owes at a cut, without deducting its credit. Nothing for a closing whose statement set them off. */
-  async debtsApart({ until, sequence }: Cut): Promise<Balances> {
-    if ((await this.years()).closings.some((one) => one.sequence === sequence && !one.isGross)) return new Map();
-    return sumDebts(
-      await this.openWhere(allOf([sql`${ownDate} < ${until}`, sequence !== null && sql`sequence < ${sequence}`])),
-    );
+  async debtsApart(cut: Cut): Promise<Balances> {
+    const { closings } = await this.years();
+    if (closings.some(({ sequence, isGross }) => sequence === cut.sequence && !isGross)) return new Map();
+    return sumDebts(await this.openWhere(toCounted(cut)));
   }
 
   /** What all parties owe by the entries of a period that has no start. */
   async totalDebts(period: InBook): Promise<number> {
-    return sum([...sumDebts(await this.openWhere(isWithin(period))).values()]);
+    return sum([...sumDebts(await this.openWhere(period)).values()]);
   }
 
   /** The items that are open by the entries with an earlier accounting date, the earliest due first. */
   openBefore(datedUntil: Instant, maxItems: number): Promise<ItemDocument[]> {
-    return this.openWhere(isWithin({ datedUntil }), maxItems);
+    return this.openWhere({ datedUntil }, { maxItems });
   }
 
   /** The items that were open at a time, with their due dates of that time. */
   openAt(asOf: Instant, maxItems: number): Promise<ItemDocument[]> {
-    return this.openWhere(sql`at <= ${asOf}`, maxItems, sql`past."dueAt"`);
+    return this.openWhere({ until: momentAfter(asOf) }, { maxItems, hasPastDueDates: true });
   }
 
   /** The sums of what is open now, by the side that is entitled, and by whether it counts from `laterFrom` on. */
@@ -173,7 +155,12 @@ export class YearQueries {
 
   /** The postings that count within a period, in the order in which they were recorded. */
   async journal(from: Instant | null, until: Instant | null, page: PageRequest): Promise<Page<Posting>> {
-    const postings = this.datedBetween(from, until)
+    const inPeriod = this.datedBetween(from, until);
+    // The first page begins at the period's first posting, and not at the founding.
+    const start = from && page.after === undefined ? inPeriod.select(sql<number>`min(+sequence)`.as('first')) : 0;
+    const postings = this.entries()
+      .where('sequence', '>=', start)
+      .where(isWithin(ifSet({ datedFrom: from, datedUntil: until })))
       .select(['sequence as since', 'itemId', 'at', 'datedAt', 'belongsAt', 'currency'])
       .select(sql<string>`json_group_array(json_array(account, minor))`.as('lines'))
       .groupBy('sequence');
@@ -209,31 +196,20 @@ export class YearQueries {
     return found.flatMap(({ kind, ...sums }) => (kind ? [{ kind, ...sums }] : []));
   }
 
-  /** @param maxItems -1 for all */
-  private async openWhere(isCounted: Expression<SqlBool>, maxItems = -1, dueAt = itemField<Instant | null>('dueAt')) {
-    // With max(), SQLite takes `dueAt` from the latest row.
-    const openAmounts = this.reader
-      .from('openChanges', { book: this.book })
-      .where(isCounted)
-      .groupBy('item')
-      .select(({ fn }) => ['item', 'dueAt', fn.sum<number>('minor').as('open'), fn.max('sequence').as('last')]);
-    const found = await this.reader
-      .fromResult(openAmounts.as('past'))
-      .innerJoin('items', (join) => join.on('items.key', '=', sql`${this.reader.key('')} || past.item`))
-      .where('past.open', '!=', 0)
-      .select(['items.document', 'past.open', dueAt.as('dueAt')])
-      .orderBy(dueAt)
-      .limit(maxItems)
-      .execute();
-    return found.map(withOpenAmount);
+  private sums(counted: Counted): Promise<AccountSum[]> {
+    return sumAccounts(this.reader, this.inThisBook(counted));
+  }
+
+  private openWhere(counted: Counted, options?: OpenItemOptions): Promise<ItemDocument[]> {
+    return readOpenItems(this.reader, this.inThisBook(counted), options);
+  }
+
+  private inThisBook(counted: Counted): Counted {
+    return { ...counted, ...ifSet({ book: this.book }) };
   }
 
   private datedBetween(datedFrom: Instant | null, datedUntil: Instant | null): Entries {
-    return this.entries().where(isWithin(ifSet({ datedFrom, datedUntil })));
-  }
-
-  private entriesBefore({ until, sequence }: Cut): Entries {
-    return this.entries(sequence).where(ownDate, '<', until);
+    return this.entries().where(isEntryWithin(ifSet({ datedFrom, datedUntil })));
   }
 
   private entries(beforeSequence: number | null = null) {

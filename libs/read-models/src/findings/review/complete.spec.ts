@@ -153,7 +153,7 @@ it.each([
   for (const birr of [20, 30, 10]) story.pay(member, 100 * birr, { reference: `TX-${birr}` });
   const period = { periodStartsAt: null, periodEndsAt: null };
   const found = await lookAt(story, ({ accounts }) =>
-    accounts.misdirectedPayments(period, async (all) => all.map((item) => ({ ...item, namedId: member })), most),
+    accounts.misdirectedPayments(period, async (payments) => new Map(payments.map(({ id }) => [id, member])), most),
   );
   expect(found).toMatchObject({ misdirected: { length: most }, areAllNamesChecked });
 });

@@ -1,0 +1,24 @@
+// Keeps the sum of each account's entries: for each month, and for all time. Balances are read from these.
+import type { EntryRow, MonthTotal } from './documents';
+import type { AccountTables } from './tables';
+
+/** Stands for the month in the total of all time. It sorts before every month. */
+export const allTime = '';
+
+/** Such as "2026-12". */
+export const monthOf = (day: string): string => day.slice(0, 7);
+
+/** @param sign -1 takes the entry out again, before it moves to another month */
+export function addToTotals(entry: EntryRow, { monthTotals }: AccountTables, sign: 1 | -1 = 1): void {
+  const { book, account, currency } = entry;
+  for (const month of [monthOf(entry.day), allTime]) {
+    const id = [book ?? '', account, currency, month];
+    const known: MonthTotal = monthTotals.get(id) ?? { book, account, currency, month, minor: 0, fee: 0, count: 0 };
+    monthTotals.put(id, {
+      ...known,
+      minor: known.minor + sign * entry.minor,
+      fee: known.fee + sign * entry.fee,
+      count: known.count + sign,
+    });
+  }
+}

@@ -1,0 +1,71 @@
+// Finds the items that were open at an earlier date or time, without reading those that had been settled before.
+import { sql } from 'kysely';
+import { money, type Instant } from '@jointly/kernel';
+import { parseDocument } from '../documents';
+import { allOf, unindexed, type Reader } from '../reader';
+import { isWithin, itemField } from './conditions';
+import type { ItemDocument } from './documents';
+import type { accounts } from './projection';
+import { isDatedInTime, type Counted } from './sums';
+
+export interface OpenItemOptions {
+  readonly maxItems?: number;
+  /** Whether the items have the due dates of that time, and not today's. */
+  readonly hasPastDueDates?: boolean;
+}
+
+const otherSide = { ASSOCIATION: 'PARTY', PARTY: 'ASSOCIATION' } as const;
+
+/**
+ * An item with the amount that was open at an earlier time. That is below zero between a backdated write-off and the day
+ * on which the item was open again, and the other side is then entitled to it.
+ */
+function withOpenAmount({ dueAt, ...row }: { document: string; open: number; dueAt: Instant | null }): ItemDocument {
+  const item = parseDocument<ItemDocument>(row);
+  const inFavourOf = row.open < 0 ? otherSide[item.inFavourOf] : item.inFavourOf;
+  return { ...item, dueAt, inFavourOf, open: money(Math.abs(row.open), item.open.currency) };
+}
+
+/** An item that was open then is still open, or has a change that does not count yet. */
+function selectCandidates(reader: Reader<typeof accounts>, counted: Counted) {
+  const { book = null, ownUntil, datedUntil = ownUntil, until, upTo } = counted;
+  const changes = reader.from('openChanges', { book }).select('item');
+  const lists = [
+    reader.from('items', { book, isOpen: 1 }).select(itemField('id').as('item')),
+    ...(datedUntil ? [changes.where('datedAt', '>=', datedUntil)] : []),
+    ...(until ? [changes.where('at', '>=', until)] : []),
+    ...(upTo === undefined ? [] : [changes.where('sequence', '>', upTo)]),
+  ];
+  return sql<string>`(${sql.join(
+    lists.map((list) => sql`SELECT item FROM ${list}`),
+    sql` UNION ALL `,
+  )})`;
+}
+
+/** The earliest due date comes first. @param counted a period without a start */
+export async function readOpenItems(
+  reader: Reader<typeof accounts>,
+  counted: Counted,
+  { maxItems = -1, hasPastDueDates }: OpenItemOptions = {},
+): Promise<ItemDocument[]> {
+  const { book = null } = counted;
+  const dueAt = hasPastDueDates ? sql<Instant | null>`past."dueAt"` : itemField<Instant | null>('dueAt');
+  const changes = reader
+    .from('openChanges', { book })
+    .where(unindexed(allOf([isWithin(counted), isDatedInTime(counted)])));
+  // With max(), SQLite takes `dueAt` from the latest row.
+  const openAmounts = changes
+    .where('item', 'in', selectCandidates(reader, counted))
+    .groupBy('item')
+    .select(({ fn }) => ['item', 'dueAt', fn.sum<number>('minor').as('open'), fn.max('sequence').as('last')]);
+  const found = await reader
+    .fromResult(openAmounts.as('past'))
+    .innerJoin('items', (join) => join.on('items.key', '=', sql`${reader.key('')} || past.item`))
+    .where('past.open', '!=', 0)
+    .select(['items.document', 'past.open', dueAt.as('dueAt')])
+    .orderBy(dueAt)
+    .orderBy('past.item')
+    .limit(maxItems)
+    .execute();
+  return found.map(withOpenAmount);
+}
