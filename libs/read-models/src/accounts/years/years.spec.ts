@@ -77,6 +77,13 @@ describe('A payment of December that is confirmed after the year was closed', ()
     expect(await stateOf(story, itemId)).toEqual({ datedAt: startOf(2027), belongsAt: paidAt, owed: 9_500_00 });
   });
 
+  it('counts from its own date in a cut that knows all postings', async () => {
+    const { story } = paidLate();
+    const bankBefore = (until: Instant) =>
+      read(story, async (accounts) => (await accounts.yearsOfBook().posted({ until, sequence: null })).get('bank'));
+    expect([await bankBefore(paidAt), await bankBefore(later(paidAt, 1))]).toEqual([undefined, 500_00]);
+  });
+
   it('is dated in December once the year is reopened, and appears in the second closing statement only', async () => {
     const { story, itemId } = paidLate();
     expect([change(story, 'reopen', 2026), change(story, 'close', 2026)]).toEqual([true, true]);
