@@ -30,6 +30,8 @@ export interface Column<Row> {
    * an empty box on a `PrintSheet`.
    */
   readonly place?: 'key' | 'full' | 'brief' | 'wide-only' | 'end' | 'sign';
+  /** Its values say what they are, so a phone shows them without the label. That keeps a long table small. */
+  readonly isSelfExplanatory?: boolean;
 }
 
 /** The names of the fields of a row that have this type. */

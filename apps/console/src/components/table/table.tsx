@@ -168,7 +168,7 @@ function Cell<Row>({
   isFirst: boolean;
   children: ComponentChildren;
 }) {
-  const { place, isFigure, label } = column;
+  const { place, isFigure, label, isSelfExplanatory } = column;
   return isFirst ? (
     <th scope="row" class="lead">
       {children}
@@ -176,7 +176,7 @@ function Cell<Row>({
   ) : (
     <td
       class={classes((isFigure || place === 'end') && 'num', place)}
-      data-label={place === 'end' || (place === 'key' && !isFigure) ? undefined : label}
+      data-label={isSelfExplanatory || place === 'end' || (place === 'key' && !isFigure) ? undefined : label}
     >
       {children}
     </td>
