@@ -1,7 +1,16 @@
 // Finds out which commands a person may send now.
 import { compact, mapAsync } from 'es-toolkit';
 import { systemOnly } from '@jointly/domain';
-import { futureStates, type AnyCommandDefinition, type FutureState, type Instant, type Refusal } from '@jointly/kernel';
+import {
+  futureStates,
+  oncePerState,
+  type AnyAggregate,
+  type AnyCommandDefinition,
+  type FutureState,
+  type Instant,
+  type Refusal,
+  type StreamId,
+} from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { isOffered } from '../../core/commands/register-commands';
 import { fieldName } from '../../core/graphql/types/field-name';
@@ -18,6 +27,11 @@ export interface ViewerAction {
 
 /** The number of coming deadlines that are checked. Later ones do not matter today. */
 const deadlinesChecked = 3;
+
+/** A deadline can work out the price of every member, and a page asks for the same joint action several times. */
+const statesAtDeadlines = oncePerState((state: object, aggregate: AnyAggregate, stream: StreamId) => [
+  ...futureStates(aggregate, stream, state, deadlinesChecked),
+]);
 
 /** A command, with the inputs that are tried for it: one for each part of the joint action that it can name. */
 interface Candidate {
@@ -51,7 +65,7 @@ export async function actionsOn(
   const { definition } = candidates[0]!;
   const now = models.clock.now();
   const { stream, state } = await models.load(definition.stream(draftCommand(definition, ids, viewer, now)));
-  const atDeadlines = [...futureStates(aggregate, stream, state, deadlinesChecked)];
+  const atDeadlines = statesAtDeadlines(state as object, aggregate, stream);
   const actions = await mapAsync(candidates, (one) =>
     checkCandidate(one, { due: now, state }, atDeadlines, viewer, models),
   );
