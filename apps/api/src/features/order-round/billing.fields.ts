@@ -2,7 +2,7 @@
 import { uniq } from 'es-toolkit';
 import { Type } from '@sinclair/typebox';
 import {
-  agreedInvoice,
+  agreedAmount,
   BillRound,
   billsIn,
   borneIn,
@@ -56,7 +56,7 @@ const billingFigures = oncePerState((round: Round, articles: Articles) => {
     : { borne: round.billing!.borne.minor, supplierTotal: round.billing!.supplierTotal.minor };
   const amounts = {
     ...totals,
-    agreed: netAmountOf(agreedInvoice(round, articles)),
+    agreed: agreedAmount(round, articles),
     invoiced: netAmountOf(invoice),
     supplierFreight: invoice.freight,
   };

@@ -46,7 +46,7 @@ import { articlesIn, deliverableIn } from '../extras/articles';
 import { articleLimits, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import {
-  agreedInvoice,
+  agreedAmount,
   awaitsInvoice,
   grossAmountOf,
   invoicedIn,
@@ -270,7 +270,7 @@ export const RecordRoundInvoice = roundCommand<Lookups, typeof invoice>({
       lines: [...after.lines],
       freight: amount(after.freight),
       ...(after.freeLines && { freeLines: [...after.freeLines] }),
-      agreed: amount(netAmountOf(agreedInvoice(round, articles))),
+      agreed: amount(agreedAmount(round, articles)),
       ...(!hasPlainInvoice(next) && { excess: amount(excessIn(next, articles)) }),
       ...(more !== 0 && { agreementId, beyondOrder: amount(more) }),
       grounds: approvalGrounds(next, articles, {

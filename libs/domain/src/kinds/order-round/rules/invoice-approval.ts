@@ -1,13 +1,13 @@
 // When the papers of a round ask for more than was agreed, and need a second person.
 import { clamp, sumBy } from 'es-toolkit';
-import { Decimal, indexBy, type PersonId } from '@jointly/kernel';
+import { Decimal, indexBy, oncePerState, type PersonId } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { ApprovalGround, InvoicedLine } from '../events/billing';
 import { minorAt } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import type { Round } from '../state';
 import {
-  agreedInvoice,
+  agreedAmount,
   agreedLine,
   awaitedInvoice,
   invoicedIn,
@@ -24,14 +24,14 @@ import {
  * By how much the papers and the goods that are not invoiced yet exceed the agreed amount. A discount that the
  * association keeps does not make up for what members are charged.
  */
-export function excessIn(round: Round, articles: Articles): number {
+export const excessIn = oncePerState((round: Round, articles: Articles): number => {
   const all = together(invoicedIn(round), { ...awaitedInvoice(round, articles), freight: 0 });
   const kept = sumBy(all.freeLines!, ({ amount, borneBy }) => (borneBy === 'ASSOCIATION' ? amount.minor : 0));
-  return netAmountOf(all) - Math.min(0, kept) - netAmountOf(agreedInvoice(round, articles));
-}
+  return netAmountOf(all) - Math.min(0, kept) - agreedAmount(round, articles);
+});
 
 export const exceedsAgreed = (round: Round, articles: Articles, tolerance: string): boolean =>
-  new Decimal(tolerance).times(netAmountOf(agreedInvoice(round, articles))).lt(excessIn(round, articles));
+  new Decimal(tolerance).times(agreedAmount(round, articles)).lt(excessIn(round, articles));
 
 /** Whether the round has at most one invoice, which is its supplier's and has no free lines. */
 export function hasPlainInvoice(round: Round): boolean {

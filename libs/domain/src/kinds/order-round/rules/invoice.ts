@@ -117,6 +117,11 @@ const amountsOf = ({ lines, freight, freeLines = [] }: Invoiced, freightTaxRate 
 
 export const netAmountOf = (invoice: Invoiced): number => sumMinor(amountsOf(invoice));
 
+/** What all invoices together should ask for, without tax. */
+export const agreedAmount = oncePerState((round: Round, articles: Articles): number =>
+  netAmountOf(agreedInvoice(round, articles)),
+);
+
 export const grossAmountOf = ({ terms }: Round, invoice: Invoiced): number =>
   sumWithTax(amountsOf(invoice, terms.freightTaxRate));
 
