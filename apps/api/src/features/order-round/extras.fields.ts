@@ -8,6 +8,7 @@ import {
   receivedOf,
   roundIdOf,
   takenInAll,
+  type Article,
   type Round,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -76,11 +77,8 @@ export const earlierExtras = defineField(orderRoundShape, 'earlierExtras', {
   },
 });
 
-const takenWithDeposit = ({ round, articles }: LoadedRound) =>
-  [...takenInAll(round).keys()].flatMap((code) => {
-    const article = articles.get(round.extras?.get(code)?.basedOn ?? code);
-    return article?.deposit ? article : [];
-  });
+const listTakenArticles = ({ round, articles }: LoadedRound): Article[] =>
+  [...takenInAll(round).keys()].flatMap((code) => articles.get(round.extras?.get(code)?.basedOn ?? code) ?? []);
 
 export const formerDepositArticles = defineField(orderRoundShape, 'formerDepositArticles', {
   description:
@@ -90,7 +88,9 @@ export const formerDepositArticles = defineField(orderRoundShape, 'formerDeposit
   waitsFor: [],
   async answer(viewer, { id }, models) {
     const { round, articles } = await loadRound(id, models);
-    const taken = (await loadEarlierRounds(round, viewer, models)).flatMap(takenWithDeposit);
-    return uniqBy(taken, ({ code }) => code).filter(({ code }) => !articles.has(code));
+    const isFormer = ({ code, deposit }: Article) => deposit !== undefined && !articles.has(code);
+    // Adding up what members took is slow, and most rounds have no such article.
+    const earlier = (await loadEarlierRounds(round, viewer, models)).filter((other) => other.articles.some(isFormer));
+    return uniqBy(earlier.flatMap(listTakenArticles).filter(isFormer), ({ code }) => code);
   },
 });
