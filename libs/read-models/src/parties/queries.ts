@@ -1,7 +1,7 @@
 import { sortBy } from 'es-toolkit';
 import type { PersonId } from '@jointly/kernel';
 import { sql } from 'kysely';
-import type { Page, PageRequest } from '../paging';
+import { wholeList, type Page, type PageRequest } from '../paging';
 import type { Reader, Columns } from '../reader';
 import { parseShared } from '../documents';
 import type { ClusterDocument, FirmReportDocument, TrainingDocument } from './cluster-documents';
@@ -50,7 +50,9 @@ export class DirectoryQueries {
     only: { readonly clusterId?: string; readonly membership?: EnterpriseDocument['membership'] } = {},
   ): Promise<Page<EnterpriseDocument>> {
     const { clusterId: cluster, membership } = only;
-    return this.page('enterprises', page, { cluster, membership, isListed: 1 });
+    const read = () => this.page('enterprises', page, { cluster, membership, isListed: 1 });
+    // Each page in the order of names needs the whole list, which can be too long for the answers that a file keeps.
+    return page === wholeList ? this.reader.cached(['enterprises', cluster, membership], read) : read();
   }
 
   /** The enterprises with these ids, in no particular order. Used to load at once what many entries refer to. */
