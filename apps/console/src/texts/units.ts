@@ -1,4 +1,5 @@
 // Units are words that people typed. The common ones have a plural in the language files.
+import { memoize, once } from 'es-toolkit';
 import { languageTags, textsOf, translatorFor, type NameIn } from '@jointly/languages';
 
 type Inflect = (count: number) => string;
@@ -16,14 +17,18 @@ function getUnits(language: string): Map<string, Inflect> {
   );
 }
 
-let unitsByLanguage: ReadonlyMap<string, ReadonlyMap<string, Inflect>> | undefined;
+const unitsByLanguage = once(() => new Map(languageTags().map((tag) => [tag, getUnits(tag)])));
+
+/** The units of all languages. A word that several of them have belongs to the reader's, or else to the first. */
+const unitsFor = memoize((locale: string): ReadonlyMap<string, Inflect> => {
+  const languages = [unitsByLanguage().get(translatorFor(locale).language), ...unitsByLanguage().values()];
+  return new Map(languages.toReversed().flatMap((units) => [...(units ?? [])]));
+});
 
 /** The form of a known word that goes with this number, in the language and the letter case in which it was typed. */
 function inflect(count: number, word: string, locale: string): string | undefined {
-  unitsByLanguage ??= new Map(languageTags().map((tag) => [tag, getUnits(tag)]));
-  const languages = [unitsByLanguage.get(translatorFor(locale).language), ...unitsByLanguage.values()];
   const known = word.toLowerCase();
-  const form = languages.find((units) => units?.has(known))?.get(known)?.(count);
+  const form = unitsFor(locale).get(known)?.(count);
   if (!form || word === known) return form;
   return word === word.toUpperCase() ? form.toUpperCase() : word.charAt(0) + form.slice(1);
 }
@@ -41,7 +46,7 @@ export const knownUnitFor = (count: number, unit: string, locale: string): strin
 /** The form of a unit that goes with this number. The plural of an unknown word is not guessed: "40 × lectern". */
 export function unitFor(count: number, unit: string, locale: string): string {
   if (/\p{N}/u.test(unit.charAt(0))) return unit;
-  const isUnknown = singularNoun.test(unit) && !inflect(count, unit, locale);
+  const isUnknown = singularNoun.test(unit) && !unitsFor(locale).has(unit.toLowerCase());
   if (isUnknown) return count === 1 ? unit : `× ${unit}`;
   return knownUnitFor(count, unit, locale);
 }
