@@ -135,7 +135,10 @@ function Sheet({
         rows={articles}
         pageSize={Infinity}
         isBare
-        columns={{ article: articleColumn(visit), members: { label: t('round.toCollect'), cell: list, place: 'full' } }}
+        columns={{
+          article: articleColumn(visit),
+          members: { label: t('round.toCollect'), cell: list, place: 'full', isSelfExplanatory: true },
+        }}
       />
     </PrintSheet>
   );

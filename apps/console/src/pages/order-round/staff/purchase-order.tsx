@@ -23,6 +23,9 @@ const sellerDocument = graphql(`
   }
 `);
 
+/** A message is sent as a link, and a link can't hold a long order. */
+const mostLinesInMessage = 300;
+
 function orderAsText(
   visit: MemberVisit,
   { reference, order, deliveryAt }: StaffRound,
@@ -31,10 +34,12 @@ function orderAsText(
 ) {
   const { t, format } = visit;
   const subject = t('round.purchaseOrder.subject', { reference, association: nameOfBook(visit) });
-  const rows = lines.map(
-    ({ article: { code, name, unit }, quantity, unitPrice }) =>
-      `${code} ${name}: ${format.quantity({ value: quantity, unit })} @ ${format.exact(priced(unitPrice))}`,
-  );
+  const writeLine = ({ article: { code, name, unit }, quantity, unitPrice }: OrderLine) =>
+    `${code} ${name}: ${format.quantity({ value: quantity, unit })} @ ${format.exact(priced(unitPrice))}`;
+  const rows =
+    lines.length > mostLinesInMessage
+      ? [t('round.purchaseOrder.linesInFile', { count: lines.length })]
+      : lines.map(writeLine);
   const sums = describeSums({ t, format }, order!, ['deposits', 'freight', 'tax', 'total']).map((sum) =>
     sum.join(': '),
   );
@@ -68,7 +73,7 @@ export const purchaseOrderPage: RoundPage = async (visit, round) => {
     round,
     {
       title,
-      note: t('round.purchaseOrder.about'),
+      note: t(lines.length > mostLinesInMessage ? 'round.purchaseOrder.aboutLong' : 'round.purchaseOrder.about'),
       actions: <Send to={contact} {...orderAsText(visit, round, lines, place)} />,
     },
     <>
@@ -94,9 +99,9 @@ export const purchaseOrderPage: RoundPage = async (visit, round) => {
           fileCells={{ unit: (one) => one.article.unit, number: (one) => Number(one.quantity) }}
           columns={{
             article: articleColumn(visit),
-            code: { label: t('round.code'), value: (one) => one.article.code, place: 'brief' },
-            quantity: quantityColumn(t('common.quantity'), 'quantity'),
-            cases: {
+            code: { label: t('round.code'), value: (one) => one.article.code, place: 'brief', isSelfExplanatory: true },
+            quantity: { ...quantityColumn(t('common.quantity'), 'quantity'), isSelfExplanatory: true },
+            cases: lines.some(({ article }) => comesInCases(article)) && {
               label: t('round.cases.title'),
               value: (one) => (comesInCases(one.article) ? Number(one.cases) : null),
               place: 'brief',
