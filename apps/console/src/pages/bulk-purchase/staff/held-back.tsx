@@ -1,11 +1,16 @@
 import Decimal from 'decimal.js';
+import { oncePerState } from '@jointly/kernel';
 import { Notice } from '../../../components';
 import { useVisit } from '../../../visit';
 import type { StaffPurchase, OfPurchase } from './data';
 
+const pricesByMember = oncePerState(
+  ({ orderPrices }: StaffPurchase) => new Map(orderPrices?.map((price) => [price.enterprise?.id, price])),
+);
+
 /** The price to which a member has to agree, so that its order counts as soon as the threshold is reached. */
-export const priceToAgree = ({ orderPrices }: StaffPurchase, enterpriseId: string | undefined) =>
-  orderPrices?.find(({ enterprise }) => enterprise?.id === enterpriseId);
+export const priceToAgree = (purchase: StaffPurchase, enterpriseId: string | undefined) =>
+  pricesByMember(purchase).get(enterpriseId);
 
 /** That price as it is printed for a member without a phone: with two decimals, rounded up. */
 export function priceToSign(purchase: StaffPurchase, enterpriseId: string | undefined) {
