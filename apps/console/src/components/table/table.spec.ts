@@ -44,6 +44,15 @@ describe('A table', () => {
     for (const text of ['101–120 of 120', 'Owes (KES)', '7,152.00']) expect(html).toContain(text);
   });
 
+  it('repeats a column’s label in its cells, unless the column explains itself', () => {
+    const name = { label: 'Name', value: ({ name }: Member) => name };
+    const code = { label: 'Code', value: ({ id }: Member) => id };
+    expect(shown('', { columns: { name, code } }).html).toContain('data-label="Code"');
+    expect(shown('', { columns: { name, code: { ...code, isSelfExplanatory: true } } }).html).not.toContain(
+      'data-label',
+    );
+  });
+
   it('finds a name whatever the case and the accents', () => {
     expect(shown('q=ambar+CAFE').names).toEqual(['Café Ámbar']);
   });
