@@ -1,8 +1,8 @@
 // Computes what is shown of a basket from the state of its round.
-import { mapValues, sumBy } from 'es-toolkit';
+import { mapValues, once, sumBy } from 'es-toolkit';
 import {
   allottedTo,
-  basketValue,
+  basketLimit,
   isInOrder,
   limitWithTax,
   listPriceOf,
@@ -87,32 +87,47 @@ export function provenSavingOn(
 
 type Priced = ReturnType<typeof wantedLines | typeof orderedLines>[number];
 
-function contentWith({ round, articles }: LoadedRound, wanted: readonly BasketLine[], priced: readonly Priced[]) {
+/** Each figure is computed when it is read, since a list of all baskets asks for few of them. */
+function contentWith({ round, articles }: LoadedRound, wanted: readonly BasketLine[], priceLines: () => Priced[]) {
   const { currency } = round;
-  const lines = priced.map((line) => ({
-    ...line,
-    amount: money(minorAt(line.unitPrice, line.taken ?? line.quantity), currency),
-  }));
-  const goods = sumAmounts(lines);
-  const charged = lines.map((line) => ({ ...line, quantity: line.taken ?? line.quantity }));
+  const lines = once(() =>
+    priceLines().map((line) => ({
+      ...line,
+      amount: money(minorAt(line.unitPrice, line.taken ?? line.quantity), currency),
+    })),
+  );
+  const charged = () => lines().map((line) => ({ ...line, quantity: line.taken ?? line.quantity }));
   return {
-    lines,
-    ...asMoney({ goods, limit: basketValue(round, articles, wanted).limit }, currency),
-    limitWithTax: limitWithTax(round, articles, wanted),
-    savingOnGoods: savingOn(charged, currency),
-    provenSavingOnGoods: provenSavingOn(charged, round),
+    get lines() {
+      return lines();
+    },
+    get goods() {
+      return money(sumAmounts(lines()), currency);
+    },
+    get limit() {
+      return money(basketLimit(round, articles, wanted), currency);
+    },
+    get limitWithTax() {
+      return limitWithTax(round, articles, wanted);
+    },
+    get savingOnGoods() {
+      return savingOn(charged(), currency);
+    },
+    get provenSavingOnGoods() {
+      return provenSavingOn(charged(), round);
+    },
   };
 }
 
 /** The lines and sums of a basket before the order. */
 export const draftBasket = (loaded: LoadedRound, lines: readonly BasketLine[]) =>
-  contentWith(loaded, lines, wantedLines(loaded, lines));
+  contentWith(loaded, lines, () => wantedLines(loaded, lines));
 
 /** Makes the function that gives the lines and sums of any basket of the round. */
 export function basketContents(loaded: LoadedRound) {
   const priceOf = membersPrices(loaded.round);
   return (basket: Basket | undefined) =>
     basket && loaded.round.order && (loaded.round.handOuts.has(basket.enterpriseId) || isInOrder(basket))
-      ? contentWith(loaded, basket.lines, orderedLines(loaded, basket, priceOf))
+      ? contentWith(loaded, basket.lines, () => orderedLines(loaded, basket, priceOf))
       : draftBasket(loaded, basket?.lines ?? []);
 }

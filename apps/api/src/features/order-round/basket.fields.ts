@@ -36,12 +36,12 @@ async function shownBaskets(loaded: LoadedRound, members: readonly EnterpriseId[
   return mapAsync(members, async (enterpriseId) => {
     const [basket, seesAccount] = [round.baskets.get(enterpriseId), viewer.seesMembers || own.includes(enterpriseId)];
     const [content, bill] = [contentOf(basket), seesAccount && round.bills.get(enterpriseId)];
-    const ahead = seesAccount ? await paidAhead(enterpriseId, content.limitWithTax) : nothingAhead;
-    return {
+    const ahead = seesAccount ? await paidAhead(enterpriseId, content) : nothingAhead;
+    // Spreading the content would compute all its figures.
+    return Object.assign(content, {
       roundId: round.roundId,
       enterpriseId,
       status: basketStatus(basket),
-      ...content,
       ...placeOf(enterpriseId),
       priceChanges: await loadLineChanges(loaded, basket, models),
       paperWaits: withPaper.has(enterpriseId),
@@ -49,7 +49,7 @@ async function shownBaskets(loaded: LoadedRound, members: readonly EnterpriseId[
       number: (viewer.seesTotals && basket?.number) || null,
       leftOutReason: (seesAccount && answers.find((one) => one.enterpriseId === enterpriseId)?.leftOutReason) || null,
       bill: bill ? shownSums(bill.sums, round.currency) : null,
-    };
+    });
   });
 }
 
@@ -120,12 +120,11 @@ async function listMembers(
     isSeen(one.enterpriseId) &&
     (!args.status || basketStatus(one) === args.status) &&
     (!args.withHandOut || round.handOuts.has(one.enterpriseId));
-  const sorted = round.baskets
-    .filter(fits)
-    .sortBy((one) => one.enterpriseId)
-    .sortBy((one) => one.number || Infinity)
-    .sortBy((one) => (args.byPlace ? rankOfPlace(round, placeOf(one.enterpriseId)) : 0));
-  const members = [...sorted.keys()];
+  const members = sortBy([...round.baskets.values()].filter(fits), [
+    ({ enterpriseId }) => (args.byPlace ? rankOfPlace(round, placeOf(enterpriseId)) : 0),
+    ({ number }) => number || Infinity,
+    'enterpriseId',
+  ]).map(({ enterpriseId }) => enterpriseId);
   return args.orderBy
     ? connectionOf(await pageByName(members, args, models), ({ id }) => id)
     : pageOfAll(members, args);

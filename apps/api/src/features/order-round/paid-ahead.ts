@@ -46,7 +46,7 @@ function creditInUse(account: AccountState, member: EnterpriseId, rounds: readon
 export async function paidAheadIn(round: Round, models: ReadModels) {
   if (!round.terms.paidAhead || (round.status !== 'OPEN' && round.status !== 'CLOSED')) return () => nothingAhead;
   const earlier = await loadEarlierRounds(round, models);
-  return async (member: EnterpriseId, limit: Money) => {
+  return async (member: EnterpriseId, { limitWithTax: limit }: { readonly limitWithTax: Money }) => {
     const { state } = await models.load<AccountState>(accountStream(models.association, member, bookOf(round.roundId)));
     const action = actionOf(round.roundId);
     // Newer prices may have made the basket cheaper than its waiver.

@@ -130,7 +130,7 @@ const collects = ({ status, goods, paperWaits }: Answer): boolean =>
 export const placesPage: RoundPage = async (visit, round) => {
   if (round.places.length === 0) return overviewPage(visit, round);
   const goods = await loadGoodsByPlace(visit, round.id);
-  const answers = (await loadAnswers(visit, round.id, null, 'NAME')).filter(collects);
+  const answers = (await loadAnswers(visit, round, null, 'NAME')).filter(collects);
   const count = answers.filter(isAt(null)).length;
   return tabPage(
     visit,

@@ -1,9 +1,10 @@
 import { loadAll } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
 import type { MemberVisit } from '../../../visit';
+import type { StaffRound } from './query';
 
 const answersDocument = graphql(`
-  query RoundAnswers($id: ID!, $after: String, $status: BasketStatus, $orderBy: MemberOrder) {
+  query RoundAnswers($id: ID!, $after: String, $status: BasketStatus, $orderBy: MemberOrder, $isOrdered: Boolean!) {
     orderRound(id: $id) {
       baskets(first: 100, after: $after, status: $status, orderBy: $orderBy) {
         pageInfo {
@@ -34,7 +35,7 @@ const answersDocument = graphql(`
             amount
             currency
           }
-          limitWithTax {
+          limitWithTax @skip(if: $isOrdered) {
             amount
             currency
           }
@@ -53,7 +54,11 @@ const answersDocument = graphql(`
 /** The members that have answered, or those that have not. */
 export const loadAnswers = (
   { query }: MemberVisit,
-  id: string,
+  { id, orderedAt }: Pick<StaffRound, 'id' | 'orderedAt'>,
   status: 'NO_ANSWER' | null = null,
   orderBy: 'NAME' | null = null,
-) => loadAll(async (after) => (await query(answersDocument, { id, after, status, orderBy })).orderRound?.baskets);
+) =>
+  loadAll(
+    async (after) =>
+      (await query(answersDocument, { id, after, status, orderBy, isOrdered: orderedAt !== null })).orderRound?.baskets,
+  );

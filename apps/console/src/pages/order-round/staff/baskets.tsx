@@ -62,7 +62,7 @@ async function previewWithout(visit: MemberVisit, round: StaffRound, ticked: rea
 
 export const basketsPage: RoundPage = async (visit, round) => {
   const { t, form } = visit;
-  const rows = await loadAnswers(visit, round.id);
+  const rows = await loadAnswers(visit, round);
   const mayLeaveOut = round.phase === 'CLOSED' && maySend(round, 'changeRoundDeadline');
   const ticked = rows.filter(
     ({ enterprise, status }) => status === 'FILLED' && form?.getAll('without').includes(enterprise!.id),
@@ -123,7 +123,7 @@ export const basketsPage: RoundPage = async (visit, round) => {
 
 export const silentPage: RoundPage = async (visit, round) => {
   const { t, format, linkAs, address } = visit;
-  const rows = await loadAnswers(visit, round.id, 'NO_ANSWER');
+  const rows = await loadAnswers(visit, round, 'NO_ANSWER');
   const link = new URL(linkAs(undefined, 'rounds', round.id), address).href;
   const text = t('round.remind.text', { title: round.title, time: format.shortDayAndTime(round.closesAt), link });
   return tabPage(

@@ -40,7 +40,10 @@ const parts: Record<string, RoundPage> = {
   billing: billingPage,
 };
 
+/** These pages show no lines of the order. */
+const withoutLines = ['invoice', 'slips', 'move'];
+
 export const staffPage: Page = async (visit, id = '', part = '', ...rest) => {
-  const round = await loadRound(visit, id, null, part === 'invoice' || part === 'slips' ? 1 : null);
+  const round = await loadRound(visit, id, null, withoutLines.includes(part) ? 1 : null);
   return round && (Object.hasOwn(parts, part) ? parts[part]! : overviewPage)(visit, round, ...rest);
 };

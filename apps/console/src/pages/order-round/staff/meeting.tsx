@@ -188,7 +188,7 @@ export async function meetingPage(visit: MemberVisit, round: StaffRound): Promis
   const articles = (await query(document, { id: round.id, first: 1, chosen })).orderRound!.basketQuote.lines.map(
     ({ article }) => article,
   );
-  const unanswered = (await loadAnswers(visit, round.id, 'NO_ANSWER', 'NAME')).filter(({ paperWaits }) => !paperWaits);
+  const unanswered = (await loadAnswers(visit, round, 'NO_ANSWER', 'NAME')).filter(({ paperWaits }) => !paperWaits);
   const members = unanswered.map(({ enterprise }, row) => ({ id: enterprise!.id, name: format.name(enterprise), row }));
   const [grid, title] = [{ round, members, articles }, t('round.meeting.title')];
   if (address.searchParams.has('paper')) return subpage(visit, round, { title }, <ListToSign {...grid} />);

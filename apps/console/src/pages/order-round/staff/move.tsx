@@ -1,10 +1,31 @@
 // Moves a basket that was entered for the wrong member.
+import { loadAll } from '../../../api/all';
+import { graphql } from '../../../api/graphql';
 import { Card, Form, Input, SignedPaperInput } from '../../../components';
 import { membersByName } from '../../../parts/pickers/members-by-name';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
 import { subpage, type RoundPage } from './head';
-import { loadAnswers } from './answers.query';
+import type { loadAnswers } from './answers.query';
 import type { StaffProps, StaffRound } from './query';
+
+const buyersDocument = graphql(`
+  query BuyersOfRound($id: ID!, $after: String) {
+    orderRound(id: $id) {
+      baskets(first: 100, after: $after, status: FILLED) {
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          enterprise {
+            id
+            name
+          }
+        }
+      }
+    }
+  }
+`);
 
 export const mayMoveBaskets = (visit: MemberVisit, { phase }: StaffRound): boolean =>
   keepsBooks(visit) && phase !== 'CANCELLED' && phase !== 'FAILED';
@@ -24,9 +45,11 @@ export function MoveBasket({ round, answer: { enterprise, status } }: StaffProps
 }
 
 export const movePage: RoundPage = async (visit, round, fromEnterpriseId = '') => {
-  const { t, format, linkTo } = visit;
+  const { t, format, linkTo, query } = visit;
   if (!mayMoveBaskets(visit, round)) return undefined;
-  const buyers = (await loadAnswers(visit, round.id)).filter(({ status }) => status === 'FILLED');
+  const buyers = await loadAll(
+    async (after) => (await query(buyersDocument, { id: round.id, after })).orderRound?.baskets,
+  );
   const wrong = buyers.find(({ enterprise }) => enterprise?.id === fromEnterpriseId)?.enterprise;
   if (!wrong) return undefined;
   const excluded = new Set(buyers.map(({ enterprise }) => enterprise?.id));

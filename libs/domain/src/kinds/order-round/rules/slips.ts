@@ -16,6 +16,7 @@ export const acceptedIn = (basket: Basket | undefined): Map<string, string> =>
 export function unsignedBy(round: Round, member: EnterpriseId): (article: string, quantity: string) => Decimal {
   const accepted = acceptedIn(round.baskets.get(member));
   return (article, quantity) => {
+    if (quantity === accepted.get(article)) return new Decimal(0);
     const { quantity: handedOut = '0', unsigned = '0' } = round.handOuts.get(member)?.get(article) ?? {};
     const agreed = Decimal.max(accepted.get(article) ?? 0, new Decimal(handedOut).minus(unsigned));
     return Decimal.max(0, new Decimal(quantity).minus(agreed));
