@@ -1,3 +1,5 @@
+import { range } from 'es-toolkit';
+import { Temporal } from 'temporal-polyfill';
 import { instant } from '@jointly/kernel';
 import { easyRules } from '../../../testing';
 import { quotaParts, slotText } from './local-time';
@@ -114,3 +116,19 @@ describe('slotText', () => {
     );
   });
 });
+
+// In Santiago and Havana the clocks change at midnight, and on Lord Howe Island by half an hour.
+it.each(['Europe/Berlin', 'America/Santiago', 'America/Havana', 'Australia/Lord_Howe'])(
+  'Each opening of a year in %s begins and ends at its local times',
+  (timeZone) => {
+    const first = Temporal.PlainDate.from('2026-01-01');
+    const at = (day: number, time: string, disambiguation: 'compatible' | 'later' = 'compatible') =>
+      instant(
+        first.add({ days: day }).toPlainDateTime(time).toZonedDateTime(timeZone, { disambiguation }).epochMilliseconds,
+      );
+    const year = { start: at(0, '00:00'), end: at(365, '00:00') };
+    expect([...openings(open(timeZone, ...everyDay('00:30', '23:30')), year)]).toEqual(
+      range(365).map((day) => ({ start: at(day, '00:30'), end: at(day, '23:30', 'later') })),
+    );
+  },
+);

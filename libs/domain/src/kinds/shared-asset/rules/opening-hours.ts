@@ -1,7 +1,7 @@
 // When an asset is open, by its opening hours and its time zone.
 import { Temporal } from 'temporal-polyfill';
 import { sortBy } from 'es-toolkit';
-import { earliest, latest } from '@jointly/kernel';
+import { earliest, groupBy, instant, latest } from '@jointly/kernel';
 import { localTime } from '../../../parts/time-zone';
 import { instantOf, weekdayOf } from './local-time';
 import type { Opening, Slot } from '../events/schemas';
@@ -35,20 +35,37 @@ export function* openings({ rules, timeZone }: OpenAt, within: Slot): Generator<
   if (open) yield open;
 }
 
-function* dailyOpenings(hours: readonly Opening[], timeZone: string, { start, end }: Slot): Generator<Slot> {
-  const lastDate = localTime(end, timeZone).toPlainDate();
-  let date = localTime(start, timeZone).toPlainDate();
-  for (; Temporal.PlainDate.compare(date, lastDate) <= 0; date = date.add({ days: 1 })) {
-    const weekday = weekdayOf(date);
-    const ofWeekday = hours.filter((opening) => opening.weekday === weekday);
-    const today = sortBy(ofWeekday, ['start']);
-    for (const opening of today) {
-      const window = openingOnDate(date, opening, timeZone);
-      const inside = { start: latest(start, window.start), end: earliest(end, window.end) };
+function* dailyOpenings(hours: readonly Opening[], timeZone: string, within: Slot): Generator<Slot> {
+  const hoursByWeekday = groupBy(sortBy(hours, ['start']), ({ weekday }) => weekday);
+  for (const { date, startsAt, isRegular } of localDays(within, timeZone))
+    for (const opening of hoursByWeekday.get(weekdayOf(date)) ?? []) {
+      const window = isRegular ? openingAfter(startsAt, opening) : openingOnDate(date, opening, timeZone);
+      const inside = { start: latest(within.start, window.start), end: earliest(within.end, window.end) };
       if (inside.start < inside.end) yield inside;
     }
+}
+
+/** The days that a time touches. A regular day has 24 hours, so the clocks don't change on it. */
+function* localDays({ start, end }: Slot, timeZone: string) {
+  const startOf = (day: Temporal.PlainDate) => day.toZonedDateTime(timeZone).epochMilliseconds;
+  const last = Date.parse(end);
+  let date = localTime(start, timeZone).toPlainDate();
+  for (let startsAt = startOf(date); startsAt <= last;) {
+    const next = date.add({ days: 1 });
+    const endsAt = startOf(next);
+    yield { date, startsAt, isRegular: endsAt - startsAt === millisecondsAt('24:00') };
+    date = next;
+    startsAt = endsAt;
   }
 }
+
+const millisecondsAt = (time: string): number => (Number(time.slice(0, 2)) * 60 + Number(time.slice(3))) * 60_000;
+
+/** Counting from midnight is much quicker than asking the time zone, and a statement has the openings of a year. */
+const openingAfter = (midnight: number, { start, end }: Opening): Slot => ({
+  start: instant(midnight + millisecondsAt(start)),
+  end: instant(midnight + millisecondsAt(end)),
+});
 
 /**
  * A local time that does not exist when clocks go forward becomes the next existing one. If a local time exists twice
