@@ -1,6 +1,6 @@
 import { Decimal } from 'decimal.js';
 import { escapeRegExp } from 'es-toolkit';
-import { currencyDigits, isCurrency, withUnit } from '@jointly/kernel';
+import { currencyDigits, getOrAdd, isCurrency, withUnit } from '@jointly/kernel';
 import type { Refusal, Translate } from '@jointly/languages';
 import { intendedValue, writtenFigure } from '@jointly/tables';
 import type { Expected, Unclear } from '@jointly/console-contract';
@@ -26,6 +26,9 @@ const figureWithUnit = /^(-?\d+(?:\.\d+)?) (\D+)$/;
 
 /** Puts names, figures and dates into words. Decimal text of the API is never converted to a floating-point number. */
 export class Formatter extends DateFormatter {
+  /** A sheet has thousands of quantities, but few different ones. */
+  private readonly writtenQuantities = new Map<string, string>();
+
   constructor(
     private readonly t: Translate,
     timeZone: string,
@@ -92,7 +95,8 @@ export class Formatter extends DateFormatter {
 
   /** "120 bags", "10 × 500 g" */
   quantity({ value, unit }: Quantity, options?: Intl.NumberFormatOptions): string {
-    return withUnit(this.number(value, options), unitFor(Number(value), unit, this.language));
+    const write = () => withUnit(this.number(value, options), unitFor(Number(value), unit, this.language));
+    return options ? write() : getOrAdd(this.writtenQuantities, `${value} ${unit}`, write);
   }
 
   /** The sentence of a refusal, with its amounts, quantities and moments as people write them. */
