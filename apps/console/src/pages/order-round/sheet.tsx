@@ -94,8 +94,10 @@ async function loadArticles(visit: MemberVisit, round: SheetRound) {
       };
     }),
   );
-  shares.sort((one, other) => format.compare(one.article.name, other.article.name));
-  return [...groupBy(shares, ({ article }) => article.code).values()];
+  const { compare } = format;
+  return [...groupBy(shares, ({ article }) => article.code).values()].sort(([first], [second]) =>
+    compare(first?.article.name ?? '', second?.article.name ?? ''),
+  );
 }
 
 /** The shares of one article. */
