@@ -8,7 +8,7 @@ function listUnlinked(year: number): string[] {
   return [
     ...['xlsx', 'csv', 'hledger'].map((format) => `/village/money/journal?${period}&download=${format}`),
     ...['xlsx', 'csv'].map((format) => `/village/audit/history?from=${year}-01-01&to=${year}-12-31&download=${format}`),
-    ...['presser', 'transfer', '200'].map((words) => `/village/search?q=${words}`),
+    ...['presser', 'transfer', '200'].map((words) => `/village/search?text=${words}`),
   ];
 }
 
@@ -18,7 +18,7 @@ export const isDownload = (address: string): boolean => /[?&.]download=|\/export
 export const kindOf = (address: string): string =>
   address
     .replace(/\/[^/?]*(_|%)[^/?]*|\/\d+(?=\/|\?|$)/g, '/…')
-    .replace(/([?&][^=&]+)=[^&]*/g, (whole, name: string) => (/download|show|tab|view|\bq$/.test(name) ? whole : name))
+    .replace(/([?&][^=&]+)=[^&]*/g, (whole, name: string) => (/download|show|tab|view|text/.test(name) ? whole : name))
     .replace(/^\/village/, '') || '/';
 
 /** Rounds and purchases have other pages in each stage, so more than one is opened. The newest are listed first. */
