@@ -1,5 +1,5 @@
 import type { Tie } from '@jointly/read-models';
-import { buildGraph, countLinked, countLinkedWithoutFirst, countPairs } from './tie-graph';
+import { TieGraph } from './tie-graph';
 
 const tie = (actionId: string, ...parties: string[]): Tie => ({
   actionId,
@@ -7,20 +7,35 @@ const tie = (actionId: string, ...parties: string[]): Tie => ({
   isHire: false,
   recordedAt: '2026' as never,
 });
-const members = new Set(['a', 'b', 'c', 'd', 'e', 'f']);
+const members = ['a', 'b', 'c', 'd', 'e', 'f'];
 
 describe('The graph of members that acted together', () => {
-  const graph = buildGraph(members, [tie('seed', 'a', 'b', 'c'), tie('fair', 'c', 'd'), tie('mill', 'e', 'former')]);
+  const graph = new TieGraph(members, [tie('seed', 'a', 'b', 'c'), tie('fair', 'c', 'd'), tie('mill', 'e', 'former')]);
 
   it('counts members that are linked directly or through others', () => {
-    expect(countLinked(graph, members)).toBe(4);
+    expect(graph.countLinked()).toBe(4);
     // Three pairs bought seed, and one went to the fair.
-    expect(countPairs(graph, members)).toBe(4);
-    expect(countPairs(buildGraph(members, [tie('seed', 'a', 'b'), tie('fair', 'a', 'b')]), members)).toBe(1);
+    expect(graph.countPairs()).toBe(4);
+    expect(new TieGraph(members, [tie('seed', 'a', 'b'), tie('fair', 'a', 'b')]).countPairs()).toBe(1);
+  });
+
+  it('joins two groups by a later joint action, and by all ties of one joint action', () => {
+    const apart = [tie('seed', 'a', 'b'), tie('fair', 'c', 'd')];
+    expect(new TieGraph(members, apart).countLinked()).toBe(2);
+    expect(new TieGraph(members, [...apart, tie('mill', 'b'), tie('mill', 'd')]).countLinked()).toBe(4);
+  });
+
+  it('links nobody through an enterprise that is left out', () => {
+    expect(graph.countLinked(['a', 'b', 'd'])).toBe(2);
+    expect(graph.countActions(['a', 'b', 'd'])).toBe(2);
   });
 
   it('counts the linked members again without the most active one', () => {
-    expect(countLinkedWithoutFirst(graph, members)).toBe(2);
-    expect(countLinkedWithoutFirst(buildGraph(members, []), members)).toBe(0);
+    expect(graph.countLinkedWithoutFirst()).toBe(2);
+    expect(new TieGraph(members).countLinkedWithoutFirst()).toBe(0);
+  });
+
+  it('lists the places of the members in each joint action', () => {
+    expect(graph.actions().map(({ places }) => places)).toEqual([[0, 1, 2], [2, 3], [4]]);
   });
 });

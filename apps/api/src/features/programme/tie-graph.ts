@@ -1,46 +1,79 @@
-// The graph of members and of the joint actions in which they acted together.
-import { sumBy } from 'es-toolkit';
-import { UndirectedGraph } from 'graphology';
-import { connectedComponents } from 'graphology-components';
+// Who acted together with whom. A set of members is a number with one bit for each of them, at the member's place.
+import { maxBy, sumBy } from 'es-toolkit';
 import type { Tie } from '@jointly/read-models';
 
-/** Each edge leads from a member to a joint action. Others than these members are left out. */
-export function buildGraph(members: ReadonlySet<string>, ties: readonly Tie[]): UndirectedGraph {
-  const graph = new UndirectedGraph();
-  for (const { actionId, parties } of ties)
-    for (const party of parties) if (members.has(party)) graph.mergeEdge(party, actionId);
-  return graph;
-}
+type MemberSet = bigint;
 
-/** How many members are linked: those in the largest group that acted together, directly or through others. */
-export function countLinked(graph: UndirectedGraph, members: ReadonlySet<string>): number {
-  const groups = connectedComponents(graph).map((group) => group.filter((one) => members.has(one)).length);
-  const largest = Math.max(0, ...groups);
-  // A member alone is linked to nobody.
+const countMembers = (set: MemberSet): number => set.toString(2).replaceAll('0', '').length;
+
+/** The largest group of members that are in the same set, or linked through others. A member alone is linked to nobody. */
+function countLinked(sets: Iterable<MemberSet>, among: MemberSet): number {
+  let groups: MemberSet[] = [];
+  for (const whole of sets) {
+    const set = whole & among;
+    if (set === 0n) continue;
+    const merged = groups.reduce((union, group) => (group & set ? union | group : union), set);
+    groups = [...groups.filter((group) => !(group & set)), merged];
+  }
+  const largest = Math.max(0, ...groups.map(countMembers));
   return largest > 1 ? largest : 0;
 }
 
-/** How many members would be linked without the one that took part in most joint actions. */
-export function countLinkedWithoutFirst(graph: UndirectedGraph, members: ReadonlySet<string>): number {
-  const [mostActive] = graph
-    .filterNodes((one) => members.has(one))
-    .sort((one, other) => graph.degree(other) - graph.degree(one));
-  const others = graph.copy();
-  if (mostActive) others.dropNode(mostActive);
-  return countLinked(others, members);
-}
+/** The joint actions with their members. Other parties are left out. */
+export class TieGraph {
+  private readonly bits: ReadonlyMap<string, MemberSet>;
+  private readonly byAction = new Map<string, MemberSet>();
+  /** The parties in the order of their first tie. */
+  private readonly tied = new Set<string>();
 
-/** How many pairs of members acted together. A set of members is a number with one bit for each of them. */
-export function countPairs(graph: UndirectedGraph, members: ReadonlySet<string>): number {
-  const present = graph.filterNodes((one) => members.has(one));
-  const membersOf = new Map<string, bigint>();
-  for (const [place, member] of present.entries())
-    for (const action of graph.neighbors(member))
-      membersOf.set(action, (membersOf.get(action) ?? 0n) | (1n << BigInt(place)));
-  const countOthers = (member: string): number => {
-    const together = graph.neighbors(member).reduce((all, action) => all | membersOf.get(action)!, 0n);
-    return together.toString(2).replaceAll('0', '').length - 1;
-  };
-  // Each pair is counted for both of its members.
-  return sumBy(present, countOthers) / 2;
+  constructor(members: readonly string[], ties: readonly Tie[] = []) {
+    this.bits = new Map(members.map((member, place) => [member, 1n << BigInt(place)]));
+    this.add(ties);
+  }
+
+  add(ties: readonly Tie[]): void {
+    for (const { actionId, parties } of ties) {
+      const set = this.setOf(parties);
+      if (set !== 0n) this.byAction.set(actionId, set | (this.byAction.get(actionId) ?? 0n));
+      for (const party of parties) this.tied.add(party);
+    }
+  }
+
+  /** The joint actions in the order of their first tie, each with the places of its members. */
+  actions(): { actionId: string; places: number[] }[] {
+    return [...this.byAction].map(([actionId, set]) => ({
+      actionId,
+      places: [...set.toString(2)].toReversed().flatMap((digit, place) => (digit === '1' ? place : [])),
+    }));
+  }
+
+  /** The joint actions in which one of these members took part. */
+  countActions(among: readonly string[]): number {
+    const wanted = this.setOf(among);
+    return [...this.byAction.values()].filter((set) => set & wanted).length;
+  }
+
+  /** How many members are linked: those in the largest group that acted together, directly or through others. */
+  countLinked(among: readonly string[] = [...this.bits.keys()]): number {
+    return countLinked(this.byAction.values(), this.setOf(among));
+  }
+
+  /** How many members would be linked without the one that took part in most joint actions. */
+  countLinkedWithoutFirst(): number {
+    const mostActive = maxBy([...this.tied], (member) => this.countActions([member]));
+    return this.countLinked([...this.bits.keys()].filter((member) => member !== mostActive));
+  }
+
+  /** How many pairs of members acted together. */
+  countPairs(): number {
+    const sets = [...this.byAction.values()];
+    const countOthers = (bit: MemberSet): number =>
+      countMembers(sets.reduce((together, set) => (set & bit ? together | set : together), bit)) - 1;
+    // Each pair is counted for both of its members.
+    return sumBy([...this.bits.values()], countOthers) / 2;
+  }
+
+  private setOf(members: readonly string[]): MemberSet {
+    return members.reduce((set, member) => set | (this.bits.get(member) ?? 0n), 0n);
+  }
 }

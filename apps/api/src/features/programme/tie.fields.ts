@@ -12,6 +12,7 @@ import {
   history,
   wholeList,
   type EnterpriseDocument,
+  type Tie,
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { sortBy } from 'es-toolkit';
@@ -19,7 +20,7 @@ import { defineField } from '../../core/fields/define-field';
 import { withoutAgents } from './agents';
 import { partnerShape, findPartners } from './partners';
 import { nullIfHidden, SomePeriodArgs } from './period.args';
-import { buildGraph, countLinked, countLinkedWithoutFirst, countPairs } from './tie-graph';
+import { TieGraph } from './tie-graph';
 
 const count = Type.Integer();
 
@@ -61,29 +62,25 @@ export const ties = defineField(clusterShape, 'ties', {
     const ids = idsOf(entries);
     const seesNames = viewer.seesMembers || (viewer.rules.networkNames === 'AGENTS_TOO' && viewer.holds('CDA'));
     const enterpriseIds = seesNames ? ids : shuffled(ids);
-    const members = new Set<string>(enterpriseIds);
     const all = (await models.ties.all()).filter(
       ({ recordedAt }) => (!start || recordedAt >= start) && (!end || recordedAt < end),
     );
-    const graph = buildGraph(members, all);
-    const pairs = (members.size * (members.size - 1)) / 2;
-    // The nodes of the graph are members and joint actions.
-    const actions = graph.filterNodes((node) => !members.has(node));
+    const graph = new TieGraph(enterpriseIds, all);
+    const pairs = (ids.length * (ids.length - 1)) / 2;
+    const actions = graph.actions();
     return {
-      members: members.size,
-      linked: countLinked(graph, members),
-      density: String(Number((countPairs(graph, members) / (pairs || 1)).toFixed(6))),
-      withoutAgent: countLinked(buildGraph(members, await withoutAgents(all, models)), members),
-      withoutFirst: countLinkedWithoutFirst(graph, members),
+      members: ids.length,
+      linked: graph.countLinked(),
+      density: String(Number((graph.countPairs() / (pairs || 1)).toFixed(6))),
+      withoutAgent: new TieGraph(enterpriseIds, await withoutAgents(all, models)).countLinked(),
+      withoutFirst: graph.countLinkedWithoutFirst(),
       enterpriseIds: seesNames ? enterpriseIds : [],
-      partners: await findPartners(id, actions, models),
-      actions: actions.map((actionId) => ({
-        actionId,
-        places: graph
-          .neighbors(actionId)
-          .map((one) => enterpriseIds.indexOf(one as EnterpriseId))
-          .sort((one, other) => one - other),
-      })),
+      partners: await findPartners(
+        id,
+        actions.map(({ actionId }) => actionId),
+        models,
+      ),
+      actions,
     };
   },
 });
@@ -97,20 +94,27 @@ const shuffled = (ids: readonly EnterpriseId[]): EnterpriseId[] => {
 const wasMember = ({ memberships }: EnterpriseDocument, at: Instant): boolean =>
   memberships.some(({ start, end }) => start <= at && (end === null || at < end));
 
-/** For each moment: the members of a cluster, those that were linked, and their joint actions without an agent. */
+/**
+ * For each moment: the members of a cluster, those that were linked, and their joint actions without an agent.
+ * @param moments in order
+ */
 export async function membersOverTime(clusterId: string, moments: readonly Instant[], models: ReadModels) {
   const { entries } = await models.directory.enterprises(wholeList, { clusterId });
   const all = await models.ties.all();
   const ids = new Set<string>(idsOf(entries));
   const ofCluster = all.filter(({ parties }) => parties.some((one) => ids.has(one)));
   const unaided = await withoutAgents(ofCluster, models);
-  return moments.map((at) => {
-    const members = new Set<string>(idsOf(entries.filter((one) => wasMember(one, at))));
-    const earlierTies = all.filter(({ recordedAt }) => recordedAt <= at);
-    const unaidedSoFar = unaided.filter(
-      ({ recordedAt, parties }) => recordedAt <= at && parties.some((one) => members.has(one)),
-    );
-    const withoutAgent = new Set(unaidedSoFar.map(({ actionId }) => actionId)).size;
-    return { members: members.size, linked: countLinked(buildGraph(members, earlierTies), members), withoutAgent };
+  const graph = new TieGraph([...ids]);
+  const unaidedGraph = new TieGraph([...ids]);
+  return moments.map((at, index) => {
+    const isNew = ({ recordedAt }: Tie) => recordedAt > (moments[index - 1] ?? '') && recordedAt <= at;
+    graph.add(ofCluster.filter(isNew));
+    unaidedGraph.add(unaided.filter(isNew));
+    const members = idsOf(entries.filter((enterprise) => wasMember(enterprise, at)));
+    return {
+      members: members.length,
+      linked: graph.countLinked(members),
+      withoutAgent: unaidedGraph.countActions(members),
+    };
   });
 }
