@@ -31,4 +31,5 @@ export type { ResultLine } from './results/line';
 export * from './results/lines';
 export * from './results/row-shape';
 export * from './results/rows';
+export { addUpLists } from './results/sums';
 export { standingKey } from './results/standing-facts';

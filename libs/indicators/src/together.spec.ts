@@ -3,7 +3,7 @@ import type { Decimal } from '@jointly/kernel';
 import { participation } from './participation/participation';
 import type { ResultLine } from './results/line';
 import { day, firm, fold, owes, purchase, shows } from './testing/facts';
-import { targetsByObligations, targetsByResults } from './together';
+import { targetsByObligations, targetsByResults, targetsByResultsBefore } from './together';
 
 const asText = (figures: Record<string, Decimal | null>) => mapValues(figures, (figure) => figure?.toFixed() ?? null);
 
@@ -28,7 +28,19 @@ describe('The figures of several joint actions together', () => {
       line('chala', { deeds: 1, softSaved: 50_000, due: 1 }),
       line(null, { borneByAssociation: 3_000 }),
     ];
-    expect(asText(targetsByResults(lines, 'ETB'))).toEqual({ TAKING_PART: '2', SAVED: '70', KEPT: '50' });
+    expect(asText(targetsByResults([lines], 'ETB'))).toEqual({ TAKING_PART: '2', SAVED: '70', KEPT: '50' });
+  });
+
+  test('are the same in several lists as in one, and at each moment as for the lines before it', () => {
+    const lines = ['abebe', 'chala', 'abebe', 'bekele'].map((member, index) => ({
+      ...line(member, { deeds: 1, costAlone: 100 * index, due: 1, kept: index % 2 }),
+      at: day(7 - 2 * index),
+    }));
+    const ends = [day(1), day(3), day(4), day(7)];
+    expect(targetsByResults([lines.slice(0, 2), lines.slice(2)], 'ETB')).toEqual(targetsByResults([lines], 'ETB'));
+    expect(targetsByResultsBefore(ends, lines, 'ETB')).toEqual(
+      ends.map((end) => targetsByResults([lines.filter(({ at }) => at < end)], 'ETB')),
+    );
   });
 
   test('have no share of kept commitments before one is due', () => {

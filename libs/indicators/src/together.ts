@@ -1,9 +1,11 @@
 // The figures of some joint actions, such as those of one cluster, in the form of a plan's targets.
-import { Decimal, moneyToDecimal, type Currency } from '@jointly/kernel';
+import { Decimal, moneyToDecimal, type Currency, type Instant } from '@jointly/kernel';
 import type { Ratio } from './figure';
 import type { Participation } from './participation/participation';
 import type { ResultLine } from './results/line';
-import { addUpResults } from './results/rows';
+import type { ResultRow } from './results/row-shape';
+import { linesByEnd } from './results/rows';
+import { addUpLists, ResultSums } from './results/sums';
 
 const inPercent = ({ k, n }: Ratio): Decimal | null =>
   n === 0 ? null : new Decimal(k).times(100).div(n).toDecimalPlaces(1);
@@ -15,8 +17,19 @@ export const targetsByObligations = ({ members, actions, obligations }: Particip
   KEPT: inPercent(obligations),
 });
 
+const targetsOf = ({ participants, saved, kept }: ResultRow) => ({
+  TAKING_PART: new Decimal(participants.k),
+  SAVED: moneyToDecimal(saved),
+  KEPT: inPercent(kept),
+});
+
 /** A member takes part by doing something, and only what is met on time counts as kept. */
-export function targetsByResults(lines: readonly ResultLine[], currency: Currency) {
-  const { participants, saved, kept } = addUpResults(lines, currency);
-  return { TAKING_PART: new Decimal(participants.k), SAVED: moneyToDecimal(saved), KEPT: inPercent(kept) };
+export const targetsByResults = (linesByAction: readonly (readonly ResultLine[])[], currency: Currency) =>
+  targetsOf(addUpLists(linesByAction, currency));
+
+/** The same for the lines before each of these moments, which must be in order. */
+export function targetsByResultsBefore(ends: readonly Instant[], lines: readonly ResultLine[], currency: Currency) {
+  const byEnd = linesByEnd(lines, ends);
+  const sums = new ResultSums();
+  return ends.map((end) => targetsOf(sums.add(byEnd.get(end) ?? []).row(currency)));
 }

@@ -97,7 +97,10 @@ export function addDischarge(
 }
 
 /** The parts whose outcome is known and counts. Of an excused obligation, only what was kept in full counts. */
-export const observedParts = ({ discharges, aside }: Obligation, asOf: Instant): Discharge[] =>
+export const observedParts = (
+  { discharges, aside }: Pick<Obligation, 'discharges' | 'aside'>,
+  asOf: Instant,
+): Discharge[] =>
   discharges.filter(
     ({ outcome, observedAt }) => outcome !== neutral && observedAt <= asOf && (!aside || outcome === '1'),
   );

@@ -1,6 +1,6 @@
 // A member's record as people read it: what it kept, what was late or broken, and what would raise its reliability.
 import { Type, type Static } from '@sinclair/typebox';
-import { orderBy } from 'es-toolkit';
+import { once, orderBy } from 'es-toolkit';
 import {
   countDaysLate,
   described,
@@ -111,25 +111,40 @@ export function keptByKind(counted: readonly Counted[]): MemberRecord['byKind'] 
   return kinds.map((kind) => ({ kind, kept: keptOf(ofKind.get(kind) ?? []) })).filter(({ kept }) => kept.n > 0);
 }
 
-export function recordOf(obligations: Obligations, asOf: Instant, rules: ReliabilityRules): MemberRecord {
-  const latestFirst = orderBy(Object.entries(obligations), [([, one]) => Date.parse(one.dueAt)], ['desc']);
-  const all = withoutUnearned(
-    latestFirst.map(([, one]) => one),
+/** The commitments with a result, the latest first. */
+function listEntries(obligations: Obligations, asOf: Instant): RecordEntry[] {
+  const latestFirst = orderBy(Object.entries(obligations), [([, { dueAt }]) => dueAt], ['desc']);
+  const earned = withoutUnearned(
+    latestFirst.map(([, obligation]) => obligation),
     asOf,
   );
-  const entries = all.flatMap((obligation, index) => {
+  return earned.flatMap((obligation, index) => {
     const result = resultOf(obligation, asOf);
     return result ? [entryOf(latestFirst[index]![0], obligation, result, asOf)] : [];
   });
-  const results = countedResults(all, asOf);
-  const lastBroken = results.findIndex(({ result }) => result !== 'KEPT');
+}
+
+/** A list of members asks only for the counts, so the rest is computed when it is read. */
+export function recordOf(obligations: Obligations, asOf: Instant, rules: ReliabilityRules): MemberRecord {
+  const results = countedResults(withoutUnearned(Object.values(obligations), asOf), asOf);
+  const entries = once(() => listEntries(obligations, asOf));
   return {
     kept: keptOf(results),
-    keptInARow: lastBroken < 0 ? results.length : lastBroken,
-    byKind: keptByKind(results),
-    entries: entries.slice(0, mostEntries),
-    notKept: entries.filter(({ result }) => result !== 'KEPT' && result !== 'EXCUSED').slice(0, mostEntries),
-    // It costs more than all the rest, and a list of members doesn't ask for it.
+    get keptInARow() {
+      const lastBroken = orderBy(results, ['dueAt'], ['desc']).findIndex(({ result }) => result !== 'KEPT');
+      return lastBroken < 0 ? results.length : lastBroken;
+    },
+    get byKind() {
+      return keptByKind(results);
+    },
+    get entries() {
+      return entries().slice(0, mostEntries);
+    },
+    get notKept() {
+      return entries()
+        .filter(({ result }) => result !== 'KEPT' && result !== 'EXCUSED')
+        .slice(0, mostEntries);
+    },
     get outlook() {
       return outlookOf(Object.values(obligations), asOf, rules);
     },

@@ -1,6 +1,6 @@
 // The formula of reliability. It counts months, since nobody can multiply them as they can bills and purchases.
 import { sortBy, sum } from 'es-toolkit';
-import { days, groupBy, type Instant } from '@jointly/kernel';
+import { days, type Instant } from '@jointly/kernel';
 import { hasWeight, observedParts, type Obligation } from './obligations';
 import { isMissedPayment, withoutUnearned } from './unearned';
 
@@ -40,7 +40,15 @@ export const monthNumber = (at: Instant): number => Number(at.slice(0, 4)) * 12 
 export const startOfMonth = (month: number): number => Date.UTC(Math.floor(month / 12), month % 12);
 
 /** The second-largest withstands many tiny amounts and one huge one. Undefined for fewer than two. */
-export const secondLargest = (amounts: readonly number[]): number | undefined => amounts.toSorted((a, b) => b - a)[1];
+export function secondLargest(amounts: readonly number[]): number | undefined {
+  let largest = -Infinity;
+  let second = -Infinity;
+  for (const amount of amounts) {
+    second = Math.max(second, Math.min(largest, amount));
+    largest = Math.max(largest, amount);
+  }
+  return amounts.length < 2 ? undefined : second;
+}
 
 function partsOf(obligation: Obligation, asOf: Instant): Month[] {
   return observedParts(obligation, asOf).map((part) => {
@@ -49,6 +57,18 @@ function partsOf(obligation: Obligation, asOf: Instant): Month[] {
     const kept = value * Number(part.outcome);
     return { month: monthNumber(obligation.dueAt), value, kept, missed, unpaid: part.unpaid ? missed : 0 };
   });
+}
+
+function addParts(part: Month, total: Month | undefined): Month {
+  if (!total) return part;
+  const { month, value, kept, missed, unpaid } = total;
+  return {
+    month,
+    value: value + part.value,
+    kept: kept + part.kept,
+    missed: missed + part.missed,
+    unpaid: unpaid + part.unpaid,
+  };
 }
 
 /** What the formula works with. */
@@ -63,13 +83,12 @@ export function observe(obligations: readonly Obligation[], asOf: Instant): Obse
   const partsOfEach = withoutUnearned(obligations, asOf)
     .filter(hasWeight)
     .map((obligation) => partsOf(obligation, asOf));
-  const parts = partsOfEach.flat().filter(({ month, value }) => value > 0 && month <= monthNumber(asOf));
-  const months = [...groupBy(parts, ({ month }) => String(month)).values()].map((ofMonth) => {
-    const total = (name: keyof Month): number => sum(ofMonth.map((part) => part[name]));
-    const { month } = ofMonth[0]!;
-    return { month, value: total('value'), kept: total('kept'), missed: total('missed'), unpaid: total('unpaid') };
-  });
-  return { months: sortBy(months, ['month']), n: partsOfEach.filter(({ length }) => length > 0).length };
+  const lastMonth = monthNumber(asOf);
+  const byMonth = new Map<number, Month>();
+  for (const parts of partsOfEach)
+    for (const part of parts)
+      if (part.value > 0 && part.month <= lastMonth) byMonth.set(part.month, addParts(part, byMonth.get(part.month)));
+  return { months: sortBy([...byMonth.values()], ['month']), n: partsOfEach.filter(({ length }) => length > 0).length };
 }
 
 /** R: what the enterprise usually owed before this month. Undefined if it owed nothing for two years. */
@@ -83,10 +102,11 @@ export function usualAmount(earlier: readonly Month[], month: number): number | 
  * @param now in milliseconds since 1970
  */
 export function evidenceOf(months: readonly Month[], now: number, halfLifeDays: number): Evidence {
+  let unpaidSoFar = 0;
   const weighed = months.map(({ month, value, kept, missed, unpaid }, index) => {
-    const earlier = months.slice(0, index);
-    const usual = usualAmount(earlier, month) ?? value;
-    const arrears = sum(earlier.map((one) => one.unpaid));
+    const usual = usualAmount(months.slice(Math.max(0, index - monthsLookedBack), index), month) ?? value;
+    const arrears = unpaidSoFar;
+    unpaidSoFar += unpaid;
     const decay = 2 ** (-(now - startOfMonth(month)) / days(halfLifeDays));
     const counted = Math.min(missed, heaviestMiss * usual);
     // What is missed beyond the limit does not dilute what was late. Otherwise missing more would raise the figure.

@@ -134,6 +134,10 @@ export function reliabilityOf(
   };
 }
 
+/** `expected` of the same figure, for lists of all members. */
+export const expectedOf = (obligations: Obligations, asOf: Instant, rules: ReliabilityRules): string | null =>
+  publishedFigure(observe(Object.values(obligations), asOf), Date.parse(asOf), rules);
+
 /**
  * E, or null while too little was observed.
  * @param now in milliseconds since 1970

@@ -1,5 +1,6 @@
 // Says in one word what came of an obligation, as people count it: "kept 11 of 12".
 import type { Static } from '@sinclair/typebox';
+import { compact } from 'es-toolkit';
 import { enumSchema, type Instant } from '@jointly/kernel';
 import { ratio, type Ratio } from '../figure';
 import { isUnpaid, observedParts, type Obligation } from './obligations';
@@ -16,9 +17,9 @@ export type Result = Static<typeof resultSchema>;
 
 /** Undefined while it is open, if it was cancelled without the member's fault, and for dues that are not overdue. */
 export function resultOf(obligation: Obligation, asOf: Instant): Result | undefined {
-  const { of, aside, unpaid } = obligation;
+  const { of, aside, unpaid, discharges } = obligation;
   // The excuse is ignored here, since only an obligation with a broken part is shown as EXCUSED.
-  const parts = observedParts({ ...obligation, aside: false }, asOf);
+  const parts = observedParts({ discharges }, asOf);
   const broken = parts.filter(({ outcome }) => outcome !== '1');
   const isLeftUnpaid = isUnpaid(obligation, asOf);
   if (!isLeftUnpaid && broken.length === 0) return parts.length > 0 && unpaid === 0 ? 'KEPT' : undefined;
@@ -35,11 +36,14 @@ export interface Counted {
   readonly result: Result;
 }
 
+/** Undefined if it counts neither way. */
+export function countedResultOf(obligation: Obligation, asOf: Instant): Counted | undefined {
+  const result = obligation.of !== 'OTHER_DEBT' && resultOf(obligation, asOf);
+  return result && result !== 'EXCUSED' ? { kind: obligation.of, dueAt: obligation.dueAt, result } : undefined;
+}
+
 export const countedResults = (obligations: readonly Obligation[], asOf: Instant): Counted[] =>
-  obligations.flatMap((one) => {
-    const result = one.of !== 'OTHER_DEBT' && resultOf(one, asOf);
-    return result && result !== 'EXCUSED' ? { kind: one.of, dueAt: one.dueAt, result } : [];
-  });
+  compact(obligations.map((obligation) => countedResultOf(obligation, asOf)));
 
 export const keptOf = (counted: readonly Counted[]): Ratio =>
   ratio(counted.filter(({ result }) => result === 'KEPT').length, counted.length);

@@ -34,8 +34,9 @@ export function withoutUnearned(obligations: readonly Obligation[], asOf: Instan
   const unpaidBills = new Set(obligations.filter((one) => one.action.part && isNotPaid(one)).map(billKey));
   return obligations.map((one) => {
     if (one.unbilled && !one.billed) return { ...one, discharges: one.discharges.filter(({ paidAt }) => !paidAt) };
+    if (one.of === 'PAYMENT') return one;
     const earned = unpaidBills.has(billKey(one)) ? 0 : billedShare(one);
-    if (one.of === 'PAYMENT' || earned === 1) return one;
+    if (earned === 1) return one;
     return { ...one, discharges: one.discharges.flatMap((part) => withEarnedShare(part, earned)) };
   });
 }

@@ -2,7 +2,7 @@
 import { sortBy, sumBy } from 'es-toolkit';
 import { earliest, groupBy, latest, type Instant, type ResultFact } from '@jointly/kernel';
 import type { ReliabilityState } from '../reliability/reliability';
-import { countedResults } from '../reliability/results';
+import { countedResultOf } from '../reliability/results';
 import { withoutUnearned } from '../reliability/unearned';
 import type { ResultLine } from './line';
 import { savingLines } from './saving-lines';
@@ -18,14 +18,21 @@ export const resultsFormulaVersion = 3;
  * @param facts in the order of their recording
  * @param now the time at which obligations are judged
  */
-export function resultLines(facts: readonly ResultFact[], obligations: ReliabilityState, now: Instant): ResultLine[] {
+export const resultLines = (
+  facts: readonly ResultFact[],
+  obligations: ReliabilityState,
+  now: Instant,
+): ResultLine[] => [...linesOfFacts(facts), ...commitmentLines(obligations, now)];
+
+/** The lines that don't change as time passes. */
+export function linesOfFacts(facts: readonly ResultFact[]): ResultLine[] {
   const ofActions = [...groupBy(facts, ({ action }) => action.id).values()].flatMap((recorded) => {
     const standing = new StandingFacts(recorded);
     return [deedLines, contributionLines, savingLines, accountLines, burdenLines].flatMap((linesOf) =>
       linesOf(standing),
     );
   });
-  return [...ofActions.filter(saysSomething), ...commitmentLines(obligations, now)];
+  return ofActions.filter(saysSomething);
 }
 
 const saysSomething = ({ amounts }: ResultLine): boolean => Object.values(amounts).some((amount) => amount !== 0);
@@ -94,14 +101,19 @@ function burdenLines(facts: StandingFacts): ResultLine[] {
 }
 
 /** A commitment counts on its due date. One that was met ahead of a due date in the future counts now. */
-function commitmentLines(state: ReliabilityState, now: Instant): ResultLine[] {
-  const obligations = Object.values(state).flatMap((ofMember) => Object.values(ofMember));
-  return withoutUnearned(obligations, now).flatMap((obligation) =>
-    countedResults([obligation], now).map(({ dueAt, result }) => ({
-      action: obligation.action,
-      enterprise: obligation.enterprise,
-      at: earliest(dueAt, now),
-      amounts: { due: 1, kept: result === 'KEPT' ? 1 : 0 },
-    })),
-  );
+export function commitmentLines(state: ReliabilityState, now: Instant): ResultLine[] {
+  const lines: ResultLine[] = [];
+  for (const obligations of Object.values(state))
+    for (const obligation of withoutUnearned(Object.values(obligations), now)) {
+      const counted = countedResultOf(obligation, now);
+      if (!counted) continue;
+      const amounts = { due: 1, kept: counted.result === 'KEPT' ? 1 : 0 };
+      lines.push({
+        action: obligation.action,
+        enterprise: obligation.enterprise,
+        at: earliest(counted.dueAt, now),
+        amounts,
+      });
+    }
+  return lines;
 }

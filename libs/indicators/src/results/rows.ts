@@ -1,20 +1,11 @@
 // Adds lines up: in all, and by month, kind, joint action or member.
 import { camelCase, orderBy, uniq } from 'es-toolkit';
-import {
-  addTo,
-  groupBy,
-  money,
-  type ActionRef,
-  type Currency,
-  type EnterpriseId,
-  type Instant,
-  type Money,
-} from '@jointly/kernel';
-import { ratio } from '../figure';
+import { addTo, groupBy, money, type ActionRef, type Currency, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { Period } from '../participation/membership';
 import type { SavingChange } from '../savings/period-savings';
-import type { ResultAmounts, ResultLine } from './line';
+import type { ResultLine } from './line';
 import { jointActionKindSchema, type JointActionKind, type ResultRow } from './row-shape';
+import { ResultSums } from './sums';
 
 const kinds = Object.keys(jointActionKindSchema.words) as JointActionKind[];
 
@@ -25,40 +16,18 @@ export const kindOfAction = ({ kind }: Pick<ActionRef, 'kind'>): JointActionKind
 const kindsByCategory = new Map(kinds.map((kind) => [camelCase(kind), kind]));
 
 export const participantsOf = (lines: readonly ResultLine[]): Set<EnterpriseId> =>
-  new Set(lines.flatMap(({ enterprise, amounts }) => (enterprise && amounts.deeds ? enterprise : [])));
-
-function addUpAmounts(lines: readonly ResultLine[]): (name: keyof ResultAmounts) => number {
-  const sums = new Map<string, number>();
-  for (const { amounts } of lines) for (const [name, amount] of Object.entries(amounts)) addTo(sums, name, amount);
-  return (name) => sums.get(name) ?? 0;
-}
-
-const aboutAll = { startsAt: null, endsAt: null, kind: null, actionId: null, enterpriseId: null };
+  new ResultSums().add(lines).participants;
 
 /** @param members those that could have taken part */
-export function addUpResults(
+export const addUpResults = (
   lines: readonly ResultLine[],
   currency: Currency,
-  members: readonly string[] = [],
-): ResultRow {
-  const sum = addUpAmounts(lines);
-  const asMoney = <Name extends keyof ResultAmounts>(...names: Name[]) =>
-    Object.fromEntries(names.map((name) => [name, money(sum(name), currency)])) as Record<Name, Money>;
-  const gained = sum('incomeTogether') - sum('incomeAlone');
-  const membersSaved = sum('costAlone') - sum('costTogether') - sum('subsidy') + gained;
-  const participants = participantsOf(lines);
-  return {
-    ...aboutAll,
-    saved: money(membersSaved - sum('borneByAssociation'), currency),
-    membersSaved: money(membersSaved, currency),
-    gained: money(gained, currency),
-    ...asMoney('borneByAssociation', 'costAlone', 'costTogether', 'subsidy', 'incomeAlone', 'incomeTogether'),
-    ...asMoney('softSaved', 'reportedSales'),
-    participants: ratio(participants.size, new Set([...members, ...participants]).size),
-    actions: new Set(lines.flatMap(({ action, amounts }) => (amounts.deeds ? action.id : []))).size,
-    kept: ratio(sum('kept'), sum('due')),
-    account: asMoney('billed', 'earned', 'invested', 'dividends', 'dues', 'unpaid', 'writtenOff'),
-  };
+  members?: readonly string[],
+): ResultRow => new ResultSums().add(lines).row(currency, members);
+
+/** The lines by the first of these moments that is after them. The moments must be in order. */
+export function linesByEnd(lines: readonly ResultLine[], ends: readonly Instant[]) {
+  return groupBy(lines, ({ at }) => ends.find((end) => at < end) ?? '');
 }
 
 /** The lines of a period, with what is needed to add them up. */
@@ -77,7 +46,7 @@ export const totalRow = (sheet: ResultSheet, lines = sheet.lines): ResultRow =>
 
 export function rowsByMonth(sheet: ResultSheet): ResultRow[] {
   const { lines, currency, period, monthEnds } = sheet;
-  const byEnd = groupBy(lines, ({ at }) => monthEnds.find((end) => at < end) ?? '');
+  const byEnd = linesByEnd(lines, monthEnds);
   return monthEnds.map((endsAt, month) => ({
     ...addUpResults(byEnd.get(endsAt) ?? [], currency, sheet.membersBefore(endsAt)),
     startsAt: monthEnds[month - 1] ?? period.from,
@@ -85,10 +54,10 @@ export function rowsByMonth(sheet: ResultSheet): ResultRow[] {
   }));
 }
 
-const linesByKind = ({ lines }: ResultSheet) =>
-  kinds
-    .map((kind) => ({ kind, lines: lines.filter(({ action }) => kindOfAction(action) === kind) }))
-    .filter((ofKind) => ofKind.lines.length > 0);
+function linesByKind({ lines }: ResultSheet) {
+  const byKind = groupBy(lines, ({ action }) => kindOfAction(action) ?? '');
+  return kinds.map((kind) => ({ kind, lines: byKind.get(kind) ?? [] })).filter((ofKind) => ofKind.lines.length > 0);
+}
 
 export const rowsByKind = (sheet: ResultSheet): ResultRow[] =>
   linesByKind(sheet).map(({ kind, lines }) => ({ ...totalRow(sheet, lines), kind }));

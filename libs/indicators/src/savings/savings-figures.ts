@@ -128,5 +128,5 @@ function leakage({ LEAKAGE: found }: GroupSums, currency: Currency): Leakage | n
 }
 
 /** The saving. For a sale, it is the income above that of selling alone. */
-export const savingOf = (line: Omit<SavingLine, 'factId'>): Money =>
+export const savingOf = (line: Parameters<typeof savedMinor>[0]): Money =>
   money(savedMinor(line), line.baselineCost.currency);

@@ -75,7 +75,7 @@ export class AssociationRecordQueries {
 
   /** Each member's last answer to each invitation, if it was given in the period. */
   async answers({ from }: Period): Promise<Observed[]> {
-    const answers = await this.latestFacts('responded', sql`body ->> 'occurredAt' >= ${from}`);
+    const answers = await this.latestFacts('responded', sql`"occurredAt" >= ${from}`);
     return answers.map(({ occurredAt: at, reason, enterprise }) => ({
       of: 'declinedForTrust',
       at,
@@ -86,7 +86,7 @@ export class AssociationRecordQueries {
 
   /** The commitments since the beginning of the period that were not withdrawn. */
   async stakes({ from }: Period): Promise<Stake[]> {
-    const commitments = await this.latestFacts('committed', sql`body ->> 'occurredAt' >= ${from}`);
+    const commitments = await this.latestFacts('committed', sql`"occurredAt" >= ${from}`);
     return commitments
       .filter(({ binding }) => binding)
       .map(({ enterprise: member, occurredAt: at, value }) => ({ member, at, minor: value?.minor ?? 0 }));

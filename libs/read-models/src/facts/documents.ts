@@ -12,6 +12,7 @@ export interface FactRow {
   readonly actionId: string;
   /** Null if a fact is about an action as a whole. */
   readonly enterprise: string | null;
+  readonly occurredAt: Instant;
   /** The association's time when the fact was recorded, see `AssociationTime`. */
   readonly asOf: Instant;
   readonly body: string;
@@ -56,10 +57,16 @@ export interface SavingsTotals {
   readonly sums: SavingsSums;
 }
 
+/** What the savings of one joint action add up to. */
+export interface ActionSavings extends SavingsTotals {
+  readonly actionId: string;
+}
+
 /** An invitation that was declined. `part` is the key of its state, and `reason` is null if the answer has changed. */
-export interface DeclineDocument {
+export interface DeclineRow {
   readonly reason: string | null;
   readonly part: string;
+  readonly asOf: Instant;
 }
 
 /** Whether an order was billed or delivered as promised. */

@@ -62,17 +62,18 @@ describe('The results of a period', () => {
 });
 
 describe('Figures over time', () => {
-  it('fold the facts once for past moments, and not at all for later ones', async () => {
+  it('fold no facts for all members, and fold those of one member once', async () => {
     const story = paid(charged());
-    const [past, future] = [later(story.world.now, -days(5)), later(story.world.now, days(5))];
+    const past = later(story.world.now, -days(5));
+    const future = later(story.world.now, days(5));
     await lookAt(story, async ({ indicators }) => {
       const fold = jest.spyOn(IndicatorQueries.prototype, 'facts');
-      const [fromTotals] = await indicators.overTime({}, [future]);
+      const fromTotals = await indicators.overTime({}, [past, future]);
       expect(fold).toHaveBeenCalledTimes(0);
-      await indicators.overTime({}, [past, future]);
-      await indicators.overTime({}, [past]);
+      await indicators.overTime({ enterprise: memberId(1) }, [past, future]);
+      await indicators.overTime({ enterprise: memberId(1) }, [past]);
       expect(fold).toHaveBeenCalledTimes(1);
-      expect(await indicators.overTime({ start: later(past, -days(1_000)) }, [future])).toEqual([fromTotals]);
+      expect(await indicators.overTime({ start: later(past, -days(1_000)) }, [past, future])).toEqual(fromTotals);
     });
   });
 });

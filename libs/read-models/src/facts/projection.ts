@@ -8,6 +8,7 @@ import {
   type Fold,
   type IndicatorStates,
   type Invitations,
+  type ParticipationState,
 } from '@jointly/indicators';
 import {
   actingCategories,
@@ -24,15 +25,17 @@ import {
   rows,
   documentKey,
   wholeAssociation,
+  type Changed,
   type Documents,
   type Recorded,
   type StreamStates,
   type Writers,
 } from '@jointly/projections';
 import type {
+  ActionSavings,
   ActionTimes,
   AssociationTime,
-  DeclineDocument,
+  DeclineRow,
   FactRow,
   MemberTotals,
   OutcomeDocument,
@@ -41,7 +44,7 @@ import type {
   SavingsTotals,
 } from './documents';
 import { noteResultChange, resultTables, storeResultFact, timesNamedBy } from './result-tables';
-import { totalParticipation, totalSavings } from './totals';
+import { totalParticipation, totalSavings, totalSavingsOfAction } from './totals';
 
 /**
  * A table of states by enterprise and action, or part of an action.
@@ -61,9 +64,11 @@ export const obligationsIn = ({ state, enterprise }: PartDocument<IndicatorState
 
 const factTables = {
   facts: rows<FactRow>({
-    columns: ['id', 'fact', 'actionKind', 'actionId', 'enterprise', 'asOf', 'body'],
+    columns: ['id', 'fact', 'actionKind', 'actionId', 'enterprise', 'occurredAt', 'asOf', 'body'],
     indexes: [
       ['association', 'sequence'],
+      ['association', 'asOf'],
+      ['association', 'fact', 'occurredAt'],
       ['association', 'enterprise', 'sequence'],
       ['association', 'actionId', 'sequence'],
     ],
@@ -73,7 +78,11 @@ const factTables = {
     columns: ['fact', 'actionId', 'enterprise', 'asOf', 'body'],
     indexes: [['association']],
   }),
-  participation: parts<IndicatorStates['participation']>(),
+  participation: parts<ParticipationState>(({ state, asOf }) =>
+    Object.values(state)
+      .flatMap(({ obligations }) => Object.values(obligations))
+      .reduce((last, { metAt }) => latest(last, metAt ?? last), asOf),
+  ),
   savings: parts<IndicatorStates['savings']>(),
   reliability: parts<IndicatorStates['reliability']>((part) =>
     obligationsIn(part).reduce((last, { dueAt }) => latest(last, dueAt), part.asOf),
@@ -88,14 +97,15 @@ const factTables = {
   partTotals: documents<PartTotals>(),
   memberTotals: documents<MemberTotals>({ indexes: [['association']] }),
   savingsTotals: documents<SavingsTotals>(),
+  /** These two keep the totals after each change. The keys end with the association's time. */
+  pastMemberTotals: documents<MemberTotals>(),
+  pastSavingsTotals: documents<SavingsTotals>(),
+  actionSavings: documents<ActionSavings>({ indexes: [['association']] }),
   actions: documents<ActionTimes, 'actionId' | 'since' | 'lastAt'>({
     columns: { actionId: 'actionId', since: 'since', lastAt: 'lastAt' },
     indexes: [['association']],
   }),
-  declines: documents<DeclineDocument, 'reason' | 'part'>({
-    columns: { reason: 'reason', part: 'part' },
-    indexes: [['association', 'reason', 'part']],
-  }),
+  declines: rows<DeclineRow>({ columns: ['reason', 'part', 'asOf'], indexes: [['association']] }),
   outcomes: documents<OutcomeDocument, 'at'>({ columns: { at: 'at' }, indexes: [['association', 'at']] }),
   times: documents<AssociationTime>(),
   ...resultTables,
@@ -107,7 +117,7 @@ const factTables = {
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 27,
+  foldVersion: 28,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,
@@ -123,21 +133,21 @@ export const facts = defineProjection({
         tables.betweenMembers.append(row);
       if (!('enterprise' in fact)) continue;
       const partId = idOfPart(fact);
-      notePart(fact, asOf, folds.participation, tables.participation, partId);
+      noteParticipation(fact, partId, asOf, tables);
       noteAction(fact, partId, time, tables);
-      for (const change of savingChanges(...notePart(fact, asOf, folds.savings, tables.savings, partId), asOf))
-        tables.savingChanges.append({ ...row, body: JSON.stringify(change) });
+      noteSavings(fact, partId, row, tables);
       notePart(fact, asOf, folds.reliability, tables.reliability, partId);
       notePart(fact, asOf, folds.memberships, tables.memberships, partId);
     }
   },
-  totals: { participation: totalParticipation, savings: totalSavings },
+  totals: { savings: totalSavingsOfAction },
 });
 
+type Tables = Writers<typeof factTables>;
 type FactOfEnterprise = Extract<Fact, { readonly enterprise: EnterpriseId }>;
 
 /**
- * Notes what a fact changes in the state of its part in an action, and returns the states before and after it.
+ * Notes what a fact changes in the state of its part in an action, and returns that change if there is one.
  * @param asOf the association's time
  */
 export function notePart<State>(
@@ -146,23 +156,49 @@ export function notePart<State>(
   { initial, evolve }: Fold<State>,
   table: Pick<Documents<PartDocument<State>>, 'get' | 'put'>,
   partId = idOfPart(fact),
-): [State, State] {
-  const before = table.get(partId)?.state ?? initial;
-  const state = evolve(before, fact);
-  if (state !== before) table.put(partId, { actionId: fact.action.id, enterprise: fact.enterprise, state, asOf });
-  return [before, state];
+): Changed<PartDocument<State>> | undefined {
+  const before = table.get(partId);
+  const earlierState = before?.state ?? initial;
+  const state = evolve(earlierState, fact);
+  if (state === earlierState) return undefined;
+  const after = { actionId: fact.action.id, enterprise: fact.enterprise, state, asOf };
+  table.put(partId, after);
+  return { before, after };
 }
 
-/** Lists the action once an enterprise is involved in it, and notes why an invitation was declined. */
+/** The state of a single part has only one entry. */
+function reasonIn(part: PartDocument<ParticipationState> | undefined): string | null {
+  const [involvement] = Object.values(part?.state ?? {});
+  return involvement ? reasonOf(involvement) : null;
+}
+
+function noteParticipation(fact: FactOfEnterprise, partId: string, asOf: Instant, tables: Tables): void {
+  const changed = notePart(fact, asOf, folds.participation, tables.participation, partId);
+  if (!changed) return;
+  tables.pastMemberTotals.put([fact.enterprise, asOf], totalParticipation(changed, tables));
+  // If the enterprise takes part after all, null replaces its earlier reason.
+  const reason = reasonIn(changed.after);
+  if (reason !== reasonIn(changed.before))
+    tables.declines.append({ reason, part: documentKey(fact.association, partId), asOf });
+}
+
+function noteSavings(fact: FactOfEnterprise, partId: string, row: FactRow, tables: Tables): void {
+  const changed = notePart(fact, row.asOf, folds.savings, tables.savings, partId);
+  if (!changed) return;
+  tables.pastSavingsTotals.put(row.asOf, totalSavings(changed, tables));
+  for (const change of savingChanges(changed.before?.state ?? {}, changed.after.state, row.asOf))
+    tables.savingChanges.append({ ...row, body: JSON.stringify(change) });
+}
+
+/** Lists the action once an enterprise is involved in it. */
 function noteAction(
   fact: FactOfEnterprise,
   partId: string,
   { sequence, asOf }: Pick<ActionTimes, 'sequence' | 'asOf'>,
-  tables: Writers<typeof factTables>,
+  tables: Tables,
 ): void {
-  const part = tables.participation.get(partId);
   // Some facts, such as a membership, involve nobody in an action.
-  if (!part) return;
+  if (!tables.participation.get(partId)) return;
   noteResultChange(fact, { sequence, asOf }, tables);
   const actionId = fact.action.id;
   const { since = asOf, lastAt = asOf } = tables.actions.get(actionId) ?? {};
@@ -173,13 +209,6 @@ function noteAction(
     asOf,
     lastAt: [asOf, ...timesNamedBy(fact)].reduce(latest, lastAt),
   });
-  if (fact.fact !== 'responded') return;
-  // The state of a single part has only one entry.
-  const [involvement] = Object.values(part.state);
-  const reason = reasonOf(involvement!);
-  // If the enterprise takes part after all, null replaces its earlier reason.
-  if (reason !== null || tables.declines.get(partId))
-    tables.declines.put(partId, { reason, part: documentKey(fact.association, partId) });
 }
 
 const toRow = (fact: Fact, asOf: Instant): FactRow => ({
@@ -188,6 +217,7 @@ const toRow = (fact: Fact, asOf: Instant): FactRow => ({
   actionKind: fact.action.kind,
   actionId: fact.action.id,
   enterprise: 'enterprise' in fact ? fact.enterprise : null,
+  occurredAt: fact.occurredAt,
   asOf,
   body: JSON.stringify(fact),
 });

@@ -1,5 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import {
+  expectedOf,
   foldFacts,
   folds,
   participantsIn,
@@ -12,23 +13,23 @@ import {
   type FoldName,
   type IndicatorStates,
   type Participation,
-  type ParticipationState,
   type Period,
   type Ratio,
   type Reliability,
   type SavingsFigure,
 } from '@jointly/indicators';
 import type { AssociationRules } from '@jointly/domain';
-import { NamedError, type AssociationId, type EnterpriseId, type Fact, type Instant } from '@jointly/kernel';
-import { mapAsync } from 'es-toolkit';
+import { later, NamedError, type AssociationId, type EnterpriseId, type Fact, type Instant } from '@jointly/kernel';
+import { mapValues } from 'es-toolkit';
 import { sql } from 'kysely';
 import { parseDocument } from '../documents';
 import { mapPage, readPage, type Page, type PageRequest } from '../paging';
 import type { Reader } from '../reader';
-import type { PartDocument } from './documents';
+import type { ActionSavings, PartDocument } from './documents';
+import { readObligations } from './member-obligations';
 import { figuresFrom, PastFigures, type FiguresAt, type LogTime, type RecordedFact } from './past';
 import type { facts } from './projection';
-import { readTotals } from './stored-totals';
+import { readSequenceAt, readTotals } from './stored-totals';
 
 /** What a figure is about: an association, an enterprise, joint actions, or an enterprise in joint actions. */
 export interface Scope {
@@ -112,8 +113,12 @@ export class IndicatorQueries {
   participants(period: Period): Promise<ReadonlySet<EnterpriseId>> {
     return this.reader.cached(['participants', period.from, period.until], async () => {
       const found = new Set<EnterpriseId>();
-      for await (const page of this.involvements())
-        for (const state of page) for (const one of participantsIn(state, period)) found.add(one);
+      const notEnded = sql`AND "lastAt" >= ${period.from}`;
+      for (const { actionId } of await this.reader.find('actions', {}, notEnded)) {
+        for (const { state } of await this.reader.find('participation', { actionId }, notEnded))
+          for (const enterprise of participantsIn(state, period)) found.add(enterprise);
+        await nextTurn();
+      }
       return found;
     });
   }
@@ -126,28 +131,30 @@ export class IndicatorQueries {
     return dated(time, savings.view(state, time.asOf));
   }
 
-  /** The figures at each of these moments, which must be in order. */
+  /** What the savings of each joint action add up to. */
+  savingsByAction(): Promise<ActionSavings[]> {
+    return this.reader.find('actionSavings', {}, sql`ORDER BY key`);
+  }
+
+  /** The figures at each of these moments, which must be in order. Other requests are answered before each. */
   async overTime(scope: Scope, moments: readonly Instant[]): Promise<FiguresAt[]> {
     const { asOf: now, sequence } = await this.time();
     const isOfAll = Object.keys(scope).length === 0;
     let folded: Promise<FiguresAt[]> | undefined;
-    return mapAsync(moments, async (asOf, place) => {
-      const fromTotals = asOf >= now && isOfAll && (await this.figuresOfAllFrom(asOf));
-      if (fromTotals) return fromTotals;
-      const fold = async () => (await (folded ??= this.foldUntil(scope, moments)))[place]!;
+    const figures: FiguresAt[] = [];
+    for (const [place, asOf] of moments.entries()) {
+      const read = async () =>
+        isOfAll ? this.figuresOfAllAt(asOf) : (await (folded ??= this.foldUntil(scope, moments)))[place]!;
       // No later event changes a figure of the past.
-      return this.reader.cached(['figures', scope, asOf], fold, asOf < now ? 'past' : `${sequence}`);
-    });
+      figures.push(await this.reader.cached(['figures', scope, asOf], read, asOf < now ? 'past' : `${sequence}`));
+    }
+    return figures;
   }
 
-  /** The stored totals serve for a moment after the last event. Undefined if a later event has arrived meanwhile. */
-  private async figuresOfAllFrom(asOf: Instant): Promise<FiguresAt | undefined> {
-    const last = await this.selectFacts({})
-      .select(sql<number | null>`max(sequence)`.as('sequence'))
-      .executeTakeFirst();
-    const totals = await readTotals(this.reader, 'sequence');
-    if ((await this.time()).asOf > asOf) return undefined;
-    return { ...figuresFrom(totals, asOf), sequence: last?.sequence ?? 0, asOf };
+  private async figuresOfAllAt(asOf: Instant): Promise<FiguresAt> {
+    await nextTurn();
+    const sequence = await readSequenceAt(this.reader, asOf);
+    return { ...figuresFrom(await readTotals(this.reader, asOf, 'byAppearance'), asOf), sequence, asOf };
   }
 
   private async foldUntil(scope: Scope, moments: readonly Instant[]): Promise<FiguresAt[]> {
@@ -165,6 +172,13 @@ export class IndicatorQueries {
     const { state, time } = await this.currentState({ enterprise }, 'reliability');
     const rules = reliabilityRules(time.rules);
     return dated(time, reliabilityOf(state, enterprise, time.asOf, rules));
+  }
+
+  /** `Reliability.expected` of all enterprises that had an obligation. */
+  async expectedOfAll(): Promise<Readonly<Record<string, string | null>>> {
+    const { state, time } = await this.currentState({}, 'reliability');
+    const rules = reliabilityRules(time.rules);
+    return mapValues(state, (obligations) => expectedOf(obligations, time.asOf, rules));
   }
 
   /** All figures of all members, to compare them with the log. */
@@ -188,15 +202,17 @@ export class IndicatorQueries {
   }
 
   /** The facts up to a moment, in the order of their recording. Other requests are answered between two pages. */
-  async *facts(scope: Scope = {}, asOf = 'Z'): AsyncGenerator<readonly RecordedFact[]> {
-    // The default of `asOf`, "Z", sorts after every time.
+  async *facts(scope: Scope = {}, asOf?: Instant): AsyncGenerator<readonly RecordedFact[]> {
+    const { start, ...subject } = scope;
+    const firstSequence = start ? (await readSequenceAt(this.reader, later(start, -1))) + 1 : 0;
+    const lastSequence = asOf ? await readSequenceAt(this.reader, asOf) : Number.MAX_SAFE_INTEGER;
     // One event can have many facts, so its sequence number alone does not identify a place in the list.
     const place = sql<number>`rowid`;
-    for (let lastRead = { sequence: 0, place: 0 }; ;) {
-      const found = await this.selectFacts(scope)
+    for (let lastRead = { sequence: firstSequence, place: 0 }; ;) {
+      const found = await this.selectFacts(subject)
         .select(['sequence', 'asOf', 'body', place.as('place')])
-        .where('asOf', '<=', asOf as Instant)
-        .where(sql`(sequence, rowid)`, '>', sql`(${lastRead.sequence}, ${lastRead.place})`)
+        .where(sql<boolean>`sequence BETWEEN ${lastRead.sequence} AND ${lastSequence}`)
+        .where(sql<boolean>`(sequence > ${lastRead.sequence} OR rowid > ${lastRead.place})`)
         .orderBy('sequence')
         .orderBy(place)
         .limit(pageSize)
@@ -245,10 +261,8 @@ export class IndicatorQueries {
 
   private figuresOfAllMembers(): Promise<FiguresAt> {
     return this.reader.cached(['memberTotal'], async () => {
-      const totals = await readTotals(this.reader, 'part');
-      // Read after the totals. They contain timelines, which can't be read for a moment before their last change.
       const { sequence, asOf } = await this.time();
-      return { ...figuresFrom(totals, asOf), sequence, asOf };
+      return { ...figuresFrom(await readTotals(this.reader, asOf, 'byKey'), asOf), sequence, asOf };
     });
   }
 
@@ -266,22 +280,9 @@ export class IndicatorQueries {
     return time as TimeAndRules;
   }
 
-  /** How each enterprise takes part in each joint action, page by page. */
-  private async *involvements(): AsyncGenerator<readonly ParticipationState[]> {
-    for (let lastRead: string | undefined; ;) {
-      const found = await this.reader
-        .fromKeys('participation', lastRead)
-        .select(['key', 'document'])
-        .limit(pageSize)
-        .execute();
-      yield found.map((row) => parseDocument<PartDocument<ParticipationState>>(row).state);
-      if (found.length < pageSize) return;
-      lastRead = found.at(-1)!.key;
-      await nextTurn();
-    }
-  }
-
   async state<Name extends FoldName>(name: Name, { enterprise, action }: Scope): Promise<IndicatorStates[Name]> {
+    if (name === 'reliability' && action === undefined)
+      return (await readObligations(this.reader, enterprise)) as IndicatorStates[Name];
     // These tables all have the same columns, but Kysely can't know this for a name that is chosen at run time.
     const found = await this.reader
       .from(name as 'participation', { enterprise, actionId: action })

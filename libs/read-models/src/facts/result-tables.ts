@@ -6,7 +6,7 @@ import type { ActionTimes, FactRow } from './documents';
 /** Stands for the enterprise of a fact that the results of every member need. */
 export const everyMember = '*';
 
-export type ResultTimes = Omit<ActionTimes, 'since'> & { readonly kind: string };
+export type ResultTimes = ActionTimes & { readonly kind: string };
 
 export const resultTables = {
   /** Each body is a `ResultFact`. */
@@ -17,8 +17,8 @@ export const resultTables = {
       ['association', 'actionId'],
     ],
   }),
-  resultTimes: documents<ResultTimes, 'actionId' | 'lastAt'>({
-    columns: { actionId: 'actionId', lastAt: 'lastAt' },
+  resultTimes: documents<ResultTimes, 'actionId' | 'since' | 'lastAt'>({
+    columns: { actionId: 'actionId', since: 'since', lastAt: 'lastAt' },
     indexes: [['association', 'actionId']],
   }),
 };
@@ -35,8 +35,9 @@ export function storeResultFact(fact: ResultFact, time: EventTime, tables: Table
 /** Notes that the results of the fact's joint action have to be computed again. */
 export function noteResultChange(fact: Fact | ResultFact, time: EventTime, { resultTimes }: Tables): void {
   const { id: actionId, kind } = fact.action;
-  const lastAt = [time.asOf, ...timesNamedBy(fact)].reduce(latest, resultTimes.get(actionId)?.lastAt ?? time.asOf);
-  resultTimes.put(actionId, { actionId, kind, ...time, lastAt });
+  const { since = time.asOf, lastAt = time.asOf } = resultTimes.get(actionId) ?? {};
+  const times = { since, ...time, lastAt: [time.asOf, ...timesNamedBy(fact)].reduce(latest, lastAt) };
+  resultTimes.put(actionId, { actionId, kind, ...times });
 }
 
 export function timesNamedBy(fact: Fact | ResultFact): readonly Instant[] {

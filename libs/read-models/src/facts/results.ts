@@ -2,8 +2,10 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { sql } from 'kysely';
 import {
+  commitmentLines,
   FoldInParts,
   folds,
+  linesOfFacts,
   resultLines,
   type Period,
   type ReliabilityState,
@@ -23,7 +25,12 @@ interface Known {
   readonly upTo?: number | undefined;
 }
 
+type Times = Known & { readonly period?: Period | undefined };
+
 const pageSize = 2_000;
+
+/** `flat` takes many times as long for long lists. */
+const joined = (lists: readonly (readonly ResultLine[])[]) => ([] as ResultLine[]).concat(...lists);
 
 /** @throws NothingRecorded for an association without events */
 export class ResultQueries {
@@ -42,26 +49,25 @@ export class ResultQueries {
   }
 
   /** The lines of what happened in a period, or at any time. */
-  async lines(
-    { action, enterprise }: Subject = {},
-    { period, ...asked }: Known & { readonly period?: Period | undefined } = {},
-  ): Promise<ResultLine[]> {
-    const known = { ...asked, ...this.limit };
+  async lines({ action, enterprise }: Subject = {}, { period, ...asked }: Times = {}): Promise<ResultLine[]> {
     const lines = enterprise
-      ? await this.linesOfMember(enterprise, action, known)
-      : await this.linesOfActions(action, period, known);
-    return lines.filter(({ at }) => !period || (at >= period.from && at < period.until));
+      ? await this.linesOfMember(enterprise, action, { ...asked, ...this.limit })
+      : joined(await this.linesByAction(action, { period, ...asked }));
+    return period ? lines.filter(({ at }) => at >= period.from && at < period.until) : lines;
   }
 
-  /** Those of these joint actions, or of all, in which anybody was involved. */
-  async actions(actionId?: Scope['action']): Promise<ActionRef[]> {
-    const found = await this.reader.find('resultTimes', { actionId });
+  /**
+   * Those of these joint actions, or of all, in which anybody was involved.
+   * @param from leaves out those that had ended before then. Their results no longer changed.
+   */
+  async actions(actionId?: Scope['action'], from?: Instant): Promise<ActionRef[]> {
+    const found = await this.reader.find('resultTimes', { actionId }, sql`AND "lastAt" >= ${from ?? ''}`);
     return found.map(({ actionId: id, kind }) => ({ id, kind }));
   }
 
   /** The facts behind a member's results: its bills and credits as they stand, by id, and what disputes changed. */
   account(enterprise: EnterpriseId) {
-    return this.reader.cached(['resultAccount', enterprise], async () => {
+    return this.untilFactsChange(['resultAccount'], enterprise, async () => {
       const recorded = await this.resultFacts({ enterprise }, {});
       return {
         items: new Map(recorded.flatMap((fact) => (fact.fact === 'item' ? [[fact.id, fact] as const] : []))),
@@ -70,21 +76,44 @@ export class ResultQueries {
     });
   }
 
+  /** Keeps an answer about a member while it has no new facts. Facts are only added, so their number tells. */
+  private async untilFactsChange<Answer extends object>(
+    question: readonly unknown[],
+    enterprise: EnterpriseId,
+    read: () => Promise<Answer>,
+  ): Promise<Answer> {
+    const factCount = await this.reader.count('resultFacts', { enterprise: [enterprise, everyMember] });
+    return this.reader.cached([...question, enterprise], read, `${factCount}`);
+  }
+
   /** Reads no other member's facts. */
   private async linesOfMember(enterprise: EnterpriseId, action: Scope['action'], known: Known): Promise<ResultLine[]> {
-    const read = async () => this.read({ enterprise }, known, await this.judgedAt(known));
-    const lines = await this.reader.cached(['resultLines', enterprise, known], read);
+    const now = await this.judgedAt(known);
+    const read = async () => linesOfFacts(await this.resultFacts({ enterprise }, known));
+    const lines = [
+      ...(await this.untilFactsChange(['memberLines', known], enterprise, read)),
+      ...commitmentLines(await this.obligations({ enterprise }, known), now),
+    ];
     const wanted = action === undefined ? undefined : new Set([action].flat());
     return lines.filter((line) => line.enterprise === enterprise && (!wanted || wanted.has(line.action.id)));
   }
 
-  /** Reads nothing of joint actions that had ended before the period began. */
-  private async linesOfActions(actionId: Scope['action'], period: Period | undefined, known: Known) {
-    const actions = await this.reader.find('resultTimes', { actionId }, sql`AND "lastAt" >= ${period?.from ?? ''}`);
+  /**
+   * All lines of each joint action, as the same list until it changes. Reads nothing of those that had ended before the
+   * period began, or that were not known yet.
+   */
+  async linesByAction(
+    actionId?: Scope['action'],
+    { period, ...asked }: Times = {},
+  ): Promise<(readonly ResultLine[])[]> {
+    const known = { ...asked, ...this.limit };
+    // "Z" sorts after every time.
+    const within = sql`AND "lastAt" >= ${period?.from ?? ''} AND since <= ${known.asOf ?? 'Z'}`;
+    const actions = await this.reader.find('resultTimes', { actionId }, within);
     const now = await this.judgedAt(known);
     const lines: ResultLine[][] = [];
     for (const action of actions) lines.push(await this.linesOfAction(action, known, now));
-    return lines.flat();
+    return lines;
   }
 
   /** A payment changes one joint action, so only that one is read again. Other requests are answered before each. */

@@ -1,26 +1,79 @@
+// Reads what the figures of all members are computed from: few rows, however many events there are.
+import type { Instant } from '@jointly/kernel';
+import { sql } from 'kysely';
+import { parseDocument } from '../documents';
 import type { Reader } from '../reader';
+import type { MemberTotals, SavingsTotals } from './documents';
 import type { FigureTotals } from './past';
 import type { facts } from './projection';
 
-/**
- * Reads what the figures of all members are computed from: few rows, however many events there are.
- * @param reasonsBy present figures list the reasons by the keys of their parts, and those at a moment as they were recorded
- */
-export async function readTotals(reader: Reader<typeof facts>, reasonsBy: 'part' | 'sequence'): Promise<FigureTotals> {
-  const members = await reader.find('memberTotals');
-  const saved = await reader.get('savingsTotals');
-  const actions = await reader.count('actions', {});
-  const declined = await reader
+type Facts = Reader<typeof facts>;
+
+/** Present figures list the reasons of declines by the keys of their parts, and those at a moment as the parts appeared. */
+const orders = {
+  byKey: sql`min(part)`,
+  byAppearance: sql`min((SELECT rowid FROM participation WHERE key = part))`,
+};
+type ReasonOrder = keyof typeof orders;
+
+/** The totals of what had been recorded by a moment. */
+export async function readTotals(reader: Facts, asOf: Instant, reasonOrder: ReasonOrder): Promise<FigureTotals> {
+  const { actions } = await reader
+    .from('actions')
+    .select(sql<number>`count(*)`.as('actions'))
+    .where('since', '<=', asOf)
+    .executeTakeFirstOrThrow();
+  return {
+    actions,
+    members: await readMemberTotals(reader, asOf),
+    sums: (await readSavingsTotals(reader, asOf))?.sums ?? {},
+    declined: await readDeclines(reader, asOf, reasonOrder),
+  };
+}
+
+/** The number of the last event with facts that had been recorded by then, or 0. */
+export async function readSequenceAt(reader: Facts, asOf: Instant): Promise<number> {
+  const recorded = reader.from('facts').select('sequence').where('asOf', '<=', asOf);
+  const last = await recorded
+    .orderBy(sql`"asOf" DESC, rowid DESC`)
+    .limit(1)
+    .executeTakeFirst();
+  return last?.sequence ?? 0;
+}
+
+async function readMemberTotals(reader: Facts, asOf: Instant): Promise<MemberTotals[]> {
+  const lastChange = sql<string | null>`(
+    SELECT past.document FROM "pastMemberTotals" AS past
+    WHERE past.key BETWEEN "memberTotals".key || '/' AND "memberTotals".key || '/' || ${asOf}
+    ORDER BY past.key DESC LIMIT 1)`;
+  const found = await reader.from('memberTotals').select(lastChange.as('document')).execute();
+  return found.flatMap(({ document }) => (document ? parseDocument<MemberTotals>({ document }) : []));
+}
+
+async function readSavingsTotals(reader: Facts, asOf: Instant): Promise<SavingsTotals | undefined> {
+  const found = await reader
+    .from('pastSavingsTotals')
+    .select('document')
+    .where('key', '>', reader.key(''))
+    .where('key', '<=', reader.key(asOf))
+    .orderBy('key', 'desc')
+    .limit(1)
+    .executeTakeFirst();
+  return found && parseDocument<SavingsTotals>(found);
+}
+
+function readDeclines(reader: Facts, asOf: Instant, reasonOrder: ReasonOrder): Promise<FigureTotals['declined']> {
+  // With max(), SQLite takes the other columns from the row that has the maximum.
+  const lastAnswers = reader
     .from('declines')
-    .select(['reason', (row) => row.fn.countAll<number>().as('count')])
+    .select(['part', 'reason', sql`max(rowid)`.as('last')])
+    .where('asOf', '<=', asOf)
+    .groupBy('part');
+  return reader
+    .fromResult(lastAnswers.as('answers'))
+    .select([sql<string>`reason`.as('reason'), sql<number>`count(*)`.as('count')])
     .where('reason', 'is not', null)
     .groupBy('reason')
-    .orderBy((row) => row.fn.min(reasonsBy))
+    .orderBy(orders[reasonOrder])
     .execute();
-  return {
-    members,
-    sums: saved?.sums ?? {},
-    actions,
-    declined: declined as FigureTotals['declined'],
-  };
 }

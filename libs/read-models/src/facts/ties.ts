@@ -17,7 +17,11 @@ export class TieQueries {
   constructor(private readonly reader: Reader<typeof facts>) {}
 
   /** In the order of recording. A hire is known by the obligation to return the machine to another member. */
-  async all(): Promise<Tie[]> {
+  async all(): Promise<readonly Tie[]> {
+    return this.reader.cached(['ties'], () => this.read(), `${await this.reader.count('betweenMembers', {})}`);
+  }
+
+  private async read(): Promise<Tie[]> {
     const found = await this.reader
       .from('betweenMembers')
       .select(['actionId', 'asOf', 'body'])

@@ -7,7 +7,7 @@ import {
   type IndicatorStates,
 } from '@jointly/indicators';
 import { wholeAssociation, type Changed, type Documents } from '@jointly/projections';
-import type { MemberTotals, PartDocument, PartTotals, SavingsTotals } from './documents';
+import type { ActionSavings, MemberTotals, PartDocument, PartTotals, SavingsTotals } from './documents';
 
 /**
  * What figures of all members are computed from, so that they do not have to read every part in every action. The
@@ -23,13 +23,13 @@ type Table<Document extends object> = Pick<Documents<Document>, 'get' | 'put'>;
 type ChangedPart<Name extends keyof IndicatorStates> = Changed<PartDocument<IndicatorStates[Name]>>;
 
 /**
- * Changes the totals when a part in an action has changed. A `course` holds counts and how they change as time passes,
+ * Changes the totals when a part in an action has changed, and returns the member's. A `course` holds counts and how they change as time passes,
  * such as an obligation that comes due next week.
  */
 export function totalParticipation(
   { before, after }: ChangedPart<'participation'>,
   { partTotals, memberTotals }: Totals,
-): void {
+): MemberTotals {
   const { actionId, enterprise, asOf } = after;
   // The state of a single part has only one entry.
   const [earlier, current] = [before, after].map((part) => part && Object.values(part.state)[0]);
@@ -40,13 +40,34 @@ export function totalParticipation(
   const course = updatedTotal(earlierCourse, earlierCounts, timelineOfPiece(current!, asOf), asOf);
   partTotals.put(partId, { course });
   const total = memberTotals.get(enterprise)?.course ?? {};
-  const changed = updatedTotal(total, timelineOfSteps(earlierCourse), timelineOfSteps(course), asOf);
-  memberTotals.put(enterprise, { enterprise, course: changed });
+  const changed = {
+    enterprise,
+    course: updatedTotal(total, timelineOfSteps(earlierCourse), timelineOfSteps(course), asOf),
+  };
+  memberTotals.put(enterprise, changed);
+  return changed;
 }
 
-/** The same when the savings of a part have changed. */
-export function totalSavings({ before, after }: ChangedPart<'savings'>, { savingsTotals }: Totals): void {
-  const [earlier, current] = [before, after].map((part) => sumsOf(Object.values(part?.state ?? {})));
-  const sums = savingsTotals.get(wholeAssociation)?.sums ?? {};
-  savingsTotals.put(wholeAssociation, { sums: changedSums(sums, earlier!, current!) });
+function withSavingsChange(total: SavingsTotals | undefined, { before, after }: ChangedPart<'savings'>): SavingsTotals {
+  const earlier = sumsOf(Object.values(before?.state ?? {}));
+  return { sums: changedSums(total?.sums ?? {}, earlier, sumsOf(Object.values(after.state))) };
+}
+
+/** The same when the savings of a part have changed. Returns the association's totals. */
+export function totalSavings(part: ChangedPart<'savings'>, { savingsTotals }: Totals): SavingsTotals {
+  const changed = withSavingsChange(savingsTotals.get(wholeAssociation), part);
+  savingsTotals.put(wholeAssociation, changed);
+  return changed;
+}
+
+/** The same for the savings of the part's joint action. Their keys are in the same order as those of its parts. */
+export function totalSavingsOfAction(
+  part: ChangedPart<'savings'>,
+  { actionSavings }: { readonly actionSavings: Table<ActionSavings> },
+): void {
+  const { actionId } = part.after;
+  const [line] = Object.values({ ...part.before?.state, ...part.after.state });
+  if (!line) return;
+  const id = [line.action.kind, actionId];
+  actionSavings.put(id, { actionId, ...withSavingsChange(actionSavings.get(id), part) });
 }

@@ -4,18 +4,19 @@ import { Type } from '@sinclair/typebox';
 import { mapAsync, mapValues, orderBy, sortBy, uniq } from 'es-toolkit';
 import { allEvents } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { savingOf, type SavingLine } from '@jointly/indicators';
+import { savingOf, savingsFigures, type SavingLine } from '@jointly/indicators';
 import {
   addMoney,
   described,
   enumSchema,
   groupBy,
+  idsOf,
   ifSet,
   moneySchema,
   nullable,
   type EnterpriseId,
 } from '@jointly/kernel';
-import { defineDocument, facts, type EventFilter, type TitledDocument } from '@jointly/read-models';
+import { defineDocument, facts, type EventFilter, type Scope, type TitledDocument } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { forbidden, notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
@@ -27,22 +28,35 @@ import { waitsFor } from './log.fields';
 import { isJointAction, loadNames } from './names';
 import { tracedResultFields, traceResults } from './traced-results';
 
-/** Savings on different bases, of different classes or in different currencies are never added up. */
-const comparisonKey = ({ basis, class: proof, baselineCost }: SavingLine) =>
-  `${proof} ${basis} ${baselineCost.currency}`;
+/** A realised saving of the joint action or the member with this id. */
+type Realised = Pick<SavingLine, 'basis' | 'class' | 'baselineCost' | 'jointCost'> & { readonly id: string };
 
-const sumLines = (lines: readonly SavingLine[]) => ({
+/** The savings by joint action or, within one, by member. Those of all members come from stored totals. */
+async function readRealised(subject: Scope, { indicators }: ReadModels): Promise<Realised[]> {
+  if (!subject.action && !subject.enterprise)
+    return (await indicators.savingsByAction()).flatMap(({ actionId: id, sums }) =>
+      savingsFigures(sums).flatMap(({ realised, ...against }) => (realised ? { ...against, ...realised, id } : [])),
+    );
+  return Object.values(await indicators.state('savings', subject))
+    .filter(({ stage }) => stage === 'REALISED')
+    .map((line) => ({ ...line, id: subject.action ? line.enterprise : line.action.id }));
+}
+
+/** Savings on different bases, of different classes or in different currencies are never added up. */
+const comparisonKey = ({ basis, class: proof, baselineCost }: Realised) => `${proof} ${basis} ${baselineCost.currency}`;
+
+const sumLines = (lines: readonly Realised[]) => ({
   baselineCost: lines.map((line) => line.baselineCost).reduce(addMoney),
   jointCost: lines.map((line) => line.jointCost).reduce(addMoney),
   saving: lines.map(savingOf).reduce(addMoney),
 });
 
 /** One total for each comparison, with the joint actions or members that it consists of, the largest first. */
-async function sumByComparison(lines: readonly SavingLine[], idOf: (line: SavingLine) => string, log: VisibleLog) {
-  const names = await loadNames(uniq(lines.map(idOf)), log.scope, log.models);
+async function sumByComparison(lines: readonly Realised[], log: VisibleLog) {
+  const names = await loadNames(uniq(idsOf(lines)), log.scope, log.models);
   const comparisons = groupBy(sortBy(lines, [comparisonKey]), comparisonKey);
   return [...comparisons.values()].map((compared) => {
-    const parts = [...groupBy(compared, idOf)].map(([id, part]) => ({
+    const parts = [...groupBy(compared, ({ id }) => id)].map(([id, part]) => ({
       of: { id, name: names.get(id) ?? null },
       ...sumLines(part),
     }));
@@ -126,14 +140,11 @@ export const savingTrace = defineField('Query', 'savingTrace', {
     // A joint action that touches the permit's period is open from its beginning to its end.
     const log = { scope: ifSet({ actions }), models };
     const action = actionId ? await requireAction(viewer, actionId, models) : undefined;
-    const state = await models.indicators.state('savings', action ? { action: action.id } : {});
-    const lines = Object.values(state).filter(
-      ({ stage, enterprise }) => stage === 'REALISED' && (!enterpriseId || enterprise === enterpriseId),
-    );
+    const subject = ifSet({ action: action?.id, enterprise: (enterpriseId || null) as EnterpriseId | null });
     return {
       within: action && { id: action.id, name: action.title },
-      ...(await traceResults(ifSet({ action: action?.id, enterprise: enterpriseId as EnterpriseId | null }), log)),
-      totals: await sumByComparison(lines, (line) => (action ? line.enterprise : line.action.id), log),
+      ...(await traceResults(subject, log)),
+      totals: await sumByComparison(await readRealised(subject, models), log),
       sources: action ? await findSources(action, enterpriseId ?? null, log) : [],
     };
   },

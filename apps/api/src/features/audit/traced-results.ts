@@ -1,7 +1,8 @@
 // The saving that `results` shows, with the joint actions or members that it consists of.
 import { Type } from '@sinclair/typebox';
 import { orderBy, pick } from 'es-toolkit';
-import { addUpResults, resultRowShape, type ResultLine } from '@jointly/indicators';
+import { addUpLists, resultRowShape, type ResultLine } from '@jointly/indicators';
+import type { ReadModels } from '@jointly/installation';
 import { described, groupBy, idsOf } from '@jointly/kernel';
 import { defineDocument, type Scope } from '@jointly/read-models';
 import { requireAssociation } from '../../core/queries/states';
@@ -39,17 +40,25 @@ export const tracedResultFields = {
   ),
 };
 
+/** The lines by joint action or, within one, by member. The association's own lines have the empty id. */
+async function readParts(subject: Scope, { results }: ReadModels): Promise<ReadonlyMap<string, readonly ResultLine[]>> {
+  if (!subject.action && !subject.enterprise)
+    return new Map((await results.linesByAction()).map((lines) => [lines[0]?.action.id ?? '', lines]));
+  const lines = await results.lines(subject);
+  return groupBy(lines, ({ action, enterprise }) => (subject.action ? (enterprise ?? '') : action.id));
+}
+
 export async function traceResults(subject: Scope, { scope, models }: VisibleLog) {
   const { currency } = await requireAssociation(models);
-  const addUp = (lines: readonly ResultLine[]) => pick(addUpResults(lines, currency), amountNames);
-  const lines = await models.results.lines(subject);
-  const sums = [...groupBy(lines, ({ action, enterprise }) => (subject.action ? (enterprise ?? '') : action.id))]
-    .map(([id, ofPart]) => ({ id, sum: addUp(ofPart) }))
+  const addUp = (lists: readonly (readonly ResultLine[])[]) => pick(addUpLists(lists, currency), amountNames);
+  const byPart = await readParts(subject, models);
+  const sums = [...byPart]
+    .map(([id, lines]) => ({ id, sum: addUp([lines]) }))
     .filter(({ id, sum }) => id !== '' && Object.values(sum).some(({ minor }) => minor !== 0));
   const names = await loadNames(idsOf(sums), scope, models);
   const parts = sums.map(({ id, sum }) => ({ of: { id, name: names.get(id) ?? null }, ...sum }));
   return {
-    total: addUp(lines),
+    total: addUp([...byPart.values()]),
     parts: orderBy(parts, [({ saved }) => saved.minor, ({ of }) => of.id], ['desc', 'asc']),
   };
 }

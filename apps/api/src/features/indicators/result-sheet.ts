@@ -1,5 +1,5 @@
 // Reads the lines that `results` is asked for, if the viewer may see them.
-import { memoize } from 'es-toolkit';
+import { memoize, once } from 'es-toolkit';
 import { associationBook, bookOf } from '@jointly/domain';
 import { kindOfAction, type ResultSheet } from '@jointly/indicators';
 import { earliest, idsOf, later, type ActionRef, type EnterpriseId, type Instant } from '@jointly/kernel';
@@ -83,7 +83,8 @@ export async function permitQuestion(viewer: Viewer, args: ResultsArgs, models: 
     enterprises: await listEnterprises(args, models),
     period: { from, until },
     asOf: args.end ? later(until, -1) : times.asOf,
-    monthEnds: [...listMonthEnds(from, until, timeZone)],
+    // The months of ten years take long to list, and few questions need them.
+    listMonthEnds: once(() => [...listMonthEnds(from, until, timeZone)]),
     currency,
     permitEnd,
   };
@@ -105,6 +106,9 @@ export async function readSheet(question: ResultsQuestion, models: ReadModels): 
   const { enterprises, asOf } = question;
   return {
     ...question,
+    get monthEnds() {
+      return question.listMonthEnds();
+    },
     lines: await readLines(question, models),
     membersBefore: memoize((end: Instant) =>
       listMembersBefore(enterprises, asOf ? earliest(end, later(asOf, 1)) : end),

@@ -61,16 +61,16 @@ export const results = defineField('Query', 'results', {
   waitsFor,
   async answer(viewer, args, models) {
     const question = await permitQuestion(viewer, args, models);
-    const { scope, period, asOf, monthEnds, currency, enterprises } = question;
+    const { scope, period, asOf, listMonthEnds, currency, enterprises } = question;
     const members = idsOf(enterprises.filter((enterprise) => wasMemberBefore(enterprise, period.until)));
-    const asked = { monthEnds, currency, members, ...(!args.end && { known: { asOf } }) };
+    const asked = { currency, members, ...(!args.end && { known: { asOf } }) };
     const sheet = once(() => readSheet(question, models));
     return {
       periodStartsAt: period.from,
       periodEndsAt: period.until,
       formulaVersion: resultsFormulaVersion,
       addUp: memoize(async (rowsOf: AddingUp) => rowsOf(await sheet())),
-      details: once(() => models.periods.results(scope, period, asked)),
+      details: once(() => models.periods.results(scope, period, { ...asked, monthEnds: listMonthEnds() })),
     };
   },
 });

@@ -122,8 +122,8 @@ async function loadFigures(viewer: Viewer, figure: Figure, models: ReadModels): 
     throw forbidden('Only coordinators and treasurers can sort or filter members by their figures.');
   await models.status.waitFor([accounts.name, facts.name], await models.head(), 2_000);
   if (figure === 'RELIABILITY') {
-    const { reliability } = (await models.indicators.all()).figure;
-    return new Map(reliability.map(({ enterpriseId, expected }) => [enterpriseId, toMillionths(expected)]));
+    const expected = Object.entries(await models.indicators.expectedOfAll());
+    return new Map(expected.map(([enterpriseId, share]) => [enterpriseId, toMillionths(share)]));
   }
   if (figure === 'SAVED') return loadResults(({ saved }) => saved.minor, models);
   if (figure === 'ACTIONS' || figure === 'IDLE') return loadResults(({ actions }) => actions, models);

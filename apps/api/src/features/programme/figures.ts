@@ -80,7 +80,7 @@ async function recordedFigures(
   const twinned = cluster.twins.flatMap(({ results }) => results).filter(({ happenedAt }) => isKnown(happenedAt));
   const computed: Readonly<Partial<Record<ClusterIndicator, Decimal | number | null>>> = {
     ...targetsByObligations((await indicators.participation(scope, asOf)).figure),
-    SAVED: targetsByResults(await models.results.lines(scope, { asOf }), currency).SAVED,
+    SAVED: targetsByResults(await models.results.linesByAction(scope.action, { asOf }), currency).SAVED,
     // `TRAINED` counts member enterprises, and `PEOPLE_TRAINED` the guests, such as workers.
     TRAINED: trainedUntil(trainings, asOf),
     PEOPLE_TRAINED: trainedUntil(trainings, asOf, 'guestIds'),

@@ -1,18 +1,18 @@
 // A cluster month by month: its members, plans and trainings, their joint actions, and what they saved by them.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Type, type Static } from '@sinclair/typebox';
-import { targetsByObligations, targetsByResults } from '@jointly/indicators';
+import { targetsByObligations, targetsByResults, targetsByResultsBefore } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { instantSchema } from '@jointly/domain';
 import { nullable, quantityValueSchema, described, type Instant } from '@jointly/kernel';
 import { clusterShape, defineDocument, type ClusterDocument, type Scope } from '@jointly/read-models';
-import { sumBy } from 'es-toolkit';
+import { sumBy, zip } from 'es-toolkit';
 import { defineField } from '../../core/fields/define-field';
 import { listMonthEnds, requirePeriod } from '../../core/lists/period';
 import { requireAssociation } from '../../core/queries/states';
 import { targetResults } from './programme.fields';
 import { nullIfHidden, ReportPeriodArgs } from './period.args';
-import { chooseReportPeriod, readLinesUntil, type ReportPeriod } from './report-period';
+import { chooseReportPeriod, type ReportPeriod } from './report-period';
 import { membersOverTime, ties } from './tie.fields';
 import { trainedUntil } from './training.fields';
 import { requireCluster, findClusterScope } from './cluster-actions';
@@ -61,12 +61,16 @@ function meetingsUntil(minutes: ClusterDocument['minutes'], asOf: Instant) {
   return { meetings: held.length, attendance };
 }
 
-/** Other requests are answered before each month is added up. */
-async function resultsUntil(scope: Scope, period: ReportPeriod, models: ReadModels) {
-  await nextTurn();
+/** Each moment has lines of its own if they count as recorded. Other requests are then answered before each. */
+async function targetsAt(ends: readonly Instant[], scope: Scope, { isAsRecorded }: ReportPeriod, models: ReadModels) {
   const { currency } = await requireAssociation(models);
-  const { TAKING_PART, SAVED, KEPT } = targetsByResults(await readLinesUntil(scope, period, models), currency);
-  return { participants: TAKING_PART.toNumber(), saved: SAVED.toFixed(), keptOnTime: KEPT?.toFixed() ?? null };
+  if (!isAsRecorded) return targetsByResultsBefore(ends, await models.results.lines(scope), currency);
+  const targets: ReturnType<typeof targetsByResults>[] = [];
+  for (const asOf of ends) {
+    await nextTurn();
+    targets.push(targetsByResults(await models.results.linesByAction(scope.action, { asOf }), currency));
+  }
+  return targets;
 }
 
 export const months = defineField(clusterShape, 'months', {
@@ -87,10 +91,10 @@ export const months = defineField(clusterShape, 'months', {
     const memberCounts = await membersOverTime(id, ends, models);
     const scope = await findClusterScope(viewer, id, models);
     const figures = await models.indicators.overTime(scope, ends);
-    const rows: Static<typeof monthShape>[] = [];
-    for (const [month, asOf] of ends.entries()) {
+    const targets = await targetsAt(ends, scope, period, models);
+    return zip(ends, targets).map(([asOf, { TAKING_PART, SAVED, KEPT }], month) => {
       const together = targetsByObligations(figures[month]!.participation);
-      rows.push({
+      return {
         asOf,
         ...memberCounts[month]!,
         ...meetingsUntil(minutes, asOf),
@@ -98,10 +102,11 @@ export const months = defineField(clusterShape, 'months', {
         trained: trainedUntil(trainings, asOf),
         actions: together.JOINT_ACTIONS.toNumber(),
         takingPart: together.TAKING_PART.toNumber(),
-        ...(await resultsUntil(scope, { ...period, end: asOf }, models)),
+        participants: TAKING_PART.toNumber(),
+        saved: SAVED.toFixed(),
+        keptOnTime: KEPT?.toFixed() ?? null,
         kept: together.KEPT?.toFixed() ?? null,
-      });
-    }
-    return rows;
+      };
+    });
   },
 });

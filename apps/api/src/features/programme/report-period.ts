@@ -22,12 +22,14 @@ export function chooseReportPeriod({ start, end, periodStartsAt, periodEndsAt }:
   return { start: start ?? periodStartsAt ?? undefined, end: end ?? periodEndsAt ?? undefined, isAsRecorded };
 }
 
-/** The lines of all that had happened before the period's end, or had been recorded by then. */
+/** For each joint action, the lines of all that had happened before the period's end, or had been recorded by then. */
 export async function readLinesUntil(
-  scope: Scope,
+  { action }: Pick<Scope, 'action'>,
   { end, isAsRecorded }: ReportPeriod,
   { results }: ReadModels,
-): Promise<ResultLine[]> {
-  if (isAsRecorded) return results.lines(scope, { asOf: end });
-  return (await results.lines(scope)).filter(({ at }) => !end || at < end);
+): Promise<(readonly ResultLine[])[]> {
+  if (isAsRecorded || !end) return results.linesByAction(action, { asOf: end });
+  const isBefore = ({ at }: ResultLine): boolean => at < end;
+  // A list that stays the same is not added up again.
+  return (await results.linesByAction(action)).map((lines) => (lines.every(isBefore) ? lines : lines.filter(isBefore)));
 }

@@ -1,11 +1,11 @@
 // What came of a cluster's joint actions in a period.
-import { Type, type Static } from '@sinclair/typebox';
-import { flatMapAsync, isEqual } from 'es-toolkit';
-import { addUpResults, participantsOf } from '@jointly/indicators';
+import { Type } from '@sinclair/typebox';
+import { flatMapAsync, isEqual, once } from 'es-toolkit';
+import { addUpLists, participantsOf } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { idSchema } from '@jointly/domain';
-import { moneySchema, described, subtractMoney } from '@jointly/kernel';
-import { clusterShape, defineDocument } from '@jointly/read-models';
+import { moneySchema, described, idsOf, subtractMoney } from '@jointly/kernel';
+import { clusterShape, defineDocument, type Tie } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { requireAssociation } from '../../core/queries/states';
 import { targetResults } from './programme.fields';
@@ -19,10 +19,6 @@ const resultShape = defineDocument('ActionResult', 'What came of a joint action 
     Type.Integer(),
     'The members that did something in it in the period, as in `ResultRow.participants`.',
   ),
-  members: described(
-    Type.Integer(),
-    'The members that had met an obligation or taken goods in it by the period’s end.',
-  ),
   saved: described(moneySchema, 'What members saved or gained by it in the period, less what the association bore.'),
 });
 
@@ -31,11 +27,35 @@ async function readResult(action: string, period: ReportPeriod, models: ReadMode
   const { currency } = await requireAssociation(models);
   const before = start ? await readLinesUntil({ action }, { ...period, end: start }, models) : [];
   const after = await readLinesUntil({ action }, period, models);
+  const { participants, saved } = addUpLists(after, currency);
   return {
-    participants: participantsOf(after.filter(({ at }) => !start || at >= start)).size,
-    saved: subtractMoney(addUpResults(after, currency).saved, addUpResults(before, currency).saved),
+    participants: start ? participantsOf(after.flat().filter(({ at }) => at >= start)).size : participants.k,
+    saved: subtractMoney(saved, addUpLists(before, currency).saved),
   };
 }
+
+/** Whether members got further in a joint action within the period. */
+async function hasFunnelChanged(action: string, { start, end }: ReportPeriod, { indicators }: ReadModels) {
+  const before = start && (await indicators.participation({ action }, start)).figure;
+  const after = (await indicators.participation({ action }, end)).figure;
+  return after.actions > 0 && !isEqual(before?.funnel, after.funnel);
+}
+
+/** Members that took their goods count before they have paid for them. */
+async function countMembers(action: string, { end }: ReportPeriod, ties: readonly Tie[], { indicators }: ReadModels) {
+  const { members } = (await indicators.participation({ action }, end)).figure;
+  const tied = ties.filter(({ actionId, recordedAt }) => actionId === action && (!end || recordedAt < end));
+  return new Set([
+    ...members.flatMap(({ enterpriseId, tookPart }) => (tookPart > 0 ? enterpriseId : [])),
+    ...tied.flatMap(({ parties }) => parties),
+  ]).size;
+}
+
+export const members = defineField(resultShape, 'members', {
+  description: 'The members that had met an obligation or taken goods in it by the period’s end.',
+  type: Type.Integer(),
+  resolve: (result: { readonly countMembers: () => Promise<number> }) => result.countMembers(),
+});
 
 export const results = defineField(clusterShape, 'results', {
   description: `The joint actions in which something happened in a period, with what came of them. ${nullIfHidden}`,
@@ -44,24 +64,18 @@ export const results = defineField(clusterShape, 'results', {
   args: ReportPeriodArgs,
   cost: 2_000,
   waitsFor: targetResults.waitsFor,
-  async answer(viewer, { id, ...asked }, models): Promise<Static<typeof resultShape>[] | null> {
+  async answer(viewer, { id, ...asked }, models) {
     if (!viewer.seesTotals) return null;
     const period = chooseReportPeriod(asked);
-    const { start, end } = period;
-    const ties = (await models.ties.all()).filter(({ recordedAt }) => !end || recordedAt < end);
-    return flatMapAsync(await listClusterActions(viewer, id, models), async (actionId) => {
+    const ties = once(() => models.ties.all());
+    const notEnded = new Set(idsOf(await models.results.actions(undefined, period.start)));
+    const actionIds = (await listClusterActions(viewer, id, models)).filter((actionId) => notEnded.has(actionId));
+    return flatMapAsync(actionIds, async (actionId) => {
       const result = await readResult(actionId, period, models);
-      const before = start && (await models.indicators.participation({ action: actionId }, start)).figure;
-      const after = (await models.indicators.participation({ action: actionId }, end)).figure;
       // Joint actions in which nothing happened in the period are left out.
-      const hasFunnelChanged = after.actions > 0 && !isEqual(before?.funnel, after.funnel);
-      if (!hasFunnelChanged && result.saved.minor === 0 && result.participants === 0) return [];
-      // Members that took their goods count before they have paid for them.
-      const members = new Set([
-        ...after.members.flatMap(({ enterpriseId, tookPart }) => (tookPart > 0 ? enterpriseId : [])),
-        ...ties.flatMap((tie) => (tie.actionId === actionId ? tie.parties : [])),
-      ]).size;
-      return [{ actionId, members, ...result }];
+      const hasResult = result.saved.minor !== 0 || result.participants > 0;
+      if (!hasResult && !(await hasFunnelChanged(actionId, period, models))) return [];
+      return [{ actionId, ...result, countMembers: async () => countMembers(actionId, period, await ties(), models) }];
     });
   },
 });

@@ -6,6 +6,7 @@ import { instantSchema, localTime } from '@jointly/domain';
 import {
   addTo,
   groupBy,
+  idsOf,
   instant,
   money,
   moneySchema,
@@ -78,8 +79,12 @@ export const quarterTotals = defineField('Query', 'quarterTotals', {
 /** Null if too few members’ savings changed. An estimate or a soft saving adds nothing, and so hides nobody. */
 async function recordedSaving({ from, until }: Period, currency: Currency, { results }: ReadModels) {
   const changes = new Map<string, number>();
+  const action = idsOf(await results.actions(undefined, from));
   const add = async (asOf: Instant, sign: number) => {
-    for (const [member, lines] of groupBy(await results.lines({}, { asOf }), ({ enterprise }) => enterprise ?? ''))
+    for (const [member, lines] of groupBy(
+      await results.lines({ action }, { asOf }),
+      ({ enterprise }) => enterprise ?? '',
+    ))
       addTo(changes, member, sign * addUpResults(lines, currency).saved.minor);
   };
   await add(until, 1);

@@ -1,0 +1,64 @@
+// Adds lines up to one row.
+import { money, oncePerState, type Currency, type EnterpriseId, type Money } from '@jointly/kernel';
+import { ratio } from '../figure';
+import type { ResultAmounts, ResultLine } from './line';
+import type { ResultRow } from './row-shape';
+
+const aboutAll = { startsAt: null, endsAt: null, kind: null, actionId: null, enterpriseId: null };
+
+/** A running total, which looks at each line once. */
+export class ResultSums {
+  readonly participants = new Set<EnterpriseId>();
+  private readonly actions = new Set<string>();
+  private readonly sums: Record<string, number> = {};
+
+  add(lines: readonly ResultLine[]): this {
+    for (const { action, enterprise, amounts } of lines) {
+      this.addAmounts(amounts);
+      if (!amounts.deeds) continue;
+      this.actions.add(action.id);
+      if (enterprise) this.participants.add(enterprise);
+    }
+    return this;
+  }
+
+  /** Adds the sums of other lines. */
+  include({ sums, actions, participants }: ResultSums): this {
+    this.addAmounts(sums);
+    for (const action of actions) this.actions.add(action);
+    for (const participant of participants) this.participants.add(participant);
+    return this;
+  }
+
+  private addAmounts(amounts: Readonly<Partial<Record<string, number>>>): void {
+    for (const name in amounts) this.sums[name] = (this.sums[name] ?? 0) + (amounts[name] ?? 0);
+  }
+
+  /** @param members those that could have taken part */
+  row(currency: Currency, members: readonly string[] = []): ResultRow {
+    const sum = (name: keyof ResultAmounts): number => this.sums[name] ?? 0;
+    const amount = (name: keyof ResultAmounts): Money => money(sum(name), currency);
+    const gained = sum('incomeTogether') - sum('incomeAlone');
+    const membersSaved = sum('costAlone') - sum('costTogether') - sum('subsidy') + gained;
+    const amounts = <Name extends keyof ResultAmounts>(...names: Name[]) =>
+      Object.fromEntries(names.map((name) => [name, amount(name)])) as Record<Name, Money>;
+    return {
+      ...aboutAll,
+      saved: money(membersSaved - sum('borneByAssociation'), currency),
+      membersSaved: money(membersSaved, currency),
+      gained: money(gained, currency),
+      ...amounts('borneByAssociation', 'costAlone', 'costTogether', 'subsidy', 'incomeAlone', 'incomeTogether'),
+      ...amounts('softSaved', 'reportedSales'),
+      participants: ratio(this.participants.size, new Set([...members, ...this.participants]).size),
+      actions: this.actions.size,
+      kept: ratio(sum('kept'), sum('due')),
+      account: amounts('billed', 'earned', 'invested', 'dividends', 'dues', 'unpaid', 'writtenOff'),
+    };
+  }
+}
+
+const sumsOfList = oncePerState((lines: readonly ResultLine[]) => new ResultSums().add(lines));
+
+/** Adds up lists that don't change, such as the lines of joint actions that are over. Each is gone through only once. */
+export const addUpLists = (lists: readonly (readonly ResultLine[])[], currency: Currency): ResultRow =>
+  lists.reduce((total, lines) => total.include(sumsOfList(lines)), new ResultSums()).row(currency);
