@@ -11,7 +11,14 @@ import {
   type ReliabilityState,
   type ResultLine,
 } from '@jointly/indicators';
-import { earliest, type ActionRef, type EnterpriseId, type Instant, type ResultFact } from '@jointly/kernel';
+import {
+  earliest,
+  oncePerState,
+  type ActionRef,
+  type EnterpriseId,
+  type Instant,
+  type ResultFact,
+} from '@jointly/kernel';
 import { allOf, type Reader } from '../reader';
 import type { facts } from './projection';
 import { IndicatorQueries, type Scope } from './queries';
@@ -31,6 +38,13 @@ const pageSize = 2_000;
 
 /** `flat` takes many times as long for long lists. */
 const joined = (lists: readonly (readonly ResultLine[])[]) => ([] as ResultLine[]).concat(...lists);
+
+const linesIn = oncePerState(linesOfFacts);
+
+const accountIn = oncePerState((recorded: readonly ResultFact[]) => ({
+  items: new Map(recorded.flatMap((fact) => (fact.fact === 'item' ? [[fact.id, fact] as const] : []))),
+  changesByDisputes: recorded.filter((fact) => fact.fact === 'disputed'),
+}));
 
 /** @throws NothingRecorded for an association without events */
 export class ResultQueries {
@@ -66,32 +80,22 @@ export class ResultQueries {
   }
 
   /** The facts behind a member's results: its bills and credits as they stand, by id, and what disputes changed. */
-  account(enterprise: EnterpriseId) {
-    return this.untilFactsChange(['resultAccount'], enterprise, async () => {
-      const recorded = await this.resultFacts({ enterprise }, {});
-      return {
-        items: new Map(recorded.flatMap((fact) => (fact.fact === 'item' ? [[fact.id, fact] as const] : []))),
-        changesByDisputes: recorded.filter((fact) => fact.fact === 'disputed'),
-      };
-    });
+  async account(enterprise: EnterpriseId) {
+    return accountIn(await this.factsOfMember(enterprise, {}));
   }
 
-  /** Keeps an answer about a member while it has no new facts. Facts are only added, so their number tells. */
-  private async untilFactsChange<Answer extends object>(
-    question: readonly unknown[],
-    enterprise: EnterpriseId,
-    read: () => Promise<Answer>,
-  ): Promise<Answer> {
+  /** The same list until the member has new facts. Facts are only added, so their number tells. */
+  private async factsOfMember(enterprise: EnterpriseId, known: Known): Promise<readonly ResultFact[]> {
     const factCount = await this.reader.count('resultFacts', { enterprise: [enterprise, everyMember] });
-    return this.reader.cached([...question, enterprise], read, `${factCount}`);
+    const read = () => this.resultFacts({ enterprise }, known);
+    return this.reader.cached(['resultFacts', enterprise, known], read, `${factCount}`);
   }
 
   /** Reads no other member's facts. */
   private async linesOfMember(enterprise: EnterpriseId, action: Scope['action'], known: Known): Promise<ResultLine[]> {
     const now = await this.judgedAt(known);
-    const read = async () => linesOfFacts(await this.resultFacts({ enterprise }, known));
     const lines = [
-      ...(await this.untilFactsChange(['memberLines', known], enterprise, read)),
+      ...linesIn(await this.factsOfMember(enterprise, known)),
       ...commitmentLines(await this.obligations({ enterprise }, known), now),
     ];
     const wanted = action === undefined ? undefined : new Set([action].flat());

@@ -1,4 +1,5 @@
 // Savings, participation and trust in one query.
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Type } from '@sinclair/typebox';
 import { memoize, once } from 'es-toolkit';
 import {
@@ -51,6 +52,16 @@ interface Answer {
   readonly details: () => Promise<PeriodResults>;
 }
 
+/** Adds up one grouping after another. Other requests are answered before each. */
+function addUpInTurns(sheet: () => Promise<ResultSheet>): Answer['addUp'] {
+  let previous: Promise<unknown> | undefined;
+  return (rowsOf) => {
+    const rows = Promise.all([sheet(), previous]).then(async ([read]) => rowsOf(await nextTurn(read)));
+    previous = rows;
+    return rows;
+  };
+}
+
 /** @throws Fault */
 export const results = defineField('Query', 'results', {
   description:
@@ -69,7 +80,7 @@ export const results = defineField('Query', 'results', {
       periodStartsAt: period.from,
       periodEndsAt: period.until,
       formulaVersion: resultsFormulaVersion,
-      addUp: memoize(async (rowsOf: AddingUp) => rowsOf(await sheet())),
+      addUp: memoize(addUpInTurns(sheet)),
       details: once(() => models.periods.results(scope, period, { ...asked, monthEnds: listMonthEnds() })),
     };
   },
