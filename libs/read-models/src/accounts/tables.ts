@@ -31,7 +31,7 @@ export const tables = {
     indexes: [
       ['association', 'book', 'account', 'day', 'sequence', 'minor'],
       ['association', 'book', 'sequence', 'day'],
-      ['association', 'book', 'day'],
+      ['association', 'book', 'day', 'sequence'],
       ['association', 'book', 'at'],
       ['association', 'book', 'belongsAt'],
       ['association', 'book', 'originalId'],

@@ -51,16 +51,21 @@ export const financialYears = defineField('Query', 'financialYears', {
   },
 });
 
+class JournalArgs extends BookPageArgs {
+  @OptionalArg(Boolean, 'Whether the entries are ordered by their accounting days first.')
+  byDay?: boolean | null;
+}
+
 /** @throws Fault FORBIDDEN */
 export const journal = defineField('Query', 'journal', {
   description: 'The double entries of a period with their account numbers, in the order in which they were recorded.',
   type: connectionType(journalEntryShape),
-  args: BookPageArgs,
+  args: JournalArgs,
   cost: 200,
   waitsFor,
   async answer(viewer, args, models) {
     const [{ periodStartsAt, periodEndsAt }, book] = await openBook(viewer, args, models);
-    const page = await book.queries.journal(periodStartsAt, periodEndsAt, pageRequest(args));
+    const page = await book.queries.journal(periodStartsAt, periodEndsAt, pageRequest(args), Boolean(args.byDay));
     // Counting reads the whole period, so only the first page does it.
     const total = args.after ? null : await book.queries.journalLength(periodStartsAt, periodEndsAt);
     return connectionOf({ ...page, total }, ({ since: sequence, at: recordedAt, lines, ...entry }) => ({

@@ -153,18 +153,20 @@ export class YearQueries {
     );
   }
 
-  /** The postings that count within a period, in the order in which they were recorded. */
-  async journal(from: Instant | null, until: Instant | null, page: PageRequest): Promise<Page<Posting>> {
+  /** The postings that count within a period, in the order in which they were recorded, or by their days first. */
+  async journal(from: Instant | null, until: Instant | null, page: PageRequest, byDay = false): Promise<Page<Posting>> {
     const inPeriod = this.datedBetween(from, until);
     // The first page begins at the period's first posting, and not at the founding.
     const start = from && page.after === undefined ? inPeriod.select(sql<number>`min(+sequence)`.as('first')) : 0;
-    const postings = this.entries()
+    const fromStart = this.entries()
       .where('sequence', '>=', start)
-      .where(isWithin(ifSet({ datedFrom: from, datedUntil: until })))
+      .where(isWithin(ifSet({ datedFrom: from, datedUntil: until })));
+    const postings = (byDay ? inPeriod : fromStart)
       .select(['sequence as since', 'itemId', 'at', 'datedAt', 'belongsAt', 'currency'])
       .select(sql<string>`json_group_array(json_array(account, minor))`.as('lines'))
-      .groupBy('sequence');
-    const found = await readPage(postings, page, { by: 'sequence' });
+      .groupBy(byDay ? ['day', 'sequence'] : ['sequence']);
+    const sorted = { by: ['day'], rows: this.entries().selectAll() };
+    const found = await readPage(postings, page, { by: 'sequence', ...(byDay && { sorted }) });
     return mapPage(found, ({ lines, currency, ...posting }) => ({
       ...posting,
       lines: withFeeLines(JSON.parse(lines) as Line[]).map(([account, minor]) => ({

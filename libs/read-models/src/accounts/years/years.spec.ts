@@ -1,4 +1,5 @@
 import {
+  localTime,
   balancesOfYear,
   CloseYear,
   ConfirmYearChange,
@@ -9,12 +10,14 @@ import {
   type EntryLine,
 } from '@jointly/domain';
 import { etb, idIn, memberId, PurchaseStory, secondTreasurer, Story, treasurer } from '@jointly/domain/testing';
-import { days, instant, later, type Instant } from '@jointly/kernel';
+import { days, ifSet, instant, later, type Instant } from '@jointly/kernel';
+import { sortBy } from 'es-toolkit';
 import fc from 'fast-check';
 import { lookAt } from '../../testing/look-at';
 import type { AccountQueries } from '../queries';
 import { standingClosings } from './closings';
 import { cutsOfClosing, cutsOfYear } from './cuts';
+import type { Posting } from './queries';
 import { buildSection } from './statement';
 
 const member = memberId(1);
@@ -262,6 +265,30 @@ describe('Whatever is paid, reversed, closed and reopened, in whatever order', (
           expect(statement).toEqual(new Map([...sums].filter(([, minor]) => minor !== 0)));
           carried = new Map(statement);
         }
+      }),
+    120_000,
+  );
+
+  it(
+    'the journal by days has the same postings, page by page',
+    () =>
+      holds(54, async (accounts) => {
+        const queries = accounts.yearsOfBook();
+        const { startsAt, endsAt } = yearOf(2027);
+        const { entries } = await queries.journal(startsAt, endsAt, { first: 1000 });
+        const byDay: Posting[] = [];
+        for (let hasMore = true; hasMore;) {
+          const page = await queries.journal(
+            startsAt,
+            endsAt,
+            { first: 2, ...ifSet({ after: byDay.at(-1)?.since }) },
+            true,
+          );
+          byDay.push(...page.entries);
+          hasMore = page.hasNextPage;
+        }
+        const dayOf = ({ datedAt }: Posting) => localTime(datedAt, 'Africa/Addis_Ababa').toPlainDate().toString();
+        expect(byDay).toEqual(sortBy(entries, [dayOf]));
       }),
     120_000,
   );
