@@ -129,10 +129,10 @@ export class DateFormatter {
 
   /** A moment in the form that a field for a date and time needs. */
   timeField(at: string): string {
-    return Temporal.Instant.from(at)
-      .toZonedDateTimeISO(this.timeZone)
-      .toPlainDateTime()
-      .toString({ smallestUnit: 'minute' });
+    // Temporal takes ten times as long, and a file has thousands of these.
+    const options = { timeZone: this.timeZone, dateStyle: 'short', timeStyle: 'short' } as const;
+    const written = cachedFormat(Intl.DateTimeFormat, 'sv-SE', options).format(new Date(at));
+    return written.replace(' ', 'T').padStart('0001-01-01T00:00'.length, '0');
   }
 
   /**

@@ -81,6 +81,10 @@ export function listChanges(before: Values, after: Values, schemas: Schemas): Fi
   });
 }
 
+/** The values of one field. Of an object it gives the first field, and of a list of rows the first row. */
+export const listValues = (field: string, value: unknown, schemas: Schemas): TypedValue[] =>
+  rowsByField({ [field]: value }, schemas).find(([, rows]) => rows.length > 0)?.[1][0] ?? [];
+
 /** The fields of an inner object get a path, such as "scope.end". */
 function rowsByField(values: Values, schemas: Schemas, path = ''): [string, TypedValue[][]][] {
   return Object.entries(values).flatMap(([name, value]): [string, TypedValue[][]][] => {

@@ -83,6 +83,7 @@ export class LogRows extends EventRows {
   readonly identity: LogIdentity;
   readonly faultIn = faultIn;
   private size: Statement<[string], number> | undefined;
+  private bodies: Statement<[string, string], Pick<LogRow, 'sequence' | 'body'>> | undefined;
   private counter: EventCounter | undefined;
 
   /** @throws LogMissing, LogDamaged, UnknownLogFormat */
@@ -120,6 +121,14 @@ export class LogRows extends EventRows {
   /** The number of events after one position and up to another. Those that this file does not have yet are estimated. */
   eventsBetween(after: Position, upTo: Position): number {
     return (this.counter ??= new EventCounter(this.db)).between(after, upTo);
+  }
+
+  /** The events with these numbers, in no particular order. */
+  numbered(association: AssociationId, sequences: readonly number[]): Pick<LogRow, 'sequence' | 'body'>[] {
+    this.bodies ??= this.db.prepare(
+      'SELECT sequence, body FROM events WHERE association = ? AND sequence IN (SELECT value FROM json_each(?))',
+    );
+    return this.bodies.all(association, JSON.stringify(sequences));
   }
 
   /** The events of a short stream. */

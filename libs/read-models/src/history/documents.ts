@@ -59,6 +59,11 @@ export interface EventRow {
   readonly isBookkeeping: 0 | 1;
 }
 
+/** How many events of one sort a person has recorded. */
+export interface EventCount extends Pick<EventRow, 'type' | 'topic' | 'actor' | 'isBookkeeping'> {
+  readonly count: number;
+}
+
 /** Something that has a title and no personal name, such as a joint action or a cluster. */
 export interface TitledDocument {
   readonly id: string;

@@ -1,6 +1,7 @@
 // Finds events by what they are, who recorded them and when.
 import { sql } from 'kysely';
-import type { Instant } from '@jointly/kernel';
+import { sortBy } from 'es-toolkit';
+import { groupBy, type Instant } from '@jointly/kernel';
 import { mapPage, readPage, type Page, type PageRequest } from '../paging';
 import { allOf, type Reader } from '../reader';
 import type { DecisionStep, TitledDocument } from './documents';
@@ -27,9 +28,6 @@ export interface EventFilter {
 
 const decisionSteps: readonly DecisionStep[] = ['OPENS', 'APPROVES', 'CHECKS', 'REJECTS', 'ENDS'];
 
-/** More than the steps of any decision, which are its proposal and each of its approvals. */
-const mostSteps = 21;
-
 export class EventQueries {
   constructor(private readonly reader: Reader<typeof history>) {}
 
@@ -40,23 +38,27 @@ export class EventQueries {
   }
 
   async count(filter: EventFilter): Promise<number> {
-    const counted = this.matching(filter).select(({ fn }) => fn.countAll<number>().as('count'));
+    const counted = isOfAllTime(filter)
+      ? this.counts(filter).select(sql<number>`total(count)`.as('count'))
+      : this.matching(filter).select(sql<number>`count(*)`.as('count'));
     return (await counted.executeTakeFirstOrThrow()).count;
   }
 
   /** The ids of all who have recorded something. */
   async actors(filter: EventFilter): Promise<string[]> {
-    const found = await this.matching(filter).select('actor').distinct().execute();
-    return found.map(({ actor }) => actor);
+    const actors = isOfAllTime(filter) ? this.counts(filter).select('actor') : this.matching(filter).select('actor');
+    return (await actors.distinct().execute()).map(({ actor }) => String(actor));
   }
 
-  /** The next steps of a decision after an event or, with `backward`, the previous ones, the nearest first. */
-  async decisionSteps(id: string, from: Omit<PageRequest, 'first'>) {
-    const steps = this.reader
-      .from('mentions', { id, as: decisionSteps })
-      .select(['as', 'sequence'])
-      .$narrowType<{ as: DecisionStep }>();
-    return (await readPage(steps, { ...from, first: mostSteps }, { by: 'sequence' })).entries;
+  /** The steps of the decisions about each of these things, the earliest first. */
+  async decisionSteps(ids: readonly string[]) {
+    const steps = await this.reader
+      .from('mentions', { as: decisionSteps })
+      .where(sql<boolean>`id IN (SELECT value FROM json_each(${JSON.stringify(ids)}))`)
+      .select(['id', 'as', 'sequence'])
+      .$narrowType<{ as: DecisionStep }>()
+      .execute();
+    return groupBy(sortBy(steps, ['sequence']), ({ id }) => id);
   }
 
   /** Joint actions, clusters and networks, the newest first. */
@@ -68,16 +70,37 @@ export class EventQueries {
     return this.reader.byIds('titled', ids);
   }
 
-  private matching({ about, forMember, hasPaper, withoutBookkeeping, start, end, ...columns }: EventFilter) {
+  private counts(filter: EventFilter) {
+    return this.reader.from('eventCounts').where(isOfSort(filter));
+  }
+
+  private matching(filter: EventFilter) {
+    const { about, owner, forMember, hasPaper, start, end } = filter;
     const mentioned = (id: string) => this.reader.from('mentions', { id, as: 'THING' }).select('sequence');
     const conditions = [
+      isOfSort(filter),
       about && sql`sequence IN ${mentioned(about)}`,
       forMember !== undefined && sql`(enterprise IS NULL OR enterprise = ${forMember})`,
       hasPaper && sql`"hasPaper" = 1`,
-      withoutBookkeeping && sql`("isBookkeeping" = 0 OR type = ${columns.actor ? 'ItemPosted' : ''})`,
       start && sql`at >= ${start}`,
       end && sql`at < ${end}`,
     ];
-    return this.reader.from('events', columns).where(allOf(conditions));
+    return this.reader.from('events', { owner }).where(allOf(conditions));
   }
+}
+
+/** Whether the table `eventCounts` can answer for this filter. */
+const isOfAllTime = ({ about, owner, forMember, hasPaper, start, end }: EventFilter): boolean =>
+  [about, owner, forMember, hasPaper, start, end].every((condition) => condition === undefined);
+
+/** The conditions on the columns that events and their counts share. */
+function isOfSort({ actor, type, topic, owner, withoutBookkeeping }: EventFilter) {
+  // The index of topics is the fastest way only to all events of one topic. With "+", SQLite does not use it.
+  const topicColumn = topic?.length === 1 && owner === undefined ? sql`topic` : sql`+topic`;
+  return allOf([
+    actor !== undefined && sql`actor = ${actor}`,
+    type && sql`type IN (${sql.join(type)})`,
+    topic && sql`${topicColumn} IN (${sql.join(topic)})`,
+    withoutBookkeeping && sql`("isBookkeeping" = 0 OR type = ${actor ? 'ItemPosted' : ''})`,
+  ]);
 }

@@ -1,5 +1,7 @@
 import { memberId, PurchaseStory } from '@jointly/domain/testing';
+import { wholeList } from '../paging';
 import { lookAt } from '../testing/look-at';
+import type { EventFilter } from './event-queries';
 
 const [first, second] = [memberId(1), memberId(2)];
 
@@ -16,6 +18,26 @@ it('The history of a purchase or a member lists all events about it and no other
     expect([entries.length, hasNextPage]).toEqual([3, true]);
     for (const { since } of entries) expect(JSON.stringify(log[since - 1])).toContain(first);
     for (const { since } of entries) expect(log[since - 1]!.data).not.toMatchObject({ enterpriseId: second });
+  });
+});
+
+it('The counts of events and their actors agree with the events themselves', async () => {
+  const story = new PurchaseStory().charge();
+  const { actor } = story.events[0]!.metadata;
+  const filters: EventFilter[] = [
+    {},
+    { withoutBookkeeping: true },
+    { actor, withoutBookkeeping: true },
+    { topic: ['BUYING'] },
+    { topic: ['BUYING', 'MONEY'], type: ['CommitmentMade', 'ItemPosted'] },
+  ];
+  await lookAt(story, async ({ history: { events } }) => {
+    for (const filter of filters) {
+      const found = (await events.find(filter, wholeList)).entries.map((sequence) => story.world.log[sequence - 1]!);
+      expect(found).not.toHaveLength(0);
+      expect(await events.count(filter)).toBe(found.length);
+      expect(new Set(await events.actors(filter))).toEqual(new Set(found.map(({ metadata }) => metadata.actor)));
+    }
   });
 });
 

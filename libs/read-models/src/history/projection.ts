@@ -1,10 +1,10 @@
 import { actingCategories, associationStream, titledStream } from '@jointly/domain';
 import { parseStreamId, type JsonObject, type JsonValue } from '@jointly/kernel';
-import { defineProjection, rows, type Documents, type Recorded } from '@jointly/projections';
+import { defineProjection, documents, rows, type Documents, type Recorded } from '@jointly/projections';
 import { listed } from '../documents';
 import { isBookkeeping } from './bookkeeping';
 import { decisionStepsOf, papersIn } from './decisions';
-import type { EventRow, Mention, TitledDocument } from './documents';
+import type { EventCount, EventRow, Mention, TitledDocument } from './documents';
 import { textsIn, type TextRow } from './texts';
 import { listedTopicOf, topicOf } from './topics';
 
@@ -14,7 +14,7 @@ import { listedTopicOf, topicOf } from './topics';
  */
 export const history = defineProjection({
   name: 'history',
-  foldVersion: 6,
+  foldVersion: 7,
   categories: actingCategories,
   tables: {
     mentions: rows<Mention>({ columns: ['id', 'as'], indexes: [['association', 'id', 'as', 'sequence']] }),
@@ -23,7 +23,12 @@ export const history = defineProjection({
       indexes: [
         ['association', 'sequence'],
         ['association', 'owner', 'sequence'],
+        ['association', 'topic', 'sequence'],
       ],
+    }),
+    eventCounts: documents<EventCount, keyof EventCount>({
+      columns: { type: 'type', topic: 'topic', actor: 'actor', isBookkeeping: 'isBookkeeping', count: 'count' },
+      indexes: [['association']],
     }),
     titled: listed<TitledDocument>(),
     texts: rows<TextRow>({
@@ -31,7 +36,7 @@ export const history = defineProjection({
       indexes: [['association', 'id', 'sequence']],
     }),
   },
-  fold(event: Recorded, { mentions, events, titled, texts }) {
+  fold(event: Recorded, { mentions, events, eventCounts, titled, texts }) {
     const { eventId, metadata } = event;
     mentions.append({ id: eventId, as: 'EVENT' });
     // If no event led to the command, the command itself is the cause.
@@ -40,9 +45,11 @@ export const history = defineProjection({
     const papers = new Set(papersIn(event.data).map(({ sha256 }) => sha256));
     for (const id of papers) mentions.append({ id, as: 'PAPER' });
     for (const step of decisionStepsOf(event)) mentions.append(step);
-    events.append(toRow(event, papers.size > 0));
+    const row = toRow(event, papers.size > 0);
+    events.append(row);
+    countEvent(row, eventCounts);
     noteTitle(event, titled);
-    for (const row of textsIn(event)) texts.append(row);
+    for (const text of textsIn(event)) texts.append(text);
   },
 });
 
@@ -60,6 +67,11 @@ function toRow(event: Recorded, hasPaper: boolean): EventRow {
     hasPaper: hasPaper ? 1 : 0,
     isBookkeeping: isBookkeeping(event) ? 1 : 0,
   };
+}
+
+function countEvent({ type, topic, actor, isBookkeeping }: EventRow, counts: Documents<EventCount>): void {
+  const id = [actor, type, topic, `${isBookkeeping}`];
+  counts.put(id, { type, topic, actor, isBookkeeping, count: (counts.get(id)?.count ?? 0) + 1 });
 }
 
 /** The first event of a stream gives the title. */

@@ -1,10 +1,11 @@
 // Finds the values that the sentence of an event names. The sentences are the texts `event.<type>` of each language.
 import type { TObject } from '@sinclair/typebox';
+import { memoize } from 'es-toolkit';
 import {
   absoluteAmount,
   allEvents,
   compareWithFormerRules,
-  listChanges,
+  listValues,
   totalOfLines,
   type ActiveAssociation,
   type Schemas,
@@ -12,7 +13,6 @@ import {
 } from '@jointly/domain';
 import {
   formatFigure,
-  getOrAdd,
   isSealed,
   LogRestored,
   systemActor,
@@ -43,13 +43,15 @@ export interface Surroundings {
 /** The English sentence of an event, and the values with which it can be written in another language. */
 export function writeSentence(event: RecordedEvent, surroundings: Surroundings) {
   const t = translatorFor('en');
-  const found = new Map<string, TypedValue[]>();
-  const summary = t.event(event.type, (name) => {
-    return getOrAdd(found, name, () => findValues(name, event, surroundings))
-      .map(({ value }) => formatFigure((value ?? t('event.erased')) as never))
-      .join(', ');
+  const found: TypedValue[] = [];
+  const contentOf = memoize((source: RecordedEvent) => listContent(source, surroundings));
+  // A message asks for the same value several times.
+  const writeValue = memoize((name: string) => {
+    const values = findValues(name, event, surroundings, contentOf);
+    found.push(...values);
+    return values.map(({ value }) => formatFigure((value ?? t('event.erased')) as never)).join(', ');
   });
-  return { summary, values: [...found.values()].flat() };
+  return { summary: t.event(event.type, writeValue), values: found };
 }
 
 /** The English sentence, for places that don't show who recorded the event beside it. */
@@ -60,15 +62,18 @@ export function describeEvent(event: RecordedEvent, surroundings: Surroundings):
 }
 
 /** "scope_end" leads into an object, "lines_0" and "lines_length" into a list, and "has_undoes" asks if it is there. */
-function findValues(field: string, event: RecordedEvent, surroundings: Surroundings): TypedValue[] {
-  const { nameOf, open, proposal } = surroundings;
+function findValues(
+  field: string,
+  event: RecordedEvent,
+  { nameOf, open, proposal }: Surroundings,
+  contentOf: (source: RecordedEvent) => object,
+): TypedValue[] {
   const path = field.replace(/^has_/, '').split('_');
-  const valueIn = (one: RecordedEvent) =>
-    path.reduce<unknown>((part, name) => (part as never)?.[name], listContent(one, surroundings));
+  const valueIn = (one: RecordedEvent) => path.reduce<unknown>((part, name) => (part as never)?.[name], contentOf(one));
   const source = [event, proposal].find((one) => one && valueIn(one) !== undefined);
   if (!source) return [];
-  const given = { [field]: field.startsWith('has_') || valueIn(source) };
-  return listChanges({}, given, eventSchemas.get(source.type)!)[0]!.after.flatMap((one) => {
+  const given = field.startsWith('has_') || valueIn(source);
+  return listValues(field, given, eventSchemas.get(source.type)!).flatMap((one) => {
     // A text that was erased is left out. A name that was erased stays, as null.
     const text = isSealed(one.value) ? (open?.(path.at(-1)!, one.value, source) ?? undefined) : one.value;
     const value = one.type === 'REFERENCE' ? nameOf(text as string) : text;

@@ -1,5 +1,5 @@
 // Finds who proposed, approved or rejected what an event is about.
-import { mapAsync, sortBy } from 'es-toolkit';
+import { sortBy } from 'es-toolkit';
 import { allProposals, lookUp } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { indexBy, type RecordedEvent } from '@jointly/kernel';
@@ -21,19 +21,35 @@ export type Step = FoundStep & NumberedEvent;
 /** A purchase can end many proposals at once. Only the first are followed. */
 const mostProposals = 5;
 
-/** The steps of the decisions that an event is part of, the earliest first. Empty if it needed no second person. */
-export async function decisionsAround(
-  { sequence, event }: NumberedEvent,
-  { history }: ReadModels,
-): Promise<FoundStep[]> {
-  const ownSteps = decisionStepsOf(event).filter(({ as }) => as !== 'ENDS');
-  const found = await mapAsync(ownSteps.slice(0, mostProposals), async ({ id, as }) => {
-    const stepsFrom = (backward: boolean) => history.events.decisionSteps(id, { after: sequence, backward });
-    const earlier = as === 'OPENS' ? [] : stepsSinceProposal(await stepsFrom(true));
-    return earlier ? [...earlier, { as, sequence }, ...stepsUntilEnd(await stepsFrom(false))] : [];
-  });
-  const bySequence = indexBy(found.flat(), 'sequence');
-  return sortBy([...bySequence.values()], ['sequence']);
+/** More than the steps of any decision, which are its proposal and each of its approvals. */
+const mostSteps = 21;
+
+const listOwnSteps = (event: RecordedEvent) =>
+  decisionStepsOf(event)
+    .filter(({ as }) => as !== 'ENDS')
+    .slice(0, mostProposals);
+
+/**
+ * The steps of the decisions that each event is part of, the earliest first, by the event's number. An event that needed
+ * no second person has none.
+ */
+export async function decisionsAround(events: readonly NumberedEvent[], { history }: ReadModels) {
+  const asked = events.map(({ sequence, event }) => ({ sequence, ownSteps: listOwnSteps(event) }));
+  const stepsAbout = await history.events.decisionSteps(asked.flatMap(({ ownSteps }) => ownSteps.map(({ id }) => id)));
+  return new Map(
+    asked.map(({ sequence, ownSteps }) => {
+      const found = ownSteps.flatMap(({ id, as }) => stepsAround({ as, sequence }, stepsAbout.get(id) ?? []));
+      return [sequence, sortBy([...indexBy(found, 'sequence').values()], ['sequence'])];
+    }),
+  );
+}
+
+/** @param steps those of all decisions about the same thing */
+function stepsAround(own: FoundStep, steps: readonly FoundStep[]): FoundStep[] {
+  const before = steps.filter(({ sequence }) => sequence < own.sequence).slice(-mostSteps);
+  const after = steps.filter(({ sequence }) => sequence > own.sequence).slice(0, mostSteps);
+  const earlier = own.as === 'OPENS' ? [] : stepsSinceProposal(before.reverse());
+  return earlier ? [...earlier, own, ...stepsUntilEnd(after)] : [];
 }
 
 /** Voiding what was approved is a decision of its own. It rejects nothing, although it would end a waiting proposal. */

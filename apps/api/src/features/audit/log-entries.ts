@@ -1,5 +1,5 @@
 // Turns events into entries of a history, as far as a permit covers them.
-import { mapAsync } from 'es-toolkit';
+import { compact, mapAsync, memoize, uniqBy } from 'es-toolkit';
 import { actionsOf, isOfNamedActions, type VisibleScope } from '@jointly/audit';
 import { allEvents, associationStream, isWithin, type ActiveAssociation } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -13,7 +13,7 @@ import {
   type SealedField,
 } from '@jointly/kernel';
 import { listedTopicOf, papersIn, topicOf, writeSentence } from '@jointly/read-models';
-import { showValues } from '../proposals/change-shapes';
+import { fieldLabel, showValues } from '../proposals/change-shapes';
 import { findCountedAmounts } from './counted-amounts';
 import { decisionsAround, findApprovedChange, withoutLaterUndoing, type NumberedEvent, type Step } from './decisions';
 import { findAmount, happenedAt, listEventFields } from './event-content';
@@ -40,17 +40,45 @@ export function eventNumbered(sequence: number, { association, log }: ReadModels
 export const isCovered = (event: RecordedEvent, scope: VisibleScope): boolean =>
   isWithin(scope, event.recordedAt) && isOfNamedActions(event, scope);
 
+/** Reads the events that one answer needs: many in one query, and each only once. */
+class LoadedEvents {
+  private readonly events = new Map<number, RecordedEvent>();
+
+  constructor(private readonly models: ReadModels) {}
+
+  load(sequences: readonly number[]): void {
+    const { association, log } = this.models;
+    const missing = sequences.filter((sequence) => !this.events.has(sequence));
+    for (const { sequence, body } of log.numbered(association, missing))
+      this.events.set(sequence, registry.upcast(readLeafBody(body)));
+  }
+
+  get(sequence: number): RecordedEvent {
+    const event = this.events.get(sequence);
+    if (!event) throw new Error(`The log has no event ${sequence}.`);
+    return event;
+  }
+}
+
 /** The entries of these events, without those that the permit does not cover. */
 export async function logEntriesAt(sequences: readonly number[], log: VisibleLog): Promise<LogEntry[]> {
   const { scope, models } = log;
+  const loaded = new LoadedEvents(models);
+  loaded.load(sequences);
   const events = sequences
-    .map((sequence) => ({ sequence, event: eventNumbered(sequence, models)! }))
+    .map((sequence) => ({ sequence, event: loaded.get(sequence) }))
     .filter(({ event }) => isCovered(event, scope));
-  const causeIds = events.map(({ event }) => event.metadata.causationId);
+  // If no event led to a command, the command itself is the cause.
+  const causeIds = events.flatMap(({ event: { metadata } }) =>
+    metadata.causationId === metadata.commandId ? [] : metadata.causationId,
+  );
   const causes = await models.history.mentions('EVENT', causeIds);
-  const withSteps = await mapAsync(events, async (one) => ({ ...one, ...(await findDecision(one, models)) }));
+  const withSteps = await withDecisions(events, loaded, models);
   const related = withSteps.flatMap(({ steps, change }) => [...steps, ...change]);
-  const surroundings = await loadSurroundings([...events, ...related], log);
+  const surroundings = await loadSurroundings(
+    uniqBy([...events, ...related], ({ sequence }) => sequence),
+    log,
+  );
   return mapAsync(withSteps, async ({ sequence, event, steps, change }) => {
     const proposals = steps.filter(({ as }) => as === 'OPENS').map((step) => step.event);
     const next = () => eventNumbered(sequence + 1, models);
@@ -63,9 +91,11 @@ export async function logEntriesAt(sequences: readonly number[], log: VisibleLog
       sequence,
       since: sequence,
       summary,
-      values: showValues(values, ({ value }) => ({
-        text: value === null ? null : String(value as string | number | boolean),
-      })),
+      values: showValues(
+        values,
+        ({ value }) => ({ text: value === null ? null : String(value as string | number | boolean) }),
+        labelOf,
+      ),
       ...(await findCountedAmounts(event, steps, models)),
       decisions: listShownSteps(sequence, steps, change).map(describeStep),
       papers: listPapers([event, ...proposals]),
@@ -75,6 +105,9 @@ export async function logEntriesAt(sequences: readonly number[], log: VisibleLog
     });
   });
 }
+
+/** Sentences name only a few hundred fields. */
+const labelOf = memoize(fieldLabel);
 
 /** What the sentences of these events need. Of the sealed texts, only reasons, references and purposes are decrypted. */
 export async function loadSurroundings(events: readonly NumberedEvent[], { scope, models }: VisibleLog) {
@@ -129,14 +162,23 @@ const stepNames = {
   ENDS: 'REJECTED',
 } as const;
 
-/** A decision is shown whole, also if its approval came after the permit's period. */
-const findSteps = async (numbered: NumberedEvent, models: ReadModels): Promise<Step[]> =>
-  (await decisionsAround(numbered, models)).map((step) => ({ ...step, event: eventNumbered(step.sequence, models)! }));
-
-/** `change` has the steps of the change that the event carries out, if one waited for a second person. */
-async function findDecision(numbered: NumberedEvent, models: ReadModels) {
-  const approval = findApprovedChange(numbered, models);
-  return { steps: await findSteps(numbered, models), change: approval ? await findSteps(approval, models) : [] };
+/**
+ * A decision is shown whole, also if its approval came after the permit's period. `change` has the steps of the change
+ * that an event carries out, if one waited for a second person.
+ */
+async function withDecisions(events: readonly NumberedEvent[], loaded: LoadedEvents, models: ReadModels) {
+  const approvals = events.map((numbered) => findApprovedChange(numbered, models));
+  const decisions = await decisionsAround([...events, ...compact(approvals)], models);
+  loaded.load([...decisions.values()].flat().map(({ sequence }) => sequence));
+  const stepsOf = (numbered: NumberedEvent | undefined): Step[] => {
+    const steps = (numbered && decisions.get(numbered.sequence)) ?? [];
+    return steps.map(({ as, sequence }) => ({ as, sequence, event: loaded.get(sequence) }));
+  };
+  return events.map((numbered, index) => ({
+    ...numbered,
+    steps: stepsOf(numbered),
+    change: stepsOf(approvals[index]),
+  }));
 }
 
 /** An approver's command records a change, but its sentence names the person who entered it. */
