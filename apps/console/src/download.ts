@@ -1,8 +1,9 @@
-import { once } from 'node:events';
+// Sends lists as files. The rows are read and written only as fast as the browser takes them.
+import { ReadableStream } from 'node:stream/web';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { Worker } from 'node:worker_threads';
-import { chunk, limitAsync } from 'es-toolkit';
-import writeSheet from 'write-excel-file/node';
+import { chunk } from 'es-toolkit';
+import type { Batches } from './api/all';
+import { writeWorkbook } from './download-workbook';
 
 /**
  * A cell of a spreadsheet. `day` is local time, such as "2026-12-31" or "2026-12-31T14:05". `amount` is decimal text,
@@ -10,15 +11,25 @@ import writeSheet from 'write-excel-file/node';
  */
 export type SheetCell = string | number | { readonly day: string } | { readonly amount: string } | null | undefined;
 
+export type SheetRow = readonly SheetCell[];
+
 /** A list for a spreadsheet. */
 export interface Sheet {
   readonly name: string;
   readonly head: readonly string[];
-  readonly rows: readonly (readonly SheetCell[])[];
+  readonly rows: readonly SheetRow[];
+  /** The rows that follow in a long list. They are loaded while the file is sent. */
+  readonly later?: Batches<SheetRow> | undefined;
 }
 
 export const formats = { xlsx: 'Excel', csv: 'CSV' } as const;
 export type Format = keyof typeof formats;
+
+/** The format that a parameter of the address asks for. */
+export function findFormat({ searchParams }: URL, parameter = 'download'): Format | undefined {
+  const format = searchParams.get(parameter)?.trim() ?? '';
+  return Object.hasOwn(formats, format) ? (format as Format) : undefined;
+}
 
 const types = {
   xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
@@ -32,7 +43,7 @@ const formula = /^[=+\-@\t\r]/;
  * Excel separates cells by the mark that belongs to the country: a semicolon where decimals have a comma. Otherwise it
  * puts each row into one cell, and reads 12.5 as a day.
  */
-async function writeCsv({ head, rows }: Sheet, locale: string): Promise<Buffer> {
+async function* writeCsv(head: readonly string[], batches: Batches<SheetRow>, locale: string): AsyncGenerator<string> {
   const decimalMark = new Intl.NumberFormat(locale, { numberingSystem: 'latn' }).format(0.5)[1]!;
   const separator = decimalMark === ',' ? ';' : ',';
   const cellOf = (cell: SheetCell): string => {
@@ -43,37 +54,27 @@ async function writeCsv({ head, rows }: Sheet, locale: string): Promise<Buffer> 
     const text = (cell ?? '').replace(formula, "'$&");
     return /[",;\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
   };
-  const lines = await flatMapInTurns([head, ...rows], (row) => row.map(cellOf).join(separator));
+  const writeRow = (row: SheetRow): string => `${row.map(cellOf).join(separator)}\r\n`;
   // Without the byte-order mark, Excel misreads accents.
-  return Buffer.from(`\uFEFF${lines.join('\r\n')}\r\n`);
+  yield `\uFEFF${writeRow(head)}`;
+  for await (const rows of batches) yield rows.map(writeRow).join('');
 }
 
-/** A workbook has no time zones, so a local time is written as if it were UTC. */
-function workbookCell(cell: SheetCell) {
-  if (typeof cell !== 'object' || !cell) return cell ?? null;
-  if ('day' in cell) {
-    const hasTime = cell.day.includes('T');
-    const value = new Date(hasTime ? `${cell.day}Z` : cell.day);
-    return { value, type: Date, format: hasTime ? 'yyyy-mm-dd hh:mm' : 'yyyy-mm-dd' };
-  }
-  const decimals = cell.amount.split('.')[1]?.replace(/./g, '0');
-  return { value: Number(cell.amount), type: Number, format: decimals ? `#,##0.${decimals}` : '#,##0' };
-}
+/** The pieces of a file, in their order. */
+export type FileContent = Iterable<string> | AsyncIterable<string | Uint8Array>;
 
-export async function writeWorkbook({ head, rows }: Sheet): Promise<Buffer> {
-  const titles = head.map((value) => ({ value, fontWeight: 'bold' as const }));
-  const cells = rows.map((row) => row.map(workbookCell));
-  return writeSheet([titles, ...cells], { columns: head.map(() => ({ width: 20 })), stickyRowsCount: 1 }).toBuffer();
+async function* encode(content: FileContent): AsyncGenerator<Uint8Array> {
+  for await (const piece of content) yield typeof piece === 'string' ? Buffer.from(piece) : piece;
 }
 
 /** A file that the browser saves. */
-export function fileResponse(name: string, extension: string, type: string, content: Buffer): Response {
+export function fileResponse(name: string, extension: string, type: string, content: FileContent): Response {
   // `encodeURIComponent` leaves ' ( ) and * as they are, but this header does not allow them.
   const encoded = encodeURIComponent(`${name}.${extension}`).replace(
     /['()*]/g,
     (mark) => `%${mark.charCodeAt(0).toString(16)}`,
   );
-  return new Response(new Uint8Array(content), {
+  return new Response(ReadableStream.from(encode(content)) as BodyInit, {
     headers: {
       'content-type': type,
       'content-disposition': `attachment; filename="list.${extension}"; filename*=UTF-8''${encoded}`,
@@ -86,21 +87,14 @@ export function fileResponse(name: string, extension: string, type: string, cont
 /** More rows than these would keep other people waiting. */
 const rowsInTurn = 500;
 
-/** Like `flatMap`, but other requests are answered meanwhile. */
-export async function flatMapInTurns<Row, Mapped>(rows: readonly Row[], map: (row: Row) => Mapped | Mapped[]) {
-  const mapped: Mapped[] = [];
-  for (const some of chunk(rows, rowsInTurn)) mapped.push(...(await nextTurn(some)).flatMap(map));
-  return mapped;
+/** Other requests are answered between two batches. */
+async function* inBatches({ rows, later }: Sheet): Batches<SheetRow> {
+  for (const batch of chunk(rows, rowsInTurn)) yield await nextTurn(batch);
+  if (later) yield* later;
 }
 
-/** A thread needs much memory for a long workbook, so only one runs at a time. */
-const writeInThread = limitAsync(async (workerData: Sheet): Promise<Buffer> => {
-  const [file] = (await once(new Worker(`${__dirname}/download.worker.js`, { workerData }), 'message')) as [Buffer];
-  return file;
-}, 1);
-
 /** The list as a file. @param locale of the reader, such as "es-MX" */
-export async function downloadResponse(table: Sheet, format: Format, locale: string): Promise<Response> {
-  const write = format === 'csv' ? writeCsv : table.rows.length > rowsInTurn ? writeInThread : writeWorkbook;
-  return fileResponse(table.name, format, types[format], await write(table, locale));
+export function downloadResponse(sheet: Sheet, format: Format, locale: string): Response {
+  const write = format === 'csv' ? writeCsv : writeWorkbook;
+  return fileResponse(sheet.name, format, types[format], write(sheet.head, inBatches(sheet), locale));
 }

@@ -1,5 +1,6 @@
 // The frame around every page: the shell, what became of a form, and the page itself.
 import { hasLimitedPermit } from './components/shell/sections';
+import type { FileContent } from './download';
 import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { ifSet } from '@jointly/kernel';
@@ -17,7 +18,7 @@ export interface PageContent {
   /** One column of a width that is easy to read, for a form or a member's page. */
   readonly isNarrow?: boolean | undefined;
   /** For an address that has no page, but gives a text file. */
-  readonly file?: { readonly name: string; readonly extension: string; readonly text: string } | undefined;
+  readonly file?: { readonly name: string; readonly extension: string; readonly content: FileContent } | undefined;
   /** For an address that has no page any more, but leads to this one. */
   readonly movedTo?: string;
   /** Shown on a large screen for a room: without the frame, and refreshed every ten seconds. */

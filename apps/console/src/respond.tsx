@@ -215,7 +215,7 @@ async function pageAt(path: string[], member: MemberVisit, request: Request): Pr
   const content = (page && choiceOfFirm(viewer, path)) ?? (await page?.(viewer, ...rest)) ?? notFoundPage(member);
   const { file, movedTo } = content;
   if (movedTo) return sentTo(movedTo);
-  if (file) return fileResponse(file.name, file.extension, 'text/plain; charset=utf-8', Buffer.from(file.text));
+  if (file) return fileResponse(file.name, file.extension, 'text/plain; charset=utf-8', file.content);
   // While the page is rendered, a table whose download the address asks for hands over its sheet, which is sent
   // instead.
   const downloads: [Sheet, Format][] = [];

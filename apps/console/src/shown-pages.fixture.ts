@@ -40,7 +40,13 @@ export async function downloaded(visit: MemberVisit, name: string, part?: string
   let sheet: Sheet | undefined;
   const address = new URL('?download=csv', visit.address);
   await shown({ ...visit, address, onDownload: (given) => void (sheet = given) }, name, part);
-  return sheet;
+  return sheet && withAllRows(sheet);
+}
+
+export async function withAllRows({ later, ...sheet }: Sheet): Promise<Sheet> {
+  const rows = [...sheet.rows];
+  for await (const batch of later ?? []) rows.push(...batch);
+  return { ...sheet, rows };
 }
 
 export const noMore = { hasNextPage: false, endCursor: null };

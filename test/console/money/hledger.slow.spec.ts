@@ -1,3 +1,5 @@
+import { text } from 'node:stream/consumers';
+import { batchesOf } from '../../../apps/console/src/api/all';
 import { hledgerJournal, type Posting } from '../../../apps/console/src/pages/money/year/hledger';
 import { itWith } from '../../faults/real-faults';
 import { balancesIn, hledger, rowsIn } from './hledger';
@@ -14,7 +16,7 @@ const names = [
   'A\u00a0\u00a0B = 5',
 ];
 
-function journalIn(currency: string, amount: string): string {
+function journalIn(currency: string, amount: string): Promise<string> {
   const bank = { account: 'bank', class: 'ASSET', number: '1010', name: 'Bank', of: '' } as const;
   const member = (of: string, index: number): Posting => ({
     ...{ account: `party:${index}`, class: 'ASSET', number: '1200', name: 'Members', of },
@@ -24,12 +26,12 @@ function journalIn(currency: string, amount: string): string {
     ...{ day: '2026-12-31', code, description: `* ${name} | date:2020-01-01` },
     postings: [member(name, code), { ...bank, amount: { amount: `-${amount}`, currency } }],
   }));
-  return hledgerJournal('Journal\ninclude other.journal', transactions);
+  return text(hledgerJournal('Journal\ninclude other.journal', batchesOf({ nodes: transactions })));
 }
 
 describe('hledger reads a journal', () => {
   itWith(['hledger'], 'with an account for each member, whatever their names are', async () => {
-    const journal = journalIn('ETB', '1.50');
+    const journal = await journalIn('ETB', '1.50');
     const members = Object.fromEntries(names.map((_, index) => [`party:${index}`, '1.50 ETB']));
     expect(balancesIn(journal)).toEqual({ ...members, bank: '-13.50 ETB' });
     const [, ...rows] = rowsIn(hledger(journal, 'register', 'Bank', '-O', 'csv'));
@@ -37,7 +39,7 @@ describe('hledger reads a journal', () => {
   });
 
   itWith(['hledger'], 'in currencies with no decimals and with three', async () => {
-    expect(balancesIn(journalIn('XOF', '1250'))['bank']).toBe('-11250 XOF');
-    expect(balancesIn(journalIn('TND', '1.250'))['bank']).toBe('-11.250 TND');
+    expect(balancesIn(await journalIn('XOF', '1250'))['bank']).toBe('-11250 XOF');
+    expect(balancesIn(await journalIn('TND', '1.250'))['bank']).toBe('-11.250 TND');
   });
 });

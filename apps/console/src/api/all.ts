@@ -1,6 +1,9 @@
 // The API gives long lists page by page.
+import { setTimeout as pause } from 'node:timers/promises';
 import { isPlainObject } from 'es-toolkit';
 import { withParameter, type Visit } from '../visit';
+import { asUnavailable } from './unavailable';
+import { Withheld } from './withheld';
 
 /** One page of a list of the API. */
 export interface Connection<Row> {
@@ -10,9 +13,7 @@ export interface Connection<Row> {
 }
 
 /** Loads a whole list. For the page that a `Table` shows, see `loadPage`. */
-export async function loadAll<Row>(
-  ask: (after: string | null) => Promise<Connection<Row> | null | undefined>,
-): Promise<Row[]> {
+export async function loadAll<Row>(ask: LoadPageAfter<Row>): Promise<Row[]> {
   const all: Row[] = [];
   for (let after: string | null = null; ;) {
     const page = await ask(after);
@@ -20,6 +21,57 @@ export async function loadAll<Row>(
     if (!page?.pageInfo.hasNextPage) return all;
     after = page.pageInfo.endCursor;
   }
+}
+
+/** Rows that are loaded when they are needed, some at a time. */
+export type Batches<Row> = AsyncIterable<readonly Row[]>;
+
+/** A page of a list. For a download it is the first one, and has the others. */
+export interface LongList<Row> extends Connection<Row> {
+  readonly later?: Batches<Row> | undefined;
+}
+
+type LoadPageAfter<Row> = (after: string | null) => Promise<Connection<Row> | null | undefined>;
+
+/**
+ * Loads only the first page of a list for a file, so that a refusal comes before the file begins.
+ * @throws Withheld if the viewer may not see the list
+ */
+export async function beginList<Row>(ask: LoadPageAfter<Row>): Promise<LongList<Row>> {
+  const firstPage = await ask(null);
+  if (!firstPage) throw new Withheld();
+  return { ...firstPage, later: loadLaterPages(firstPage, ask) };
+}
+
+async function* loadLaterPages<Row>({ pageInfo }: Connection<Row>, ask: LoadPageAfter<Row>): Batches<Row> {
+  for (let { hasNextPage, endCursor } = pageInfo; hasNextPage;) {
+    try {
+      const page = await ask(endCursor);
+      if (!page) throw new Withheld();
+      ({ hasNextPage, endCursor } = page.pageInfo);
+      yield page.nodes;
+    } catch (error) {
+      // A file that has begun can't be refused. If the person's work budget is used up, it goes on more slowly.
+      const { retryAfter } = asUnavailable(error);
+      if (!retryAfter) throw error;
+      await pause(retryAfter * 1_000);
+      // An empty batch lets the loop end if the browser has gone meanwhile.
+      yield [];
+    }
+  }
+}
+
+/** All rows of a list, from its first page on. */
+export async function* batchesOf<Row>({ nodes, later }: Pick<LongList<Row>, 'nodes' | 'later'>): Batches<Row> {
+  yield nodes;
+  if (later) yield* later;
+}
+
+export async function* mapBatches<Row, Mapped>(
+  batches: Batches<Row>,
+  convert: (rows: readonly Row[]) => readonly Mapped[] | Promise<readonly Mapped[]>,
+): Batches<Mapped> {
+  for await (const rows of batches) yield convert(rows);
 }
 
 /** A whole list as its only page. */

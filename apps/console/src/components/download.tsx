@@ -1,12 +1,12 @@
-import { formats, type Format, type Sheet } from '../download';
+import { findFormat, formats, type Sheet } from '../download';
 import { useVisit, withParameter, type Visit } from '../visit';
 import { Icon } from './icon';
 
 /** If the parameter of the address names a format, the sheet is made and sent in place of the page. Says whether it was. */
 export function sendIfAsked({ address, onDownload }: Visit, makeSheet: () => Sheet, parameter = 'download'): boolean {
-  const format = address.searchParams.get(parameter)?.trim() ?? '';
-  if (!onDownload || !Object.hasOwn(formats, format)) return false;
-  onDownload(makeSheet(), format as Format);
+  const format = findFormat(address, parameter);
+  if (!onDownload || !format) return false;
+  onDownload(makeSheet(), format);
   return true;
 }
 

@@ -14,6 +14,6 @@ export * from './layout';
 export * from './print-sheet';
 export * from './status';
 export type { Column, FileCells, TableColumns } from './table/columns';
-export { loadPage, rowsPerForm } from './table/state';
+export { loadLongList, loadPage, rowsPerForm } from './table/state';
 export { Table } from './table/table';
 export * from './saving-bar';

@@ -1,6 +1,8 @@
 // Loads the console, and passes requests and pages between it and the server.
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
+import { Readable } from 'node:stream';
+import type { ReadableStream } from 'node:stream/web';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { ConsoleApp } from '@jointly/console-contract';
 
@@ -14,11 +16,24 @@ export const openConsole = (): ConsoleApp => load(consoleFile).consoleApp;
 
 /** @param isHttps whether browsers must send the page's cookies over HTTPS only */
 export async function sendPage(reply: FastifyReply, page: Response, isHttps = false): Promise<FastifyReply> {
+  const payload = await toPayload(reply, page);
   const headers = [...page.headers].filter(([name]) => name !== 'set-cookie');
   void reply.code(page.status).headers(Object.fromEntries(headers));
   for (const cookie of page.headers.getSetCookie())
     void reply.header('set-cookie', isHttps ? `${cookie}; Secure` : cookie);
-  return reply.send(Buffer.from(await page.arrayBuffer()));
+  return reply.send(payload);
+}
+
+/**
+ * A file is sent while it is written. If that fails, the connection is closed before the last chunk, and the browser
+ * reports a failed download. HTTP/1.0 has no chunks, so there the whole file is written first and sent with its length.
+ */
+async function toPayload({ request, log }: FastifyReply, page: Response): Promise<Readable | Buffer> {
+  const isStreamed = page.headers.has('content-disposition') && request.raw.httpVersion !== '1.0';
+  if (!isStreamed) return Buffer.from(await page.arrayBuffer());
+  return Readable.fromWeb(page.body as ReadableStream).on('error', (error) => {
+    if (!request.socket.destroyed) log.error({ err: error, correlationId: request.id }, 'A download broke off.');
+  });
 }
 
 export function asRequest({ method, url, headers, body }: FastifyRequest, origin: string): Request {

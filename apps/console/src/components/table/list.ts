@@ -6,7 +6,7 @@ import type { MutationFormProps } from '../form';
 import type { CardProps } from '../layout';
 import { findCommonCurrency, getFigure, getReader, type Column, type FileCells, type TableColumns } from './columns';
 import { searchRows, rowsPerPage, sortRows, TableState } from './state';
-import type { Connection } from '../../api/all';
+import type { LongList } from '../../api/all';
 
 /** The name says what the rows are, for screen readers and for the file. A table with a title needs no other name. */
 type Names =
@@ -18,8 +18,8 @@ export type TableProps<Row> = Names & TableOptions<Row>;
 interface TableOptions<Row> extends Pick<CardProps, 'note' | 'action'> {
   /** Needed if the page has several tables with a search, an order, pages or a download. */
   readonly id?: string;
-  /** All rows, or one page of them from `loadPage`. */
-  readonly rows: readonly Row[] | Connection<Row>;
+  /** All rows, or one page of them from `loadPage` or `loadLongList`. */
+  readonly rows: readonly Row[] | LongList<Row>;
   readonly columns: TableColumns<Row>;
   /** The `id` of a row in the page, so that a link can lead to it. */
   readonly rowId?: (row: Row) => string | undefined;

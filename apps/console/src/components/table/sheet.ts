@@ -1,4 +1,5 @@
 // Fills the columns that a download declares with the rows of a table.
+import { mapBatches } from '../../api/all';
 import type { Sheet } from '../../download';
 import { downloadColumns, writeHeading, type DownloadName } from '../../download-columns';
 import type { MemberVisit } from '../../visit';
@@ -21,12 +22,14 @@ export function prepareSheet<Row>(download: DownloadName, props: TableProps<Row>
       ...column,
       currency: findCommonCurrency(list.all.map((row) => column.value?.(row))) || visit.who.association!.currency,
     }));
+    const toCells = (rows: readonly Row[]) =>
+      rows.map((row) => filled.map(({ value, currency }) => forSheet(value?.(row), visit.format, currency)));
+    const later = list.connection?.later;
     return {
       name: list.name,
       head: filled.map(({ name, currency }) => writeHeading(visit.t, download, name, { currency, unit })),
-      rows: list.matching.map((row) =>
-        filled.map(({ value, currency }) => forSheet(value?.(row), visit.format, currency)),
-      ),
+      rows: toCells(list.matching),
+      later: later && mapBatches(later, toCells),
     };
   };
 }

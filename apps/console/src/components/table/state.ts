@@ -1,6 +1,7 @@
 // What the address says about a table: its search, filter, order and page.
-import { loadAll, asOnePage, type Connection } from '../../api/all';
+import { beginList, loadAll, asOnePage, type Connection, type LongList } from '../../api/all';
 import { Withheld } from '../../api/withheld';
+import { findFormat } from '../../download';
 import type { Visit } from '../../visit';
 import { getSortKey, writeValue, type Column } from './columns';
 
@@ -46,27 +47,39 @@ interface Asked {
   readonly search: string | null;
 }
 
-/**
- * Loads the page of a list that the address names, or all pages for a download. The API searches and filters: `load`
- * gets the variables for the query, and the names of the chosen filter and order.
- * @throws Withheld if the viewer may not see the list
- */
-export async function loadPage<Row>(
-  { address }: Visit,
-  load: (asked: Asked, chosen: Record<'show' | 'sort', string | null>) => Promise<Connection<Row> | null | undefined>,
-  id?: string,
-): Promise<Connection<Row>> {
-  const state = new TableState(address, id);
-  const loadOne = async (first: number, after: string | null) => {
+/** The API searches and filters: this gets the variables for the query, and the names of the chosen filter and order. */
+type Load<Row> = (
+  asked: Asked,
+  chosen: Record<'show' | 'sort', string | null>,
+) => Promise<Connection<Row> | null | undefined>;
+
+function loaderFor<Row>(state: TableState, load: Load<Row>) {
+  const chosen = { show: state.get('show'), sort: state.get('sort') };
+  return async (after: string | null) => {
     const page = await load(
-      { first, after, search: state.get('q') },
-      { show: state.get('show'), sort: state.get('sort') },
+      { first: state.get('download') ? 100 : rowsPerPage, after, search: state.get('q') },
+      chosen,
     );
     if (!page) throw new Withheld();
     return page;
   };
-  if (!state.get('download')) return loadOne(rowsPerPage, state.get('after'));
-  return asOnePage(await loadAll((after) => loadOne(100, after)));
+}
+
+/**
+ * Loads the page of a list that the address names, or all pages for a download.
+ * @throws Withheld if the viewer may not see the list
+ */
+export async function loadPage<Row>({ address }: Visit, load: Load<Row>, id?: string): Promise<Connection<Row>> {
+  const state = new TableState(address, id);
+  const loadAfter = loaderFor(state, load);
+  return state.get('download') ? asOnePage(await loadAll(loadAfter)) : loadAfter(state.get('after'));
+}
+
+/** Like `loadPage`, for a list that grows with the years. A download loads its later pages while the file is sent. */
+export function loadLongList<Row>({ address }: Visit, load: Load<Row>): Promise<LongList<Row>> {
+  const state = new TableState(address);
+  const loadAfter = loaderFor(state, load);
+  return findFormat(address) ? beginList(loadAfter) : loadAfter(state.get('after'));
 }
 
 const simplified = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();

@@ -59,7 +59,9 @@ export type Entry = ResultOf<typeof entryFields>;
 export const linkToEntry = ({ linkTo }: MemberVisit, sequence: number): string =>
   linkTo('audit', 'entries', `${sequence}`);
 
-type Decision = Entry['decisions'][number];
+type Decision = Omit<Entry['decisions'][number], 'recordedAt'>;
+
+type Described = Pick<Entry, 'type' | 'values' | 'sequence'> & { readonly decisions: readonly Decision[] };
 
 /** Whether the proposer ended the proposal with this step, before anybody had approved it. */
 function isWithdrawal({ step, person }: Decision, decisions: readonly Decision[]): boolean {
@@ -75,7 +77,7 @@ export const describeStep = (visit: Visit, decision: Decision, decisions: readon
   });
 
 /** The sentence of the event in the reader's language. Codes and numbers stay as they are, for the sentence to word. */
-export function describeEntry(visit: Visit, { type, values, sequence, decisions }: Entry): string {
+export function describeEntry(visit: Visit, { type, values, sequence, decisions }: Described): string {
   const own = /(Rejected|TurnedDown)$/.test(type) && decisions.find((decision) => decision.sequence === sequence);
   if (own && isWithdrawal(own, decisions))
     return visit.t('audit.entry.withdrawal', { name: describeActor(visit, own.person) });

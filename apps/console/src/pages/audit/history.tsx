@@ -1,6 +1,6 @@
 // The history of the association, a joint action or a member, with filters and as a file.
 import type { VariablesOf } from 'gql.tada';
-import { loadAll, type Connection } from '../../api/all';
+import type { Connection } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import {
   Card,
@@ -12,25 +12,25 @@ import {
   Notice,
   Table,
   Download,
+  DownloadMenu,
   Alert,
 } from '../../components';
-import type { Sheet } from '../../download';
+import { findFormat } from '../../download';
 import { joinWithDots } from '../../texts/join';
 import {
   entryFields,
   linkToEntry,
   formatMoment,
-  describeActor,
   describeOtherDay,
   Papers,
   describeDecisions,
   describeEntry,
   type Entry,
 } from './entry-parts';
-import { inAuditFrame, type AuditPage, type AuditVisit, type Access } from './frame';
+import { inAuditFrame, type AuditPage, type Access } from './frame';
 import { readDay, readId, NameSearch, loadSubjects, type Subjects } from './subjects';
 import { useMemberVisit, isDownload } from '../../visit';
-import { listHeadings } from '../../download-columns';
+import { beginHistoryFile } from './history-file';
 
 export const entriesDocument = graphql(
   `
@@ -107,20 +107,24 @@ export const history: AuditPage = async (visit) => {
     end: to.at,
     withoutBookkeeping: !type && !address.searchParams.has('bookkeeping'),
   };
-  const load = async (first: number, after: string | null) =>
-    (await visit.query(entriesDocument, { ...filter, first, after })).logEntries;
+  const page = { first: 50, after: isDownload(visit) ? null : address.searchParams.get('after') };
   const error = from.error ?? to.error;
-  const rows = error ? null : await load(50, isDownload(visit) ? null : address.searchParams.get('after'));
+  const rows = error ? null : (await visit.query(entriesDocument, { ...filter, ...page })).logEntries;
   const total = rows?.totalCount ?? 0;
   const isTooLong = isDownload(visit) && total > mostInFile;
-  const all = isDownload(visit) && rows && !isTooLong ? await loadAll((after) => load(100, after)) : [];
+  const sheet = findFormat(address) && rows && !isTooLong && (await beginHistoryFile(visit, filter));
+  if (sheet) return inAuditFrame(visit, { tab: 'history' }, <Download sheet={() => sheet} />);
   const body = (
     <>
       <Alert>{error}</Alert>
       <Filters access={access} subjects={subjects} filter={filter} />
       {rows && <Entries rows={rows} />}
       {total > mostInFile && <Notice>{t('audit.history.tooLong', { total, most: mostInFile })}</Notice>}
-      {rows && total <= mostInFile && <Download sheet={() => buildSheet(visit, all.toReversed())} />}
+      {rows && total <= mostInFile && (
+        <div class="toolbar">
+          <DownloadMenu />
+        </div>
+      )}
     </>
   );
   return { ...inAuditFrame(visit, { tab: 'history' }, body), ...(isTooLong && { status: 422 }) };
@@ -195,29 +199,4 @@ function Entries({ rows }: { readonly rows: Connection<Entry> }) {
       }}
     />
   );
-}
-
-function buildSheet(visit: AuditVisit, entries: readonly Entry[]): Sheet {
-  const { t, format } = visit;
-  const namesOf = ({ decisions }: Entry, ...steps: readonly string[]) =>
-    decisions.flatMap(({ step, person }) => (steps.includes(step) ? describeActor(visit, person) : [])).join(', ');
-  const rows = entries.map((entry) => [
-    entry.sequence,
-    { day: format.timeField(entry.recordedAt) },
-    { day: format.field(entry.happenedAt) },
-    t(`audit.topics.${entry.topic}`),
-    entry.within?.name,
-    describeEntry(visit, entry),
-    entry.countedAmount,
-    entry.amount?.currency,
-    describeActor(visit, entry.recordedBy),
-    namesOf(entry, 'PROPOSED'),
-    namesOf(entry, 'APPROVED', 'CHECKED'),
-    namesOf(entry, 'REJECTED'),
-    entry.papers.map(({ sha256 }) => sha256).join(' '),
-    entry.type,
-    entry.moneyMoved,
-    entry.amount && { amount: entry.amount.amount },
-  ]);
-  return { name: t('audit.tabs.history'), head: listHeadings(t, 'history'), rows };
 }

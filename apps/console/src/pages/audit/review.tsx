@@ -2,7 +2,7 @@
 import { sumBy } from 'es-toolkit';
 import type { VariablesOf } from 'gql.tada';
 import { graphql, type ResultField } from '../../api/graphql';
-import { loadPage, Notice, Table, type TableColumns } from '../../components';
+import { loadLongList, Notice, Table, type TableColumns } from '../../components';
 import { PeriodForm, readPeriod, type UsualDays } from '../../parts/pickers/period';
 import { joinWithDots } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
@@ -108,7 +108,7 @@ export const review: AuditPage = async (visit) => {
   const { t, format } = visit;
   const totals = await loadTotals(visit, readPeriod(visit, getUsualDays(visit)));
   const part = totals.parts.find((one) => keyOfPart(one) === visit.address.searchParams.get('show'));
-  const rows = await loadPage(visit, ({ first, after }) => loadReview(visit, select(visit, part), first, after));
+  const rows = await loadLongList(visit, ({ first, after }) => loadReview(visit, select(visit, part), first, after));
   return inAuditFrame(
     visit,
     { tab: 'review' },

@@ -3,7 +3,7 @@ import { renderToString } from 'preact-render-to-string';
 import { pages } from '..';
 import type { Sheet } from '../../download';
 import { VisitContext, type MemberVisit } from '../../visit';
-import { noMore, visitBy } from '../../shown-pages.fixture';
+import { noMore, visitBy, withAllRows } from '../../shown-pages.fixture';
 
 export const etb = (amount: string) => ({ amount, currency: 'ETB' });
 export const member = (name: string) => ({ __typename: 'Enterprise', id: name, name });
@@ -31,5 +31,5 @@ export async function opened(visit: MemberVisit, ...path: string[]) {
   let sheet: Sheet | undefined;
   const value = { ...visit, onDownload: (table: Sheet) => void (sheet = table) };
   const html = renderToString(h(VisitContext.Provider, { value }, (await pages['money']!(visit, ...path))!.body));
-  return { html, sheet, text: html.replaceAll(/(<[^>]*>|\s)+/g, ' ') };
+  return { html, sheet: sheet && (await withAllRows(sheet)), text: html.replaceAll(/(<[^>]*>|\s)+/g, ' ') };
 }

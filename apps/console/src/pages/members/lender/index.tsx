@@ -82,6 +82,6 @@ export async function lenderRecord(visit: MemberVisit, id: string, part?: string
   const { paymentRecordFile } = await visit.query(fileDocument, { id });
   const title = visit.t('record.lender.title');
   return paymentRecordFile
-    ? { title, body: null, file: { name: title, extension: 'json', text: paymentRecordFile.text } }
+    ? { title, body: null, file: { name: title, extension: 'json', content: [paymentRecordFile.text] } }
     : undefined;
 }

@@ -4,7 +4,7 @@ import { currencyDigits } from '@jointly/kernel';
 import { loadAll } from '../../../api/all';
 import { graphql, type ResultRow } from '../../../api/graphql';
 import { Withheld } from '../../../api/withheld';
-import { loadPage } from '../../../components';
+import { loadLongList } from '../../../components';
 import type { Money } from '../../../texts/formatter';
 import type { MemberVisit } from '../../../visit';
 import { readPeriod } from '../../../parts/pickers/period';
@@ -136,7 +136,7 @@ export async function loadCashBook(visit: MemberVisit, book: Book) {
   // The table searches rows that it has, so a search loads the whole period.
   const isSearch = Boolean(address.searchParams.get('q')?.trim());
   const [lines, opening, closing, { cashBookTotals: totals }] = await Promise.all([
-    isSearch ? loadAll((after) => load({ first: 100, after })) : loadPage(visit, load),
+    isSearch ? loadAll((after) => load({ first: 100, after })) : loadLongList(visit, load),
     loadBalances(visit, book, start ?? new Date(0).toISOString()),
     end ? loadBalances(visit, book, end) : onHand,
     query(totalsDocument, { ...asked, account, start, end }),

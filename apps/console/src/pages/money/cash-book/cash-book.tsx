@@ -1,7 +1,10 @@
 // The first tab of a book: the money on hand, and each movement with the balance after it.
 import { minBy } from 'es-toolkit';
+import type { Batches, LongList } from '../../../api/all';
 import { EmptyState, LinkButton, Notice, Stat, Stats, Table } from '../../../components';
+import { sumValues } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
+import type { Money } from '../../../texts/formatter';
 import { lastMomentBefore } from '../../../texts/moments';
 import { useVisit, type MemberVisit } from '../../../visit';
 import { NegativeBalance } from '../../../parts/money/balance';
@@ -106,14 +109,37 @@ const toRow = (line: Line): Row => ({
   balances: Object.fromEntries(line.movements.map(({ account, balance }) => [account, balance])),
 });
 
+/**
+ * The lines of a file, and its closing balances. An entry that is posted meanwhile may belong before the lines that are
+ * sent already, and the API's later balances would include it. So a file adds up its own lines.
+ */
+function carryBalances({ nodes, later }: LongList<Line>, openingRow: Row, closingRow: Row) {
+  const balances = { ...openingRow.balances };
+  const addMovement = ({ account, amount }: Line['movements'][number]) => {
+    balances[account] = sumValues([balances[account], amount]) as Money;
+    return { account, amount, balance: balances[account] };
+  };
+  const toRows = (lines: readonly Line[]) =>
+    lines.map((line) => toRow({ ...line, movements: line.movements.map(addMovement) }));
+  async function* laterRows(): Batches<Row> {
+    for await (const lines of later ?? []) yield toRows(lines);
+    yield [{ ...closingRow, balances }];
+  }
+  return { nodes: [openingRow, ...toRows(nodes)], later: laterRows() };
+}
+
 /** The first page begins with the opening balances, and the last one ends with the closing balances. */
-function buildRows({ t, format, address }: MemberVisit, data: Loaded) {
+function buildRows({ t, format, address }: MemberVisit, data: Loaded): Row[] | LongList<Row> {
   const { lines, start, end, opening, closing } = data;
   const nodes = ('nodes' in lines ? lines.nodes : lines).map(toRow);
   const openingRow: Row = { title: t('money.cashBook.opening'), datedAt: start, balances: opening };
   const lastDay = end && Date.parse(end) < Date.parse(format.now) ? lastMomentBefore(end) : format.now;
   const closingRow: Row = { title: t('money.cashBook.closing'), datedAt: lastDay, balances: closing };
   if (!('nodes' in lines)) return [openingRow, ...nodes, closingRow];
+  if (lines.later) return { ...lines, ...carryBalances(lines, openingRow, closingRow) };
   const [isFirst, isLast] = [!address.searchParams.get('after'), !lines.pageInfo.hasNextPage];
-  return { ...lines, nodes: [...(isFirst ? [openingRow] : []), ...nodes, ...(isLast ? [closingRow] : [])] };
+  return {
+    pageInfo: lines.pageInfo,
+    nodes: [...(isFirst ? [openingRow] : []), ...nodes, ...(isLast ? [closingRow] : [])],
+  };
 }

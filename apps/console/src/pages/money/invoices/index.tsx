@@ -1,6 +1,6 @@
 // Members' invoices: the list, and one or many to print. See docs/domain/money.md.
 import { graphql } from '../../../api/graphql';
-import { EmptyState, FoldedForm, LinkButton, loadPage, Table } from '../../../components';
+import { EmptyState, FoldedForm, LinkButton, loadLongList, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import type { Page } from '../../../page';
 import { lastMomentBefore } from '../../../texts/moments';
@@ -99,7 +99,7 @@ async function listPage(visit: MemberVisit, actionId: string | null): Promise<Pa
   const firm = address.searchParams.get('book') ? undefined : firmShown(visit);
   const book = address.searchParams.get('book') ?? (firm ? null : (visit.book?.id ?? null));
   const only = { actionId, book, enterpriseId: firm?.id ?? address.searchParams.get('member') };
-  const rows = await loadPage(
+  const rows = await loadLongList(
     visit,
     async ({ first, after }) => (await query(listDocument, { first, after, ...only })).memberInvoices,
   );

@@ -1,6 +1,6 @@
 // Loads the items of a book page by page: bills, payments and corrections.
 import type { ResultOf, VariablesOf } from 'gql.tada';
-import { loadAll, asOnePage } from '../../../api/all';
+import { asOnePage, beginList, loadAll, type LongList } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
 import { loadPage } from '../../../components';
 import { QueryFailed, isDownload, type MemberVisit } from '../../../visit';
@@ -155,12 +155,22 @@ export async function loadItems(visit: MemberVisit, book: Book, selection: Selec
   const { rows, limit } = await (search
     ? searchItems(visit, book, selection, search)
     : loadItemPage(visit, book, selection));
-  // In a consortium's book, an item without a party can also be owed by the association.
-  const nodes: readonly Item[] = book.consortium ? rows.nodes : await withCostNotes(visit, rows.nodes);
-  return { rows: { ...rows, nodes }, limit };
+  return { rows: { ...rows, nodes: await withNotes(visit, book, rows.nodes) }, limit };
 }
 
-/** The API sorts a few thousand items. A longer list, and every download, is in the order of recording. */
+/** In a consortium's book, an item without a party can also be owed by the association. */
+const withNotes = async (visit: MemberVisit, book: Book, items: readonly Item[]): Promise<readonly Item[]> =>
+  book.consortium ? items : withCostNotes(visit, items);
+
+/** Begins a list that is too long to be loaded whole, in the order that `selection` names. */
+export async function beginItems(visit: MemberVisit, book: Book, selection: Selection): Promise<LongList<Item>> {
+  return beginList(async (after) => {
+    const { accountItems: page } = await visit.query(document, { ...selection, book: book.id, first: 100, after });
+    return page && { ...page, nodes: await withNotes(visit, book, page.nodes) };
+  });
+}
+
+/** The API sorts a few thousand items. A longer list, and one that is loaded whole, is in the order of recording. */
 async function loadItemPage(visit: MemberVisit, book: Book, selection: Selection) {
   const load = (order: Selection) =>
     loadPage(visit, async ({ first, after }) => {

@@ -1,16 +1,28 @@
 // The latest cash payments as a file. Programs download it at the address of the form.
+import { batchesOf } from '../../../api/all';
 import { Table } from '../../../components';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
-import { loadItems, type Item } from '../items/items.query';
+import { beginItems, type Item } from '../items/items.query';
 import { paymentCells } from './payments';
 
 /** Cash payments of release f4bd5063 have only their reference to show it. */
 const isCash = ({ paidAt, reference, kind, through }: Item) =>
   paidAt && (reference === 'Cash' || (kind === 'PAYMENT_IN' && through === 'CASH'));
 
+const mostPayments = 100;
+
+async function loadLatestCash(visit: MemberVisit, book: Book): Promise<Item[]> {
+  const payments: Item[] = [];
+  for await (const items of batchesOf(await beginItems(visit, book, { orderBy: 'RECORDED', descending: true }))) {
+    payments.push(...items.filter(isCash));
+    if (payments.length >= mostPayments) break;
+  }
+  return payments.slice(0, mostPayments);
+}
+
 export async function cashFile(visit: MemberVisit, book: Book) {
-  const payments = (await loadItems(visit, book, {})).rows.nodes.filter(isCash).slice(-100).reverse();
+  const payments = await loadLatestCash(visit, book);
   const title = visit.t('money.till.CASH');
   return {
     title,

@@ -100,7 +100,7 @@ it('The money overview shows the balance of each account, and the entries that a
 
 it('A program that downloads /money/cash gets the cash payments, the latest first', async () => {
   const paid = (name: string, through: string, reference = 'Slip 7') => payment(name, { through, reference });
-  const visit = treasurerWith([paid('Mill', 'BANK', 'Cash'), paid('Dairy', 'BANK'), paid('Press', 'CASH')]);
+  const visit = treasurerWith([paid('Press', 'CASH'), paid('Dairy', 'BANK'), paid('Mill', 'BANK', 'Cash')]);
   const { head, rows } = (await downloaded(visit, 'money', 'cash'))!;
   expect(head).toEqual(['Day', 'Member', 'Amount', 'Status']);
   expect(rows.map(([day, name]) => [day, name])).toEqual([

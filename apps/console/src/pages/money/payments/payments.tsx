@@ -1,6 +1,7 @@
 // All payments and corrections of a book, also those that wait or were rejected.
 import { uniq } from 'es-toolkit';
 import { Badge, EmptyState, LinkButton, Notice, Table, type TableColumns, type FileCells } from '../../../components';
+import { findFormat } from '../../../download';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
@@ -8,6 +9,7 @@ import { withQuery, type Book } from '../book';
 import { offerCorrection } from '../correct/offer';
 import { findFlaw, hasReceipt, getPartyName, getItemWords } from '../items/item-words';
 import { loadItems, type Item, type Selection } from '../items/items.query';
+import { beginLatestFirst } from '../items/latest-first';
 import { withWhoApproves } from '../items/who-approves';
 import { noReference } from './pay';
 import { withHeader } from '../../../parts/page-content';
@@ -33,10 +35,8 @@ export const asksForPayments = ({ address }: MemberVisit): boolean =>
 export async function payments(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, address } = visit;
   const show = filterNames.find((name) => name === address.searchParams.get('show')) ?? 'all';
-  const { rows, limit } = await loadItems(visit, book, { ...filters[show], orderBy: 'DATE', descending: true });
-  // With a `limit`, the list stays in the order in which it was loaded.
-  const items = await withWhoApproves(visit, book.id, rows.nodes);
-  const nodes = limit ? items : items.toSorted((a, b) => b.datedAt.localeCompare(a.datedAt));
+  const { rows, limit } = await loadPayments(visit, book, filters[show]);
+  const { nodes } = rows;
   const title = t('money.tabs.payments');
   return withHeader(
     { back: book.back, title, note: t('money.paymentsHelp') },
@@ -44,7 +44,7 @@ export async function payments(visit: MemberVisit, book: Book): Promise<PageCont
       {limit && <Notice>{t(limit)}</Notice>}
       <Table
         name={title}
-        rows={nodes.length > 0 || address.search ? { ...rows, nodes } : []}
+        rows={nodes.length > 0 || address.search ? rows : []}
         fileCells={paymentCells(visit, book)}
         columns={buildColumns(visit, book, nodes)}
         filters={t.labels('money.show', filterNames)}
@@ -59,6 +59,16 @@ export async function payments(visit: MemberVisit, book: Book): Promise<PageCont
       />
     </>,
   );
+}
+
+async function loadPayments(visit: MemberVisit, book: Book, filter: Selection) {
+  const isSearch = Boolean(visit.address.searchParams.get('q')?.trim());
+  if (findFormat(visit.address) && !isSearch) return { rows: await beginLatestFirst(visit, book, filter) };
+  const { rows, limit } = await loadItems(visit, book, { ...filter, orderBy: 'DATE', descending: true });
+  // With a `limit`, the list stays in the order in which it was loaded.
+  const items = await withWhoApproves(visit, book.id, rows.nodes);
+  const nodes = limit ? items : items.toSorted((a, b) => b.datedAt.localeCompare(a.datedAt));
+  return { rows: { ...rows, nodes }, limit };
 }
 
 /** The entries that wait for a second person, so that whoever made one finds it beside the cash book. */

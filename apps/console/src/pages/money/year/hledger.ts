@@ -1,4 +1,7 @@
 // Writes a journal in the plain text that hledger reads.
+import { getOrAdd } from '@jointly/kernel';
+import type { Batches } from '../../../api/all';
+import { countDecimals } from '../../../texts/decimals';
 import type { Money } from '../../../texts/formatter';
 
 export interface Posting {
@@ -36,12 +39,30 @@ const sanitize = (text: string): string => text.replace(/[;|\s\p{Cc}]+/gu, ' ').
 /** A colon would begin a subaccount. */
 const toAccountPart = (text: string): string => sanitize(text.replaceAll(':', ' '));
 
-/** The name of each account in the file. Two members may have the same name, and still get an account each. */
-function nameAccounts(postings: readonly Posting[]): Map<string, string> {
-  const names = new Map<string, string>();
-  const uses = new Map<string, number>();
-  for (const { account, number, name, of, ...posting } of postings) {
-    if (names.has(account)) continue;
+/** The accounts and currencies that the transactions of a file have used so far. */
+class Declarations {
+  private readonly names = new Map<string, string>();
+  private readonly uses = new Map<string, number>();
+  private readonly decimals = new Map<string, number>();
+
+  /** The name of the posting's account in the file. Two members may have the same name, and still get an account each. */
+  use(posting: Posting): string {
+    const { account, amount } = posting;
+    this.decimals.set(amount.currency, countDecimals(amount.amount));
+    return getOrAdd(this.names, account, () => this.chooseName(posting));
+  }
+
+  write(): string[] {
+    return [
+      ...[...this.decimals].map(([currency, count]) => `commodity 1000.${'0'.repeat(count)} ${currency}`),
+      '',
+      ...Object.values(classes).map(([name, type]) => `account ${name}  ; type: ${type}`),
+      ...[...this.names].map(([account, name]) => `account ${name}  ; id: ${account}`).sort(),
+    ];
+  }
+
+  private chooseName({ number, name, of, ...posting }: Posting): string {
+    const { uses } = this;
     const wanted = [classes[posting.class][0], toAccountPart(`${number} ${name}`), toAccountPart(of)]
       .filter(Boolean)
       .join(':');
@@ -49,37 +70,36 @@ function nameAccounts(postings: readonly Posting[]): Map<string, string> {
     // Counts up until "name #2", "name #3" … is free.
     while (uses.has(unique)) unique = `${wanted} #${uses.set(wanted, uses.get(wanted)! + 1).get(wanted)}`;
     uses.set(unique, 1);
-    names.set(account, unique);
+    return unique;
   }
-  return names;
 }
 
-function writeTransaction(
-  { day, code, description, tags = {}, postings }: Transaction,
-  names: Map<string, string>,
-): string[] {
+const asLines = (lines: readonly string[]): string => `${lines.join('\n')}\n`;
+
+function writeTransaction({ day, code, description, tags = {}, postings }: Transaction, declarations: Declarations) {
   const comment = Object.entries(tags).flatMap(([tag, value]) => (value ? `${tag}: ${value}` : []));
-  return [
-    `${day} (${code ?? ''}) ${sanitize(description)}${comment.length > 0 ? `  ; ${comment.join(', ')}` : ''}`,
-    ...postings.map(({ account, amount }) => `    ${names.get(account)}  ${amount.amount} ${amount.currency}`),
+  return asLines([
     '',
-  ];
+    `${day} (${code ?? ''}) ${sanitize(description)}${comment.length > 0 ? `  ; ${comment.join(', ')}` : ''}`,
+    ...postings.map(
+      (posting) => `    ${declarations.use(posting)}  ${posting.amount.amount} ${posting.amount.currency}`,
+    ),
+  ]);
 }
 
-/** Accounts and the currency are declared, so the file passes `hledger check --strict`. */
-export function hledgerJournal(title: string, transactions: readonly Transaction[]): string {
-  const postings = transactions.flatMap((one) => one.postings);
-  const names = nameAccounts(postings);
-  const commodities = new Map(postings.map(({ amount }) => [amount.currency, amount.amount.split('.')[1] ?? '']));
-  return [
-    `; ${sanitize(title)}`,
-    '',
-    'decimal-mark .',
-    ...[...commodities].map(([currency, decimals]) => `commodity 1000.${'0'.repeat(decimals.length)} ${currency}`),
-    '',
-    ...Object.values(classes).map(([name, type]) => `account ${name}  ; type: ${type}`),
-    ...[...names].map(([account, name]) => `account ${name}  ; id: ${account}`).sort(),
-    '',
-    ...transactions.flatMap((one) => writeTransaction(one, names)),
-  ].join('\n');
+/**
+ * Accounts and the currency are declared, so the file passes `hledger check --strict`. They come first, so the text of
+ * the transactions is held back until all are read.
+ */
+export async function* hledgerJournal(title: string, batches: Batches<Transaction>): AsyncGenerator<string> {
+  yield asLines([`; ${sanitize(title)}`, '', 'decimal-mark .']);
+  const declarations = new Declarations();
+  const texts: string[] = [];
+  for await (const transactions of batches) {
+    texts.push(transactions.map((transaction) => writeTransaction(transaction, declarations)).join(''));
+    // The loop ends here if the browser has gone.
+    yield '';
+  }
+  yield asLines(declarations.write());
+  yield* texts;
 }

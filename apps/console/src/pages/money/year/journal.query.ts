@@ -1,6 +1,6 @@
 // Loads the journal of a period, and names its accounts and entries.
 import type { ResultOf } from 'gql.tada';
-import { groupBy } from '@jointly/kernel';
+import { beginList } from '../../../api/all';
 import { graphql, type ResultRow } from '../../../api/graphql';
 import { loadPage } from '../../../components';
 import { joinWithCommas } from '../../../texts/join';
@@ -32,8 +32,8 @@ const accountFields = graphql(`
 
 const document = graphql(
   `
-    query Journal($book: ID!, $start: DateTime, $end: DateTime, $first: Int!, $after: String) {
-      journal(book: $book, periodStartsAt: $start, periodEndsAt: $end, first: $first, after: $after) {
+    query Journal($book: ID!, $start: DateTime, $end: DateTime, $first: Int!, $after: String, $byDay: Boolean!) {
+      journal(book: $book, periodStartsAt: $start, periodEndsAt: $end, byDay: $byDay, first: $first, after: $after) {
         pageInfo {
           hasNextPage
           endCursor
@@ -90,14 +90,11 @@ interface Period {
 }
 
 /** One page in the order of recording or, for a download, all entries by their days. */
-export async function loadJournal(visit: MemberVisit, { id: book }: Book, period: Period) {
-  const page = await loadPage(
-    visit,
-    async ({ first, after }) => (await visit.query(document, { book, ...period, first, after })).journal,
-  );
-  if (!isDownload(visit)) return page;
-  const byDay = groupBy(page.nodes, ({ datedAt }) => visit.format.field(datedAt));
-  return { ...page, nodes: [...byDay.keys()].sort().flatMap((day) => byDay.get(day)!) };
+export function loadJournal(visit: MemberVisit, { id: book }: Book, period: Period) {
+  const byDay = isDownload(visit);
+  const load = async ({ first, after }: { first: number; after: string | null }) =>
+    (await visit.query(document, { book, ...period, byDay, first, after })).journal;
+  return byDay ? beginList((after) => load({ first: 100, after })) : loadPage(visit, load);
 }
 
 /** A file with more entries would need more than the work budget that a person can save up by default. */

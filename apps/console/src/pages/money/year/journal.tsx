@@ -1,7 +1,7 @@
 // The journal of a period, for an accountant: on the page, as a workbook, as CSV and for hledger.
 import { EmptyState, LinkButton, Menu, Notice, Table, Download, type TableColumns } from '../../../components';
 import { sumValues } from '../../../components/table/columns';
-import { flatMapInTurns, formats, type Sheet } from '../../../download';
+import { formats, type Sheet } from '../../../download';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
 import { withParameter, useMemberVisit, isDownload, type MemberVisit } from '../../../visit';
@@ -19,7 +19,7 @@ import {
   type AccountAmount,
   type Entry,
 } from './journal.query';
-import { asOnePage } from '../../../api/all';
+import { asOnePage, batchesOf, mapBatches, type Batches, type LongList } from '../../../api/all';
 import { withHeader } from '../../../parts/page-content';
 import { listHeadings } from '../../../download-columns';
 
@@ -34,13 +34,12 @@ export async function journal(visit: MemberVisit, book: Book): Promise<PageConte
   const isTooLong = isPeriodValid && !(await fitsInFile(visit, book, period));
   const download = isPeriodValid && !isTooLong && address.searchParams.get('download');
   const isListed = download || (isPeriodValid && !isDownload(visit));
-  const entries = isListed ? await loadJournal(visit, book, period) : asOnePage([]);
+  const entries = isListed ? await loadJournal(visit, book, period) : asOnePage<Entry>([]);
   if (download === 'hledger') {
-    const text = hledgerJournal(name, await loadTransactions(visit, book, period.start, entries.nodes));
-    return { title, body: null, file: { name, extension: 'journal', text } };
+    const content = hledgerJournal(name, await loadTransactions(visit, book, period.start, entries));
+    return { title, body: null, file: { name, extension: 'journal', content } };
   }
-  const sheet = download && (await buildSheet(visit, book, name, entries.nodes));
-  if (sheet) return { title, body: <Download sheet={() => sheet} /> };
+  if (download) return { title, body: <Download sheet={() => buildSheet(visit, book, name, entries)} /> };
   return withHeader(
     {
       back: [book.linkTo('statement'), t('money.tabs.statement')],
@@ -109,10 +108,10 @@ function buildColumns(visit: MemberVisit, book: Book): TableColumns<Entry> {
 }
 
 /** One row for each side of an entry. */
-async function buildSheet(visit: MemberVisit, book: Book, name: string, entries: readonly Entry[]): Promise<Sheet> {
+function buildSheet(visit: MemberVisit, book: Book, name: string, { nodes, later }: LongList<Entry>): Sheet {
   const { t, format } = visit;
   const day = (at: string | null) => at && { day: format.field(at) };
-  const rows = await flatMapInTurns(entries, (entry) => {
+  const rowsOf = (entry: Entry) => {
     const text = describeEntry(visit, entry);
     return entry.lines.map((line) => {
       const { name: account, of } = getAccountNames(visit, book, line);
@@ -121,8 +120,9 @@ async function buildSheet(visit: MemberVisit, book: Book, name: string, entries:
       const more = [line.amount.currency, day(entry.belongsAt), day(entry.recordedAt)];
       return [entry.sequence, day(entry.datedAt), line.number, account, of, text, ...sides, ...more];
     });
-  });
-  return { name, head: listHeadings(t, 'journal'), rows };
+  };
+  const toRows = (entries: readonly Entry[]) => entries.flatMap(rowsOf);
+  return { name, head: listHeadings(t, 'journal'), rows: toRows(nodes), later: later && mapBatches(later, toRows) };
 }
 
 /** A period with a start begins with the balances that are brought forward. */
@@ -130,22 +130,21 @@ async function loadTransactions(
   visit: MemberVisit,
   book: Book,
   start: string | null,
-  entries: readonly Entry[],
-): Promise<Transaction[]> {
+  entries: LongList<Entry>,
+): Promise<Batches<Transaction>> {
   const { t, format } = visit;
   const postingsOf = (lines: readonly AccountAmount[]) =>
     lines.map((line) => ({ ...line, ...getAccountNames(visit, book, line) }));
   const opening = start ? postingsOf(await loadOpening(visit, book, start)) : [];
-  return [
-    ...(start && opening.length > 0
-      ? [{ day: format.field(start), description: t('print.broughtForward'), postings: opening }]
-      : []),
-    ...(await flatMapInTurns(entries, (entry) => ({
-      day: format.field(entry.datedAt),
-      code: entry.sequence,
-      description: describeEntry(visit, entry),
-      tags: { recorded: format.field(entry.recordedAt), belongs: entry.belongsAt && format.field(entry.belongsAt) },
-      postings: postingsOf(entry.lines),
-    }))),
-  ];
+  const toTransaction = (entry: Entry): Transaction => ({
+    day: format.field(entry.datedAt),
+    code: entry.sequence,
+    description: describeEntry(visit, entry),
+    tags: { recorded: format.field(entry.recordedAt), belongs: entry.belongsAt && format.field(entry.belongsAt) },
+    postings: postingsOf(entry.lines),
+  });
+  const later = mapBatches(batchesOf(entries), (batch) => batch.map(toTransaction));
+  if (!start || opening.length === 0) return later;
+  const broughtForward = { day: format.field(start), description: t('print.broughtForward'), postings: opening };
+  return batchesOf<Transaction>({ nodes: [broughtForward], later });
 }

@@ -1,0 +1,44 @@
+import { batchesOf, beginList, type Batches } from './all';
+import { Unavailable } from './unavailable';
+import { Withheld } from './withheld';
+
+/** A list of three pages, each with its own number. */
+const loadPage = (after: string | null) => {
+  const page = Number(after) + 1;
+  return Promise.resolve({ nodes: [page], pageInfo: { hasNextPage: page < 3, endCursor: `${page}` } });
+};
+
+const overBudget = new Unavailable(false, undefined, 0.001, 429);
+
+async function collect(batches: Batches<number>): Promise<number[]> {
+  const rows: number[] = [];
+  for await (const batch of batches) rows.push(...batch);
+  return rows;
+}
+
+describe('A list for a file', () => {
+  it('loads one page before the file begins, and the others when they are needed', async () => {
+    const ask = jest.fn(loadPage);
+    const list = await beginList(ask);
+    expect(ask).toHaveBeenCalledTimes(1);
+    expect(await collect(batchesOf(list))).toEqual([1, 2, 3]);
+  });
+
+  it('is refused by the work budget only before the file begins, and waits for it afterwards', async () => {
+    const ask = jest.fn(loadPage).mockRejectedValueOnce(overBudget);
+    await expect(beginList(ask)).rejects.toBe(overBudget);
+    const list = await beginList(ask);
+    ask.mockRejectedValueOnce(overBudget);
+    expect(await collect(batchesOf(list))).toEqual([1, 2, 3]);
+  });
+
+  it('fails if the viewer loses the right to it, and does not end early', async () => {
+    const list = await beginList((after) => (after ? Promise.resolve(null) : loadPage(after)));
+    await expect(collect(batchesOf(list))).rejects.toThrow(Withheld);
+  });
+
+  it('fails if a read model is late', async () => {
+    const list = await beginList((after) => (after ? Promise.reject(new Unavailable(true)) : loadPage(after)));
+    await expect(collect(batchesOf(list))).rejects.toThrow(Unavailable);
+  });
+});

@@ -1,0 +1,157 @@
+// Writes an Excel workbook with one sheet, piece by piece. The libraries that can do so lack formats, or keep in memory
+// what the reader has not taken yet.
+import { constants, deflateRawSync } from 'node:zlib';
+import { Zip, ZipPassThrough } from 'fflate';
+import { days, getOrAdd } from '@jointly/kernel';
+import type { Batches } from './api/all';
+import type { SheetCell, SheetRow } from './download';
+
+const schemas = 'http://schemas.openxmlformats.org';
+const mainSchema = `xmlns="${schemas}/spreadsheetml/2006/main"`;
+const declaration = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>';
+
+function writeRelationships(targets: Readonly<Record<string, string>>): string {
+  const lines = Object.entries(targets).map(
+    ([type, target]) =>
+      `<Relationship Id="${type}" Type="${schemas}/officeDocument/2006/relationships/${type}" Target="${target}"/>`,
+  );
+  return `<Relationships xmlns="${schemas}/package/2006/relationships">${lines.join('')}</Relationships>`;
+}
+
+const contentType = (path: string, type: string): string =>
+  `<Override PartName="/${path}" ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.${type}+xml"/>`;
+
+const fixedParts = {
+  '[Content_Types].xml': [
+    `<Types xmlns="${schemas}/package/2006/content-types">`,
+    '<Default Extension="xml" ContentType="application/xml"/>',
+    '<Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>',
+    contentType('xl/workbook.xml', 'sheet.main'),
+    contentType('xl/styles.xml', 'styles'),
+    contentType('xl/worksheets/sheet1.xml', 'worksheet'),
+    '</Types>',
+  ].join(''),
+  '_rels/.rels': writeRelationships({ officeDocument: 'xl/workbook.xml' }),
+  'xl/_rels/workbook.xml.rels': writeRelationships({ worksheet: 'worksheets/sheet1.xml', styles: 'styles.xml' }),
+  'xl/workbook.xml': [
+    `<workbook ${mainSchema} xmlns:r="${schemas}/officeDocument/2006/relationships">`,
+    '<bookViews><workbookView/></bookViews><sheets><sheet name="Sheet1" sheetId="1" r:id="worksheet"/></sheets>',
+    '</workbook>',
+  ].join(''),
+};
+
+/** The styles that cells name by their numbers: 0 is plain, 1 is bold, and each number format gets the next one. */
+class Styles {
+  static readonly bold = 1;
+  private readonly ofFormat = new Map<string, number>();
+
+  numberFor(format: string): number {
+    return getOrAdd(this.ofFormat, format, () => this.ofFormat.size + 2);
+  }
+
+  write(): string {
+    // Excel's own formats have the numbers below 164.
+    const formats = [...this.ofFormat.keys()].map((code, index) => ({ code, id: 164 + index }));
+    const list = (tag: string, entries: string[]) =>
+      entries.length > 0 ? `<${tag} count="${entries.length}">${entries.join('')}</${tag}>` : '';
+    const codes = formats.map(({ id, code }) => `<numFmt numFmtId="${id}" formatCode="${code}"/>`);
+    const font = '<sz val="11"/><name val="Calibri"/><family val="2"/>';
+    const fills = ['none', 'gray125'].map((pattern) => `<fill><patternFill patternType="${pattern}"/></fill>`);
+    const styles = formats.map(({ id }) => `<xf numFmtId="${id}" applyNumberFormat="1"/>`);
+    return [
+      `<styleSheet ${mainSchema}>`,
+      list('numFmts', codes),
+      list('fonts', [`<font>${font}</font>`, `<font><b/>${font}</font>`]),
+      list('fills', fills),
+      list('borders', ['<border><left/><right/><top/><bottom/><diagonal/></border>']),
+      list('cellXfs', ['<xf/>', '<xf fontId="1" applyFont="1"/>', ...styles]),
+      '</styleSheet>',
+    ].join('');
+  }
+}
+
+const entities: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;' };
+
+/** XML does not allow most control characters, so they are left out. */
+const escapeText = (text: string): string =>
+  text.replace(/[&<>\uFFFE\uFFFF]|[^\P{Cc}\t\n\r]/gu, (character) => entities[character] ?? '');
+
+const textCell = (place: string, text: string, style = 0): string =>
+  `<c r="${place}" s="${style}" t="inlineStr"><is><t xml:space="preserve">${escapeText(text)}</t></is></c>`;
+
+const numberCell = (place: string, value: number, style = 0): string =>
+  `<c r="${place}" s="${style}"><v>${value}</v></c>`;
+
+/** Excel's number for 1 January 1970. */
+const dayOfEpoch = 25_569;
+
+function writeCell(place: string, cell: SheetCell, styles: Styles): string {
+  if (typeof cell === 'number') return numberCell(place, cell);
+  if (!cell) return '';
+  if (typeof cell === 'string') return textCell(place, cell);
+  if ('day' in cell) {
+    // A workbook has no time zones, so a local time is written as if it were UTC.
+    const hasTime = cell.day.includes('T');
+    const day = Date.parse(hasTime ? `${cell.day}Z` : cell.day) / days(1) + dayOfEpoch;
+    return numberCell(place, day, styles.numberFor(hasTime ? 'yyyy-mm-dd hh:mm' : 'yyyy-mm-dd'));
+  }
+  const decimals = cell.amount.split('.')[1]?.replace(/./g, '0');
+  return numberCell(place, Number(cell.amount), styles.numberFor(decimals ? `#,##0.${decimals}` : '#,##0'));
+}
+
+/** "A" for 0, and "AA" for 26. */
+const nameColumn = (index: number): string =>
+  (index < 26 ? '' : nameColumn(Math.floor(index / 26) - 1)) + String.fromCharCode(65 + (index % 26));
+
+async function* writeSheet(head: readonly string[], batches: Batches<SheetRow>, styles: Styles) {
+  yield [
+    `${declaration}<worksheet ${mainSchema}><sheetViews><sheetView tabSelected="1" workbookViewId="0">`,
+    '<pane ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"/></sheetView></sheetViews>',
+    `<cols><col min="1" max="${head.length}" width="20" customWidth="1"/></cols><sheetData>`,
+    `<row r="1">${head.map((title, column) => textCell(`${nameColumn(column)}1`, title, Styles.bold)).join('')}</row>`,
+  ].join('');
+  let line = 1;
+  const writeRow = (row: SheetRow): string => {
+    line++;
+    const cells = row.map((cell, column) => writeCell(`${nameColumn(column)}${line}`, cell, styles));
+    return `<row r="${line}">${cells.join('')}</row>`;
+  };
+  for await (const rows of batches) yield rows.map(writeRow).join('');
+}
+
+/** A file in a ZIP archive. Node's zlib compresses it, which is faster than fflate. */
+class DeflatedPart extends ZipPassThrough {
+  override compression = 8;
+
+  protected override process(piece: Uint8Array, isLast: boolean): void {
+    const finishFlush = isLast ? constants.Z_FINISH : constants.Z_SYNC_FLUSH;
+    this.ondata(null, deflateRawSync(piece, { level: 3, finishFlush }), isLast);
+  }
+}
+
+/** The head is bold, and stays in view. */
+export async function* writeWorkbook(head: readonly string[], batches: Batches<SheetRow>): AsyncGenerator<Uint8Array> {
+  const written: Uint8Array[] = [];
+  const archive = new Zip((error, bytes) => {
+    if (error) throw error;
+    written.push(bytes);
+  });
+  const beginPart = (path: string) => {
+    const part = new DeflatedPart(path);
+    archive.add(part);
+    return part;
+  };
+  const addPart = (path: string, xml: string) => beginPart(path).push(Buffer.from(declaration + xml), true);
+  for (const [path, xml] of Object.entries(fixedParts)) addPart(path, xml);
+  const styles = new Styles();
+  const sheet = beginPart('xl/worksheets/sheet1.xml');
+  for await (const xml of writeSheet(head, batches, styles)) {
+    sheet.push(Buffer.from(xml));
+    yield Buffer.concat(written.splice(0));
+  }
+  sheet.push(Buffer.from('</sheetData></worksheet>'), true);
+  // The number formats are known only now.
+  addPart('xl/styles.xml', styles.write());
+  archive.end();
+  yield Buffer.concat(written);
+}

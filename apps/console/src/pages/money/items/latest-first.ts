@@ -1,0 +1,25 @@
+// The items of a book for a file: the latest date first, and those of one moment in the order of their recording.
+import { batchesOf, type Batches, type LongList } from '../../../api/all';
+import type { MemberVisit } from '../../../visit';
+import type { Book } from '../book';
+import { beginItems, type Item, type Selection } from './items.query';
+
+/** The API has the items of one moment in the opposite order. They can reach over several of its pages. */
+async function* reverseEachMoment(batches: Batches<Item>): AsyncGenerator<Item[], void> {
+  const ofMoment: Item[] = [];
+  for await (const items of batches) {
+    const ordered: Item[][] = [];
+    for (const item of items) {
+      if (item.datedAt !== ofMoment[0]?.datedAt) ordered.push(ofMoment.splice(0).reverse());
+      ofMoment.push(item);
+    }
+    yield ordered.flat();
+  }
+  yield ofMoment.reverse();
+}
+
+export async function beginLatestFirst(visit: MemberVisit, book: Book, filter: Selection): Promise<LongList<Item>> {
+  const list = await beginItems(visit, book, { ...filter, orderBy: 'DATE', descending: true });
+  const later = reverseEachMoment(batchesOf(list));
+  return { ...list, nodes: (await later.next()).value ?? [], later };
+}
