@@ -155,13 +155,8 @@ export class YearQueries {
 
   /** The postings that count within a period, in the order in which they were recorded, or by their days first. */
   async journal(from: Instant | null, until: Instant | null, page: PageRequest, byDay = false): Promise<Page<Posting>> {
-    const inPeriod = this.datedBetween(from, until);
-    // The first page begins at the period's first posting, and not at the founding.
-    const start = from && page.after === undefined ? inPeriod.select(sql<number>`min(+sequence)`.as('first')) : 0;
-    const fromStart = this.entries()
-      .where('sequence', '>=', start)
-      .where(isWithin(ifSet({ datedFrom: from, datedUntil: until })));
-    const postings = (byDay ? inPeriod : fromStart)
+    const postings = (byDay ? this.fromDayOfPage(from, until, page) : this.fromFirstOfPage(from, until, page))
+      .where(isWithin(ifSet({ datedFrom: from, datedUntil: until })))
       .select(['sequence as since', 'itemId', 'at', 'datedAt', 'belongsAt', 'currency'])
       .select(sql<string>`json_group_array(json_array(account, minor))`.as('lines'))
       .groupBy(byDay ? ['day', 'sequence'] : ['sequence']);
@@ -208,6 +203,18 @@ export class YearQueries {
 
   private inThisBook(counted: Counted): Counted {
     return { ...counted, ...ifSet({ book: this.book }) };
+  }
+
+  /** The first page begins at the period's first posting, and not at the founding. */
+  private fromFirstOfPage(from: Instant | null, until: Instant | null, { after }: PageRequest): Entries {
+    const first = this.datedBetween(from, until).select(sql<number>`min(+sequence)`.as('first'));
+    return this.entries().where('sequence', '>=', from && after === undefined ? first : 0);
+  }
+
+  /** With a cursor, the search in the index of days begins there and not at the edge of the period. */
+  private fromDayOfPage(from: Instant | null, until: Instant | null, { after, backward }: PageRequest): Entries {
+    if (after === undefined) return this.datedBetween(from, until);
+    return backward ? this.datedBetween(from, null) : this.datedBetween(null, until);
   }
 
   private datedBetween(datedFrom: Instant | null, datedUntil: Instant | null): Entries {
