@@ -90,7 +90,7 @@ const rowsInTurn = 500;
 /** Other requests are answered between two batches. */
 async function* inBatches({ rows, later }: Sheet): Batches<SheetRow> {
   for (const batch of chunk(rows, rowsInTurn)) yield await nextTurn(batch);
-  if (later) yield* later;
+  for await (const batch of later ?? []) yield await nextTurn(batch);
 }
 
 /** The list as a file. @param locale of the reader, such as "es-MX" */
