@@ -7,6 +7,7 @@ import { birr, type Village } from '../../scenes/village';
 import { personOf } from '../../scenes/workshop';
 import { findAddresses, isDownload, kindOf } from './addresses';
 import { longestWait, measure, type Measured } from './meter';
+import { resultsQuery } from './results-query';
 
 const roles = { treasurer: 'treasurer', coordinator: 'coordinator', auditor: 'auditor', member: 'delegate0' };
 
@@ -58,7 +59,12 @@ export class Visits {
         visits.set(name, this.visit(address, browse, first));
       }
     }
-    return visits;
+    return visits.set('treasurer: the query results', await this.visitResults());
+  }
+
+  private async visitResults(): Promise<Visit> {
+    const ask = async () => Response.json(await this.by.treasurer.ask(resultsQuery));
+    return this.visit('/graphql', ask, (await measure(this.server.pid, ask)).time);
   }
 
   private visit(address: string, browse: Browsing, first: number): Visit {

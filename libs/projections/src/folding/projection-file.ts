@@ -66,6 +66,10 @@ export class ProjectionFile {
     return openDisposable(path, (database) => {
       database.pragma('journal_mode = WAL');
       database.pragma('synchronous = NORMAL');
+      // A busy transaction changes pages of every member. They stay in memory (8 MB at most), and are copied from the
+      // write-ahead log only after several transactions (24 MB).
+      database.pragma('cache_size = -8000');
+      database.pragma('wal_autocheckpoint = 6000');
       const findCheckpointTable = database.prepare(`SELECT 1 FROM sqlite_schema WHERE name = 'checkpoint'`).pluck();
       database
         .transaction(() => {

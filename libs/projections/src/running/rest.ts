@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
 const longestWithReadersMs = 20;
-const longestMs = 100;
+const longestMs = 250;
 /** With fewer events in a transaction, a longer rest would save little. */
 const manyEvents = 10;
 

@@ -126,6 +126,7 @@ export const facts = defineProjection({
     noteOutcome(event, after, tables.outcomes);
     const time = { sequence: event.sequence, asOf };
     for (const fact of resultFactsIn(before, event, after)) storeResultFact(fact, time, tables);
+    const changedParts = new Map<string, Changed<PartDocument<ParticipationState>>>();
     for (const fact of factsIn(before, event, after).flatMap((one) => spreadOverInvitations(one, tables.invitations))) {
       const row = toRow(fact, asOf);
       tables.facts.append(row);
@@ -133,12 +134,15 @@ export const facts = defineProjection({
         tables.betweenMembers.append(row);
       if (!('enterprise' in fact)) continue;
       const partId = idOfPart(fact);
-      noteParticipation(fact, partId, asOf, tables);
+      const changed = notePart(fact, asOf, folds.participation, tables.participation, partId);
+      if (changed) changedParts.set(partId, { ...(changedParts.get(partId) ?? changed), after: changed.after });
       noteAction(fact, partId, time, tables);
       noteSavings(fact, partId, row, tables);
       notePart(fact, asOf, folds.reliability, tables.reliability, partId);
       notePart(fact, asOf, folds.memberships, tables.memberships, partId);
     }
+    for (const [partId, changed] of changedParts)
+      addUpParticipation(changed, documentKey(event.association, partId), tables);
   },
   totals: { savings: totalSavingsOfAction },
 });
@@ -172,14 +176,13 @@ function reasonIn(part: PartDocument<ParticipationState> | undefined): string | 
   return involvement ? reasonOf(involvement) : null;
 }
 
-function noteParticipation(fact: FactOfEnterprise, partId: string, asOf: Instant, tables: Tables): void {
-  const changed = notePart(fact, asOf, folds.participation, tables.participation, partId);
-  if (!changed) return;
-  tables.pastMemberTotals.put([fact.enterprise, asOf], totalParticipation(changed, tables));
+/** Called once for each part that an event has changed, however many facts it has. @param part the part's key */
+function addUpParticipation(changed: Changed<PartDocument<ParticipationState>>, part: string, tables: Tables): void {
+  const { enterprise, asOf } = changed.after;
+  tables.pastMemberTotals.put([enterprise, asOf], totalParticipation(changed, tables));
   // If the enterprise takes part after all, null replaces its earlier reason.
   const reason = reasonIn(changed.after);
-  if (reason !== reasonIn(changed.before))
-    tables.declines.append({ reason, part: documentKey(fact.association, partId), asOf });
+  if (reason !== reasonIn(changed.before)) tables.declines.append({ reason, part, asOf });
 }
 
 function noteSavings(fact: FactOfEnterprise, partId: string, row: FactRow, tables: Tables): void {

@@ -40,7 +40,7 @@ describe('an overloaded server', () => {
   });
 });
 
-/** The most requests that are started in one turn of the event loop, if each of 30 takes so many milliseconds. */
+/** The most requests that are started in one turn of the event loop, if each of 50 takes so many milliseconds. */
 async function mostInOneTurn(each: number): Promise<number> {
   const server = fastify();
   let [now, inTurn, most, isOver] = [0, 0, 0, false];
@@ -56,7 +56,7 @@ async function mostInOneTurn(each: number): Promise<number> {
     if (!isOver) setImmediate(newTurn);
   };
   newTurn();
-  await Promise.all(Array.from({ length: 30 }, () => server.inject('/work')));
+  await Promise.all(Array.from({ length: 50 }, () => server.inject('/work')));
   isOver = true;
   await server.close();
   return most;
@@ -64,7 +64,7 @@ async function mostInOneTurn(each: number): Promise<number> {
 
 describe('a busy server', () => {
   it.each([
-    [0, 8],
+    [0, 32],
     [4, 3],
     [50, 1],
   ])('starts requests of %d ms in groups of at most %d for each turn of the event loop', async (each, most) => {

@@ -5,8 +5,11 @@ import { sendFault } from './respond';
 /** After this many milliseconds, a refusal is better than more waiting. */
 const maxWaitMs = 5_000;
 
-/** A turn starts at most this many requests, and none after this many milliseconds. */
-const [mostInTurn, turnMs] = [8, 10];
+/** A turn starts at most this many requests. Their commands share a commit, and a batch of the processes. */
+const mostInTurn = 32;
+
+/** A turn starts no request after this many milliseconds. */
+const turnMs = 10;
 
 /** Health and metrics are always answered, above all on an overloaded server. */
 const isForOperators = ({ routeOptions: { url = '' } }: FastifyRequest): boolean =>

@@ -3,9 +3,10 @@ import type { ReadModels } from '@jointly/installation';
 import { indexBy, systemActor, type Instant, type SealedAt } from '@jointly/kernel';
 import { accounts, completeReview, findings, type ReviewLine } from '@jointly/read-models';
 import { mapAsync } from 'es-toolkit';
-import { eventAt } from '../../core/queries/event-at';
+import { eventAt, type NumberedEvent } from '../../core/queries/event-at';
 import type { Viewer } from '../../core/rights/viewer';
 import { withinPermit } from '../accounts/book-rights';
+import { findApprovedChange } from '../audit/decisions';
 import { logEntriesAt } from '../audit/log-entries';
 import { waitsFor } from '../audit/log.fields';
 import { findMisdirected } from './misdirected-payments';
@@ -37,16 +38,16 @@ export async function loadReview(viewer: Viewer, asked: Asked, models: ReadModel
 const mostCauses = 6;
 
 /** A change that waited for a second person takes effect right after its approval, and only that names both people. */
-function findApproval(sequence: number, models: ReadModels): number | undefined {
-  const { commandId } = eventAt(sequence, models).event.metadata;
-  const { type, metadata } = eventAt(Math.max(1, sequence - 1), models).event;
-  return type === 'ChangeApproved' && metadata.commandId === commandId ? sequence - 1 : undefined;
+function findApproval(numbered: NumberedEvent, models: ReadModels): number | undefined {
+  const approval = findApprovedChange(numbered, models);
+  return approval?.sequence === numbered.sequence - 1 ? approval.sequence : undefined;
 }
 
 /** The number of the event of a person that an automatic one followed from. Null if it followed from time alone. */
 async function findCause(sequence: number, models: ReadModels, stepsLeft = mostCauses): Promise<number | null> {
-  const { actor, causationId } = eventAt(sequence, models).event.metadata;
-  if (actor !== systemActor) return findApproval(sequence, models) ?? sequence;
+  const numbered = eventAt(sequence, models);
+  const { actor, causationId } = numbered.event.metadata;
+  if (actor !== systemActor) return findApproval(numbered, models) ?? sequence;
   const [cause] = stepsLeft > 0 ? await models.history.mentions('EVENT', [causationId]) : [];
   return cause && cause.sequence < sequence ? findCause(cause.sequence, models, stepsLeft - 1) : null;
 }
