@@ -41,7 +41,9 @@ async function compileDecorators(source) {
 /** Errors and GraphQL types are named after their classes. Other files don't keep their names, which saves memory. */
 async function compileClasses(source, loader) {
   const withoutDecorators = /^\s*@[A-Z(]/m.test(source) ? await compileDecorators(source) : source;
-  return (await transform(withoutDecorators, { ...language, loader, keepNames: true })).code;
+  const { code } = await transform(withoutDecorators, { ...language, loader, keepNames: true });
+  // esbuild would also name each arrow function whenever one is made, which is slow. Those have no prototype.
+  return code.replace('var __name = (target, value) => ', '$&!target.prototype ? target : ');
 }
 
 /**
