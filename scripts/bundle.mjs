@@ -43,7 +43,9 @@ async function compileClasses(source, loader) {
   const withoutDecorators = /^\s*@[A-Z(]/m.test(source) ? await compileDecorators(source) : source;
   const { code } = await transform(withoutDecorators, { ...language, loader, keepNames: true });
   // esbuild would also name each arrow function whenever one is made, which is slow. Those have no prototype.
-  return code.replace('var __name = (target, value) => ', '$&!target.prototype ? target : ');
+  const namingClasses = code.replace('var __name = (target, value) => ', '$&!target.prototype ? target : ');
+  if (namingClasses === code && code.includes('__name(')) throw new Error('esbuild has changed its helper __name.');
+  return namingClasses;
 }
 
 /**

@@ -124,10 +124,10 @@ export class Reader<Model extends ReadModel> {
   }
 
   /** The same in the order of the keys, which needs no index on the association. */
-  fromKeys<Name extends Table<Model>>(table: Name, afterKey = this.key('')): Select<Model, Name> {
+  fromKeys<Name extends Table<Model>>(table: Name): Select<Model, Name> {
     // Keys begin with the association and "/", and "0" follows "/" in ASCII.
     return this.wholeTable(table)
-      .where(sql<boolean>`key > ${afterKey} AND key < ${`${this.association}0`}`)
+      .where(sql<boolean>`key > ${this.key('')} AND key < ${`${this.association}0`}`)
       .orderBy(sql`key`);
   }
 

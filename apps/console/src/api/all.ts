@@ -61,6 +61,22 @@ async function* loadLaterPages<Row>({ pageInfo }: Connection<Row>, ask: LoadPage
   }
 }
 
+/**
+ * For a list by accounting dates. When a year is reopened, late entries move to earlier dates, and a cursor moves with its
+ * entry. The file then breaks off, since it would have rows twice.
+ */
+export function withoutRepeats<Row>(list: LongList<Row>, idOf: (row: Row) => unknown): LongList<Row> {
+  const seen = new Set(list.nodes.map(idOf));
+  const requireNew = (rows: readonly Row[]): readonly Row[] => {
+    for (const id of rows.map(idOf)) {
+      if (seen.has(id)) throw new Error('Entries moved to other dates while the file was written. Download it again.');
+      seen.add(id);
+    }
+    return rows;
+  };
+  return { ...list, later: list.later && mapBatches(list.later, requireNew) };
+}
+
 /** All rows of a list, from its first page on. */
 export async function* batchesOf<Row>({ nodes, later }: Pick<LongList<Row>, 'nodes' | 'later'>): Batches<Row> {
   yield nodes;

@@ -3,7 +3,7 @@ import { folds, type Obligations, type ReliabilityState } from '@jointly/indicat
 import type { EnterpriseId } from '@jointly/kernel';
 import { sql } from 'kysely';
 import { parseDocument } from '../documents';
-import type { Reader } from '../reader';
+import { jsonList, type Reader } from '../reader';
 import type { PartDocument } from './documents';
 import type { facts } from './projection';
 
@@ -42,11 +42,10 @@ const countFactsOfAll = (reader: Facts): Promise<Counted[]> =>
     .execute();
 
 async function readParts(reader: Facts, members: readonly Counted[]): Promise<ReliabilityState> {
-  const ids = JSON.stringify(members.map(({ enterprise }) => enterprise));
   const found = await reader
     .from('reliability')
     .select('document')
-    .where(sql<boolean>`enterprise IN (SELECT value FROM json_each(${ids}))`)
+    .where('enterprise', 'in', jsonList(members.map(({ enterprise }) => enterprise)))
     .orderBy('key')
     .execute();
   return folds.reliability.merge(found.map((row) => parseDocument<PartDocument<ReliabilityState>>(row).state));

@@ -23,8 +23,8 @@ type Table<Document extends object> = Pick<Documents<Document>, 'get' | 'put'>;
 type ChangedPart<Name extends keyof IndicatorStates> = Changed<PartDocument<IndicatorStates[Name]>>;
 
 /**
- * Changes the totals when a part in an action has changed, and returns the member's. A `course` holds counts and how they change as time passes,
- * such as an obligation that comes due next week.
+ * Changes the totals when a part in an action has changed, and returns the member's. A `course` holds counts and how
+ * they change as time passes, such as an obligation that comes due next week.
  */
 export function totalParticipation(
   { before, after }: ChangedPart<'participation'>,

@@ -3,7 +3,7 @@ import { sql } from 'kysely';
 import { sortBy } from 'es-toolkit';
 import { groupBy, type Instant } from '@jointly/kernel';
 import { mapPage, readPage, type Page, type PageRequest } from '../paging';
-import { allOf, type Reader } from '../reader';
+import { allOf, jsonList, type Reader } from '../reader';
 import type { DecisionStep, TitledDocument } from './documents';
 import type { history } from './projection';
 import type { EventTopic } from './topics';
@@ -54,7 +54,7 @@ export class EventQueries {
   async decisionSteps(ids: readonly string[]) {
     const steps = await this.reader
       .from('mentions', { as: decisionSteps })
-      .where(sql<boolean>`id IN (SELECT value FROM json_each(${JSON.stringify(ids)}))`)
+      .where('id', 'in', jsonList(ids))
       .select(['id', 'as', 'sequence'])
       .$narrowType<{ as: DecisionStep }>()
       .execute();

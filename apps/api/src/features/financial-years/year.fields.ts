@@ -58,7 +58,8 @@ class JournalArgs extends BookPageArgs {
 
 /** @throws Fault FORBIDDEN */
 export const journal = defineField('Query', 'journal', {
-  description: 'The double entries of a period with their account numbers, in the order in which they were recorded.',
+  description:
+    'The double entries of a period with their account numbers, in the order in which they were recorded, or `byDay`.',
   type: connectionType(journalEntryShape),
   args: JournalArgs,
   cost: 200,

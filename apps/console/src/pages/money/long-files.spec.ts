@@ -30,3 +30,13 @@ it('The file of payments has the latest first, and those of one moment in the or
   const sheet = await downloaded(visit, 'money', 'payments');
   expect(sheet?.rows.map(([, name]) => name)).toEqual([...'ABCDEF']);
 });
+
+it('The file of the cash book breaks off if a reopened year makes a line come twice', async () => {
+  const line = (id: string) => ({
+    ...{ at: '2026-02-01T08:00:00Z', datedAt: '2026-02-01T08:00:00Z', item: item({ id, kind: 'PAYMENT_IN' }) },
+    movements: [{ account: 'BANK', amount: etb('1.00'), balance: etb('1.00') }],
+  });
+  const pages = [[line('item_a'), line('item_b')], [line('item_a')]];
+  const visit = visitBy(['TREASURER'], (asked) => ({ cashBook: pageOf(pages, asked), trialBalance: [] }));
+  await expect(downloaded(visit, 'money', 'cashbook')).rejects.toThrow('Entries moved to other dates');
+});

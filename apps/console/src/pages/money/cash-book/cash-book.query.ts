@@ -121,6 +121,9 @@ async function loadBalances({ query }: MemberVisit, book: Book, before: string |
   return { BANK: moneyIn('BANK'), CASH: moneyIn('CASH'), MOBILE: moneyIn('MOBILE') };
 }
 
+/** No entry can have an earlier date. */
+const beforeAllEntries = '1900-01-01T00:00:00.000Z';
+
 /** Without days in the address, the period is the month of the latest line. */
 export async function loadCashBook(visit: MemberVisit, book: Book) {
   const { query, format, address } = visit;
@@ -137,7 +140,7 @@ export async function loadCashBook(visit: MemberVisit, book: Book) {
   const isSearch = Boolean(address.searchParams.get('q')?.trim());
   const [lines, opening, closing, { cashBookTotals: totals }] = await Promise.all([
     isSearch ? loadAll((after) => load({ first: 100, after })) : loadLongList(visit, load),
-    loadBalances(visit, book, start ?? new Date(0).toISOString()),
+    loadBalances(visit, book, start ?? beforeAllEntries),
     end ? loadBalances(visit, book, end) : onHand,
     query(totalsDocument, { ...asked, account, start, end }),
   ]);

@@ -1,6 +1,6 @@
 // The first tab of a book: the money on hand, and each movement with the balance after it.
 import { minBy } from 'es-toolkit';
-import type { Batches, LongList } from '../../../api/all';
+import { withoutRepeats, type Batches, type LongList } from '../../../api/all';
 import { EmptyState, LinkButton, Notice, Stat, Stats, Table } from '../../../components';
 import { sumValues } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
@@ -103,6 +103,8 @@ function accountsInUse({ accounts, lines, opening, closing }: Loaded) {
   return used.length > 0 ? used : accounts;
 }
 
+const idOfLine = (line: Line) => line.item?.id ?? line;
+
 const toRow = (line: Line): Row => ({
   line,
   datedAt: line.datedAt,
@@ -136,7 +138,7 @@ function buildRows({ t, format, address }: MemberVisit, data: Loaded): Row[] | L
   const lastDay = end && Date.parse(end) < Date.parse(format.now) ? lastMomentBefore(end) : format.now;
   const closingRow: Row = { title: t('money.cashBook.closing'), datedAt: lastDay, balances: closing };
   if (!('nodes' in lines)) return [openingRow, ...nodes, closingRow];
-  if (lines.later) return { ...lines, ...carryBalances(lines, openingRow, closingRow) };
+  if (lines.later) return { ...lines, ...carryBalances(withoutRepeats(lines, idOfLine), openingRow, closingRow) };
   const [isFirst, isLast] = [!address.searchParams.get('after'), !lines.pageInfo.hasNextPage];
   return {
     pageInfo: lines.pageInfo,

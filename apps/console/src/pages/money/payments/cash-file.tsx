@@ -3,7 +3,7 @@ import { batchesOf } from '../../../api/all';
 import { Table } from '../../../components';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
-import { beginItems, type Item } from '../items/items.query';
+import { beginItems, loadItems, type Item } from '../items/items.query';
 import { paymentCells } from './payments';
 
 /** Cash payments of release f4bd5063 have only their reference to show it. */
@@ -13,6 +13,8 @@ const isCash = ({ paidAt, reference, kind, through }: Item) =>
 const mostPayments = 100;
 
 async function loadLatestCash(visit: MemberVisit, book: Book): Promise<Item[]> {
+  if (visit.address.searchParams.get('q')?.trim())
+    return (await loadItems(visit, book, {})).rows.nodes.filter(isCash).slice(-mostPayments).reverse();
   const payments: Item[] = [];
   for await (const items of batchesOf(await beginItems(visit, book, { orderBy: 'RECORDED', descending: true }))) {
     payments.push(...items.filter(isCash));

@@ -1,6 +1,6 @@
 // Loads the journal of a period, and names its accounts and entries.
 import type { ResultOf } from 'gql.tada';
-import { beginList } from '../../../api/all';
+import { beginList, withoutRepeats } from '../../../api/all';
 import { graphql, type ResultRow } from '../../../api/graphql';
 import { loadPage } from '../../../components';
 import { joinWithCommas } from '../../../texts/join';
@@ -90,11 +90,12 @@ interface Period {
 }
 
 /** One page in the order of recording or, for a download, all entries by their days. */
-export function loadJournal(visit: MemberVisit, { id: book }: Book, period: Period) {
+export async function loadJournal(visit: MemberVisit, { id: book }: Book, period: Period) {
   const byDay = isDownload(visit);
   const load = async ({ first, after }: { first: number; after: string | null }) =>
     (await visit.query(document, { book, ...period, byDay, first, after })).journal;
-  return byDay ? beginList((after) => load({ first: 100, after })) : loadPage(visit, load);
+  if (!byDay) return loadPage(visit, load);
+  return withoutRepeats(await beginList((after) => load({ first: 100, after })), ({ sequence }) => sequence);
 }
 
 /** A file with more entries would need more than the work budget that a person can save up by default. */

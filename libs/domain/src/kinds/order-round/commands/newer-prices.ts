@@ -16,7 +16,7 @@ import { takingOf, takingRefusal } from '../newer-prices/taking';
 import { articleCodeSchema } from '../price-list/article';
 import { articlesOf } from '../price-list/price-list';
 import { refusal } from '../refusals';
-import { basketValue, isWaivedByRecord } from '../rules/order';
+import { basketLimit, isWaivedByRecord } from '../rules/order';
 import type { Basket, Round } from '../state';
 import { basketRefusal, basketSet, isAtShownPrices } from './basket';
 import {
@@ -93,7 +93,7 @@ const namesWaitingLines: AnswerRule = (round, { data }, known) => {
 
 /** Any delegate who may order can say no, since that adds nothing to the basket. */
 const isCoveredByMandate: AnswerRule = (round, command, known) => {
-  const limit = () => new Decimal(basketValue(round, articlesOf(known), linesAfterAnswer(round, command.data)).limit);
+  const limit = () => new Decimal(basketLimit(round, articlesOf(known), linesAfterAnswer(round, command.data)));
   return command.data.accepts.length > 0 ? isWithinMandate('COMMIT', limit)(round, command, known) : undefined;
 };
 

@@ -7,7 +7,7 @@ import { shareSchema } from '../../../framework/schemas';
 import { linesAfterAnswer, type PriceAnswer } from '../commands/newer-prices';
 import type { LineChange } from '../events/newer-prices';
 import { listPriceOf } from '../price-list/article';
-import { basketValue } from '../rules/order';
+import { basketLimit } from '../rules/order';
 import type { Round } from '../state';
 import type { Lists } from './repricing';
 import { linesAwaitingYes } from './state';
@@ -30,7 +30,7 @@ export function listAnswerChanges(round: Round, lists: Lists, answer: PriceAnswe
     const after = answer.accepts.includes(line.article) ? { lines: [toRow(line, lists, priceListId)] } : {};
     return listChanges(before, after, { lines: rowsSchema });
   });
-  const { limit } = basketValue(round, getOrThrow(lists, priceListId), linesAfterAnswer(round, answer));
+  const limit = basketLimit(round, getOrThrow(lists, priceListId), linesAfterAnswer(round, answer));
   return [
     ...rows,
     ...listChanges({ limit: money(basket?.limit ?? 0, currency) }, { limit: money(limit, currency) }, {}),

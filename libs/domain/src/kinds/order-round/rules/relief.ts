@@ -4,7 +4,7 @@ import { getOrThrow } from '../../../framework/get-or-throw';
 import { sumWithTax, type BilledLine } from '../../../invoices/content';
 import type { Articles } from '../price-list/price-list';
 import type { Basket, Round } from '../state';
-import { basketValue, limitWithTax } from './order';
+import { basketLimit, limitWithTax } from './order';
 import { acceptedIn } from './slips';
 
 /** What earlier versions billed at a higher rate of tax stays. A bill with an article of the round is not one of theirs. */
@@ -22,7 +22,7 @@ function excessMeter(round: Round, articles: Articles, basket: Basket, charged: 
   const most = [...accepted].map(([article, quantity]) => ({ article, quantity }));
   const billed = charged.some(({ kind }) => kind === 'OTHER') ? 0 : totalThatStays(round, basket);
   const mostWithTax = Math.max(billed, limitWithTax(round, articles, most).minor);
-  const { limit } = basketValue(round, articles, most);
+  const limit = basketLimit(round, articles, most);
   return (lines: readonly BilledLine[]) => Math.max(0, sumMinor(lines) - limit, sumWithTax(lines) - mostWithTax);
 }
 
