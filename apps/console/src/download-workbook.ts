@@ -64,7 +64,9 @@ class Styles {
       list('fonts', [`<font>${font}</font>`, `<font><b/>${font}</font>`]),
       list('fills', fills),
       list('borders', ['<border><left/><right/><top/><bottom/><diagonal/></border>']),
+      list('cellStyleXfs', ['<xf/>']),
       list('cellXfs', ['<xf/>', '<xf fontId="1" applyFont="1"/>', ...styles]),
+      list('cellStyles', ['<cellStyle name="Normal" xfId="0" builtinId="0"/>']),
       '</styleSheet>',
     ].join('');
   }

@@ -38,6 +38,7 @@ describe('The purchase order', () => {
     expect(messageIn(page)).toContain('The attached file lists 301 articles.');
     expect(messageIn(page)).not.toContain('Flour');
     for (const text of ['too long for a message', '>A300<']) expect(page).toContain(text);
+    expect(page.slice(0, page.indexOf('>A0<'))).toContain('download=xlsx');
   });
 
   it('has a column of cases only if an article comes in cases', async () => {

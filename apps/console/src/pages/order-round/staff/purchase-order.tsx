@@ -1,7 +1,7 @@
 // The purchase order of a round: to print, to download, and as a message.
 import { graphql } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
-import { Facts, Notice, PrintSheet, Table } from '../../../components';
+import { DownloadMenu, Facts, Notice, PrintSheet, Table } from '../../../components';
 import { nameOfBook, type MemberVisit } from '../../../visit';
 import { Party } from '../../../parts/print/party';
 import { Send } from '../../../parts/members/send';
@@ -24,7 +24,7 @@ const sellerDocument = graphql(`
 `);
 
 /** A message is sent as a link, and a link can't hold a long order. */
-const mostLinesInMessage = 300;
+const isLong = (lines: readonly OrderLine[]): boolean => lines.length > 300;
 
 function orderAsText(
   visit: MemberVisit,
@@ -36,10 +36,7 @@ function orderAsText(
   const subject = t('round.purchaseOrder.subject', { reference, association: nameOfBook(visit) });
   const writeLine = ({ article: { code, name, unit }, quantity, unitPrice }: OrderLine) =>
     `${code} ${name}: ${format.quantity({ value: quantity, unit })} @ ${format.exact(priced(unitPrice))}`;
-  const rows =
-    lines.length > mostLinesInMessage
-      ? [t('round.purchaseOrder.linesInFile', { count: lines.length })]
-      : lines.map(writeLine);
+  const rows = isLong(lines) ? [t('round.purchaseOrder.linesInFile', { count: lines.length })] : lines.map(writeLine);
   const sums = describeSums({ t, format }, order!, ['deposits', 'freight', 'tax', 'total']).map((sum) =>
     sum.join(': '),
   );
@@ -73,8 +70,13 @@ export const purchaseOrderPage: RoundPage = async (visit, round) => {
     round,
     {
       title,
-      note: t(lines.length > mostLinesInMessage ? 'round.purchaseOrder.aboutLong' : 'round.purchaseOrder.about'),
-      actions: <Send to={contact} {...orderAsText(visit, round, lines, place)} />,
+      note: t(isLong(lines) ? 'round.purchaseOrder.aboutLong' : 'round.purchaseOrder.about'),
+      actions: (
+        <>
+          {isLong(lines) && <DownloadMenu />}
+          <Send to={contact} {...orderAsText(visit, round, lines, place)} />
+        </>
+      ),
     },
     <>
       {!place && (
