@@ -57,7 +57,7 @@ it('A booking from the waitlist that needs approval waits for a custodian, and n
   const proposal = allProposals.opened['BookingPromoted'] as (data: object) => object;
   const files = {
     sharedAssets: { assets: () => listed() },
-    bookings: { bookings: () => listed(held) },
+    bookings: { bookings: () => listed(held), heldFor: () => Promise.resolve([held]) },
     proposals: { madeBy: () => Promise.resolve([{ ...proposal(events.at(-1)!.data), status: 'OPEN' }]) },
   };
   const { viewer, models } = await viewing(story, delegateOf(other), files);

@@ -3,8 +3,7 @@
 import { constants, deflateRawSync } from 'node:zlib';
 import { Zip, ZipPassThrough } from 'fflate';
 import { days, getOrAdd } from '@jointly/kernel';
-import type { Batches } from './api/all';
-import type { SheetCell, SheetRow } from './download';
+import type { Batches, SheetCell, SheetRow } from './sheet';
 
 const schemas = 'http://schemas.openxmlformats.org';
 const mainSchema = `xmlns="${schemas}/spreadsheetml/2006/main"`;

@@ -3,7 +3,8 @@ import { mapValues, range } from 'es-toolkit';
 import { strFromU8, unzipSync } from 'fflate';
 import readSheet from 'read-excel-file/node';
 import { batchesOf } from './api/all';
-import { downloadResponse, type Sheet } from './download';
+import { downloadResponse } from './download';
+import type { Sheet } from './sheet';
 
 const names = ['=1+1', '+251 911', '-5', '@sum', 'Élan "Oil", Ltd'];
 const table: Sheet = { name: 'Membres', head: ['Name', 'Owes'], rows: names.map((name) => [name, -12.5]) };

@@ -1,7 +1,8 @@
 // Answers the requests of browsers: pages, files, and forms that send mutations.
 import { findLanguage, translatorFor } from '@jointly/languages';
 import { routeOf, type Server, type ConsoleApp, type RouteName } from '@jointly/console-contract';
-import { downloadResponse, fileResponse, type Format, type Sheet } from './download';
+import { downloadResponse, fileResponse, type Format } from './download';
+import type { Sheet } from './sheet';
 import { asUnavailable } from './api/unavailable';
 import { Withheld } from './api/withheld';
 import { brokenForm, readText } from './forms/form-text';

@@ -6,8 +6,8 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import compress from '@fastify/compress';
 import fastify from 'fastify';
 import { sendPage } from '../../../apps/api/src/core/pages/console';
-import type { Batches } from '../../../apps/console/src/api/all';
-import { downloadResponse, type Format, type SheetRow } from '../../../apps/console/src/download';
+import type { Batches, SheetRow } from '../../../apps/console/src/sheet';
+import { downloadResponse, type Format } from '../../../apps/console/src/download';
 import { afterTest } from '../../harness/story';
 
 async function serve(format: Format, later: Batches<SheetRow>): Promise<URL> {

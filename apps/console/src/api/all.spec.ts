@@ -1,4 +1,5 @@
-import { batchesOf, beginList, type Batches } from './all';
+import { batchesOf, beginList } from './all';
+import type { Batches } from '../sheet';
 import { Unavailable } from './unavailable';
 import { Withheld } from './withheld';
 

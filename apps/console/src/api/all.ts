@@ -1,6 +1,7 @@
 // The API gives long lists page by page.
 import { setTimeout as pause } from 'node:timers/promises';
 import { isPlainObject } from 'es-toolkit';
+import type { Batches } from '../sheet';
 import { withParameter, type Visit } from '../visit';
 import { asUnavailable } from './unavailable';
 import { Withheld } from './withheld';
@@ -22,9 +23,6 @@ export async function loadAll<Row>(ask: LoadPageAfter<Row>): Promise<Row[]> {
     after = page.pageInfo.endCursor;
   }
 }
-
-/** Rows that are loaded when they are needed, some at a time. */
-export type Batches<Row> = AsyncIterable<readonly Row[]>;
 
 /** A page of a list. For a download it is the first one, and has the others. */
 export interface LongList<Row> extends Connection<Row> {

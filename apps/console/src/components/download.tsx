@@ -1,4 +1,5 @@
-import { findFormat, formats, type Sheet } from '../download';
+import { findFormat, formats } from '../download';
+import type { Sheet } from '../sheet';
 import { useVisit, withParameter, type Visit } from '../visit';
 import { Icon } from './icon';
 

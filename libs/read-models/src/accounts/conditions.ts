@@ -1,7 +1,7 @@
 // Filters for items and entries, and the SQL for them.
 import { days, ifSet, type CommandId, type Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
-import { allOf } from '../reader';
+import { allOf, unindexed } from '../reader';
 import type { AccountItemKind, ItemDocument, ItemStatus } from './documents';
 
 /** Absent conditions are not applied. */
@@ -89,7 +89,8 @@ export function matchesFilter(filter: ItemFilter) {
     party && sql`party = ${party}`,
     book !== undefined && sql`book IS ${book}`,
     open !== undefined && sql`"isOpen" = ${open ? 1 : 0}`,
-    status && sql`status = ${status}`,
+    // Nearly all items are posted.
+    status && (status === 'POSTED' ? unindexed(sql`status = ${status}`) : sql`status = ${status}`),
     changedBy && sql`"changedBy" = ${changedBy}`,
     inFavourOf && sql`${itemField('inFavourOf')} = ${inFavourOf}`,
     kinds && sql`kind IN (${sql.join(kinds)})`,

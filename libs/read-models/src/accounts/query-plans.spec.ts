@@ -46,7 +46,7 @@ const closed = { until, sequence: 9_000 };
 const growingTables = /^(SCAN|SEARCH) (entries|openChanges|items) /;
 /** A search that begins at a date or a number, or that finds the rows of one thing. */
 const bounded =
-  /(day|at|datedAt|lastAt|sequence|originalId|\(day,sequence\))>|(item|key|isOpen|sequence|paymentReference)=|belongsAt</;
+  /(day|at|datedAt|lastAt|sequence|originalId|\(day,sequence\))>|(item|key|party|isOpen|sequence|paymentReference)=|belongsAt</;
 
 describe('A query on one year reads no entries of earlier years', () => {
   it.each<[string, () => Promise<unknown>]>([
@@ -65,6 +65,7 @@ describe('A query on one year reads no entries of earlier years', () => {
     ['the first page of the journal', () => years.journal(from, until, { first: 50 })],
     ['the length of the journal', () => years.journalLength(from, until)],
     ['the payments whose text is checked', () => queries.misdirectedPayments(period, async () => new Map())],
+    ['a member’s posted items', () => queries.items({ first: 50 }, { party: 'enterprise_1', status: 'POSTED' })],
     ['the bills that payments refer to', () => queries.billsReferredTo(['4512 3397'])],
     ['the association’s own record', () => new PromptnessQueries(reader).cases({ from, until })],
   ])('when it asks for %s', async (_, ask) => {

@@ -10,11 +10,7 @@ import type { facts } from './projection';
 type Facts = Reader<typeof facts>;
 
 /** Present figures list the reasons of declines by the keys of their parts, and those at a moment as the parts appeared. */
-const orders = {
-  byKey: sql`min(part)`,
-  byAppearance: sql`min((SELECT rowid FROM participation WHERE key = part))`,
-};
-type ReasonOrder = keyof typeof orders;
+type ReasonOrder = 'byKey' | 'byAppearance';
 
 /** The totals of what had been recorded by a moment. */
 export async function readTotals(reader: Facts, asOf: Instant, reasonOrder: ReasonOrder): Promise<FigureTotals> {
@@ -42,10 +38,12 @@ export async function readSequenceAt(reader: Facts, asOf: Instant): Promise<numb
 }
 
 async function readMemberTotals(reader: Facts, asOf: Instant): Promise<MemberTotals[]> {
-  const lastChange = sql<string | null>`(
-    SELECT past.document FROM "pastMemberTotals" AS past
-    WHERE past.key BETWEEN "memberTotals".key || '/' AND "memberTotals".key || '/' || ${asOf}
-    ORDER BY past.key DESC LIMIT 1)`;
+  const lastChange = reader
+    .from('pastMemberTotals')
+    .select('document')
+    .where(sql<boolean>`key BETWEEN "memberTotals".key || '/' AND "memberTotals".key || '/' || ${asOf}`)
+    .orderBy('key', 'desc')
+    .limit(1);
   const found = await reader.from('memberTotals').select(lastChange.as('document')).execute();
   return found.flatMap(({ document }) => (document ? parseDocument<MemberTotals>({ document }) : []));
 }
@@ -69,11 +67,15 @@ function readDeclines(reader: Facts, asOf: Instant, reasonOrder: ReasonOrder): P
     .select(['part', 'reason', sql`max(rowid)`.as('last')])
     .where('asOf', '<=', asOf)
     .groupBy('part');
+  const appearance = reader
+    .from('participation')
+    .select(sql`rowid`.as('place'))
+    .where(sql<boolean>`key = answers.part`);
   return reader
     .fromResult(lastAnswers.as('answers'))
     .select([sql<string>`reason`.as('reason'), sql<number>`count(*)`.as('count')])
     .where('reason', 'is not', null)
     .groupBy('reason')
-    .orderBy(orders[reasonOrder])
+    .orderBy(reasonOrder === 'byKey' ? sql`min(part)` : sql`min(${appearance})`)
     .execute();
 }

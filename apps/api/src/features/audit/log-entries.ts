@@ -41,7 +41,7 @@ export const isCovered = (event: RecordedEvent, scope: VisibleScope): boolean =>
   isWithin(scope, event.recordedAt) && isOfNamedActions(event, scope);
 
 /** Reads the events that one answer needs: many in one query, and each only once. */
-class LoadedEvents {
+export class LoadedEvents {
   private readonly events = new Map<number, RecordedEvent>();
 
   constructor(private readonly models: ReadModels) {}
@@ -54,6 +54,7 @@ class LoadedEvents {
   }
 
   get(sequence: number): RecordedEvent {
+    if (!this.events.has(sequence)) this.load([sequence]);
     const event = this.events.get(sequence);
     if (!event) throw new Error(`The log has no event ${sequence}.`);
     return event;
@@ -61,9 +62,12 @@ class LoadedEvents {
 }
 
 /** The entries of these events, without those that the permit does not cover. */
-export async function logEntriesAt(sequences: readonly number[], log: VisibleLog): Promise<LogEntry[]> {
+export async function logEntriesAt(
+  sequences: readonly number[],
+  log: VisibleLog,
+  loaded = new LoadedEvents(log.models),
+): Promise<LogEntry[]> {
   const { scope, models } = log;
-  const loaded = new LoadedEvents(models);
   loaded.load(sequences);
   const events = sequences
     .map((sequence) => ({ sequence, event: loaded.get(sequence) }))

@@ -3,11 +3,10 @@ import type { ReadModels } from '@jointly/installation';
 import { indexBy, systemActor, type Instant, type SealedAt } from '@jointly/kernel';
 import { accounts, completeReview, findings, type ReviewLine } from '@jointly/read-models';
 import { mapAsync } from 'es-toolkit';
-import { eventAt, type NumberedEvent } from '../../core/queries/event-at';
 import type { Viewer } from '../../core/rights/viewer';
 import { withinPermit } from '../accounts/book-rights';
-import { findApprovedChange } from '../audit/decisions';
-import { logEntriesAt } from '../audit/log-entries';
+import { findApprovedChange, type NumberedEvent } from '../audit/decisions';
+import { LoadedEvents, logEntriesAt } from '../audit/log-entries';
 import { waitsFor } from '../audit/log.fields';
 import { findMisdirected } from './misdirected-payments';
 
@@ -44,20 +43,26 @@ function findApproval(numbered: NumberedEvent, models: ReadModels): number | und
 }
 
 /** The number of the event of a person that an automatic one followed from. Null if it followed from time alone. */
-async function findCause(sequence: number, models: ReadModels, stepsLeft = mostCauses): Promise<number | null> {
-  const numbered = eventAt(sequence, models);
+async function findCause(
+  sequence: number,
+  loaded: LoadedEvents,
+  models: ReadModels,
+  stepsLeft = mostCauses,
+): Promise<number | null> {
+  const numbered = { sequence, event: loaded.get(sequence) };
   const { actor, causationId } = numbered.event.metadata;
   if (actor !== systemActor) return findApproval(numbered, models) ?? sequence;
   const [cause] = stepsLeft > 0 ? await models.history.mentions('EVENT', [causationId]) : [];
-  return cause && cause.sequence < sequence ? findCause(cause.sequence, models, stepsLeft - 1) : null;
+  return cause && cause.sequence < sequence ? findCause(cause.sequence, loaded, models, stepsLeft - 1) : null;
 }
 
 /** Adds the events to the lines of one page, by the `since` of each line. */
 export async function describeLines(lines: readonly ReviewLine[], models: ReadModels) {
-  const causes = await mapAsync(lines, ({ since }) => findCause(since, models));
+  const loaded = new LoadedEvents(models);
+  const causes = await mapAsync(lines, ({ since }) => findCause(since, loaded, models));
   const sequences = new Set([...lines.map(({ since }) => since), ...causes.flatMap((cause) => cause ?? [])]);
   // An entry that is dated in the permit's period is in its books, also if it was entered later.
-  const entries = indexBy(await logEntriesAt([...sequences], { scope: {}, models }), 'since');
+  const entries = indexBy(await logEntriesAt([...sequences], { scope: {}, models }, loaded), 'since');
   const described = lines.map((line, place) => {
     const entry = entries.get(line.since);
     // A correction has the paper of the entry that it replaces, and a dismissal that of its notice.

@@ -1,6 +1,6 @@
 // Fills the columns that a download declares with the rows of a table.
 import { mapBatches } from '../../api/all';
-import type { Sheet } from '../../download';
+import type { Sheet } from '../../sheet';
 import { downloadColumns, writeHeading, type DownloadName } from '../../download-columns';
 import type { MemberVisit } from '../../visit';
 import { findCommonCurrency, forSheet } from './columns';

@@ -2,7 +2,7 @@
 import type { VariablesOf } from 'gql.tada';
 import { beginList, mapBatches } from '../../api/all';
 import { graphql, type ResultRow } from '../../api/graphql';
-import type { Sheet, SheetRow } from '../../download';
+import type { Sheet, SheetRow } from '../../sheet';
 import { listHeadings } from '../../download-columns';
 import { valueFields } from '../../parts/approvals/change-words';
 import type { MemberVisit } from '../../visit';

@@ -11,7 +11,7 @@ import { ClusterHeader, type Chosen } from './header';
 import { planFields, trainingFields } from './query';
 import { describeBasis, formatFigure, getTargetName } from './targets';
 import { describeAttendance } from './training';
-import type { Sheet } from '../../download';
+import type { Sheet } from '../../sheet';
 import { listHeadings } from '../../download-columns';
 
 const document = graphql(

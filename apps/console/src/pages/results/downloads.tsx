@@ -2,7 +2,7 @@
 import { gatePrice } from '@jointly/kernel';
 import { graphql, type ResultField } from '../../api/graphql';
 import { Download, Table } from '../../components';
-import type { Sheet } from '../../download';
+import type { Sheet } from '../../sheet';
 import { listHeadings } from '../../download-columns';
 import { nameColumn } from '../../parts/members/member-column';
 import { isZero, negate, priced } from '../../parts/money/amounts';

@@ -1,7 +1,8 @@
 // The journal of a period, for an accountant: on the page, as a workbook, as CSV and for hledger.
 import { EmptyState, LinkButton, Menu, Notice, Table, Download, type TableColumns } from '../../../components';
 import { sumValues } from '../../../components/table/columns';
-import { formats, type Sheet } from '../../../download';
+import { formats } from '../../../download';
+import type { Batches, Sheet } from '../../../sheet';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
 import { withParameter, useMemberVisit, isDownload, type MemberVisit } from '../../../visit';
@@ -19,7 +20,7 @@ import {
   type AccountAmount,
   type Entry,
 } from './journal.query';
-import { asOnePage, batchesOf, mapBatches, type Batches, type LongList } from '../../../api/all';
+import { asOnePage, batchesOf, mapBatches, type LongList } from '../../../api/all';
 import { withHeader } from '../../../parts/page-content';
 import { listHeadings } from '../../../download-columns';
 

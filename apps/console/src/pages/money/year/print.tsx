@@ -1,7 +1,7 @@
 // The annual statement on paper, for the general assembly.
 import { graphql } from '../../../api/graphql';
 import { PrintSheet, Download } from '../../../components';
-import type { Sheet } from '../../../download';
+import type { Sheet } from '../../../sheet';
 import type { PageContent } from '../../../frame';
 import type { MemberVisit } from '../../../visit';
 import { Seal, sealFields } from '../../../parts/print/seal';
