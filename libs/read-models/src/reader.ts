@@ -149,10 +149,8 @@ export class Reader<Model extends ReadModel> {
   }
 
   private async documents<Name extends Table<Model>>(table: Name, condition: string, parameters: unknown[]) {
-    const rows = await this.rows<{ document: string }>(
-      `SELECT document FROM "${table}" WHERE ${condition}`,
-      parameters,
-    );
+    const query = CompiledQuery.raw(`SELECT document FROM "${table}" WHERE ${condition}`, parameters);
+    const { rows } = await this.database.executeQuery<{ document: string }>(query);
     return rows.map(parseShared<Document<Model, Name>>);
   }
 

@@ -1,6 +1,6 @@
 // How queries read the files of projections.
 import { DummyDriver, Kysely, SqliteAdapter, SqliteIntrospector, SqliteQueryCompiler } from 'kysely';
-import type { DatabaseConnection, Driver } from 'kysely';
+import type { CompiledQuery, DatabaseConnection, Driver } from 'kysely';
 import { LRUCache } from 'lru-cache';
 import type { Position } from '@jointly/event-store';
 import type { AnyProjection, Projection } from '../projection';
@@ -38,7 +38,7 @@ export function openReadModel<P extends Pick<Projection, 'name' | 'foldVersion' 
 }
 
 export function readWith<Database>(file: Connection): Kysely<Database> {
-  return new Kysely<Database>({
+  const database = new Kysely<Database>({
     dialect: {
       createAdapter: () => new SqliteAdapter(),
       createDriver: () => readingDriver(file),
@@ -46,6 +46,8 @@ export function readWith<Database>(file: Connection): Kysely<Database> {
       createQueryCompiler: () => new SqliteQueryCompiler(),
     },
   });
+  // Kysely's way to its connection takes longer than most answers, which the file has kept.
+  return Object.assign(database, { executeQuery: <Row>(query: CompiledQuery) => file.executeQuery<Row>(query) });
 }
 
 /**

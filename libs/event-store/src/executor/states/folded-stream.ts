@@ -67,11 +67,16 @@ export class FoldedStream {
   }
 
   /**
-   * Reads new events. If nobody else can write, nothing needs to be read again, with one exception: a reader of the
-   * feed may have seen an event whose append is not acknowledged yet. `atLeast` is the revision of that event.
+   * If nobody else can write, nothing needs to be read again, with one exception: a reader of the feed may have seen an
+   * event whose append is not acknowledged yet. `atLeast` is the revision of that event.
    */
+  isCurrent(atLeast = noStream): boolean {
+    return this.complete && this.parts.store.soleWriter && this.revision >= atLeast;
+  }
+
+  /** Reads new events. */
   async refresh(log: StreamReader, atLeast = noStream): Promise<void> {
-    if (this.complete && this.parts.store.soleWriter && this.revision >= atLeast) return;
+    if (this.isCurrent(atLeast)) return;
     await this.readTail(log);
     this.complete = true;
   }
