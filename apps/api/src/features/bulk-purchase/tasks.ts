@@ -5,6 +5,7 @@ import {
   areBidsSealed,
   bulkPurchase,
   bulkPurchaseStream,
+  getOrThrow,
   MakeCommitment,
   RegisterDemand,
   type BulkPurchasePhase,
@@ -13,7 +14,7 @@ import {
 import type { ReadModels } from '@jointly/installation';
 import { wholeList, type ActionDocument, type ParticipantDocument } from '@jointly/read-models';
 import { flatMapAsync, union } from 'es-toolkit';
-import { idsOf } from '@jointly/kernel';
+import { idsOf, indexBy } from '@jointly/kernel';
 import { refusalNow } from '../../core/queries/refusal';
 import { stateLoader } from '../../core/queries/states';
 import { hasRoleOrOfficeAnywhere, reachOfOffices } from '../../core/rights/offices';
@@ -93,10 +94,10 @@ export const findMissingAnswers: FindTasks = async (search) => {
   const { entries } = await models.bulkPurchases.actions(wholeList, filter);
   const ids = idsOf(entries);
   return flatMapAsync(own, async (enterpriseId) => {
-    const parts = await models.bulkPurchases.memberParts(enterpriseId, ids);
-    return flatMapAsync(entries, async (action) => {
-      const part = parts.find(({ purchaseId }) => purchaseId === action.id);
-      const answer = part && (await findExpectedAnswer(action, part, search));
+    const parts = indexBy(await models.bulkPurchases.memberParts(enterpriseId, ids), 'purchaseId');
+    const invitedTo = entries.filter(({ id }) => parts.has(id));
+    return flatMapAsync(invitedTo, async (action) => {
+      const answer = await findExpectedAnswer(action, getOrThrow(parts, action.id), search);
       const input = { purchaseId: action.id, enterpriseId };
       return answer ? [{ ...answer, input, subjectId: action.id, enterpriseId }] : [];
     });

@@ -93,6 +93,7 @@ async function findOfficersFirms(proposals: readonly ProposalDocument[], viewer:
 }
 
 async function keepDecidable(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
+  if (proposals.length === 0) return [];
   const own = await viewer.ownEnterprises();
   const isInReach = await reachOfOffices(viewer, models);
   const officersFirms = await findOfficersFirms(proposals, viewer, models);

@@ -17,7 +17,7 @@ export const findAssetTasks: FindTasks = async (search) => {
   const kept = entries.filter(({ id, custodianIds }) => isInReach(id) || custodianIds.includes(viewer.person));
   return [
     ...(await findNextSteps(kept, search)),
-    ...(await flatMapAsync(entries, (asset) => findHandOversAndReturns(asset, search))),
+    ...(await flatMapAsync(kept, (asset) => findHandOversAndReturns(asset, search))),
     ...(entries.some(({ id }) => isInReach(id)) ? await findMissingRunCosts(models) : []),
     ...(await flatMapAsync(kept, (asset) => findDisputedUses(asset, models))),
   ];
