@@ -108,7 +108,12 @@ function report(title: string, headings: readonly string[], rows: readonly Row[]
     console.log(`| ${[name, ...figures, misses.length > 0 ? `missed: ${misses.join(', ')}` : 'met'].join(' | ')} |`);
   console.log();
   const missed = rows.filter(({ misses }) => misses.length > 0).length;
-  return { name: `${title}: misses among ${rows.length} pages and downloads`, used: [missed], unit: 'pages', atMost: 0 };
+  return {
+    name: `${title}: misses among ${rows.length} pages and downloads`,
+    used: [missed],
+    unit: 'pages',
+    atMost: 0,
+  };
 }
 
 export const bench: Bench = {

@@ -164,7 +164,12 @@ async function compare([name, goal, ask]: Request, servers: readonly Peer[], pla
   const turns = [plain, ...servers].map((peer) => () => ask(peer));
   const [bare = [], ours = [], other] = await takeTurns(rounds, turns, warmUp);
   const ratios = (rates: readonly number[]) => rates.map((rate, round) => (rate / bare[round]!).toFixed(2)).join(', ');
-  const figure = (rates: readonly number[]) => ({ ours: rates, bare, unit: 'requests', note: `rounds: ${ratios(rates)}` });
+  const figure = (rates: readonly number[]) => ({
+    ours: rates,
+    bare,
+    unit: 'requests',
+    note: `rounds: ${ratios(rates)}`,
+  });
   return [
     { name: `${name}, beside NestJS and PostgreSQL`, goal, ...figure(ours) },
     ...(other ? [{ name: 'the same in the other checkout', ...figure(other) }] : []),

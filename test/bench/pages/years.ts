@@ -68,7 +68,11 @@ class Years {
     if (january > 0) await this.closeYearBefore(january);
     const terms = { expiresAt: day(january + 11, 31) };
     ({ agreementId: this.agreementId } = await agreed(this.village, priceList(5 * members.length), terms));
-    const period = { periodStartsAt: startOf(january), periodEndsAt: startOf(january + 12), dueAt: day(january + 1, 1) };
+    const period = {
+      periodStartsAt: startOf(january),
+      periodEndsAt: startOf(january + 12),
+      dueAt: day(january + 1, 1),
+    };
     await by.treasurer.doesApproved('proposeDues', { title: 'Dues', ...period, rates: [{ amount: birr(200) }] });
     await this.settle(await this.committedPurchase(january), january);
     for (let month = january; month < january + 12; month++) {
