@@ -38,13 +38,13 @@ describeInBrowser('A member uses the example app on another origin', () => {
     origin = `http://localhost:${port}`;
     server = await SpawnedServer.here(undefined, { JOINTLY_CORS_ORIGINS: origin });
     village = await found(server, 'village', 2);
-    app = spawn(process.execPath, [join(copy ?? folder, 'serve.mjs'), server.url, port], {
-      stdio: ['pipe', 'pipe', 'inherit'],
-    });
+    // The app gets a process group, so that its bundler ends with it. A bundler that stays would keep Jest from ending.
+    app = spawn(process.execPath, [join(copy ?? folder, 'serve.mjs'), server.url, port], { detached: true });
+    app.stderr?.pipe(process.stderr);
     await once(app.stdout!, 'data');
   });
   afterAll(async () => {
-    app?.kill();
+    if (app?.pid && app.exitCode === null) process.kill(-app.pid, 'SIGKILL');
     await server?.discard();
   });
 
