@@ -1,18 +1,18 @@
 /** `npm test` leaves out the specs with this name, and `npm run test:slow` runs them. */
 const slow = '**/*.slow.spec.ts';
 
-const swc = '<rootDir>/test/jest/spec-transformer.cjs';
+const swc = '<rootDir>/test/support/jest/spec-transformer.cjs';
 
 /** @returns {import('jest').Config} */
 const project = (displayName, config) => ({
   displayName,
-  globalSetup: '<rootDir>/test/jest/bundle.cjs',
-  testEnvironment: '<rootDir>/test/jest/environment.cjs',
+  globalSetup: '<rootDir>/test/support/jest/bundle.cjs',
+  testEnvironment: '<rootDir>/test/support/jest/environment.cjs',
   testMatch: ['**/*.spec.ts', `!${slow}`],
-  moduleNameMapper: { '^fast-check$': '<rootDir>/test/jest/fast-check.cjs' },
+  moduleNameMapper: { '^fast-check$': '<rootDir>/test/support/jest/fast-check.cjs' },
   transform: {
     '\\.spec\\.ts$': swc,
-    '/node_modules/|/(apps|libs)/[^/]+/src/.*\\.tsx?$': '<rootDir>/test/jest/load-once.cjs',
+    '/node_modules/|/(apps|libs)/[^/]+/src/.*\\.tsx?$': '<rootDir>/test/support/jest/load-once.cjs',
     '\\.ts$': swc,
   },
   transformIgnorePatterns: ['/node_modules/(@?jest|@swc|expect|pretty-format)', '\\.(json|node)$'],
@@ -22,8 +22,8 @@ const project = (displayName, config) => ({
 
 /** @type {import('jest').Config} */
 module.exports = {
-  globalSetup: '<rootDir>/test/jest/prepare.cjs',
-  globalTeardown: '<rootDir>/test/jest/remove-files.cjs',
+  globalSetup: '<rootDir>/test/support/jest/prepare.cjs',
+  globalTeardown: '<rootDir>/test/support/jest/remove-files.cjs',
   // Long enough for a whole story on a slow machine: no test measures time.
   testTimeout: 1_200_000,
   // More than there are cores on a small machine: many wait for servers and clocks rather than for a processor.

@@ -1,6 +1,6 @@
-import type { Client } from '../harness/client';
-import { SpawnedServer, startFails } from '../harness/spawned-server';
-import { birr, evidence, found, kg, opening, type Village } from '../scenes/village';
+import type { Client } from '../support/harness/client';
+import { SpawnedServer, startFails } from '../support/harness/spawned-server';
+import { birr, evidence, found, kg, opening, type Village } from '../support/scenes/village';
 
 const noHint = /node_modules|\n +at |SQLITE|TypeError|undefined/;
 

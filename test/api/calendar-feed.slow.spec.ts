@@ -1,8 +1,8 @@
-import { moveClock, type Client } from '../harness/client';
-import { SpawnedServer } from '../harness/spawned-server';
-import { afterTest, step } from '../harness/story';
-import { appoint, found } from '../scenes/village';
-import { personOf, pressInService, slot } from '../scenes/workshop';
+import { moveClock, type Client } from '../support/harness/client';
+import { SpawnedServer } from '../support/harness/spawned-server';
+import { afterTest, step } from '../support/harness/story';
+import { appoint, found } from '../support/scenes/village';
+import { personOf, pressInService, slot } from '../support/scenes/workshop';
 
 test('a calendar that programs subscribe to', async () => {
   const server = await SpawnedServer.here();

@@ -1,5 +1,5 @@
 import { auditServer } from 'graphql-http';
-import { SpawnedServer } from '../harness/spawned-server';
+import { SpawnedServer } from '../support/harness/spawned-server';
 
 describe('The server speaks GraphQL over HTTP', () => {
   let server: SpawnedServer;

@@ -1,9 +1,9 @@
-import { eventually, moveClock, proposals, verdict, type Client } from '../harness/client';
-import { contractCocoa, openCocoa } from '../scenes/cocoa';
-import { SpawnedServer } from '../harness/spawned-server';
-import { afterTest, step } from '../harness/story';
-import { birr, evidence, found, kg, opening as purchaseOpening, type Village } from '../scenes/village';
-import { ofAsset, pressInService, slot } from '../scenes/workshop';
+import { eventually, moveClock, proposals, verdict, type Client } from '../support/harness/client';
+import { contractCocoa, openCocoa } from '../support/scenes/cocoa';
+import { SpawnedServer } from '../support/harness/spawned-server';
+import { afterTest, step } from '../support/harness/story';
+import { birr, evidence, found, kg, opening as purchaseOpening, type Village } from '../support/scenes/village';
+import { ofAsset, pressInService, slot } from '../support/scenes/workshop';
 
 test('the joint actions of an association, of all kinds,', async () => {
   const server = await SpawnedServer.here();

@@ -1,9 +1,9 @@
 import { strToU8, zipSync } from 'fflate';
-import { caughtUp } from '../harness/caught-up';
-import { cheeseDelivered } from '../scenes/cheese';
-import { agreed, opened } from '../scenes/mill';
-import { SpawnedServer } from '../harness/spawned-server';
-import { found, opening, type Village } from '../scenes/village';
+import { caughtUp } from '../support/harness/caught-up';
+import { cheeseDelivered } from '../support/scenes/cheese';
+import { agreed, opened } from '../support/scenes/mill';
+import { SpawnedServer } from '../support/harness/spawned-server';
+import { found, opening, type Village } from '../support/scenes/village';
 
 let server: SpawnedServer;
 let village: Village;

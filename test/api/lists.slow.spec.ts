@@ -1,9 +1,9 @@
 import { sortBy } from 'es-toolkit';
-import { eventually, moveClock, proposals, verdict, type Client } from '../harness/client';
-import { SpawnedServer } from '../harness/spawned-server';
-import { afterTest, step } from '../harness/story';
-import { demanded } from '../scenes/tender';
-import { birr, evidence, found, kg, opening } from '../scenes/village';
+import { eventually, moveClock, proposals, verdict, type Client } from '../support/harness/client';
+import { SpawnedServer } from '../support/harness/spawned-server';
+import { afterTest, step } from '../support/harness/story';
+import { demanded } from '../support/scenes/tender';
+import { birr, evidence, found, kg, opening } from '../support/scenes/village';
 
 test('a client pages, sorts and filters lists', async () => {
   /** The members buy 100, 200 and 300 kg at 1 birr, and get their bills. */

@@ -1,8 +1,8 @@
 import { CommandExecutor, LogUnreachable } from '@jointly/event-store';
-import { eventually, moveClock, proposals, verdict } from '../harness/client';
-import { SpawnedServer } from '../harness/spawned-server';
-import { afterTest } from '../harness/story';
-import { evidence, found } from '../scenes/village';
+import { eventually, moveClock, proposals, verdict } from '../support/harness/client';
+import { SpawnedServer } from '../support/harness/spawned-server';
+import { afterTest } from '../support/harness/story';
+import { evidence, found } from '../support/scenes/village';
 
 describe('Importing a list of members', () => {
   let server: SpawnedServer;

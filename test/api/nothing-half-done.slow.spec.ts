@@ -1,6 +1,6 @@
-import { Client } from '../harness/client';
-import { SpawnedServer } from '../harness/spawned-server';
-import { evidence, found, type Village } from '../scenes/village';
+import { Client } from '../support/harness/client';
+import { SpawnedServer } from '../support/harness/spawned-server';
+import { evidence, found, type Village } from '../support/scenes/village';
 
 describe('A mutation that is refused at one of its steps', () => {
   let server: SpawnedServer;

@@ -1,8 +1,8 @@
-import { caughtUp } from '../harness/caught-up';
-import { proposals, verdict } from '../harness/client';
-import { SpawnedServer } from '../harness/spawned-server';
-import { agreed, opened } from '../scenes/mill';
-import { found } from '../scenes/village';
+import { caughtUp } from '../support/harness/caught-up';
+import { proposals, verdict } from '../support/harness/client';
+import { SpawnedServer } from '../support/harness/spawned-server';
+import { agreed, opened } from '../support/scenes/mill';
+import { found } from '../support/scenes/village';
 
 let server: SpawnedServer;
 beforeAll(async () => {

@@ -1,6 +1,6 @@
-import { SpawnedServer } from '../harness/spawned-server';
-import { afterTest } from '../harness/story';
-import { evidence, found, giveRole } from '../scenes/village';
+import { SpawnedServer } from '../support/harness/spawned-server';
+import { afterTest } from '../support/harness/story';
+import { evidence, found, giveRole } from '../support/scenes/village';
 
 test('A member can have the e-mail address of an agent, but not the agent as its person', async () => {
   const server = await SpawnedServer.here();

@@ -1,10 +1,10 @@
 import { mapValues, sumBy } from 'es-toolkit';
-import { caughtUp } from '../harness/caught-up';
-import { moveClock, proposals, verdict } from '../harness/client';
-import { SpawnedServer } from '../harness/spawned-server';
-import { afterTest, step } from '../harness/story';
-import { cheeseDelivered, shopPrice } from '../scenes/cheese';
-import { birr, evidence, found, giveRole, plan, type Village } from '../scenes/village';
+import { caughtUp } from '../support/harness/caught-up';
+import { moveClock, proposals, verdict } from '../support/harness/client';
+import { SpawnedServer } from '../support/harness/spawned-server';
+import { afterTest, step } from '../support/harness/story';
+import { cheeseDelivered, shopPrice } from '../support/scenes/cheese';
+import { birr, evidence, found, giveRole, plan, type Village } from '../support/scenes/village';
 
 const saved = 'saved { amount }';
 const happened = (end: string) => `periodStartsAt: "2026-01-01T00:00:00Z", periodEndsAt: "2026-${end}T00:00:00Z"`;

@@ -1,11 +1,11 @@
 // Follows the advice of each refusal about joining, erasing and leaving, until the command is accepted.
-import { caughtUp } from '../harness/caught-up';
-import { moveClock, proposals, verdict } from '../harness/client';
-import { SpawnedServer } from '../harness/spawned-server';
-import { foundCompany, paysShares, registerCompany } from '../scenes/company';
-import { statutes } from '../scenes/statutes';
-import { appoint, birr, found, giveRole, kg, opening, type Village } from '../scenes/village';
-import { paysInFull, personOf } from '../scenes/workshop';
+import { caughtUp } from '../support/harness/caught-up';
+import { moveClock, proposals, verdict } from '../support/harness/client';
+import { SpawnedServer } from '../support/harness/spawned-server';
+import { foundCompany, paysShares, registerCompany } from '../support/scenes/company';
+import { statutes } from '../support/scenes/statutes';
+import { appoint, birr, found, giveRole, kg, opening, type Village } from '../support/scenes/village';
+import { paysInFull, personOf } from '../support/scenes/workshop';
 
 let server: SpawnedServer;
 let village: Village;

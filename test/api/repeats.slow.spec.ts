@@ -1,12 +1,12 @@
 // A client that gets no answer sends its mutation again with the same key, at once or much later.
 // Many mutations are refused here, since they need a story. The journeys of the kinds repeat those, with `repeatLater`.
-import { proposals, verdict, type Client } from '../harness/client';
-import { SpawnedServer } from '../harness/spawned-server';
-import { afterTest, step } from '../harness/story';
-import { castFor } from '../permissions/cast';
-import { requestsAbout, roles, schema } from '../permissions/requests';
-import { agreed } from '../scenes/mill';
-import { birr, evidence, found } from '../scenes/village';
+import { proposals, verdict, type Client } from '../support/harness/client';
+import { SpawnedServer } from '../support/harness/spawned-server';
+import { afterTest, step } from '../support/harness/story';
+import { castFor } from '../security/permissions/cast';
+import { requestsAbout, roles, schema } from '../security/permissions/requests';
+import { agreed } from '../support/scenes/mill';
+import { birr, evidence, found } from '../support/scenes/village';
 import { getNamedType, isLeafType, type GraphQLObjectType } from 'graphql';
 
 /** The ids and the refusals in the payload of a mutation. The consistency token may be a later one. */

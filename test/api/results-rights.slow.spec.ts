@@ -1,11 +1,11 @@
-import { caughtUp } from '../harness/caught-up';
-import { moveClock, type Client } from '../harness/client';
-import { SpawnedServer } from '../harness/spawned-server';
-import { afterTest } from '../harness/story';
-import { decide, foundCompany, paysShares, registerCompany } from '../scenes/company';
-import { agreed, billed, opened } from '../scenes/mill';
-import { statutes } from '../scenes/statutes';
-import { birr, found, giveRole, type Village } from '../scenes/village';
+import { caughtUp } from '../support/harness/caught-up';
+import { moveClock, type Client } from '../support/harness/client';
+import { SpawnedServer } from '../support/harness/spawned-server';
+import { afterTest } from '../support/harness/story';
+import { decide, foundCompany, paysShares, registerCompany } from '../support/scenes/company';
+import { agreed, billed, opened } from '../support/scenes/mill';
+import { statutes } from '../support/scenes/statutes';
+import { birr, found, giveRole, type Village } from '../support/scenes/village';
 
 type Member = Village['members'][number];
 

@@ -1,6 +1,6 @@
-import { moveClock, proposals, verdict, type Client } from '../harness/client';
-import { SpawnedServer } from '../harness/spawned-server';
-import { birr, evidence, found, giveRole, type Village } from '../scenes/village';
+import { moveClock, proposals, verdict, type Client } from '../support/harness/client';
+import { SpawnedServer } from '../support/harness/spawned-server';
+import { birr, evidence, found, giveRole, type Village } from '../support/scenes/village';
 
 describe('The query results', () => {
   let server: SpawnedServer;

@@ -1,10 +1,10 @@
-import { caughtUp } from '../harness/caught-up';
-import { eventually, proposals, verdict, type Client } from '../harness/client';
-import { SpawnedServer } from '../harness/spawned-server';
-import { afterTest, step } from '../harness/story';
-import { roles } from '../permissions/requests';
-import { paid, villageWithThingsToFind } from '../scenes/things-to-find';
-import { evidence, found, giveRole } from '../scenes/village';
+import { caughtUp } from '../support/harness/caught-up';
+import { eventually, proposals, verdict, type Client } from '../support/harness/client';
+import { SpawnedServer } from '../support/harness/spawned-server';
+import { afterTest, step } from '../support/harness/story';
+import { roles } from '../security/permissions/requests';
+import { paid, villageWithThingsToFind } from '../support/scenes/things-to-find';
+import { evidence, found, giveRole } from '../support/scenes/village';
 
 const document = `query ($text: String!, $group: SearchGroup, $first: Int = 50, $after: String) {
   search(text: $text, group: $group, first: $first, after: $after) {

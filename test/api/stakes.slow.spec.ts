@@ -1,12 +1,12 @@
 import { mapAsync } from 'es-toolkit';
-import { caughtUp } from '../harness/caught-up';
-import { moveClock } from '../harness/client';
-import { SpawnedServer } from '../harness/spawned-server';
-import { afterTest, step } from '../harness/story';
-import { decide, foundCompany, paysShares, registerCompany } from '../scenes/company';
-import { statutes } from '../scenes/statutes';
-import { birr, evidence, found, type Village } from '../scenes/village';
-import { paysInFull, personOf, press } from '../scenes/workshop';
+import { caughtUp } from '../support/harness/caught-up';
+import { moveClock } from '../support/harness/client';
+import { SpawnedServer } from '../support/harness/spawned-server';
+import { afterTest, step } from '../support/harness/story';
+import { decide, foundCompany, paysShares, registerCompany } from '../support/scenes/company';
+import { statutes } from '../support/scenes/statutes';
+import { birr, evidence, found, type Village } from '../support/scenes/village';
+import { paysInFull, personOf, press } from '../support/scenes/workshop';
 
 type Member = Village['members'][number];
 type Stake = Record<'paidIn' | 'value', { amount: string }>;

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { uniq } from 'es-toolkit';
-import { freshDirectory, spawnServer } from '../harness/spawned-server';
+import { freshDirectory, spawnServer } from '../support/harness/spawned-server';
 
 /** SQLite, and on Node.js 20 what finds its binary. */
 const needed = ['better-sqlite3', ...(process.versions.node.startsWith('20.') ? ['bindings', 'file-uri-to-path'] : [])];

@@ -1,11 +1,11 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { paper, signIn } from '../console/driver';
 import type { HttpPage } from '../console/driver/http-page';
-import { caughtUp } from '../harness/caught-up';
-import type { Client } from '../harness/client';
-import { SpawnedServer } from '../harness/spawned-server';
-import { found } from '../scenes/village';
-import { phoneOf } from '../messages/crowd';
+import { caughtUp } from '../support/harness/caught-up';
+import type { Client } from '../support/harness/client';
+import { SpawnedServer } from '../support/harness/spawned-server';
+import { found } from '../support/scenes/village';
+import { phoneOf } from '../api/messages/crowd';
 import type { Bench, Cost } from './figures';
 import { processorTime } from './processor-time';
 

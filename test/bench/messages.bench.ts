@@ -1,10 +1,10 @@
 import { openChannels } from '@jointly/messages';
 import { readSettings } from '../../apps/api/src/core/settings/settings';
-import { moveClock, type Client } from '../harness/client';
-import { SpawnedServer } from '../harness/spawned-server';
-import { found } from '../scenes/village';
-import { enterMembers, inviteAll, phoneOf } from '../messages/crowd';
-import { Receivers } from '../messages/receivers';
+import { moveClock, type Client } from '../support/harness/client';
+import { SpawnedServer } from '../support/harness/spawned-server';
+import { found } from '../support/scenes/village';
+import { enterMembers, inviteAll, phoneOf } from '../api/messages/crowd';
+import { Receivers } from '../api/messages/receivers';
 import { perBusySecond, type Bench, type Figure } from './figures';
 import { processorTime } from './processor-time';
 

@@ -2,10 +2,10 @@
 // processes have caught up.
 import { rmSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
-import { caughtUp } from '../harness/caught-up';
-import { agreed, opened } from '../scenes/mill';
-import { SpawnedServer } from '../harness/spawned-server';
-import { birr, evidence, found, kg, opening, type Village } from '../scenes/village';
+import { caughtUp } from '../support/harness/caught-up';
+import { agreed, opened } from '../support/scenes/mill';
+import { SpawnedServer } from '../support/harness/spawned-server';
+import { birr, evidence, found, kg, opening, type Village } from '../support/scenes/village';
 import { articleCount, linesInBasket, linesOf } from './baskets';
 import { interleaved, median, type Bench, type Figure } from './figures';
 import { isMeasurable, processorTime } from './processor-time';

@@ -4,7 +4,7 @@ import { existsSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type autocannon from 'autocannon';
 import { mapAsync } from 'es-toolkit';
-import { caughtUp } from '../harness/caught-up';
+import { caughtUp } from '../support/harness/caught-up';
 import { linesInBasket, linesOf } from './baskets';
 import type { Jointly } from './demand';
 import { takeTurns, type Bench, type Figure } from './figures';

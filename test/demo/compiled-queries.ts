@@ -9,10 +9,10 @@ import { openConsole } from '../../apps/api/src/core/pages/console';
 import { documents } from '../../apps/console/src/api/graphql';
 import '../../apps/console/src/messages';
 import '../../apps/console/src/pages';
-import type { Client } from '../harness/client';
-import { afterTest } from '../harness/story';
-import { schema } from '../permissions/requests';
-import { sample, type Named } from '../permissions/samples';
+import type { Client } from '../support/harness/client';
+import { afterTest } from '../support/harness/story';
+import { schema } from '../security/permissions/requests';
+import { sample, type Named } from '../security/permissions/samples';
 
 /** Leaves out what is new in each answer. */
 const lastingPartOf = (answer: unknown): unknown =>

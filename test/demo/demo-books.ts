@@ -1,7 +1,7 @@
 import { GraphQLClient } from '@jointly/terminal';
 import { expectAgreementAt, expectOneFigure, type ReadBook } from '../console/money/one-figure';
-import { withCode } from '../harness/sign-in';
-import { step } from '../harness/story';
+import { withCode } from '../support/harness/sign-in';
+import { step } from '../support/harness/story';
 import type { Ready } from './demo-process';
 
 /** The association's own book and those of its consortia, as its coordinator reads them. */

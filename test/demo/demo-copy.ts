@@ -1,10 +1,10 @@
 import { browser, hasBrowser } from '../console/browser/browser';
 import { newPhone } from '../console/browser/chromium';
-import { caughtUp } from '../harness/caught-up';
-import { Client } from '../harness/client';
-import { freshDirectory, SpawnedServer } from '../harness/spawned-server';
-import { eventsAfter, restoredCopy } from '../harness/starting-over';
-import { afterTest, step } from '../harness/story';
+import { caughtUp } from '../support/harness/caught-up';
+import { Client } from '../support/harness/client';
+import { freshDirectory, SpawnedServer } from '../support/harness/spawned-server';
+import { eventsAfter, restoredCopy } from '../support/harness/starting-over';
+import { afterTest, step } from '../support/harness/story';
 import { compileAtSecondUse, expectSameAnswersCompiled, recordQueries } from './compiled-queries';
 import type { Ready } from './demo-process';
 import { chooseSamples, faultsOf, findPages, type Found, type Visitor } from './every-page';

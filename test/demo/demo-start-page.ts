@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { get } from 'node:http';
 import { mapAsync } from 'es-toolkit';
 import { invitationTo } from '../../apps/demo/src/announcement';
-import { withCode } from '../harness/sign-in';
-import { step } from '../harness/story';
+import { withCode } from '../support/harness/sign-in';
+import { step } from '../support/harness/story';
 import type { Ready } from './demo-process';
 
 const linksIn = (html: string): string[] => [...html.matchAll(/href="([^"]*)"/g)].map(([, to]) => to!);

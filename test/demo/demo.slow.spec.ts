@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { figuresOfAll } from '../released/totals';
-import { jointly } from '../harness/command-line';
+import { jointly } from '../support/harness/command-line';
 import { playDemo, type Ready } from './demo-process';
 import { checkBooks } from './demo-books';
 import { checkYearOfOilPressers } from './demo-year';
@@ -10,8 +10,8 @@ import { expectSoundCopy } from './demo-copy';
 import { expectStartPage } from './demo-start-page';
 import { visitWith, type Visitor } from './every-page';
 import { expectBillsToAddUp, expectResultsOnTwoSheets } from './results-pages';
-import { freshDirectory } from '../harness/spawned-server';
-import { step } from '../harness/story';
+import { freshDirectory } from '../support/harness/spawned-server';
+import { step } from '../support/harness/story';
 
 const root = resolve(__dirname, '../..');
 const examples = join(root, 'docs/examples');

@@ -2,8 +2,8 @@
 import { maxBy, orderBy, partition, uniq } from 'es-toolkit';
 import type { Page } from 'playwright-core';
 import { styleCookie } from '../../apps/console/src/look/assets';
-import { crawl, firstOfEachKind, type Crawled } from '../harness/crawl';
-import { enterWith } from '../harness/sign-in';
+import { crawl, firstOfEachKind, type Crawled } from '../support/harness/crawl';
+import { enterWith } from '../support/harness/sign-in';
 import { axeFaultsOf, layoutFaultsOf } from '../console/browser/faults';
 
 /** A page as the server sent it. */

@@ -18,7 +18,7 @@ import {
   type PersonId,
 } from '@jointly/kernel';
 import { createSealer, openKeys } from '@jointly/privacy';
-import { jointly } from '../harness/command-line';
+import { jointly } from '../support/harness/command-line';
 
 const root = resolve(__dirname, '../..');
 const page = readFileSync(join(root, 'docs/auditing.md'), 'utf8');

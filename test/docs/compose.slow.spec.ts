@@ -3,9 +3,9 @@ import { execFileSync } from 'node:child_process';
 import { copyFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readSettings } from '../../apps/api/src/core/settings/settings';
-import { itWith } from '../faults/real-faults';
-import { freshDirectory } from '../harness/spawned-server';
-import { afterTest } from '../harness/story';
+import { itWith } from '../storage/faults/real-faults';
+import { freshDirectory } from '../support/harness/spawned-server';
+import { afterTest } from '../support/harness/story';
 
 interface Service {
   readonly image: string;

@@ -7,10 +7,10 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { freePort } from '../harness/free-port';
-import { SpawnedServer } from '../harness/spawned-server';
-import { found } from '../scenes/village';
-import { isReachedBy } from '../messages/receivers';
+import { freePort } from '../support/harness/free-port';
+import { SpawnedServer } from '../support/harness/spawned-server';
+import { found } from '../support/scenes/village';
+import { isReachedBy } from '../api/messages/receivers';
 
 const root = resolve(__dirname, '../..');
 const [, gateway] = /```js\n(\/\/ gateway\.mjs.*?)```/s.exec(

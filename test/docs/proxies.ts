@@ -4,9 +4,9 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
-import { eventually } from '../harness/client';
-import { freePort } from '../harness/free-port';
-import { freshDirectory } from '../harness/spawned-server';
+import { eventually } from '../support/harness/client';
+import { freePort } from '../support/harness/free-port';
+import { freshDirectory } from '../support/harness/spawned-server';
 import { fileOnPage, replaced } from './server-page';
 
 export interface Proxy {

@@ -6,11 +6,11 @@ import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { WebSocket } from 'ws';
 import { routes, type Address } from '@jointly/console-contract';
-import { itWith } from '../faults/real-faults';
-import { freePort } from '../harness/free-port';
-import { SpawnedServer } from '../harness/spawned-server';
-import { afterTest, step } from '../harness/story';
-import { found, type Village } from '../scenes/village';
+import { itWith } from '../storage/faults/real-faults';
+import { freePort } from '../support/harness/free-port';
+import { SpawnedServer } from '../support/harness/spawned-server';
+import { afterTest, step } from '../support/harness/story';
+import { found, type Village } from '../support/scenes/village';
 import { startCaddy, startNginx, type Proxy } from './proxies';
 
 interface Answer {

@@ -5,11 +5,11 @@ import { chmodSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writ
 import { join } from 'node:path';
 import { readSettings } from '../../apps/api/src/core/settings/settings';
 import { scripts, version } from '../../package.json';
-import { asNobody, itWith } from '../faults/real-faults';
-import { eventually } from '../harness/client';
-import { freePort } from '../harness/free-port';
-import { freshDirectory } from '../harness/spawned-server';
-import { afterTest, step } from '../harness/story';
+import { asNobody, itWith } from '../storage/faults/real-faults';
+import { eventually } from '../support/harness/client';
+import { freePort } from '../support/harness/free-port';
+import { freshDirectory } from '../support/harness/spawned-server';
+import { afterTest, step } from '../support/harness/story';
 import { fileOnPage, replaced, serverPage } from './server-page';
 
 const programs = { '/usr/bin/node': process.execPath, '/opt/jointly': process.cwd() };

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { itWith } from '../faults/real-faults';
+import { itWith } from '../storage/faults/real-faults';
 
 const { load } = jest.requireActual<{ load(text: string): unknown }>('js-yaml');
 const file = '.github/workflows/ci.yml';

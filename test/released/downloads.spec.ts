@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { textsOf, translatorFor } from '@jointly/languages';
-import { downloadColumns, listHeadings, type DownloadName } from '../../apps/console/src/download-columns';
+import { downloadColumns, listHeadings, type DownloadName } from '../../apps/console/src/downloads/columns';
 
 const pinned = JSON.parse(readFileSync(join(__dirname, 'downloads.json'), 'utf8')) as Record<string, object>;
 const names = Object.keys(downloadColumns) as DownloadName[];

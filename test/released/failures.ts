@@ -3,8 +3,8 @@ import { openDatabase } from '@jointly/sqlite';
 import { omit } from 'es-toolkit';
 import { getNamedType, type GraphQLSchema } from 'graphql';
 import { Temporal } from 'temporal-polyfill';
-import { Client } from '../harness/client';
-import type { SpawnedServer } from '../harness/spawned-server';
+import { Client } from '../support/harness/client';
+import type { SpawnedServer } from '../support/harness/spawned-server';
 import { argumentsOf, everyField, type Given } from './every-field';
 
 const typeOf: Readonly<Record<string, string>> = {

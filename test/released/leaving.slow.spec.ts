@@ -1,5 +1,5 @@
-import { Client, proposals, verdict } from '../harness/client';
-import { jointly } from '../harness/command-line';
+import { Client, proposals, verdict } from '../support/harness/client';
+import { jointly } from '../support/harness/command-line';
 import { releasedServer } from './release';
 
 const tendering = 'purchase_25393a379bd45b928cb538aab965999c';

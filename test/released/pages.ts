@@ -1,7 +1,7 @@
 // The addresses of the console that a release served. What a page says is not compared, nor how it refuses.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { SpawnedServer } from '../harness/spawned-server';
+import type { SpawnedServer } from '../support/harness/spawned-server';
 import { differences, fileOf, type Release } from './release';
 
 /** Of a CSV file, `head` has the headings and `rows` the number of rows. */

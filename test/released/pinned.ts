@@ -1,7 +1,7 @@
 // Corrected results of 8a6b21a3 that `now` in accepted.json can't express: the lines of a text, and figures whose
 // `sequence` depends on whether the auditor's look has reached the read model.
-import { Client } from '../harness/client';
-import type { SpawnedServer } from '../harness/spawned-server';
+import { Client } from '../support/harness/client';
+import type { SpawnedServer } from '../support/harness/spawned-server';
 import { fileOf } from './release';
 
 interface Pinned {

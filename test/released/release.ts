@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
 import { escapeRegExp } from 'es-toolkit';
 import { buildSchema, type GraphQLSchema } from 'graphql';
-import { caughtUp, type Health } from '../harness/caught-up';
-import { Client } from '../harness/client';
-import { freshDirectory, SpawnedServer } from '../harness/spawned-server';
+import { caughtUp, type Health } from '../support/harness/caught-up';
+import { Client } from '../support/harness/client';
+import { freshDirectory, SpawnedServer } from '../support/harness/spawned-server';
 
 /** The commits of the releases 0.1 to 0.4, each with a time just after the last event of its data. Each has a folder here. */
 const clocks = {

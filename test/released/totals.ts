@@ -5,7 +5,7 @@ import { allEvents } from '@jointly/domain';
 import { EventRegistry, platform, type AssociationId, type Fact, type Instant } from '@jointly/kernel';
 import { openReadModel, rebuildProjections } from '@jointly/projections';
 import { facts, IndicatorQueries, Reader } from '@jointly/read-models';
-import { freshDirectory } from '../harness/spawned-server';
+import { freshDirectory } from '../support/harness/spawned-server';
 
 type Database = ReturnType<typeof openReadModel<typeof facts>>;
 

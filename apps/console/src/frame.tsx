@@ -1,6 +1,6 @@
 // The frame around every page: the shell, what became of a form, and the page itself.
 import { hasLimitedPermit } from './components/shell/sections';
-import type { FileContent } from './download';
+import type { FileContent } from './downloads/download';
 import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { ifSet } from '@jointly/kernel';

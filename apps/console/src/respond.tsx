@@ -1,8 +1,8 @@
 // Answers the requests of browsers: pages, files, and forms that send mutations.
 import { findLanguage, translatorFor } from '@jointly/languages';
 import { routeOf, type Server, type ConsoleApp, type RouteName } from '@jointly/console-contract';
-import { downloadResponse, fileResponse, type Format } from './download';
-import type { Sheet } from './sheet';
+import { downloadResponse, fileResponse, type Format } from './downloads/download';
+import type { Sheet } from './downloads/sheet';
 import { asUnavailable } from './api/unavailable';
 import { Withheld } from './api/withheld';
 import { brokenForm, readText } from './forms/form-text';
@@ -30,8 +30,8 @@ import { Formatter } from './texts/formatter';
 import { withOwnEntries } from './parts/approvals/own-entries.query';
 import { withBookOfPage, withoutBook } from './parts/joint-actions/book';
 import { countOfTasks } from './parts/tasks/own';
-import { markingSent, readSentSheets } from './sent-sheets';
-import { sentTo } from './sent-to';
+import { markingSent, readSentSheets } from './cookies/sent-sheets';
+import { sentTo } from './forms/sent-to';
 import type { RenderPage } from './forms/changed-meanwhile';
 import { receiveForm, type Received } from './forms/receive-form';
 import { withKeptValues } from './forms/kept-values';
@@ -41,9 +41,9 @@ import { readDone, forgettingDone, sayingDone } from './forms/done';
 import { takesPart, type MemberVisit, type Visit } from './visit';
 import { markPage } from './pages/quality-mark/public-page';
 import { bidReminder, codeMessage, messageOf } from './messages';
-import { adoptLanguage, choosingLanguage } from './chosen-language';
+import { adoptLanguage, choosingLanguage } from './language/chosen-language';
 import { waitingPage } from './waiting';
-import { readCookie, withCookie } from './cookies';
+import { readCookie, withCookie } from './cookies/cookies';
 
 /** @public The API loads this module by its path. */
 export const consoleApp: ConsoleApp = {

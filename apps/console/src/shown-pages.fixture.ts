@@ -2,7 +2,7 @@ import { translatorFor } from '@jointly/languages';
 import { readList } from '@jointly/tables';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import type { Sheet } from './sheet';
+import type { Sheet } from './downloads/sheet';
 import { formatterFor } from './texts/formatter.fixture';
 import { VisitContext, type MemberVisit } from './visit';
 import { pages } from './pages';

@@ -7,8 +7,8 @@ import type { ApiError, PastMoment, Refusal, Server } from '@jointly/console-con
 import type { frame } from './api/frame';
 import type { Draft } from './components/draft';
 import type { Section } from './components/shell/section';
-import type { Format } from './download';
-import type { Sheet } from './sheet';
+import type { Format } from './downloads/download';
+import type { Sheet } from './downloads/sheet';
 import type { FirstValue } from './forms/first-values';
 import type { Formatter } from './texts/formatter';
 

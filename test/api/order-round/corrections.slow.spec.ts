@@ -1,12 +1,12 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { caughtUp } from '../../harness/caught-up';
-import { Client, moveClock, proposals, repeatLater, verdict } from '../../harness/client';
-import { expectSoundLog, jointly } from '../../harness/command-line';
-import { agreed, millPrices } from '../../scenes/mill';
-import { freshDirectory, SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, evidence, found, giveRole, kg, opening, type Village } from '../../scenes/village';
+import { caughtUp } from '../../support/harness/caught-up';
+import { Client, moveClock, proposals, repeatLater, verdict } from '../../support/harness/client';
+import { expectSoundLog, jointly } from '../../support/harness/command-line';
+import { agreed, millPrices } from '../../support/scenes/mill';
+import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, evidence, found, giveRole, kg, opening, type Village } from '../../support/scenes/village';
 
 type Member = Village['members'][number];
 let server: SpawnedServer;

@@ -1,9 +1,9 @@
-import { caughtUp } from '../../harness/caught-up';
-import { moveClock, repeatLater, type Client } from '../../harness/client';
-import { expectSoundLog } from '../../harness/command-line';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, evidence, found, giveRole } from '../../scenes/village';
+import { caughtUp } from '../../support/harness/caught-up';
+import { moveClock, repeatLater, type Client } from '../../support/harness/client';
+import { expectSoundLog } from '../../support/harness/command-line';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, evidence, found, giveRole } from '../../support/scenes/village';
 
 const up = (count: number) => Array.from({ length: count }, (_, n) => n);
 let server: SpawnedServer;

@@ -1,9 +1,9 @@
-import { caughtUp } from '../../harness/caught-up';
-import { type Client } from '../../harness/client';
-import { expectSoundLog } from '../../harness/command-line';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { step } from '../../harness/story';
-import { evidence, found, type Village } from '../../scenes/village';
+import { caughtUp } from '../../support/harness/caught-up';
+import { type Client } from '../../support/harness/client';
+import { expectSoundLog } from '../../support/harness/command-line';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { step } from '../../support/harness/story';
+import { evidence, found, type Village } from '../../support/scenes/village';
 
 const up = (count: number) => Array.from({ length: count }, (_, n) => n);
 let server: SpawnedServer;

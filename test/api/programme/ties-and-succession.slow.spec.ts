@@ -1,11 +1,11 @@
-import { caughtUp } from '../../harness/caught-up';
-import { moveClock, proposals, verdict, type Client } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { foundCompany, paysShares, registerCompany } from '../../scenes/company';
-import { statutes } from '../../scenes/statutes';
-import { demanded } from '../../scenes/tender';
-import { appoint, birr, evidence, found, giveRole, guest, kg, type Village } from '../../scenes/village';
-import { personOf } from '../../scenes/workshop';
+import { caughtUp } from '../../support/harness/caught-up';
+import { moveClock, proposals, verdict, type Client } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { foundCompany, paysShares, registerCompany } from '../../support/scenes/company';
+import { statutes } from '../../support/scenes/statutes';
+import { demanded } from '../../support/scenes/tender';
+import { appoint, birr, evidence, found, giveRole, guest, kg, type Village } from '../../support/scenes/village';
+import { personOf } from '../../support/scenes/workshop';
 
 /** More cases of the UNIDO paper on cluster development, whose figures come out of what was recorded. */
 describe('Clusters that grew', () => {

@@ -1,6 +1,15 @@
-import { SpawnedServer } from '../../harness/spawned-server';
-import { birr, evidence, found, type Village } from '../../scenes/village';
-import { accessRules, hourly, local, ofAsset, personOf, press, pressInService, slot } from '../../scenes/workshop';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { birr, evidence, found, type Village } from '../../support/scenes/village';
+import {
+  accessRules,
+  hourly,
+  local,
+  ofAsset,
+  personOf,
+  press,
+  pressInService,
+  slot,
+} from '../../support/scenes/workshop';
 
 const noHint = /node_modules|\n +at |SQLITE|TypeError|undefined|\[object/;
 

@@ -1,7 +1,7 @@
-import { eventually, moveClock, proposals, verdict, type Client } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, evidence, found, guest, kg } from '../../scenes/village';
+import { eventually, moveClock, proposals, verdict, type Client } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, evidence, found, guest, kg } from '../../support/scenes/village';
 import {
   accessRules,
   hourly,
@@ -13,7 +13,7 @@ import {
   pressInService,
   slot,
   testingRun,
-} from '../../scenes/workshop';
+} from '../../support/scenes/workshop';
 
 const statusOf = `query ($id: ID!) {
   booking(id: $id) {

@@ -1,7 +1,7 @@
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { found, type Village } from '../../scenes/village';
-import { local, ofAsset, pressInService, slot } from '../../scenes/workshop';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { found, type Village } from '../../support/scenes/village';
+import { local, ofAsset, pressInService, slot } from '../../support/scenes/workshop';
 
 test('A time slot that many members want to book', async () => {
   const clients = 30;

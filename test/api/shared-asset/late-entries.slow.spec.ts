@@ -1,8 +1,8 @@
-import { eventually, moveClock, type Client } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { found, type Village } from '../../scenes/village';
-import { local, ofAsset, pressInService, slot } from '../../scenes/workshop';
+import { eventually, moveClock, type Client } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { found, type Village } from '../../support/scenes/village';
+import { local, ofAsset, pressInService, slot } from '../../support/scenes/workshop';
 
 const oneBooking = `query ($id: ID!) {
   booking(id: $id) {

@@ -1,8 +1,8 @@
-import { moveClock, proposals, verdict, type Client } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { appoint, birr, found, kg, type Village } from '../../scenes/village';
-import { ofAsset, personOf, press, pressInService, slot, testingRun } from '../../scenes/workshop';
+import { moveClock, proposals, verdict, type Client } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { appoint, birr, found, kg, type Village } from '../../support/scenes/village';
+import { ofAsset, personOf, press, pressInService, slot, testingRun } from '../../support/scenes/workshop';
 
 test('members who share an asset and compete', async () => {
   const server = await SpawnedServer.here();

@@ -1,5 +1,5 @@
 // Finds one address of each kind of page and download, by following the links that a person is shown.
-import type { Browsing } from '../../harness/sign-in';
+import type { Browsing } from '../../support/harness/sign-in';
 import { timeOfThreads } from './meter';
 
 /** The pages and downloads of a year that are reached by forms. */

@@ -2,8 +2,8 @@
 import { cpSync, existsSync, mkdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { caughtUp } from '../../harness/caught-up';
-import { freshDirectory, SpawnedServer } from '../../harness/spawned-server';
+import { caughtUp } from '../../support/harness/caught-up';
+import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-server';
 import { playYears } from './years';
 
 export interface Size {

@@ -1,7 +1,7 @@
 // Measures what a server spends on one page.
 import { readdirSync, readFileSync } from 'node:fs';
 import { sum } from 'es-toolkit';
-import type { Client } from '../../harness/client';
+import type { Client } from '../../support/harness/client';
 
 export interface Measured {
   /** The processor time of all of the server's threads, in milliseconds. */

@@ -1,10 +1,10 @@
 // Visits the pages of one association. A payment is recorded before each visit, as on a working day.
-import { caughtUp } from '../../harness/caught-up';
-import { Client, proposals, verdict } from '../../harness/client';
-import { codesFor, withCode, type Browsing } from '../../harness/sign-in';
-import type { SpawnedServer } from '../../harness/spawned-server';
-import { birr, type Village } from '../../scenes/village';
-import { personOf } from '../../scenes/workshop';
+import { caughtUp } from '../../support/harness/caught-up';
+import { Client, proposals, verdict } from '../../support/harness/client';
+import { codesFor, withCode, type Browsing } from '../../support/harness/sign-in';
+import type { SpawnedServer } from '../../support/harness/spawned-server';
+import { birr, type Village } from '../../support/scenes/village';
+import { personOf } from '../../support/scenes/workshop';
 import { findAddresses, isDownload, kindOf } from './addresses';
 import { longestWait, measure, type Measured } from './meter';
 import { resultsQuery } from './results-query';

@@ -1,14 +1,14 @@
 // Years of an association, played through the API. Each has dues, a purchase and a round in each month, and is closed in
 // the next one. The first year also has one joint action of each other kind.
 import { chunk } from 'es-toolkit';
-import { caughtUp } from '../../harness/caught-up';
-import { moveClock, proposals, verdict } from '../../harness/client';
-import type { SpawnedServer } from '../../harness/spawned-server';
-import { openCocoa } from '../../scenes/cocoa';
-import { agreed } from '../../scenes/mill';
-import { statutes } from '../../scenes/statutes';
-import { birr, evidence, found, giveRole, kg, opening, plan, type Village } from '../../scenes/village';
-import { pressInService } from '../../scenes/workshop';
+import { caughtUp } from '../../support/harness/caught-up';
+import { moveClock, proposals, verdict } from '../../support/harness/client';
+import type { SpawnedServer } from '../../support/harness/spawned-server';
+import { openCocoa } from '../../support/scenes/cocoa';
+import { agreed } from '../../support/scenes/mill';
+import { statutes } from '../../support/scenes/statutes';
+import { birr, evidence, found, giveRole, kg, opening, plan, type Village } from '../../support/scenes/village';
+import { pressInService } from '../../support/scenes/workshop';
 
 type Member = Village['members'][number];
 

@@ -1,4 +1,4 @@
-import { startStandIn } from '../../eventstoredb/stand-in/stand-in';
+import { startStandIn } from '../../storage/eventstoredb/stand-in/stand-in';
 
 const [appendDelay = 0, readDelay = 0] = process.argv.slice(2).map(Number);
 

@@ -1,9 +1,9 @@
 import { parse } from 'papaparse';
-import { eventually, moveClock, proposals, verdict } from '../../harness/client';
-import { codesFor } from '../../harness/sign-in';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { step } from '../../harness/story';
-import { birr, evidence, found, giveRole, kg, opening, type Village } from '../../scenes/village';
+import { eventually, moveClock, proposals, verdict } from '../../support/harness/client';
+import { codesFor } from '../../support/harness/sign-in';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { step } from '../../support/harness/story';
+import { birr, evidence, found, giveRole, kg, opening, type Village } from '../../support/scenes/village';
 import { download } from '../browser/browser';
 import { enter, send, signIn, type Page } from '../driver';
 

@@ -1,9 +1,9 @@
-import { caughtUp } from '../../harness/caught-up';
-import { moveClock } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest } from '../../harness/story';
-import { agreed, millPrices } from '../../scenes/mill';
-import { birr, found } from '../../scenes/village';
+import { caughtUp } from '../../support/harness/caught-up';
+import { moveClock } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest } from '../../support/harness/story';
+import { agreed, millPrices } from '../../support/scenes/mill';
+import { birr, found } from '../../support/scenes/village';
 import { download } from '../browser/browser';
 import { signIn } from '../driver';
 

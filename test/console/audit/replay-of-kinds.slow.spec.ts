@@ -1,10 +1,10 @@
 import { rmSync } from 'node:fs';
 import { testAssociation } from '@jointly/domain/testing';
-import { caughtUp } from '../../harness/caught-up';
-import { Client } from '../../harness/client';
-import { freshDirectory, SpawnedServer } from '../../harness/spawned-server';
-import { reader, writeDataDirectory } from '../../simulation/data-directory';
-import { playHistory, tours } from '../../simulation/history';
+import { caughtUp } from '../../support/harness/caught-up';
+import { Client } from '../../support/harness/client';
+import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-server';
+import { reader, writeDataDirectory } from '../../laws/simulation/data-directory';
+import { playHistory, tours } from '../../laws/simulation/history';
 import { enter, type Page } from '../driver';
 
 const play = playHistory(tours['all kinds'] ?? { seed: 0, steps: [] });

@@ -1,10 +1,10 @@
 import { parse } from 'papaparse';
 import { sumBy } from 'es-toolkit';
-import { caughtUp } from '../../harness/caught-up';
-import { moveClock, proposals, verdict } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { step } from '../../harness/story';
-import { birr, evidence, found, giveRole, type Village } from '../../scenes/village';
+import { caughtUp } from '../../support/harness/caught-up';
+import { moveClock, proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { step } from '../../support/harness/story';
+import { birr, evidence, found, giveRole, type Village } from '../../support/scenes/village';
 import { download } from '../browser/browser';
 import { signIn, type Page } from '../driver';
 

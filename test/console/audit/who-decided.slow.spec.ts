@@ -1,7 +1,7 @@
-import { proposals, verdict } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { birr, evidence, found, type Village } from '../../scenes/village';
-import { pressInService } from '../../scenes/workshop';
+import { proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { birr, evidence, found, type Village } from '../../support/scenes/village';
+import { pressInService } from '../../support/scenes/workshop';
 import { signIn, type Page } from '../driver';
 
 let server: SpawnedServer;

@@ -1,8 +1,8 @@
 // Chromium, for what HTTP can't show: scripts, layout, printing and axe. It starts when a spec first needs it.
 import { readFileSync } from 'node:fs';
 import type { Browser, BrowserContextOptions, Page as BrowserPage } from 'playwright-core';
-import { requireSoundText } from '../../harness/broken-text';
-import { caughtUp } from '../../harness/caught-up';
+import { requireSoundText } from '../../support/harness/broken-text';
+import { caughtUp } from '../../support/harness/caught-up';
 import { executablePath, newPhone, openBrowser } from './chromium';
 import type { Page } from '../driver';
 import { axeFaultsOf } from './faults';

@@ -1,5 +1,5 @@
-import { caughtUp } from '../../harness/caught-up';
-import { step } from '../../harness/story';
+import { caughtUp } from '../../support/harness/caught-up';
+import { step } from '../../support/harness/story';
 import { newPage, openTask, send, type Page } from '../driver';
 import { actForFirm, findBrokenLinks, openOffice, payAll, textOf } from './office';
 

@@ -1,9 +1,9 @@
-import { eventually, moveClock } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { decide, foundCompany, registerCompany } from '../../scenes/company';
-import { statutes } from '../../scenes/statutes';
-import { birr, found } from '../../scenes/village';
+import { eventually, moveClock } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { decide, foundCompany, registerCompany } from '../../support/scenes/company';
+import { statutes } from '../../support/scenes/statutes';
+import { birr, found } from '../../support/scenes/village';
 import { send, signIn, type Page } from '../driver';
 
 const shows = (page: Page, text: string) => page.getByText(text).first().waitFor();

@@ -1,9 +1,9 @@
-import { eventually, moveClock, proposals, verdict } from '../../harness/client';
-import { decide, foundCompany, paysShares, registerCompany } from '../../scenes/company';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { statutes } from '../../scenes/statutes';
-import { birr, found } from '../../scenes/village';
+import { eventually, moveClock, proposals, verdict } from '../../support/harness/client';
+import { decide, foundCompany, paysShares, registerCompany } from '../../support/scenes/company';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { statutes } from '../../support/scenes/statutes';
+import { birr, found } from '../../support/scenes/village';
 import { send, signIn, type Page } from '../driver';
 
 test('A bank’s loan to shoemakers, in the pages of two officers of their consortium and a member', async () => {

@@ -1,9 +1,9 @@
-import { eventually, moveClock } from '../../harness/client';
-import { foundCompany, registerCompany } from '../../scenes/company';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { statutes } from '../../scenes/statutes';
-import { found } from '../../scenes/village';
+import { eventually, moveClock } from '../../support/harness/client';
+import { foundCompany, registerCompany } from '../../support/scenes/company';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { statutes } from '../../support/scenes/statutes';
+import { found } from '../../support/scenes/village';
 import { flawsOf, isOnOnePage, withScript } from '../browser/browser';
 import { paper, send, signIn, type Page } from '../driver';
 

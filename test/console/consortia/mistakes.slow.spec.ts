@@ -1,9 +1,9 @@
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { foundCompany, paysShares, registerCompany } from '../../scenes/company';
-import { statutes } from '../../scenes/statutes';
-import { birr, found } from '../../scenes/village';
-import { moveClock } from '../../harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { foundCompany, paysShares, registerCompany } from '../../support/scenes/company';
+import { statutes } from '../../support/scenes/statutes';
+import { birr, found } from '../../support/scenes/village';
+import { moveClock } from '../../support/harness/client';
 import { send, signIn, type Page } from '../driver';
 import { mend, rowOf } from '../kinds/mend';
 

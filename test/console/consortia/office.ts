@@ -1,8 +1,8 @@
 // A registered consortium whose chair and treasurer are members' contact persons without a role in the association.
-import { caughtUp } from '../../harness/caught-up';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest } from '../../harness/story';
-import { foundExportCompany } from '../../scenes/export-company';
+import { caughtUp } from '../../support/harness/caught-up';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest } from '../../support/harness/story';
+import { foundExportCompany } from '../../support/scenes/export-company';
 import { send, signIn, type Page } from '../driver';
 
 /** The scene ends on 2 February 2026. */

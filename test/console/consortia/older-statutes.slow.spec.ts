@@ -1,9 +1,9 @@
-import { proposals, verdict } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { decide, foundCompany, paysShares, registerCompany } from '../../scenes/company';
-import { statutes } from '../../scenes/statutes';
-import { birr, found, kg } from '../../scenes/village';
+import { proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { decide, foundCompany, paysShares, registerCompany } from '../../support/scenes/company';
+import { statutes } from '../../support/scenes/statutes';
+import { birr, found, kg } from '../../support/scenes/village';
 import { paper, send, signIn, type Page } from '../driver';
 
 const textOf = (page: Page): Promise<string> => page.getByRole('main').innerText();

@@ -1,6 +1,6 @@
-import { caughtUp } from '../../harness/caught-up';
-import { step } from '../../harness/story';
-import { millPrices } from '../../scenes/mill';
+import { caughtUp } from '../../support/harness/caught-up';
+import { step } from '../../support/harness/story';
+import { millPrices } from '../../support/scenes/mill';
 import { confirmColumns, openTask, send } from '../driver';
 import { button, link, quantity } from '../kinds/order-round.steps';
 import { actForFirm, findBrokenLinks, openOffice, textOf } from './office';

@@ -1,5 +1,5 @@
-import { caughtUp } from '../../harness/caught-up';
-import { step } from '../../harness/story';
+import { caughtUp } from '../../support/harness/caught-up';
+import { step } from '../../support/harness/story';
 import { flawsOf } from '../browser/browser';
 import { send } from '../driver';
 import { walk, type Answers } from '../kinds/walk';

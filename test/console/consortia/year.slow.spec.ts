@@ -1,7 +1,7 @@
-import { eventually, moveClock } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { eightWorkshops } from '../../scenes/eight-workshops';
+import { eventually, moveClock } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { eightWorkshops } from '../../support/scenes/eight-workshops';
 import { openTask, paper, send, signIn, type Page } from '../driver';
 
 const textOf = (page: Page): Promise<string> => page.getByRole('main').innerText();

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { requireSoundText } from '../../harness/broken-text';
-import { caughtUp } from '../../harness/caught-up';
+import { requireSoundText } from '../../support/harness/broken-text';
+import { caughtUp } from '../../support/harness/caught-up';
 import { newCookieJar, parse, type Element } from './dom';
 import { submission } from './form';
 import { HttpLocator, type Tab } from './locator';

@@ -1,8 +1,8 @@
 // Specs of pages import this. A page is read over HTTP; `../browser` opens Chromium for what needs scripts or layout.
-import { eventually, type Client } from '../../harness/client';
-import { linksFor } from '../../harness/sign-in';
-import type { SpawnedServer } from '../../harness/spawned-server';
-import type { Village } from '../../scenes/village';
+import { eventually, type Client } from '../../support/harness/client';
+import { linksFor } from '../../support/harness/sign-in';
+import type { SpawnedServer } from '../../support/harness/spawned-server';
+import type { Village } from '../../support/scenes/village';
 import { HttpPage } from './http-page';
 import type { Locator, Page } from './page';
 

@@ -1,14 +1,14 @@
-import { caughtUp } from '../../harness/caught-up';
-import { moveClock } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { cheeseDelivered } from '../../scenes/cheese';
-import { openCocoa } from '../../scenes/cocoa';
-import { foundCompany } from '../../scenes/company';
-import { agreed } from '../../scenes/mill';
-import { statutes } from '../../scenes/statutes';
-import { birr, evidence, found, type Village } from '../../scenes/village';
-import { pressInService, testingRun } from '../../scenes/workshop';
+import { caughtUp } from '../../support/harness/caught-up';
+import { moveClock } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { cheeseDelivered } from '../../support/scenes/cheese';
+import { openCocoa } from '../../support/scenes/cocoa';
+import { foundCompany } from '../../support/scenes/company';
+import { agreed } from '../../support/scenes/mill';
+import { statutes } from '../../support/scenes/statutes';
+import { birr, evidence, found, type Village } from '../../support/scenes/village';
+import { pressInService, testingRun } from '../../support/scenes/workshop';
 import { send, signIn, type Page } from '../driver';
 
 const readMain = async (page: Page) => (await page.locator('main').innerText()).replaceAll(/\s+/g, ' ');

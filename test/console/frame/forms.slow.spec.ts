@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { Client } from '../../harness/client';
-import { crawl, type Crawled } from '../../harness/crawl';
-import { signedIn, type Browsing } from '../../harness/sign-in';
-import { afterTest, step } from '../../harness/story';
-import { giveRole, type Village } from '../../scenes/village';
+import { Client } from '../../support/harness/client';
+import { crawl, type Crawled } from '../../support/harness/crawl';
+import { signedIn, type Browsing } from '../../support/harness/sign-in';
+import { afterTest, step } from '../../support/harness/story';
+import { giveRole, type Village } from '../../support/scenes/village';
 import { releasedServer } from '../../released/release';
 import {
   formsOn,

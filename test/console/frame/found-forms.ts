@@ -1,6 +1,6 @@
 // Collects one page and one form of each kind.
 import { uniq } from 'es-toolkit';
-import { firstOfEachKind, type Choice, type Crawled } from '../../harness/crawl';
+import { firstOfEachKind, type Choice, type Crawled } from '../../support/harness/crawl';
 import { fieldsIn, parse, type Element } from '../driver/dom';
 
 export interface Form {

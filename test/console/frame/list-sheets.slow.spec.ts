@@ -1,7 +1,7 @@
 import { utils, write } from '@e965/xlsx';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { found } from '../../scenes/village';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { found } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
 import { confirmColumns, send, signIn } from '../driver';
 

@@ -1,9 +1,9 @@
 import type { Page as BrowserPage } from 'playwright-core';
-import { eventually, proposals, verdict } from '../../harness/client';
-import { contractCocoa, openCocoa } from '../../scenes/cocoa';
-import { enterWith, linksFor } from '../../harness/sign-in';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { appoint, birr, evidence, found, kg, opening, type Village } from '../../scenes/village';
+import { eventually, proposals, verdict } from '../../support/harness/client';
+import { contractCocoa, openCocoa } from '../../support/scenes/cocoa';
+import { enterWith, linksFor } from '../../support/harness/sign-in';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { appoint, birr, evidence, found, kg, opening, type Village } from '../../support/scenes/village';
 import { browser, describeInBrowser, flawsOf } from '../browser/browser';
 import { enter } from '../driver';
 import { enter as enterInBrowser } from '../browser/chromium';

@@ -1,6 +1,6 @@
-import { SpawnedServer } from '../../harness/spawned-server';
-import { agreed, millPrices, opened } from '../../scenes/mill';
-import { found, type Village } from '../../scenes/village';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { agreed, millPrices, opened } from '../../support/scenes/mill';
+import { found, type Village } from '../../support/scenes/village';
 import { paper, send, signIn, type Page } from '../driver';
 
 let server: SpawnedServer;

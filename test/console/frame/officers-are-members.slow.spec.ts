@@ -1,8 +1,8 @@
-import { Client, proposals, verdict } from '../../harness/client';
-import { jointly } from '../../harness/command-line';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, evidence, found } from '../../scenes/village';
+import { Client, proposals, verdict } from '../../support/harness/client';
+import { jointly } from '../../support/harness/command-line';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, evidence, found } from '../../support/scenes/village';
 import { openTask, send, signIn } from '../driver';
 
 test('Two officers who are members', async () => {

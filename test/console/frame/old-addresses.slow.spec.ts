@@ -1,8 +1,8 @@
-import { caughtUp } from '../../harness/caught-up';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest } from '../../harness/story';
-import { found, opening } from '../../scenes/village';
-import { press } from '../../scenes/workshop';
+import { caughtUp } from '../../support/harness/caught-up';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest } from '../../support/harness/story';
+import { found, opening } from '../../support/scenes/village';
+import { press } from '../../support/scenes/workshop';
 import { signIn } from '../driver';
 
 test('A saved link to "More actions" leads to the page that has the form now', async () => {

@@ -1,11 +1,11 @@
-import { caughtUp } from '../../harness/caught-up';
-import { proposals, verdict } from '../../harness/client';
-import { crawl } from '../../harness/crawl';
-import { signedIn, type Browsing } from '../../harness/sign-in';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest } from '../../harness/story';
-import { opened, proposed } from '../../scenes/mill';
-import { birr, evidence, found, type Village } from '../../scenes/village';
+import { caughtUp } from '../../support/harness/caught-up';
+import { proposals, verdict } from '../../support/harness/client';
+import { crawl } from '../../support/harness/crawl';
+import { signedIn, type Browsing } from '../../support/harness/sign-in';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest } from '../../support/harness/story';
+import { opened, proposed } from '../../support/scenes/mill';
+import { birr, evidence, found, type Village } from '../../support/scenes/village';
 import { parse } from '../driver/dom';
 import { onePageOfEachKind } from './found-forms';
 

@@ -1,8 +1,8 @@
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { roles } from '../../permissions/requests';
-import { paid, villageWithThingsToFind } from '../../scenes/things-to-find';
-import { giveRole } from '../../scenes/village';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { roles } from '../../security/permissions/requests';
+import { paid, villageWithThingsToFind } from '../../support/scenes/things-to-find';
+import { giveRole } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
 import { signIn, type Page } from '../driver';
 

@@ -6,9 +6,9 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import compress from '@fastify/compress';
 import fastify from 'fastify';
 import { sendPage } from '../../../apps/api/src/core/pages/console';
-import type { Batches, SheetRow } from '../../../apps/console/src/sheet';
-import { downloadResponse, type Format } from '../../../apps/console/src/download';
-import { afterTest } from '../../harness/story';
+import type { Batches, SheetRow } from '../../../apps/console/src/downloads/sheet';
+import { downloadResponse, type Format } from '../../../apps/console/src/downloads/download';
+import { afterTest } from '../../support/harness/story';
 
 async function serve(format: Format, later: Batches<SheetRow>): Promise<URL> {
   const http = fastify({ forceCloseConnections: true });

@@ -1,5 +1,5 @@
-import { SpawnedServer } from '../../harness/spawned-server';
-import { found } from '../../scenes/village';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { found } from '../../support/scenes/village';
 import { signIn, type Page } from '../driver';
 
 describe('A figure that can be read in two ways', () => {

@@ -1,8 +1,8 @@
-import { proposals, verdict } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, evidence, found, opening } from '../../scenes/village';
-import { hireRate, pressInService, slot } from '../../scenes/workshop';
+import { proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, evidence, found, opening } from '../../support/scenes/village';
+import { hireRate, pressInService, slot } from '../../support/scenes/workshop';
 import { flawsOf } from '../browser/browser';
 import { send, signIn, type Page } from '../driver';
 

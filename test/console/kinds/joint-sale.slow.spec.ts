@@ -1,8 +1,8 @@
 import { zipObject } from 'es-toolkit';
-import { eventually, moveClock } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { found } from '../../scenes/village';
+import { eventually, moveClock } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { found } from '../../support/scenes/village';
 import { confirmColumns, openTask, send, signIn, type Page } from '../driver';
 import { mend } from './mend';
 

@@ -1,9 +1,9 @@
-import { proposals, verdict } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { registerCompany } from '../../scenes/company';
-import { statutes } from '../../scenes/statutes';
-import { birr, found, kg } from '../../scenes/village';
+import { proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { registerCompany } from '../../support/scenes/company';
+import { statutes } from '../../support/scenes/statutes';
+import { birr, found, kg } from '../../support/scenes/village';
 import { send, signIn, type Page } from '../driver';
 import { mend, rowOf } from './mend';
 

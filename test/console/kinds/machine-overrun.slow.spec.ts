@@ -1,8 +1,8 @@
-import { moveClock } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { appoint, birr, found } from '../../scenes/village';
-import { hourly, local, personOf, press, slot } from '../../scenes/workshop';
+import { moveClock } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { appoint, birr, found } from '../../support/scenes/village';
+import { hourly, local, personOf, press, slot } from '../../support/scenes/workshop';
 import { send, signIn } from '../driver';
 import { approve, correct, openedForm, openInRow, shows } from './mending';
 

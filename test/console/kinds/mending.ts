@@ -1,5 +1,5 @@
 // How a person mends an entry from its row.
-import { eventually } from '../../harness/client';
+import { eventually } from '../../support/harness/client';
 import { paper, type Page } from '../driver';
 
 /** Follows a link in the row that has this text, as soon as the row is there. */

@@ -1,6 +1,6 @@
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest } from '../../harness/story';
-import { found } from '../../scenes/village';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest } from '../../support/harness/story';
+import { found } from '../../support/scenes/village';
 import { paper, send, signIn } from '../driver';
 
 test('A coordinator moves a promise to the right member, and a treasurer approves', async () => {

@@ -1,8 +1,8 @@
-import { caughtUp } from '../../harness/caught-up';
-import { proposals, verdict } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { found, type Village } from '../../scenes/village';
+import { caughtUp } from '../../support/harness/caught-up';
+import { proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { found, type Village } from '../../support/scenes/village';
 import { send, signIn } from '../driver';
 import { walk, type Answers } from './walk';
 

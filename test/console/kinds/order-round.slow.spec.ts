@@ -1,8 +1,8 @@
-import { caughtUp } from '../../harness/caught-up';
-import { millPrices } from '../../scenes/mill';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { step } from '../../harness/story';
-import { found } from '../../scenes/village';
+import { caughtUp } from '../../support/harness/caught-up';
+import { millPrices } from '../../support/scenes/mill';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { step } from '../../support/harness/story';
+import { found } from '../../support/scenes/village';
 import { download } from '../browser/browser';
 import { confirmColumns, openTask, send, signIn, type Page } from '../driver';
 import {

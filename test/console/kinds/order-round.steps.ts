@@ -1,9 +1,9 @@
 // The longer steps of the story of order rounds.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page as BrowserPage } from 'playwright-core';
-import { caughtUp } from '../../harness/caught-up';
-import { moveClock } from '../../harness/client';
-import type { SpawnedServer } from '../../harness/spawned-server';
+import { caughtUp } from '../../support/harness/caught-up';
+import { moveClock } from '../../support/harness/client';
+import type { SpawnedServer } from '../../support/harness/spawned-server';
 import { hasBrowser, withScript } from '../browser/browser';
 import { confirmColumns, openTask, paper, send, type Locator, type Page } from '../driver';
 

@@ -1,7 +1,7 @@
-import { eventually } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { found } from '../../scenes/village';
+import { eventually } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { found } from '../../support/scenes/village';
 import { openTask, send, signIn, type Page } from '../driver';
 import { approve, follow } from './mending';
 

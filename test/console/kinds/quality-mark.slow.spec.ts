@@ -1,7 +1,7 @@
-import { proposals, verdict } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { found } from '../../scenes/village';
+import { proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { found } from '../../support/scenes/village';
 import { openTask, send, signIn } from '../driver';
 import { mend, rowOf } from './mend';
 

@@ -1,8 +1,8 @@
-import { eventually, proposals, verdict, moveClock } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, found, type Village, evidence } from '../../scenes/village';
-import { pressInService, slot, personOf, press as newPress } from '../../scenes/workshop';
+import { eventually, proposals, verdict, moveClock } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, found, type Village, evidence } from '../../support/scenes/village';
+import { pressInService, slot, personOf, press as newPress } from '../../support/scenes/workshop';
 import { flawsOf, lookAt } from '../browser/browser';
 import { paper, send, signIn, type Locator, type Page } from '../driver';
 import { correct, follow, openInRow } from './mending';

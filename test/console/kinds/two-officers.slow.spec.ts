@@ -1,9 +1,9 @@
-import { moveClock, proposals, verdict, type Client } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { statutes } from '../../scenes/statutes';
-import { birr, evidence, found, type Village } from '../../scenes/village';
-import { local, personOf, press } from '../../scenes/workshop';
+import { moveClock, proposals, verdict, type Client } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { statutes } from '../../support/scenes/statutes';
+import { birr, evidence, found, type Village } from '../../support/scenes/village';
+import { local, personOf, press } from '../../support/scenes/workshop';
 import { send, signIn } from '../driver';
 import { mend, rowOf } from './mend';
 import { approve, openInRow, shows, submit } from './mending';

@@ -1,7 +1,7 @@
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { statutes } from '../../scenes/statutes';
-import { found } from '../../scenes/village';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { statutes } from '../../support/scenes/statutes';
+import { found } from '../../support/scenes/village';
 import { signIn } from '../driver';
 import { mend } from './mend';
 import { approve, follow, shows } from './mending';

@@ -1,7 +1,7 @@
-import { caughtUp } from '../../harness/caught-up';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, evidence, found, opening } from '../../scenes/village';
+import { caughtUp } from '../../support/harness/caught-up';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, evidence, found, opening } from '../../support/scenes/village';
 import { send, signIn, type Page } from '../driver';
 
 const readMain = async (page: Page) => (await page.locator('main').innerText()).replaceAll(/\s+/g, ' ');

@@ -1,7 +1,7 @@
-import { eventually, moveClock } from '../../harness/client';
-import { jointly } from '../../harness/command-line';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
+import { eventually, moveClock } from '../../support/harness/client';
+import { jointly } from '../../support/harness/command-line';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
 import { flawsOf, withScript } from '../browser/browser';
 import { confirmColumns, enter, newPage, paper, type Page } from '../driver';
 

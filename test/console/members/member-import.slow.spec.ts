@@ -1,8 +1,8 @@
 import fc from 'fast-check';
-import { eventually } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { evidence, found } from '../../scenes/village';
+import { eventually } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { evidence, found } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
 import { confirmColumns, paper, signIn } from '../driver';
 import { submission } from '../driver/form';

@@ -1,7 +1,7 @@
-import { proposals, verdict } from '../../harness/client';
-import { linksFor } from '../../harness/sign-in';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { found, opening } from '../../scenes/village';
+import { proposals, verdict } from '../../support/harness/client';
+import { linksFor } from '../../support/harness/sign-in';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { found, opening } from '../../support/scenes/village';
 import { enter } from '../driver';
 
 describe('The page "My day" of an agent', () => {

@@ -1,6 +1,6 @@
-import { Client, eventually, proposals, verdict } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { birr, evidence, found, type Village } from '../../scenes/village';
+import { Client, eventually, proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { birr, evidence, found, type Village } from '../../support/scenes/village';
 import { signIn } from '../driver';
 
 describe('The leader of a network', () => {

@@ -1,6 +1,6 @@
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { evidence, found, giveRole } from '../../scenes/village';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { evidence, found, giveRole } from '../../support/scenes/village';
 import { confirmColumns, paper, signIn } from '../driver';
 
 test('A list of members names officers and has corrected rows', async () => {

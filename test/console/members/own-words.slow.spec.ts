@@ -1,6 +1,6 @@
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { found } from '../../scenes/village';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { found } from '../../support/scenes/village';
 import { send, signIn } from '../driver';
 
 test('Jointly speaks to people in their own words', async () => {

@@ -1,7 +1,7 @@
 import { version } from '../../../package.json';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { found } from '../../scenes/village';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { found } from '../../support/scenes/village';
 import { send, signIn, type Page } from '../driver';
 
 test('A coordinator and a treasurer', async () => {

@@ -1,8 +1,8 @@
-import { cheeseDelivered } from '../../scenes/cheese';
-import { eventually, moveClock, proposals, verdict } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, evidence, found } from '../../scenes/village';
+import { cheeseDelivered } from '../../support/scenes/cheese';
+import { eventually, moveClock, proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, evidence, found } from '../../support/scenes/village';
 import { confirmColumns, paper, send, signIn, type Page } from '../driver';
 
 test('A treasurer whose supplier quoted 0.415 USD at a rate of 24', async () => {

@@ -1,8 +1,8 @@
-import { caughtUp } from '../../harness/caught-up';
-import { proposals, verdict } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest } from '../../harness/story';
-import { birr, found } from '../../scenes/village';
+import { caughtUp } from '../../support/harness/caught-up';
+import { proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest } from '../../support/harness/story';
+import { birr, found } from '../../support/scenes/village';
 import { send, signIn } from '../driver';
 
 test('A corrected payment keeps the guarantor that paid it, unless it moves to another member', async () => {

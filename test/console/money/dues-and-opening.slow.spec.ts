@@ -1,7 +1,7 @@
-import { eventually } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, found } from '../../scenes/village';
+import { eventually } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, found } from '../../support/scenes/village';
 import { confirmColumns, openTask, paper, send, signIn, type Page } from '../driver';
 
 test('A treasurer who starts to keep the books here', async () => {

@@ -1,8 +1,8 @@
-import { eventually, moveClock, proposals, verdict } from '../../harness/client';
-import { agreed, millPrices } from '../../scenes/mill';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, evidence, found } from '../../scenes/village';
+import { eventually, moveClock, proposals, verdict } from '../../support/harness/client';
+import { agreed, millPrices } from '../../support/scenes/mill';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, evidence, found } from '../../support/scenes/village';
 import { confirmColumns, paper, send, signIn, type Page } from '../driver';
 
 test('A member’s record in the pages', async () => {

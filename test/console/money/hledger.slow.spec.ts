@@ -1,7 +1,7 @@
 import { text } from 'node:stream/consumers';
 import { batchesOf } from '../../../apps/console/src/api/all';
 import { hledgerJournal, type Posting } from '../../../apps/console/src/pages/money/year/hledger';
-import { itWith } from '../../faults/real-faults';
+import { itWith } from '../../storage/faults/real-faults';
 import { balancesIn, hledger, rowsIn } from './hledger';
 
 const names = [

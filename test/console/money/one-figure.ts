@@ -1,8 +1,8 @@
 // Checks that every page, list, statement and journal of a book has the same figure for the same word.
 import { mapValues, partition, pickBy, sumBy } from 'es-toolkit';
-import { machineHas } from '../../faults/real-faults';
-import type { Client } from '../../harness/client';
-import type { Browsing } from '../../harness/sign-in';
+import { machineHas } from '../../storage/faults/real-faults';
+import type { Client } from '../../support/harness/client';
+import type { Browsing } from '../../support/harness/sign-in';
 import { balancesIn, rowsIn } from './hledger';
 
 /** A book, as a person who keeps it reads it over the API and on the pages. */

@@ -1,12 +1,12 @@
 import type { Instant } from '@jointly/kernel';
 import { textsOf } from '@jointly/languages';
 import { areRemindersPaused } from '@jointly/read-models';
-import { caughtUp } from '../../harness/caught-up';
-import { eventually, proposals, verdict } from '../../harness/client';
-import { agreed } from '../../scenes/mill';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { step } from '../../harness/story';
-import { birr, evidence, found, type Village } from '../../scenes/village';
+import { caughtUp } from '../../support/harness/caught-up';
+import { eventually, proposals, verdict } from '../../support/harness/client';
+import { agreed } from '../../support/scenes/mill';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { step } from '../../support/harness/story';
+import { birr, evidence, found, type Village } from '../../support/scenes/village';
 import { openTask, paper, send, signIn, type Page } from '../driver';
 
 let server: SpawnedServer;

@@ -1,9 +1,9 @@
-import { cheeseDelivered } from '../../scenes/cheese';
-import { caughtUp } from '../../harness/caught-up';
-import { eventually, moveClock, proposals, verdict } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, evidence, found } from '../../scenes/village';
+import { cheeseDelivered } from '../../support/scenes/cheese';
+import { caughtUp } from '../../support/harness/caught-up';
+import { eventually, moveClock, proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, evidence, found } from '../../support/scenes/village';
 import { openTask, paper, send, signIn, type Page } from '../driver';
 
 test('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.00', async () => {

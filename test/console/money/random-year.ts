@@ -1,8 +1,8 @@
 // What two treasurers may do on any day. Random numbers choose the step, its party, its amount and its date.
-import { caughtUp } from '../../harness/caught-up';
-import { proposals, verdict, type Client } from '../../harness/client';
-import type { SpawnedServer } from '../../harness/spawned-server';
-import { birr, evidence, type Village } from '../../scenes/village';
+import { caughtUp } from '../../support/harness/caught-up';
+import { proposals, verdict, type Client } from '../../support/harness/client';
+import type { SpawnedServer } from '../../support/harness/spawned-server';
+import { birr, evidence, type Village } from '../../support/scenes/village';
 
 export interface Books {
   readonly server: SpawnedServer;

@@ -1,8 +1,8 @@
-import { caughtUp } from '../../harness/caught-up';
-import { moveClock } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, evidence, found } from '../../scenes/village';
+import { caughtUp } from '../../support/harness/caught-up';
+import { moveClock } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, evidence, found } from '../../support/scenes/village';
 import { signIn } from '../driver';
 
 test('Pages say for how long a bill is overdue, and who approves its payment', async () => {

@@ -1,8 +1,8 @@
-import { proposals, verdict } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { cheeseDelivered } from '../../scenes/cheese';
-import { birr, evidence, found } from '../../scenes/village';
+import { proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { cheeseDelivered } from '../../support/scenes/cheese';
+import { birr, evidence, found } from '../../support/scenes/village';
 import { send, signIn, type Page } from '../driver';
 
 const text = (page: Page) => page.locator('main').innerText();

@@ -1,6 +1,6 @@
 // What the spec of a treasurer's year enters and reads over the API.
-import type { Client } from '../../harness/client';
-import { birr, type Village } from '../../scenes/village';
+import type { Client } from '../../support/harness/client';
+import { birr, type Village } from '../../support/scenes/village';
 
 export type Member = Village['members'][number];
 

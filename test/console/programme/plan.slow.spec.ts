@@ -1,6 +1,6 @@
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { found, giveRole } from '../../scenes/village';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { found, giveRole } from '../../support/scenes/village';
 import { download, flawsOf, withScript } from '../browser/browser';
 import { paper, send, signIn, type Page } from '../driver';
 import { mend } from '../kinds/mend';

@@ -1,7 +1,7 @@
-import { moveClock } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { found, giveRole, opening, plan } from '../../scenes/village';
+import { moveClock } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { found, giveRole, opening, plan } from '../../support/scenes/village';
 import { openTask, paper, send, signIn, type Page } from '../driver';
 
 test('A programme over several clusters, in the pages', async () => {

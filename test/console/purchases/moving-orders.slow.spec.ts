@@ -1,11 +1,11 @@
-import { proposals, verdict } from '../../harness/client';
-import { jointly } from '../../harness/command-line';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { cheeseDelivered } from '../../scenes/cheese';
+import { proposals, verdict } from '../../support/harness/client';
+import { jointly } from '../../support/harness/command-line';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { cheeseDelivered } from '../../support/scenes/cheese';
 import { layoutFaultsOf } from '../browser/faults';
-import { agreed, opened } from '../../scenes/mill';
-import { birr, evidence, found, type Village } from '../../scenes/village';
+import { agreed, opened } from '../../support/scenes/mill';
+import { birr, evidence, found, type Village } from '../../support/scenes/village';
 import { lookAt } from '../browser/browser';
 import { paper, send, signIn, type Page } from '../driver';
 import { approve, shows } from '../kinds/mending';

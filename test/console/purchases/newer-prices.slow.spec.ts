@@ -1,9 +1,9 @@
-import { caughtUp } from '../../harness/caught-up';
-import { proposals, verdict } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { step } from '../../harness/story';
-import { agreed, millPrices, opened } from '../../scenes/mill';
-import { found } from '../../scenes/village';
+import { caughtUp } from '../../support/harness/caught-up';
+import { proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { step } from '../../support/harness/story';
+import { agreed, millPrices, opened } from '../../support/scenes/mill';
+import { found } from '../../support/scenes/village';
 import { openTask, paper, send, signIn } from '../driver';
 import { alert, button, link, quantity, row, text } from '../kinds/order-round.steps';
 

@@ -1,9 +1,9 @@
-import { moveClock } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { step } from '../../harness/story';
-import { agreed, opened } from '../../scenes/mill';
-import { demanded } from '../../scenes/tender';
-import { birr, evidence, found, kg, type Village } from '../../scenes/village';
+import { moveClock } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { step } from '../../support/harness/story';
+import { agreed, opened } from '../../support/scenes/mill';
+import { demanded } from '../../support/scenes/tender';
+import { birr, evidence, found, kg, type Village } from '../../support/scenes/village';
 import { paper, send, signIn, type Page } from '../driver';
 import { correct } from './correcting';
 

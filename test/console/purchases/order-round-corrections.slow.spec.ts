@@ -1,8 +1,8 @@
-import { agreed, millPrices, opened } from '../../scenes/mill';
-import { proposals, verdict } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { step } from '../../harness/story';
-import { birr, evidence, found } from '../../scenes/village';
+import { agreed, millPrices, opened } from '../../support/scenes/mill';
+import { proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { step } from '../../support/harness/story';
+import { birr, evidence, found } from '../../support/scenes/village';
 import { lookAt } from '../browser/browser';
 import { paper, send, signIn, type Page } from '../driver';
 import { correct } from './correcting';

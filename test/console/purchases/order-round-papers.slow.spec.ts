@@ -1,10 +1,10 @@
-import { caughtUp } from '../../harness/caught-up';
-import { proposals, verdict } from '../../harness/client';
-import { expectSoundLog } from '../../harness/command-line';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { opened } from '../../scenes/mill';
-import { birr, evidence, found } from '../../scenes/village';
+import { caughtUp } from '../../support/harness/caught-up';
+import { proposals, verdict } from '../../support/harness/client';
+import { expectSoundLog } from '../../support/harness/command-line';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { opened } from '../../support/scenes/mill';
+import { birr, evidence, found } from '../../support/scenes/village';
 import { send, signIn, type Page } from '../driver';
 import { correct } from './correcting';
 

@@ -1,9 +1,9 @@
-import { proposals, verdict } from '../../harness/client';
-import { jointly } from '../../harness/command-line';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { cheeseDelivered } from '../../scenes/cheese';
-import { birr, evidence, found, kg } from '../../scenes/village';
+import { proposals, verdict } from '../../support/harness/client';
+import { jointly } from '../../support/harness/command-line';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { cheeseDelivered } from '../../support/scenes/cheese';
+import { birr, evidence, found, kg } from '../../support/scenes/village';
 import { paper, send, signIn } from '../driver';
 import { shows } from '../kinds/mending';
 import { correct } from './correcting';

@@ -1,7 +1,7 @@
-import { SpawnedServer } from '../../harness/spawned-server';
-import { step } from '../../harness/story';
-import { agreed, opened } from '../../scenes/mill';
-import { found } from '../../scenes/village';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { step } from '../../support/harness/story';
+import { agreed, opened } from '../../support/scenes/mill';
+import { found } from '../../support/scenes/village';
 import { download, flawsOf } from '../browser/browser';
 import { send, signIn, type Page } from '../driver';
 import { alert, button, link, row, text } from '../kinds/order-round.steps';

@@ -1,7 +1,7 @@
-import { eventually, proposals, verdict } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, evidence, found, kg, opening } from '../../scenes/village';
+import { eventually, proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, evidence, found, kg, opening } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
 import { send, signIn } from '../driver';
 

@@ -1,11 +1,11 @@
-import { caughtUp } from '../../harness/caught-up';
-import { eventually, moveClock, type Client } from '../../harness/client';
-import { expectSoundLog } from '../../harness/command-line';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { doesWithApproval, foundExportCompany } from '../../scenes/export-company';
-import { agreed, millPrices } from '../../scenes/mill';
-import { birr, evidence, found } from '../../scenes/village';
+import { caughtUp } from '../../support/harness/caught-up';
+import { eventually, moveClock, type Client } from '../../support/harness/client';
+import { expectSoundLog } from '../../support/harness/command-line';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { doesWithApproval, foundExportCompany } from '../../support/scenes/export-company';
+import { agreed, millPrices } from '../../support/scenes/mill';
+import { birr, evidence, found } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
 import { openTask, send, signIn } from '../driver';
 

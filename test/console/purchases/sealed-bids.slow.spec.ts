@@ -1,8 +1,8 @@
-import { moveClock } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { found } from '../../scenes/village';
-import { demanded } from '../../scenes/tender';
+import { moveClock } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { found } from '../../support/scenes/village';
+import { demanded } from '../../support/scenes/tender';
 import { flawsOf, withScript } from '../browser/browser';
 import { newPage, paper, send, signIn, type Page } from '../driver';
 import { correct } from './correcting';

@@ -1,7 +1,7 @@
-import { eventually, moveClock, proposals, verdict } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { found } from '../../scenes/village';
+import { eventually, moveClock, proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { found } from '../../support/scenes/village';
 import { download, lookAt } from '../browser/browser';
 import { openTask, paper, send, signIn, type Page } from '../driver';
 

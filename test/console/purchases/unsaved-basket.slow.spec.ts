@@ -1,10 +1,10 @@
 import type { Page as BrowserPage } from 'playwright-core';
-import { eventually } from '../../harness/client';
-import { linksFor } from '../../harness/sign-in';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { agreed, millPrices, opened } from '../../scenes/mill';
-import { found } from '../../scenes/village';
+import { eventually } from '../../support/harness/client';
+import { linksFor } from '../../support/harness/sign-in';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { agreed, millPrices, opened } from '../../support/scenes/mill';
+import { found } from '../../support/scenes/village';
 import { flawsOf, hasBrowser, withScript } from '../browser/browser';
 import { send, signIn } from '../driver';
 import { button, link, quantity, text } from '../kinds/order-round.steps';

@@ -1,8 +1,8 @@
-import { caughtUp } from '../../harness/caught-up';
-import { moveClock, proposals, verdict } from '../../harness/client';
-import { step } from '../../harness/story';
-import { birr, evidence } from '../../scenes/village';
-import { paysInFull, personOf, press } from '../../scenes/workshop';
+import { caughtUp } from '../../support/harness/caught-up';
+import { moveClock, proposals, verdict } from '../../support/harness/client';
+import { step } from '../../support/harness/story';
+import { birr, evidence } from '../../support/scenes/village';
+import { paysInFull, personOf, press } from '../../support/scenes/workshop';
 import { send, signIn } from '../driver';
 import { begin, writeOffLastBill } from './own-bills';
 

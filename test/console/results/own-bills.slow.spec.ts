@@ -1,10 +1,10 @@
-import { caughtUp } from '../../harness/caught-up';
-import { moveClock, proposals, verdict } from '../../harness/client';
-import { step } from '../../harness/story';
-import { cheeseDelivered, shopPrice } from '../../scenes/cheese';
-import { agreed, billed, opened } from '../../scenes/mill';
-import { birr, evidence } from '../../scenes/village';
-import { hireRate, hourly, local, paysInFull, personOf, press, slot } from '../../scenes/workshop';
+import { caughtUp } from '../../support/harness/caught-up';
+import { moveClock, proposals, verdict } from '../../support/harness/client';
+import { step } from '../../support/harness/story';
+import { cheeseDelivered, shopPrice } from '../../support/scenes/cheese';
+import { agreed, billed, opened } from '../../support/scenes/mill';
+import { birr, evidence } from '../../support/scenes/village';
+import { hireRate, hourly, local, paysInFull, personOf, press, slot } from '../../support/scenes/workshop';
 import { begin, disputeLastBill, lowerBill, writeOffLastBill, type Scene } from './own-bills';
 
 test('A member’s bill for an order round', async () => {

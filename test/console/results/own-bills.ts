@@ -1,9 +1,9 @@
 // A member whose bills are corrected, and the pages on which it checks them.
-import { caughtUp } from '../../harness/caught-up';
-import { proposals, verdict } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest } from '../../harness/story';
-import { birr, found, giveRole, type Village } from '../../scenes/village';
+import { caughtUp } from '../../support/harness/caught-up';
+import { proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest } from '../../support/harness/story';
+import { birr, found, giveRole, type Village } from '../../support/scenes/village';
 import { signIn } from '../driver';
 
 type Member = Village['members'][number];

@@ -1,7 +1,7 @@
-import { proposals, verdict } from '../../harness/client';
-import { step } from '../../harness/story';
-import { millPrices, opened, proposed } from '../../scenes/mill';
-import { birr, evidence } from '../../scenes/village';
+import { proposals, verdict } from '../../support/harness/client';
+import { step } from '../../support/harness/story';
+import { millPrices, opened, proposed } from '../../support/scenes/mill';
+import { birr, evidence } from '../../support/scenes/village';
 import { paper, signIn, type Page } from '../driver';
 import { begin } from './own-bills';
 

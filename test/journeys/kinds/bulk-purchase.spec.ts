@@ -1,8 +1,8 @@
-import { Client, moveClock, proposals, verdict, repeatLater } from '../../harness/client';
+import { Client, moveClock, proposals, verdict, repeatLater } from '../../support/harness/client';
 import { checkClusterFigures } from './counted-in-cluster';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, evidence, found, kg, opening, plan, type Village } from '../../scenes/village';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, evidence, found, kg, opening, plan, type Village } from '../../support/scenes/village';
 
 /** What officers had accepted so far, enterprises' own mutations aside. */
 const mutationsOf = ({ by }: Village): number => Object.values(by).reduce((sum, { accepted }) => sum + accepted, 0);

@@ -1,8 +1,8 @@
-import { eventually, moveClock, proposals, verdict, type Client, repeatLater } from '../../harness/client';
-import { codesFor, enterWith } from '../../harness/sign-in';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, evidence, found, type Village } from '../../scenes/village';
+import { eventually, moveClock, proposals, verdict, type Client, repeatLater } from '../../support/harness/client';
+import { codesFor, enterWith } from '../../support/harness/sign-in';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, evidence, found, type Village } from '../../support/scenes/village';
 
 test('a campaign', async () => {
   const server = await SpawnedServer.here();

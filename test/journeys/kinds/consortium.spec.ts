@@ -1,9 +1,9 @@
-import { eventually, moveClock, proposals, verdict, type Client, repeatLater } from '../../harness/client';
-import { decide, foundCompany, paysShares, registerCompany } from '../../scenes/company';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { statutes } from '../../scenes/statutes';
-import { birr, found, opening } from '../../scenes/village';
+import { eventually, moveClock, proposals, verdict, type Client, repeatLater } from '../../support/harness/client';
+import { decide, foundCompany, paysShares, registerCompany } from '../../support/scenes/company';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { statutes } from '../../support/scenes/statutes';
+import { birr, found, opening } from '../../support/scenes/village';
 
 test('a consortium', async () => {
   const proposal = (over: object = {}) => ({

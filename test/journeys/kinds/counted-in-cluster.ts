@@ -1,7 +1,7 @@
-import { Client, moveClock, proposals, verdict } from '../../harness/client';
-import type { SpawnedServer } from '../../harness/spawned-server';
-import { step } from '../../harness/story';
-import type { Village } from '../../scenes/village';
+import { Client, moveClock, proposals, verdict } from '../../support/harness/client';
+import type { SpawnedServer } from '../../support/harness/spawned-server';
+import { step } from '../../support/harness/story';
+import type { Village } from '../../support/scenes/village';
 
 interface Story {
   readonly server: SpawnedServer;

@@ -1,8 +1,8 @@
-import { Client, eventually, moveClock, proposals, verdict, repeatLater } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, found, kg } from '../../scenes/village';
-import { ofAsset, personOf, pressInService, slot, testingRun } from '../../scenes/workshop';
+import { Client, eventually, moveClock, proposals, verdict, repeatLater } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, found, kg } from '../../support/scenes/village';
+import { ofAsset, personOf, pressInService, slot, testingRun } from '../../support/scenes/workshop';
 
 test('a dispute between a member and its association', async () => {
   let lineId: string;

@@ -1,13 +1,19 @@
 import { signIn } from '../../console/driver';
-import { caughtUp } from '../../harness/caught-up';
-import { moveClock, proposals, verdict } from '../../harness/client';
-import { expectSoundLog } from '../../harness/command-line';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { decide } from '../../scenes/company';
-import { doesWithApproval, foundExportCompany, listOpenItems, meetingOn, settleAll } from '../../scenes/export-company';
-import { millPrices } from '../../scenes/mill';
-import { birr, evidence, kg } from '../../scenes/village';
+import { caughtUp } from '../../support/harness/caught-up';
+import { moveClock, proposals, verdict } from '../../support/harness/client';
+import { expectSoundLog } from '../../support/harness/command-line';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { decide } from '../../support/scenes/company';
+import {
+  doesWithApproval,
+  foundExportCompany,
+  listOpenItems,
+  meetingOn,
+  settleAll,
+} from '../../support/scenes/export-company';
+import { millPrices } from '../../support/scenes/mill';
+import { birr, evidence, kg } from '../../support/scenes/village';
 import { agreedBalances } from '../money/agreed-books';
 
 const today = '2026-02-02T10:00:00Z';

@@ -1,8 +1,8 @@
-import { eventually, proposals, verdict } from '../../harness/client';
-import { decide, foundCompany, paysShares, registerCompany } from '../../scenes/company';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { statutes } from '../../scenes/statutes';
-import { birr, evidence, found, type Village } from '../../scenes/village';
+import { eventually, proposals, verdict } from '../../support/harness/client';
+import { decide, foundCompany, paysShares, registerCompany } from '../../support/scenes/company';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { statutes } from '../../support/scenes/statutes';
+import { birr, evidence, found, type Village } from '../../support/scenes/village';
 
 describe('a guarantee company', () => {
   let server: SpawnedServer;

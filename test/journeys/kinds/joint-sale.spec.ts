@@ -1,8 +1,8 @@
-import { moveClock, proposals, repeatLater, verdict } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { contractCocoa, openCocoa } from '../../scenes/cocoa';
-import { birr, evidence, found, kg, type Village } from '../../scenes/village';
+import { moveClock, proposals, repeatLater, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { contractCocoa, openCocoa } from '../../support/scenes/cocoa';
+import { birr, evidence, found, kg, type Village } from '../../support/scenes/village';
 
 const grade = 'fermented';
 const harvestDay = '2026-01-20T00:00:00Z';

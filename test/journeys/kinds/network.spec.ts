@@ -1,6 +1,6 @@
-import { Client, verdict } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { birr, evidence, found, kg, opening, type Village } from '../../scenes/village';
+import { Client, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { birr, evidence, found, kg, opening, type Village } from '../../support/scenes/village';
 
 describe('networks', () => {
   let server: SpawnedServer;

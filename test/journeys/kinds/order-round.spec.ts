@@ -1,11 +1,11 @@
 import { join } from 'node:path';
-import { caughtUp } from '../../harness/caught-up';
-import { proposals, verdict, type Client, repeatLater } from '../../harness/client';
-import { jointly } from '../../harness/command-line';
-import { agreed, millPrices, opened, proposed } from '../../scenes/mill';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, evidence, found, plan, type Village } from '../../scenes/village';
+import { caughtUp } from '../../support/harness/caught-up';
+import { proposals, verdict, type Client, repeatLater } from '../../support/harness/client';
+import { jointly } from '../../support/harness/command-line';
+import { agreed, millPrices, opened, proposed } from '../../support/scenes/mill';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, evidence, found, plan, type Village } from '../../support/scenes/village';
 
 let server: SpawnedServer;
 let village: Village;

@@ -1,9 +1,9 @@
-import { Client, proposals, verdict, repeatLater } from '../../harness/client';
-import { openCocoa } from '../../scenes/cocoa';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { statutes } from '../../scenes/statutes';
-import { evidence, found, giveRole, opening, plan } from '../../scenes/village';
+import { Client, proposals, verdict, repeatLater } from '../../support/harness/client';
+import { openCocoa } from '../../support/scenes/cocoa';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { statutes } from '../../support/scenes/statutes';
+import { evidence, found, giveRole, opening, plan } from '../../support/scenes/village';
 
 test('a cluster’s programme', async () => {
   const server = await SpawnedServer.here();

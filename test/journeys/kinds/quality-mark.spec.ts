@@ -1,7 +1,7 @@
-import { proposals, repeatLater, verdict, type Client } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { evidence, found, type Village } from '../../scenes/village';
+import { proposals, repeatLater, verdict, type Client } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { evidence, found, type Village } from '../../support/scenes/village';
 
 type Member = Village['members'][number];
 

@@ -1,8 +1,8 @@
-import { Client, eventually, moveClock, proposals, verdict, repeatLater } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, evidence, found, type Village } from '../../scenes/village';
-import { hireRate, hourly, local, ofAsset, paysInFull, personOf, press, slot } from '../../scenes/workshop';
+import { Client, eventually, moveClock, proposals, verdict, repeatLater } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, evidence, found, type Village } from '../../support/scenes/village';
+import { hireRate, hourly, local, ofAsset, paysInFull, personOf, press, slot } from '../../support/scenes/workshop';
 
 test('a filter press, from its funding to the surplus that it brings', async () => {
   let assetId: string;

@@ -1,5 +1,5 @@
 // Reads every view of a book over HTTP, and checks that they agree with each other.
-import type { Client } from '../../harness/client';
+import type { Client } from '../../support/harness/client';
 
 interface Amount {
   readonly amount: string;

@@ -1,10 +1,10 @@
 // What the second person finds and can open, in the association's book and in a consortium's.
-import { eventually, proposals, type Client } from '../../harness/client';
-import { decide, foundCompany, paysShares, registerCompany } from '../../scenes/company';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { step } from '../../harness/story';
-import { statutes } from '../../scenes/statutes';
-import { birr, found, type Village } from '../../scenes/village';
+import { eventually, proposals, type Client } from '../../support/harness/client';
+import { decide, foundCompany, paysShares, registerCompany } from '../../support/scenes/company';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { step } from '../../support/harness/story';
+import { statutes } from '../../support/scenes/statutes';
+import { birr, found, type Village } from '../../support/scenes/village';
 
 let server: SpawnedServer;
 let village: Village;

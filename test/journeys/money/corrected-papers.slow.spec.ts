@@ -1,8 +1,8 @@
-import { moveClock, proposals, verdict } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest } from '../../harness/story';
-import { cheeseDelivered } from '../../scenes/cheese';
-import { birr, evidence, found } from '../../scenes/village';
+import { moveClock, proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest } from '../../support/harness/story';
+import { cheeseDelivered } from '../../support/scenes/cheese';
+import { birr, evidence, found } from '../../support/scenes/village';
 
 async function startVillage() {
   const server = await SpawnedServer.here();

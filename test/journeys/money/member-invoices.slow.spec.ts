@@ -1,8 +1,8 @@
-import { cheeseDelivered } from '../../scenes/cheese';
-import { moveClock, proposals, repeatLater, verdict, type Client } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, evidence, found, kg } from '../../scenes/village';
+import { cheeseDelivered } from '../../support/scenes/cheese';
+import { moveClock, proposals, repeatLater, verdict, type Client } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, evidence, found, kg } from '../../support/scenes/village';
 
 test('two members buy cheese, get their invoices, and buy again', async () => {
   const server = await SpawnedServer.here();

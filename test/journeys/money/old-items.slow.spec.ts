@@ -2,12 +2,12 @@
 import { join } from 'node:path';
 import { account, accountStream, allAggregates } from '@jointly/domain';
 import { associationId } from '@jointly/kernel';
-import { caughtUp } from '../../harness/caught-up';
-import { moveClock, proposals, verdict } from '../../harness/client';
-import { jointly } from '../../harness/command-line';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { step } from '../../harness/story';
-import { birr, found, type Village } from '../../scenes/village';
+import { caughtUp } from '../../support/harness/caught-up';
+import { moveClock, proposals, verdict } from '../../support/harness/client';
+import { jointly } from '../../support/harness/command-line';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { step } from '../../support/harness/story';
+import { birr, found, type Village } from '../../support/scenes/village';
 
 let server: SpawnedServer;
 let village: Village;

@@ -1,8 +1,8 @@
 // Nine members with the payment histories of the examples in docs/reference/indicators.md, one year later, made over HTTP.
-import { eventually, moveClock, proposals, verdict, type Client } from '../../harness/client';
-import { agreed } from '../../scenes/mill';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { birr, evidence, found, type Village } from '../../scenes/village';
+import { eventually, moveClock, proposals, verdict, type Client } from '../../support/harness/client';
+import { agreed } from '../../support/scenes/mill';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { birr, evidence, found, type Village } from '../../support/scenes/village';
 
 const prices = [
   'Code\tName\tUnit\tCase\tPrice\tVAT',

@@ -1,10 +1,10 @@
 // Checks the examples of docs/reference/indicators.md through the API, and tries to lift the figure unfairly.
-import { eventually, proposals, verdict } from '../../harness/client';
-import { jointly } from '../../harness/command-line';
-import { step } from '../../harness/story';
+import { eventually, proposals, verdict } from '../../support/harness/client';
+import { jointly } from '../../support/harness/command-line';
+import { step } from '../../support/harness/story';
 import { agree, delegateOf, expected, fifteenth, filled, firstOfMay, idOf, latestPayment } from './payment-history';
 import { names, openBills, paid, reliability, server, start, village } from './payment-history';
-import { birr, evidence, opening } from '../../scenes/village';
+import { birr, evidence, opening } from '../../support/scenes/village';
 
 beforeAll(start, 600_000);
 afterAll(() => server.discard());

@@ -1,14 +1,14 @@
 import { agreedBalances, agreedYear } from './agreed-books';
-import { caughtUp } from '../../harness/caught-up';
-import { cheeseDelivered } from '../../scenes/cheese';
-import { moveClock, proposals, repeatLater, verdict, type Client } from '../../harness/client';
-import { expectSoundLog } from '../../harness/command-line';
-import { decide, foundCompany, paysShares, registerCompany } from '../../scenes/company';
-import { agreed, millPrices } from '../../scenes/mill';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { statutes } from '../../scenes/statutes';
-import { birr, evidence, found, type Village } from '../../scenes/village';
+import { caughtUp } from '../../support/harness/caught-up';
+import { cheeseDelivered } from '../../support/scenes/cheese';
+import { moveClock, proposals, repeatLater, verdict, type Client } from '../../support/harness/client';
+import { expectSoundLog } from '../../support/harness/command-line';
+import { decide, foundCompany, paysShares, registerCompany } from '../../support/scenes/company';
+import { agreed, millPrices } from '../../support/scenes/mill';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { statutes } from '../../support/scenes/statutes';
+import { birr, evidence, found, type Village } from '../../support/scenes/village';
 
 type Member = Village['members'][number];
 let server: SpawnedServer;

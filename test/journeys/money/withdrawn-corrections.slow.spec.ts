@@ -1,9 +1,9 @@
-import { moveClock, proposals, verdict, type Client } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest } from '../../harness/story';
-import { cheeseDelivered } from '../../scenes/cheese';
-import { birr, evidence, found, kg } from '../../scenes/village';
-import { pressInService, testingRun } from '../../scenes/workshop';
+import { moveClock, proposals, verdict, type Client } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest } from '../../support/harness/story';
+import { cheeseDelivered } from '../../support/scenes/cheese';
+import { birr, evidence, found, kg } from '../../support/scenes/village';
+import { pressInService, testingRun } from '../../support/scenes/workshop';
 
 async function startVillage() {
   const server = await SpawnedServer.here();

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { mapValues } from 'es-toolkit';
 import { signIn } from '../../console/driver';
 import type { HttpPage } from '../../console/driver/http-page';
-import { Client } from '../../harness/client';
-import { jointly as run, type Ran } from '../../harness/command-line';
-import { freshDirectory, SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { found } from '../../scenes/village';
+import { Client } from '../../support/harness/client';
+import { jointly as run, type Ran } from '../../support/harness/command-line';
+import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { found } from '../../support/scenes/village';
 
 test('An installation that is restored from a backup', async () => {
   /** Consistency tokens of what is in the backup, and of what is not. */

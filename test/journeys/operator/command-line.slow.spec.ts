@@ -5,13 +5,13 @@ import { openSqliteFeed } from '@jointly/event-store';
 import { platform } from '@jointly/kernel';
 import { projectionPath } from '@jointly/projections';
 import { readModels } from '@jointly/read-models';
-import { deliveredAfter } from '../../contract/example-events';
-import { jointly as run, type Ran } from '../../harness/command-line';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { caughtUp } from '../../harness/caught-up';
-import { Client, eventually } from '../../harness/client';
-import { enterWith } from '../../harness/sign-in';
-import { afterTest, step } from '../../harness/story';
+import { deliveredAfter } from '../../storage/contract/example-events';
+import { jointly as run, type Ran } from '../../support/harness/command-line';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { caughtUp } from '../../support/harness/caught-up';
+import { Client, eventually } from '../../support/harness/client';
+import { enterWith } from '../../support/harness/sign-in';
+import { afterTest, step } from '../../support/harness/story';
 
 test('An operator at the command line', async () => {
   let server = await SpawnedServer.here();

@@ -6,11 +6,11 @@ import { createServer } from 'node:https';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { SMTPServer } from 'smtp-server';
-import { freePort } from '../../harness/free-port';
-import { freshDirectory, spawnServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { startSmsProvider } from '../../messages/sms-stand-in';
-import { startBucket } from '../../papers/bucket-stand-in';
+import { freePort } from '../../support/harness/free-port';
+import { freshDirectory, spawnServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { startSmsProvider } from '../../api/messages/sms-stand-in';
+import { startBucket } from '../../storage/papers/bucket-stand-in';
 
 type Settings = Record<string, string>;
 

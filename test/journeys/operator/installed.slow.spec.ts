@@ -11,9 +11,9 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { freshDirectory, SpawnedServer } from '../../harness/spawned-server';
-import { afterTest } from '../../harness/story';
-import { found, kg, opening } from '../../scenes/village';
+import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest } from '../../support/harness/story';
+import { found, kg, opening } from '../../support/scenes/village';
 
 const root = resolve(__dirname, '../../..');
 const readJson = (name: string) => JSON.parse(readFileSync(join(root, name), 'utf8'));

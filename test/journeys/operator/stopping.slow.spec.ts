@@ -1,10 +1,10 @@
 import { once } from 'node:events';
 import { readFileSync, rmSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
-import { itWith } from '../../faults/real-faults';
-import { startStandIn, type StandIn } from '../../eventstoredb/stand-in/stand-in';
-import { Client } from '../../harness/client';
-import { freshDirectory, SpawnedServer, spawnServer } from '../../harness/spawned-server';
+import { itWith } from '../../storage/faults/real-faults';
+import { startStandIn, type StandIn } from '../../storage/eventstoredb/stand-in/stand-in';
+import { Client } from '../../support/harness/client';
+import { freshDirectory, SpawnedServer, spawnServer } from '../../support/harness/spawned-server';
 
 describe('A server that is told to stop', () => {
   let standIn: StandIn;

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, rmSync } from 'node:fs';
 import { version } from '../../../package.json';
-import { freshDirectory, spawnServer } from '../../harness/spawned-server';
+import { freshDirectory, spawnServer } from '../../support/harness/spawned-server';
 
 const jointly = (...args: string[]) => spawnSync('dist/apps/cli/src/main.js', args, { encoding: 'utf8' });
 

@@ -6,10 +6,10 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { noStream, openSqliteEventStore } from '@jointly/event-store';
 import { leafBody } from '@jointly/kernel';
 import { openKeys } from '@jointly/privacy';
-import { appendOfBytes, exampleAppend, purchase, sesame } from '../../contract/example-events';
-import { itWith, SmallDisk } from '../../faults/real-faults';
-import { jointly as run, type Ran } from '../../harness/command-line';
-import { freshDirectory } from '../../harness/spawned-server';
+import { appendOfBytes, exampleAppend, purchase, sesame } from '../../storage/contract/example-events';
+import { itWith, SmallDisk } from '../../storage/faults/real-faults';
+import { jointly as run, type Ran } from '../../support/harness/command-line';
+import { freshDirectory } from '../../support/harness/spawned-server';
 
 describe('An operator, while no server runs,', () => {
   let directory: string;

@@ -1,7 +1,7 @@
-import { eventually, proposals, repeatLater, verdict, type Client } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, evidence, found } from '../../scenes/village';
+import { eventually, proposals, repeatLater, verdict, type Client } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, evidence, found } from '../../support/scenes/village';
 
 const value = 'type text money { amount }';
 const changes = `changes { field before { ${value} } after { ${value} } }`;

@@ -1,7 +1,7 @@
-import { Client, eventually, moveClock, proposals, verdict } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, evidence, found, giveRole, kg, opening } from '../../scenes/village';
+import { Client, eventually, moveClock, proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, evidence, found, giveRole, kg, opening } from '../../support/scenes/village';
 
 test('an auditor', async () => {
   const open = async (): Promise<string> => {

@@ -1,8 +1,8 @@
-import { Client, moveClock, proposals, verdict } from '../../harness/client';
-import { codesFor, enterWith, type Halves } from '../../harness/sign-in';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, evidence, found, kg, opening } from '../../scenes/village';
+import { Client, moveClock, proposals, verdict } from '../../support/harness/client';
+import { codesFor, enterWith, type Halves } from '../../support/harness/sign-in';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, evidence, found, kg, opening } from '../../support/scenes/village';
 
 /** Sixty-four zeros prove that nobody looked. */
 const made = { uri: 'file:nothing.pdf', sha256: '0'.repeat(64) };

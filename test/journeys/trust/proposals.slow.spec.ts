@@ -1,10 +1,10 @@
 import { once } from 'node:events';
 import { request, type IncomingMessage } from 'node:http';
-import { repeatLater, verdict, type Client } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { birr, evidence, found } from '../../scenes/village';
-import { hireRate, pressInService, slot } from '../../scenes/workshop';
+import { repeatLater, verdict, type Client } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { birr, evidence, found } from '../../support/scenes/village';
+import { hireRate, pressInService, slot } from '../../support/scenes/workshop';
 
 const nothing = { consistencyToken: null, userErrors: [] };
 

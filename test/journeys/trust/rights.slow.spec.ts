@@ -1,7 +1,7 @@
-import { Client, moveClock } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { found, type Village } from '../../scenes/village';
-import { pressInService, slot } from '../../scenes/workshop';
+import { Client, moveClock } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { found, type Village } from '../../support/scenes/village';
+import { pressInService, slot } from '../../support/scenes/workshop';
 
 let server: SpawnedServer;
 let village: Village;

@@ -1,15 +1,15 @@
 import { cpSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { buildSchema, getNamedType } from 'graphql';
-import { startBucket } from '../../papers/bucket-stand-in';
+import { startBucket } from '../../storage/papers/bucket-stand-in';
 import { argumentsOf, everyField, type Given } from '../../released/every-field';
-import { Client, eventually, moveClock, proposals, verdict } from '../../harness/client';
-import { jointly } from '../../harness/command-line';
-import { signedIn } from '../../harness/sign-in';
-import { freshDirectory, SpawnedServer } from '../../harness/spawned-server';
-import { afterTest, step } from '../../harness/story';
-import { demanded } from '../../scenes/tender';
-import { found, type Village } from '../../scenes/village';
+import { Client, eventually, moveClock, proposals, verdict } from '../../support/harness/client';
+import { jointly } from '../../support/harness/command-line';
+import { signedIn } from '../../support/harness/sign-in';
+import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { demanded } from '../../support/scenes/tender';
+import { found, type Village } from '../../support/scenes/village';
 
 const schema = buildSchema(readFileSync(resolve(__dirname, '../../../schema.graphql'), 'utf8'));
 const deadline = '2026-01-12T15:00:00Z';

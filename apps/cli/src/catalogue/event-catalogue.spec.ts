@@ -12,7 +12,7 @@ const root = join(__dirname, '../../../..');
 describe('The event catalogue', () => {
   it('is what docs/reference/events.md says (if it is not: npm run generated)', () => {
     const all = new EventRegistry(allEvents).all();
-    const page = eventCatalogue(all, allCommands, originsIn(join(root, 'test/golden-events')));
+    const page = eventCatalogue(all, allCommands, originsIn(join(root, 'test/storage/golden-events')));
     expect(readFileSync(join(root, 'docs/reference/events.md'), 'utf8')).toBe(page);
   });
 

@@ -19,8 +19,8 @@ describe('docs/event-schemas.json', () => {
     expect(published).toMatchObject(today);
   });
 
-  it('has a schema for every event version in test/golden-events', () => {
-    const written = readdirSync(join(root, 'test/golden-events')).flatMap(
+  it('has a schema for every event version in test/storage/golden-events', () => {
+    const written = readdirSync(join(root, 'test/storage/golden-events')).flatMap(
       (file) => /^(\w+\.v\d+)\.json$/.exec(file)?.[1] ?? [],
     );
     expect(Object.keys(published).sort()).toEqual(['SealedField', ...written].sort());
@@ -30,7 +30,7 @@ describe('docs/event-schemas.json', () => {
     const fits = new Ajv({ strict: false, validateFormats: false }).compile(schema);
     const events = Object.keys(published).filter((name) => name !== 'SealedField');
     const read = (name: string) =>
-      JSON.parse(readFileSync(join(root, `test/golden-events/${name}.json`), 'utf8')) as StoredEvent;
+      JSON.parse(readFileSync(join(root, `test/storage/golden-events/${name}.json`), 'utf8')) as StoredEvent;
     const leafOf = (event: StoredEvent) => JSON.parse(leafBody(event)) as unknown;
     expect(events.filter((name) => !fits(leafOf(read(name))))).toEqual([]);
     const demand = read('DemandRegistered.v1');

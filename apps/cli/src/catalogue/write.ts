@@ -16,7 +16,7 @@ const rewrite = (path: string, change: (present: string) => string): void =>
 
 // The golden events are examples that name the command which led to them.
 rewrite('docs/reference/events.md', () =>
-  eventCatalogue(eventDefinitions, allCommands, originsIn('test/golden-events')),
+  eventCatalogue(eventDefinitions, allCommands, originsIn('test/storage/golden-events')),
 );
 // In this page, only the last section is generated.
 rewrite('docs/reference/errors.md', (present) => {

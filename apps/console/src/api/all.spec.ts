@@ -1,5 +1,5 @@
 import { batchesOf, beginList } from './all';
-import type { Batches } from '../sheet';
+import type { Batches } from '../downloads/sheet';
 import { Unavailable } from './unavailable';
 import { Withheld } from './withheld';
 

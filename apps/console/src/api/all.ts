@@ -1,7 +1,7 @@
 // The API gives long lists page by page.
 import { setTimeout as pause } from 'node:timers/promises';
 import { isPlainObject } from 'es-toolkit';
-import type { Batches } from '../sheet';
+import type { Batches } from '../downloads/sheet';
 import { withParameter, type Visit } from '../visit';
 import { asUnavailable } from './unavailable';
 import { Withheld } from './withheld';

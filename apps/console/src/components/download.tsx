@@ -1,5 +1,5 @@
-import { findFormat, formats } from '../download';
-import type { Sheet } from '../sheet';
+import { findFormat, formats } from '../downloads/download';
+import type { Sheet } from '../downloads/sheet';
 import { useVisit, withParameter, type Visit } from '../visit';
 import { Icon } from './icon';
 

@@ -2,7 +2,7 @@
 import type { Sent } from '@jointly/console-contract';
 import { readText } from './form-text';
 import type { MemberVisit, Visit } from '../visit';
-import { readCookie, withCookie } from '../cookies';
+import { readCookie, withCookie } from '../cookies/cookies';
 
 /** Browsers drop cookies of more than 4 KB, and a letter can take nine bytes there. */
 const mostLetters = 400;

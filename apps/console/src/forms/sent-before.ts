@@ -1,7 +1,7 @@
 // Asks before a form creates the same thing twice, as after going back and sending it again. A cookie remembers the
 // last forms that created something.
 import { hash } from 'node:crypto';
-import { readCookie } from '../cookies';
+import { readCookie } from '../cookies/cookies';
 import type { MemberVisit } from '../visit';
 import { readText } from './form-text';
 import { question, type Question } from './questions';

@@ -1,5 +1,5 @@
 import { findLanguage, languageAskedFor, tagsAskedFor } from '@jointly/languages';
-import { readCookie } from '../cookies';
+import { readCookie } from '../cookies/cookies';
 
 /** The language as the browser's country writes it, such as "es-MX". */
 export const getLocale = (headers: Headers, language: string): string =>

@@ -11,7 +11,7 @@ interface Golden {
   readonly categories: Readonly<Record<string, { readonly fields: string; readonly events: RecordedEvent[] }>>;
 }
 
-const file = join(__dirname, '../../../../test/golden-snapshots/openingStates.json');
+const file = join(__dirname, '../../../../test/storage/golden-snapshots/openingStates.json');
 const golden = JSON.parse(readFileSync(file, 'utf8')) as Golden;
 
 /** The names of the fields, at any depth, of all the states that these events lead to. */

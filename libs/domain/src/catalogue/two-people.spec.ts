@@ -17,7 +17,7 @@ import {
 import { allCommands, allProposals } from './catalogue';
 import { stories } from './changes.fixture';
 
-const golden = 'test/golden-events';
+const golden = 'test/storage/golden-events';
 const events = [
   ...Object.values(stories).flatMap((story) => story().world.log),
   ...readdirSync(golden)

@@ -5,7 +5,7 @@ const wantedType = process.env['GOLDEN_EVENT'];
 let isPrinted = false;
 
 /**
- * Prints the first event of the type that GOLDEN_EVENT names, as a file in test/golden-events has it. Jest reports on
+ * Prints the first event of the type that GOLDEN_EVENT names, as a file in test/storage/golden-events has it. Jest reports on
  * standard error, so standard output holds nothing else.
  */
 export function printGolden(event: RecordedEvent): void {

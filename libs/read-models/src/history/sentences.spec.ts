@@ -11,7 +11,7 @@ import { describeEvent, eventSchemas, writeSentence, type Surroundings } from '.
 const definitions = [...allEvents, LogRestored];
 const golden = new Map(
   definitions.map(({ type, version }) => {
-    const file = `test/golden-events/${type}.v${version}.json`;
+    const file = `test/storage/golden-events/${type}.v${version}.json`;
     return [type, JSON.parse(readFileSync(file, 'utf8')) as RecordedEvent] as const;
   }),
 );

@@ -1,7 +1,7 @@
 import { countBy, range, sumBy } from 'es-toolkit';
-import { SpawnedServer } from '../../../harness/spawned-server';
-import { afterTest, step } from '../../../harness/story';
-import { birr } from '../../../scenes/village';
+import { SpawnedServer } from '../../../support/harness/spawned-server';
+import { afterTest, step } from '../../../support/harness/story';
+import { birr } from '../../../support/scenes/village';
 import { buySeed, playRound, usePress } from './joint-actions';
 import { day, Officers, paper } from './officers';
 

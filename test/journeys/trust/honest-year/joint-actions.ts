@@ -1,7 +1,7 @@
 // The joint actions of the honest year. The firms of both officers take part in all of them.
-import { caughtUp } from '../../../harness/caught-up';
-import { birr, kg, opening } from '../../../scenes/village';
-import { hourly, personOf, press, slot } from '../../../scenes/workshop';
+import { caughtUp } from '../../../support/harness/caught-up';
+import { birr, kg, opening } from '../../../support/scenes/village';
+import { hourly, personOf, press, slot } from '../../../support/scenes/workshop';
 import { day, paper, type Officers } from './officers';
 
 /** The last member only owes its dues. */

@@ -1,10 +1,10 @@
 // An association whose coordinator and treasurer are both members, and how they keep its books.
 import { hash } from 'node:crypto';
-import { caughtUp } from '../../../harness/caught-up';
-import { moveClock, verdict, type Client, type Payload } from '../../../harness/client';
-import type { SpawnedServer } from '../../../harness/spawned-server';
-import { birr, found, type Village } from '../../../scenes/village';
-import { personOf } from '../../../scenes/workshop';
+import { caughtUp } from '../../../support/harness/caught-up';
+import { moveClock, verdict, type Client, type Payload } from '../../../support/harness/client';
+import type { SpawnedServer } from '../../../support/harness/spawned-server';
+import { birr, found, type Village } from '../../../support/scenes/village';
+import { personOf } from '../../../support/scenes/workshop';
 
 /** The same name gives the same file. */
 export const paper = (name: string) => ({ uri: `file:${hash('md5', name)}.pdf`, sha256: hash('sha256', name) });

@@ -1,7 +1,7 @@
 // What the columns of a table say about their rows.
 import { Decimal } from 'decimal.js';
 import type { ComponentChildren } from 'preact';
-import type { SheetCell } from '../../sheet';
+import type { SheetCell } from '../../downloads/sheet';
 import { countDecimals } from '../../texts/decimals';
 import type { Formatter, Money, Quantity } from '../../texts/formatter';
 import { toDecimal } from '../expected';

@@ -1,6 +1,6 @@
 // Works out which rows and columns a table shows.
 import type { ComponentChildren } from 'preact';
-import type { DownloadName } from '../../download-columns';
+import type { DownloadName } from '../../downloads/columns';
 import type { Visit } from '../../visit';
 import type { MutationFormProps } from '../form';
 import type { CardProps } from '../layout';

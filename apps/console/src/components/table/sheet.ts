@@ -1,7 +1,7 @@
 // Fills the columns that a download declares with the rows of a table.
 import { mapBatches } from '../../api/all';
-import type { Sheet } from '../../sheet';
-import { downloadColumns, writeHeading, type DownloadName } from '../../download-columns';
+import type { Sheet } from '../../downloads/sheet';
+import { downloadColumns, writeHeading, type DownloadName } from '../../downloads/columns';
 import type { MemberVisit } from '../../visit';
 import { findCommonCurrency, forSheet } from './columns';
 import type { List, TableProps } from './list';

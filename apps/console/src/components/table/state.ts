@@ -1,7 +1,7 @@
 // What the address says about a table: its search, filter, order and page.
 import { beginList, loadAll, asOnePage, type Connection, type LongList } from '../../api/all';
 import { Withheld } from '../../api/withheld';
-import { findFormat } from '../../download';
+import { findFormat } from '../../downloads/download';
 import type { Visit } from '../../visit';
 import { getSortKey, writeValue, type Column } from './columns';
 

@@ -1,6 +1,6 @@
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import type { Sheet } from '../../sheet';
+import type { Sheet } from '../../downloads/sheet';
 import { visitBy } from '../../shown-pages.fixture';
 import { withAllSelected } from '../../forms/requests';
 import { VisitContext } from '../../visit';

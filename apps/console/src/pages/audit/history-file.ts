@@ -2,8 +2,8 @@
 import type { VariablesOf } from 'gql.tada';
 import { beginList, mapBatches } from '../../api/all';
 import { graphql, type ResultRow } from '../../api/graphql';
-import type { Sheet, SheetRow } from '../../sheet';
-import { listHeadings } from '../../download-columns';
+import type { Sheet, SheetRow } from '../../downloads/sheet';
+import { listHeadings } from '../../downloads/columns';
 import { valueFields } from '../../parts/approvals/change-words';
 import type { MemberVisit } from '../../visit';
 import { describeActor, describeEntry } from './entry-parts';

@@ -15,7 +15,7 @@ import {
   DownloadMenu,
   Alert,
 } from '../../components';
-import { findFormat } from '../../download';
+import { findFormat } from '../../downloads/download';
 import { joinWithDots } from '../../texts/join';
 import {
   entryFields,

@@ -1,7 +1,7 @@
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { pages } from '..';
-import type { Sheet } from '../../sheet';
+import type { Sheet } from '../../downloads/sheet';
 import { VisitContext, type MemberVisit } from '../../visit';
 import { noMore, visitBy, withAllRows } from '../../shown-pages.fixture';
 

@@ -11,8 +11,8 @@ import { ClusterHeader, type Chosen } from './header';
 import { planFields, trainingFields } from './query';
 import { describeBasis, formatFigure, getTargetName } from './targets';
 import { describeAttendance } from './training';
-import type { Sheet } from '../../sheet';
-import { listHeadings } from '../../download-columns';
+import type { Sheet } from '../../downloads/sheet';
+import { listHeadings } from '../../downloads/columns';
 
 const document = graphql(
   `

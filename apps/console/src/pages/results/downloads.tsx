@@ -2,8 +2,8 @@
 import { gatePrice } from '@jointly/kernel';
 import { graphql, type ResultField } from '../../api/graphql';
 import { Download, Table } from '../../components';
-import type { Sheet } from '../../sheet';
-import { listHeadings } from '../../download-columns';
+import type { Sheet } from '../../downloads/sheet';
+import { listHeadings } from '../../downloads/columns';
 import { nameColumn } from '../../parts/members/member-column';
 import { isZero, negate, priced } from '../../parts/money/amounts';
 import { hasIncome, savingFields, toComparison } from '../../parts/results/calculation';

@@ -1,7 +1,7 @@
 import { renderSVG } from 'uqr';
 import { Card, EmptyState, Notice, Table } from '../../components';
 import type { PageContent } from '../../frame';
-import { markOf } from '../../sent-sheets';
+import { markOf } from '../../cookies/sent-sheets';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { representedBy, type Sheet } from '../../parts/approvals/approve-codes';
 import { Send } from '../../parts/members/send';

@@ -1,5 +1,5 @@
 import { findLanguage } from '@jointly/languages';
-import { languageNames } from '../../chosen-language';
+import { languageNames } from '../../language/chosen-language';
 import { graphql } from '../../api/graphql';
 import { Card, Form, Input, Notice, Table } from '../../components';
 import type { PageContent } from '../../frame';

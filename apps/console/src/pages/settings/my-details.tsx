@@ -2,7 +2,7 @@
 import type { ResultOf } from 'gql.tada';
 import { findLanguage } from '@jointly/languages';
 import { graphql } from '../../api/graphql';
-import { languageNames } from '../../chosen-language';
+import { languageNames } from '../../language/chosen-language';
 import { Card, Checkbox, Form, Input, Notice, Row, Stack } from '../../components';
 import { LanguageButtons } from '../../components/shell/shell';
 import type { PageContent } from '../../frame';

@@ -3,10 +3,10 @@ import type { Server } from '@jointly/console-contract';
 import { readText } from '../../forms/form-text';
 import { Card, Field, Row } from '../../components';
 import { renderPage, type PageContent } from '../../frame';
-import { sentTo } from '../../sent-to';
+import { sentTo } from '../../forms/sent-to';
 import type { Visit } from '../../visit';
 import { withHeader } from '../../parts/page-content';
-import { withCookie } from '../../cookies';
+import { withCookie } from '../../cookies/cookies';
 
 /**
  * The page to sign in with a code. A code has two halves, which come in two messages or on two sheets of paper, and can

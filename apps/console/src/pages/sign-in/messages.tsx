@@ -1,13 +1,13 @@
 import type { MessageServer } from '@jointly/console-contract';
-import { languageOfMessages } from '../../chosen-language';
+import { languageOfMessages } from '../../language/chosen-language';
 import { readText } from '../../forms/form-text';
 import { Card, Field, Notice, PageHeader, Row } from '../../components';
 import { renderPage } from '../../frame';
-import { sentTo } from '../../sent-to';
+import { sentTo } from '../../forms/sent-to';
 import { useVisit, type Visit } from '../../visit';
 import { signInPage } from './enter';
 import { hours } from '../../messages/hours';
-import { readCookie, withCookie } from '../../cookies';
+import { readCookie, withCookie } from '../../cookies/cookies';
 
 /** The page to sign in shows an empty field for the code, since the person has not received one yet. */
 const noCode = '';

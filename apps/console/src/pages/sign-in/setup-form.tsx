@@ -1,7 +1,7 @@
 import { countBy, memoize } from 'es-toolkit';
 import { countryOf } from '@jointly/contacts';
 import { isCurrency } from '@jointly/kernel';
-import { languageNames } from '../../chosen-language';
+import { languageNames } from '../../language/chosen-language';
 import { Card, Field, Row, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import { withHeader } from '../../parts/page-content';

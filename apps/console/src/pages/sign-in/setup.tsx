@@ -8,7 +8,7 @@ import {
   type SetupVisitor,
 } from '@jointly/console-contract';
 import { Card, LinkButton, Notice, Row } from '../../components';
-import { readCookie, withCookie } from '../../cookies';
+import { readCookie, withCookie } from '../../cookies/cookies';
 import { renderPage, type PageContent } from '../../frame';
 import { Send } from '../../parts/members/send';
 import { withHeader } from '../../parts/page-content';

@@ -1,4 +1,4 @@
-import type { Sheet } from '../../sheet';
+import type { Sheet } from '../../downloads/sheet';
 import { noMore, shown, visitBy } from '../../shown-pages.fixture';
 
 it('The list of consortia is downloaded with the stage of each', async () => {

@@ -5,7 +5,7 @@ import { graphql } from '../../api/graphql';
 import { isStaff, keepsBooks, type MemberVisit } from '../../visit';
 import { isSupplyTerms } from '../approvals/proposal';
 import { lostPhoneFields, lostPhoneToDos } from './lost-phones';
-import { markOf } from '../../sent-sheets';
+import { markOf } from '../../cookies/sent-sheets';
 import { printedLinkFields, printedLinkToDos } from './printed-links';
 import { listToDos, type ToDo } from './to-do';
 import { toDoFields, type Waiting } from './to-do.query';

@@ -72,7 +72,7 @@ describe('the version of the snapshot', () => {
     readonly states: string;
     readonly events: readonly RecordedEvent<SharedAssetEvent>[];
   }
-  const file = join(__dirname, '../../../../../test/golden-snapshots/sharedAsset.json');
+  const file = join(__dirname, '../../../../../test/storage/golden-snapshots/sharedAsset.json');
   const golden = JSON.parse(readFileSync(file, 'utf8')) as Golden;
 
   /** One digest of all the states that an asset goes through. */

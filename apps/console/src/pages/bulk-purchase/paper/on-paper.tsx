@@ -20,7 +20,7 @@ import { membersCanAnswer } from '../stage';
 import { loadStaffData, waitingAnswers, type OfPurchase, type Participant, type StaffPurchase } from '../staff/data';
 import { termsToNote } from '../terms-to-note';
 import { withHeader } from '../../../parts/page-content';
-import { listHeadings } from '../../../download-columns';
+import { listHeadings } from '../../../downloads/columns';
 
 /**
  * Enters the answers that members without a phone gave at a meeting. They are typed into one table, shown again in

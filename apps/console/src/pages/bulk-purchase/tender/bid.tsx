@@ -18,7 +18,7 @@ import { Currencies } from '../../../parts/money/exchange';
 import { readHalves } from './link';
 import { readerFor } from '../../../forms/reader';
 import { withHeader } from '../../../parts/page-content';
-import { withCookie } from '../../../cookies';
+import { withCookie } from '../../../cookies/cookies';
 
 /**
  * The page of a supplier without an account: what is wanted, and a form that shows no earlier bid. Two people each sent

@@ -1,7 +1,7 @@
 // The first tab of a book: the money on hand, and each movement with the balance after it.
 import { minBy } from 'es-toolkit';
 import { withoutRepeats, type LongList } from '../../../api/all';
-import type { Batches } from '../../../sheet';
+import type { Batches } from '../../../downloads/sheet';
 import { EmptyState, LinkButton, Notice, Stat, Stats, Table } from '../../../components';
 import { sumValues } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';

@@ -1,7 +1,7 @@
 // The items of a book for a file: the latest date first, and those of one moment in the order of their recording.
 import { chunk } from 'es-toolkit';
 import { batchesOf, type LongList } from '../../../api/all';
-import type { Batches } from '../../../sheet';
+import type { Batches } from '../../../downloads/sheet';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { beginItems, type Item, type Selection } from './items.query';

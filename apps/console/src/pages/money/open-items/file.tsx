@@ -7,7 +7,7 @@ import type { Book } from '../book';
 import { loadItems } from '../items/items.query';
 import { byUrgency } from './open-items';
 import { Download } from '../../../components';
-import { listHeadings } from '../../../download-columns';
+import { listHeadings } from '../../../downloads/columns';
 
 export async function openItemsFile(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, format } = visit;

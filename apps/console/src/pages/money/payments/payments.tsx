@@ -1,7 +1,7 @@
 // All payments and corrections of a book, also those that wait or were rejected.
 import { uniq } from 'es-toolkit';
 import { Badge, EmptyState, LinkButton, Notice, Table, type TableColumns, type FileCells } from '../../../components';
-import { findFormat } from '../../../download';
+import { findFormat } from '../../../downloads/download';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../../visit';

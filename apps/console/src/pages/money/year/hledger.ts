@@ -1,6 +1,6 @@
 // Writes a journal in the plain text that hledger reads.
 import { getOrAdd } from '@jointly/kernel';
-import type { Batches } from '../../../sheet';
+import type { Batches } from '../../../downloads/sheet';
 import { countDecimals } from '../../../texts/decimals';
 import type { Money } from '../../../texts/formatter';
 

@@ -1,8 +1,8 @@
 // The journal of a period, for an accountant: on the page, as a workbook, as CSV and for hledger.
 import { EmptyState, LinkButton, Menu, Notice, Table, Download, type TableColumns } from '../../../components';
 import { sumValues } from '../../../components/table/columns';
-import { formats } from '../../../download';
-import type { Batches, Sheet } from '../../../sheet';
+import { formats } from '../../../downloads/download';
+import type { Batches, Sheet } from '../../../downloads/sheet';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
 import { withParameter, useMemberVisit, isDownload, type MemberVisit } from '../../../visit';
@@ -22,7 +22,7 @@ import {
 } from './journal.query';
 import { asOnePage, batchesOf, mapBatches, type LongList } from '../../../api/all';
 import { withHeader } from '../../../parts/page-content';
-import { listHeadings } from '../../../download-columns';
+import { listHeadings } from '../../../downloads/columns';
 
 export async function journal(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, address } = visit;

@@ -1,7 +1,7 @@
 // The annual statement on paper, for the general assembly.
 import { graphql } from '../../../api/graphql';
 import { PrintSheet, Download } from '../../../components';
-import type { Sheet } from '../../../sheet';
+import type { Sheet } from '../../../downloads/sheet';
 import type { PageContent } from '../../../frame';
 import type { MemberVisit } from '../../../visit';
 import { Seal, sealFields } from '../../../parts/print/seal';
@@ -11,7 +11,7 @@ import { buildParts, loadStatement, type Part, type Statement } from './statemen
 import { linkToYear, loadYears } from './years';
 import { nameOfYear } from '../../../parts/money/year-name';
 import { printPage } from '../../../parts/page-content';
-import { listHeadings } from '../../../download-columns';
+import { listHeadings } from '../../../downloads/columns';
 
 const closedDocument = graphql(`
   query ClosingSeal($book: ID!, $yearEndsAt: DateTime!, $number: Int!) {

@@ -20,7 +20,7 @@ import { mayPlan, type Named } from '../header';
 import { PaperLink } from '../paper-link';
 import { FieldRows } from '../text-rows';
 import { ProgrammeHeader } from './header';
-import { listHeadings } from '../../../download-columns';
+import { listHeadings } from '../../../downloads/columns';
 
 const document = graphql(`
   query ClusterSelection {

@@ -1,0 +1,83 @@
+// Sends lists as files. The rows are read and written only as fast as the browser takes them.
+import { ReadableStream } from 'node:stream/web';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { chunk } from 'es-toolkit';
+import { writeWorkbook } from './workbook';
+import type { Batches, Sheet, SheetCell, SheetRow } from './sheet';
+
+export const formats = { xlsx: 'Excel', csv: 'CSV' } as const;
+export type Format = keyof typeof formats;
+
+/** The format that a parameter of the address asks for. */
+export function findFormat({ searchParams }: URL, parameter = 'download'): Format | undefined {
+  const format = searchParams.get(parameter)?.trim() ?? '';
+  return Object.hasOwn(formats, format) ? (format as Format) : undefined;
+}
+
+const types = {
+  xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
+  csv: 'text/csv; charset=utf-8',
+};
+
+/** In a CSV file, a spreadsheet runs text that begins like this as a formula. An apostrophe before it prevents this. */
+const formula = /^[=+\-@\t\r]/;
+
+/**
+ * Excel separates cells by the mark that belongs to the country: a semicolon where decimals have a comma. Otherwise it
+ * puts each row into one cell, and reads 12.5 as a day.
+ */
+async function* writeCsv(head: readonly string[], batches: Batches<SheetRow>, locale: string): AsyncGenerator<string> {
+  const decimalMark = new Intl.NumberFormat(locale, { numberingSystem: 'latn' }).format(0.5)[1]!;
+  const separator = decimalMark === ',' ? ';' : ',';
+  const cellOf = (cell: SheetCell): string => {
+    if (typeof cell === 'number') return `${cell}`.replace('.', decimalMark);
+    // Spreadsheets of all countries read a day in the order of ISO 8601.
+    if (typeof cell === 'object' && cell)
+      return 'day' in cell ? cell.day.replace('T', ' ') : cell.amount.replace('.', decimalMark);
+    const text = (cell ?? '').replace(formula, "'$&");
+    return /[",;\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+  };
+  const writeRow = (row: SheetRow): string => `${row.map(cellOf).join(separator)}\r\n`;
+  // Without the byte-order mark, Excel misreads accents.
+  yield `\uFEFF${writeRow(head)}`;
+  for await (const rows of batches) yield rows.map(writeRow).join('');
+}
+
+/** The pieces of a file, in their order. */
+export type FileContent = Iterable<string> | AsyncIterable<string | Uint8Array>;
+
+async function* encode(content: FileContent): AsyncGenerator<Uint8Array> {
+  for await (const piece of content) yield typeof piece === 'string' ? Buffer.from(piece) : piece;
+}
+
+/** A file that the browser saves. */
+export function fileResponse(name: string, extension: string, type: string, content: FileContent): Response {
+  // `encodeURIComponent` leaves ' ( ) and * as they are, but this header does not allow them.
+  const encoded = encodeURIComponent(`${name}.${extension}`).replace(
+    /['()*]/g,
+    (mark) => `%${mark.charCodeAt(0).toString(16)}`,
+  );
+  return new Response(ReadableStream.from(encode(content)) as BodyInit, {
+    headers: {
+      'content-type': type,
+      'content-disposition': `attachment; filename="list.${extension}"; filename*=UTF-8''${encoded}`,
+      'cache-control': 'private, no-store',
+      'x-content-type-options': 'nosniff',
+    },
+  });
+}
+
+/** More rows than these would keep other people waiting. */
+const rowsInTurn = 500;
+
+/** Other requests are answered between two batches. */
+async function* inBatches({ rows, later }: Sheet): Batches<SheetRow> {
+  for (const batch of chunk(rows, rowsInTurn)) yield await nextTurn(batch);
+  for await (const batch of later ?? []) yield await nextTurn(batch);
+}
+
+/** The list as a file. @param locale of the reader, such as "es-MX" */
+export function downloadResponse(sheet: Sheet, format: Format, locale: string): Response {
+  const write = format === 'csv' ? writeCsv : writeWorkbook;
+  return fileResponse(sheet.name, format, types[format], write(sheet.head, inBatches(sheet), locale));
+}

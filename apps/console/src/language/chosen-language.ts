@@ -1,0 +1,53 @@
+// The language in which a person reads the pages. It is also that of their messages.
+import { randomUUID } from 'node:crypto';
+import type { Server } from '@jointly/console-contract';
+import { languageTags, translatorFor } from '@jointly/languages';
+import { unavailableBy } from '../api/unavailable';
+import { sentTo } from '../forms/sent-to';
+import { Formatter } from '../texts/formatter';
+import type { MemberVisit } from '../visit';
+import { readerFor } from '../forms/reader';
+import { readCookie, withCookie } from '../cookies/cookies';
+
+const year = 31_536_000;
+
+/** The names of the languages in themselves, by their tags. */
+export const languageNames = (): Record<string, string> =>
+  Object.fromEntries(languageTags().map((tag) => [tag, translatorFor(tag).languageName]));
+
+/** The field `language` of `chooseMessages`. It takes only a code of two letters, so other tags give no field. */
+export const languageOfMessages = (tag: string) => (/^..\b/.test(tag) ? { language: tag.slice(0, 2) } : {});
+
+type Stopped = { readonly myMessages: { readonly stopped: readonly string[] } | null } | null;
+
+/** Makes this the language of the messages to the person who is signed in. Their other choices stay. */
+async function recordLanguage(server: Server, language: string): Promise<void> {
+  const form = new FormData();
+  for (const [name, value] of Object.entries({ idempotencyKey: randomUUID(), ...languageOfMessages(language) }))
+    form.set(name, value);
+  const { data, errors } = await server.ask('{ myMessages { stopped } }');
+  // `chooseMessages` replaces the list of stopped channels. So the present list has to be known, and is sent again.
+  const unavailable = unavailableBy(errors);
+  if (unavailable) throw unavailable;
+  for (const one of (data as Stopped)?.myMessages?.stopped ?? []) form.append('stopped', one);
+  await server.act('chooseMessages', form, readerFor(new Formatter(translatorFor(language), 'UTC', server.now)));
+}
+
+/** The answer to a link or a button that chooses a language: the same page in that language. */
+export async function choosingLanguage(request: Request, server: Server, language: string): Promise<Response> {
+  if (request.method === 'POST' && server.signedIn) await recordLanguage(server, language);
+  const address = new URL(request.url);
+  address.searchParams.delete('language');
+  // A path that begins with two slashes would lead to another site.
+  const page = sentTo(`${address.pathname.replace(/^\/+/, '/')}${address.search}`);
+  return withCookie(page, `language=${language}; Path=/; Max-Age=${year}; SameSite=Lax`);
+}
+
+/** Messages follow the language in which the person reads the pages. */
+export async function adoptLanguage({ headers }: Request, server: Server, { t, who }: MemberVisit): Promise<void> {
+  // Pages are in English also for browsers that ask for a language without a file. So English has to be chosen.
+  const isWanted = t.language !== 'en' || readCookie(headers, 'language');
+  const isKnown = who.myMessages?.language === languageOfMessages(t.language).language;
+  // The page is shown also while nothing can be recorded.
+  if (isWanted && !isKnown) await recordLanguage(server, t.language).catch(() => undefined);
+}

@@ -1,0 +1,56 @@
+import { moveClock, proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { cheeseDelivered } from '../../support/scenes/cheese';
+import { birr, evidence, found } from '../../support/scenes/village';
+import { isReachedBy, Receivers } from './receivers';
+
+test('A member who takes part is told once', async () => {
+  const phone = '+251911000001';
+  const receivers = await Receivers.start();
+  const server = await SpawnedServer.here(undefined, receivers.settings);
+  afterTest(async () => {
+    await server.discard();
+    await receivers.stop();
+  });
+  const village = await found(server, 'village', 2);
+  const {
+    clusterId,
+    members: [member],
+  } = village;
+  const { coordinator } = village.by;
+  const purchaseId = await cheeseDelivered(server, village);
+  await isReachedBy(village, member?.personId ?? '', { phone });
+
+  await step('that the required quality of a purchase was edited', async () => {
+    // Members are committed, so a second person approves the edit.
+    const edit = await coordinator.does(
+      'correctEntry',
+      { id: purchaseId, specification: 'Aged for six months' },
+      proposals,
+    );
+    await village.by.treasurer.does('decide', verdict(edit));
+    await moveClock(server, '2026-02-12T11:00:00.000Z');
+    await receivers.told(phone, 'required quality');
+  });
+
+  await step('that the rule for sales of a campaign was edited', async () => {
+    const opening = { clusterId, title: 'Fair', purpose: 'Find buyers', salesRule: 'Orders at the fair' };
+    const { campaignId } = await coordinator.does('openCampaign', opening, 'campaignId');
+    const budget = { campaignId, lines: [{ name: 'Stands', amount: birr(900) }], assetIds: [], evidence };
+    await village.by.approver.does(
+      'decide',
+      verdict(await coordinator.does('proposeCampaignBudget', budget, proposals)),
+    );
+    await coordinator.does('openFunding', {
+      actionId: campaignId,
+      target: birr(900),
+      closesAt: '2026-06-01T00:00:00Z',
+    });
+    await member?.by.does('pledge', { actionId: campaignId, enterpriseId: member.enterpriseId, amount: birr(300) });
+    await coordinator.does('correctEntry', { id: campaignId, salesRule: 'Orders within a month' });
+    await moveClock(server, '2026-02-13T11:00:00.000Z');
+    await receivers.told(phone, 'which sales count');
+    expect(receivers.posts.filter(({ to, text }) => to === phone && text.includes('required quality'))).toHaveLength(1);
+  });
+});

@@ -1,0 +1,105 @@
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { found, type Village } from '../../support/scenes/village';
+import { isReachedBy, Receivers } from './receivers';
+import { eventually, moveClock, proposals, verdict } from '../../support/harness/client';
+
+describe('A person signs in by a code that is sent to them', () => {
+  let receivers: Receivers;
+  let server: SpawnedServer;
+  let village: Village;
+
+  beforeAll(async () => {
+    receivers = await Receivers.start();
+    server = await SpawnedServer.here(undefined, receivers.settings);
+    village = await found(server, 'village', 3);
+    const [one, other, third] = village.members;
+    await isReachedBy(village, one!.personId, { phone: '+251911000001' });
+    await isReachedBy(village, other!.personId, { phone: '+251911000001' });
+    await village.by.coordinator.does('correctEntry', { id: third!.personId, phone: '+251911000003' });
+  });
+  afterAll(async () => {
+    await server?.discard();
+    await receivers?.stop();
+  });
+
+  const send = (path: string, fields: Record<string, string>, cookie = ''): Promise<Response> =>
+    fetch(`${server.url}${path}`, {
+      method: 'POST',
+      redirect: 'manual',
+      headers: { origin: receivers.settings['JOINTLY_PUBLIC_URL']!, cookie },
+      body: new URLSearchParams(fields),
+    });
+  const then = '/village/purchases?for=firm';
+  const ask = (to: string): Promise<Response> => send('/enter', { to, then });
+
+  it('and each person on a shared telephone gets their own code, which leads back to the page', async () => {
+    expect(await (await ask('0911 00 00 01')).text()).toContain('a code is on its way');
+    await receivers.have(2);
+    expect(new Set(receivers.posts.map(({ type, to }) => `${type} ${to}`))).toEqual(
+      new Set(['sign_in.code +251911000001']),
+    );
+    for (const { parts } of receivers.posts) {
+      const page = await (await fetch(`${server.url}${new URL(parts['link']!).pathname}`)).text();
+      expect(page).toContain(parts['code']);
+      const entered = await send('/enter', { code: parts['code']!, then });
+      expect([entered.status, entered.headers.get('location')]).toEqual([303, then]);
+      const cookie = entered.headers.getSetCookie()[0]!.split(';')[0]!;
+      expect(await (await fetch(`${server.url}/village`, { headers: { cookie } })).text()).toContain(parts['person']);
+    }
+  });
+
+  it('but no code goes to an unconfirmed or unknown number', async () => {
+    const before = receivers.posts.length;
+    const answers = await Promise.all(['+251911000003', '+251911000009'].map(async (to) => (await ask(to)).text()));
+    expect(answers[0]).toBe(answers[1]!.replaceAll('000009', '000003'));
+    await ask('+251911000001');
+    await receivers.have(before + 2);
+    expect(receivers.posts.every(({ to }) => to === '+251911000001')).toBe(true);
+  });
+
+  it('also on the first page, which names no association', async () => {
+    const page = await (await fetch(`${server.url}/enter`)).text();
+    expect(page).toMatch(/name="then" value="\/".*Send me a code/);
+    const before = receivers.posts.length;
+    await send('/enter', { to: '+251911000001', then: '/' });
+    await receivers.have(before + 2);
+    expect(receivers.posts.slice(before).map(({ type }) => type)).toEqual(['sign_in.code', 'sign_in.code']);
+  });
+
+  it('by e-mail to somebody who types their e-mail address, since the telephone may be lost', async () => {
+    await isReachedBy(village, village.members[0]!.personId, { email: 'one@example.org' });
+    const before = receivers.posts.length;
+    await ask('one@example.org');
+    await receivers.have(before + 1);
+    expect(receivers.mails.map(({ to }) => to)).toEqual(['one@example.org']);
+  });
+
+  it('without asking, once two officers have agreed on a sheet; only the others need halves', async () => {
+    const { by, members } = await found(server, 'hamlet', 2, ['coordinator', 'treasurer']);
+    await isReachedBy({ ...village, by }, members[0]!.personId, { phone: '+251911000021' });
+    const personIds = members.map(({ personId }) => personId);
+    await by.treasurer.does(
+      'decide',
+      verdict(await by.coordinator.does('prepareSignInSheet', { personIds }, proposals)),
+    );
+    const sent = () => receivers.posts.filter(({ type, to }) => type === 'sign_in.code' && to === '+251911000021');
+    await eventually(async () => sent().length, Boolean);
+    const { signInSheets } = await by.coordinator.ask('{ signInSheets { codes { isSent } } }');
+    expect(signInSheets).toEqual([{ codes: [{ isSent: true }, { isSent: false }] }]);
+    expect((await send('/enter', { code: sent()[0]!.parts['code']!, then: '/hamlet' })).status).toBe(303);
+    expect(sent()).toHaveLength(1);
+    const progress = () => by.coordinator.ask('{ signInSheets { codes { isUsed hasSignedIn } } }');
+    const later = await eventually(progress, (answer) => answer.signInSheets[0].codes[0].hasSignedIn);
+    expect(later.signInSheets[0].codes).toEqual([
+      { isUsed: false, hasSignedIn: true },
+      { isUsed: false, hasSignedIn: false },
+    ]);
+
+    await moveClock(server, '2026-01-12T08:00:00Z');
+    // A new sheet makes the server forget the sent codes that have expired.
+    const { me } = await by.treasurer.ask('{ me { person { id } } }');
+    await by.coordinator.does('prepareSignInSheet', { personIds: [me.person.id] }, proposals);
+    const { expiredSignInCodes } = await by.coordinator.ask('{ expiredSignInCodes { persons { id } } }');
+    expect(expiredSignInCodes.persons).toEqual([{ id: personIds[1] }]);
+  });
+});

@@ -1,0 +1,85 @@
+import { join } from 'node:path';
+import { openDatabase } from '@jointly/sqlite';
+import { eventually, moveClock, proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest } from '../../support/harness/story';
+import { agreed } from '../../support/scenes/mill';
+import { demanded } from '../../support/scenes/tender';
+import { found } from '../../support/scenes/village';
+import { phoneOf } from './crowd';
+import { isReachedBy } from './receivers';
+import { startSmsProvider } from './sms-stand-in';
+
+test('A text message is repeated only if the provider surely did not take it, and binds only if it surely did', async () => {
+  const sms = await startSmsProvider();
+  const server = await SpawnedServer.here(undefined, { ...sms.settings, JOINTLY_PUBLIC_URL: 'http://127.0.0.1:4310' });
+  afterTest(() => server.discard().finally(sms.stop));
+  const village = await found(server, 'village', 4);
+  const { by, members, clusterId } = village;
+  const [reached, unanswered, invalid, unpaid] = [phoneOf(0), phoneOf(1), phoneOf(2), phoneOf(3)];
+  sms.fates.set(unanswered, 'no answer').set(invalid, 403).set(unpaid, 405);
+  const { agreementId } = await agreed(village);
+  const countOf = (phone: string): number => sms.texts.filter(({ to }) => to === phone).length;
+  const eventsOf = (type: string): unknown => {
+    const log = openDatabase(join(server.directory, 'log/log.db'), { readonly: true });
+    const count = log.prepare('SELECT count(*) FROM events WHERE body LIKE ?').pluck().get(`%"${type}"%`);
+    log.close();
+    return count;
+  };
+
+  // Nothing is sent at night, so each member gets one message in the morning.
+  await moveClock(server, '2026-01-05T19:00:00Z');
+  for (const [index, { personId }] of members.entries())
+    await isReachedBy(village, personId, { phone: phoneOf(index) });
+  const round = { agreementId, number: 1, clusterId, closesAt: '2026-01-20T14:00:00Z', pickUp: 'The store' };
+  const { roundId } = await by.coordinator.does('openOrderRound', round, 'roundId');
+  const lines = [{ article: 'F1', quantity: '4' }];
+  for (const { enterpriseId } of members)
+    await by.coordinator.does('recordPhoneOrder', { roundId, enterpriseId, lines });
+  await moveClock(server, '2026-01-06T05:30:00Z');
+  const outcomes = async () => [eventsOf('MessageSent'), eventsOf('MessageRefused'), countOf(unpaid)].join();
+  await eventually(outcomes, (counts) => counts === '2,1,1', 30_000);
+  expect(sms.texts.find(({ to }) => to === reached)?.message).toContain('Your order by phone');
+  expect(eventsOf('PhoneOrderTold')).toBe(1);
+
+  sms.fates.delete(unpaid);
+  await moveClock(server, '2026-01-06T05:50:00Z');
+  await eventually(
+    async () => eventsOf('PhoneOrderTold'),
+    (count) => count === 2,
+    30_000,
+  );
+  expect([reached, unanswered, invalid, unpaid].map(countOf)).toEqual([1, 1, 1, 2]);
+});
+
+test('A supplier whose text message may be lost is left for the officers to tell, and gets no second one', async () => {
+  const sms = await startSmsProvider();
+  const server = await SpawnedServer.here(undefined, { ...sms.settings, JOINTLY_PUBLIC_URL: 'http://127.0.0.1:4310' });
+  afterTest(() => server.discard().finally(sms.stop));
+  const village = await found(server, 'village', 3);
+  const { coordinator, approver } = village.by;
+  const [unanswered, reached] = [phoneOf(7), phoneOf(8)];
+  sms.fates.set(unanswered, 'no answer');
+  const supplierIds: string[] = [];
+  for (const phone of [unanswered, reached])
+    supplierIds.push((await coordinator.does('registerSupplier', { name: phone, phone }, 'supplierId')).supplierId);
+  const purchaseId = await demanded(village);
+  const invitation = { purchaseId, supplierIds, closesAt: '2026-01-14T15:00:00Z', delivery: 'Our store' };
+  await approver.does('decide', verdict(await coordinator.does('inviteSuppliers', invitation, proposals)));
+  const move = { purchaseId, closesAt: '2026-01-12T15:00:00Z' };
+  await approver.does('decide', verdict(await coordinator.does('moveBidDeadline', move, proposals)));
+  const textsAfter = (count: number) =>
+    eventually(
+      async () => sms.texts.map(({ to }) => to),
+      ({ length }) => length >= count,
+      30_000,
+    );
+  await textsAfter(2);
+
+  // On the day before the deadline, only the supplier who is known to be told is reminded.
+  await moveClock(server, '2026-01-11T16:00:00Z');
+  expect((await textsAfter(3)).sort()).toEqual([unanswered, reached, reached]);
+  const query = 'query ($id: ID!) { bulkPurchase(id: $id) { tender { invited { isUntold } } } }';
+  const { invited } = (await coordinator.ask(query, { id: purchaseId })).bulkPurchase.tender;
+  expect(invited).toEqual([{ isUntold: true }, { isUntold: false }]);
+});

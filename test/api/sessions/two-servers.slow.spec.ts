@@ -1,0 +1,101 @@
+import { randomBytes, randomUUID } from 'node:crypto';
+import { rmSync } from 'node:fs';
+import { startStandIn, type StandIn } from '../../storage/eventstoredb/stand-in/stand-in';
+import { codesFor, enterWith } from '../../support/harness/sign-in';
+import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-server';
+import { found, type Village } from '../../support/scenes/village';
+import { exchange, ownCode, post, refresh, whoHas } from './app';
+
+describe('With two servers on one log', () => {
+  const papers = freshDirectory();
+  const name = 'Delegate of Presser 0';
+  let standIn: StandIn;
+  let here: SpawnedServer;
+  let there: SpawnedServer;
+  let village: Village;
+
+  beforeAll(async () => {
+    standIn = await startStandIn();
+    const settings = {
+      JOINTLY_EVENT_STORE_URL: standIn.url,
+      JOINTLY_MASTER_KEY: randomBytes(32).toString('base64'),
+      JOINTLY_CLOCK: 'wall',
+      JOINTLY_PAPERS_DIR: papers,
+    };
+    here = await SpawnedServer.here(undefined, settings);
+    village = await found(here, 'village', 2, ['coordinator', 'treasurer']);
+    there = await SpawnedServer.here(undefined, settings);
+    await village.by.coordinator.on(there).ask('{ association { name } }');
+  });
+  afterAll(async () => {
+    for (const server of [here, there]) await server?.discard();
+    standIn.stop();
+    rmSync(papers, { recursive: true });
+  });
+
+  const newCode = (n = 0) => ownCode(village.members[n]!.by);
+
+  it('parallel refreshes all get the same successor, and write nothing to the log', async () => {
+    let tokens = await exchange(here, await newCode());
+    const before = standIn.log.records.length;
+    for (let round = 0; round < 3; round++) {
+      const answers = await Promise.all([here, there, here, there].map((server) => refresh(server, tokens)));
+      expect(answers.map(({ status }) => status)).toEqual([200, 200, 200, 200]);
+      expect(new Set([tokens, ...answers].map(({ refresh_token }) => refresh_token)).size).toBe(2);
+      for (const answer of answers) expect(await whoHas(there, answer)).toBe(name);
+      tokens = answers[round]!;
+    }
+    expect(standIn.log.records.slice(before).filter(({ stream }) => stream.includes('village'))).toEqual([]);
+  });
+
+  it('an old refresh token at one server ends the session at the other at once', async () => {
+    const first = await exchange(here, await newCode());
+    const third = await refresh(here, await refresh(here, first));
+    expect(await whoHas(here, third)).toBe(name);
+    expect(await refresh(there, first)).toMatchObject({ reason: 'REFRESH_TOKEN_REUSED' });
+    expect(await whoHas(here, third)).toBe('UNAUTHENTICATED');
+  });
+
+  it('a code works once, for the pages or for an app', async () => {
+    const [forPages, forApp] = [await newCode(), await newCode()];
+    expect((await enterWith(here, forPages)).status).toBe(303);
+    expect(await exchange(there, forPages)).toMatchObject({ error: 'invalid_grant', reason: 'CODE_USED' });
+    expect((await exchange(here, forApp)).status).toBe(200);
+    expect((await enterWith(there, forApp)).status).toBe(422);
+  });
+
+  it('an app repeats a sign-in whose answer was lost with its key, until it has refreshed', async () => {
+    const [code, key] = [await newCode(), { idempotency_key: randomUUID() }];
+    const lost = await exchange(here, code, key);
+    expect(await exchange(there, code, { idempotency_key: randomUUID() })).toMatchObject({ reason: 'CODE_USED' });
+    const tokens = await exchange(there, code, key);
+    expect([tokens.refresh_token, await whoHas(here, tokens)]).toEqual([lost.refresh_token, name]);
+    await refresh(here, tokens);
+    expect(await exchange(there, code, key)).toMatchObject({ reason: 'CODE_USED' });
+  });
+
+  it('a repeated sign-in brings no ended session back', async () => {
+    const { by, personId } = village.members[1]!;
+    const [revoked, signedOut, key] = [await newCode(1), await newCode(1), { idempotency_key: randomUUID() }];
+    await post(here, 'revoke', { token: (await exchange(here, revoked, key)).refresh_token });
+    expect(await exchange(there, revoked, key)).toMatchObject({ reason: 'CODE_USED' });
+    expect((await exchange(here, signedOut, key)).status).toBe(200);
+    await by.does('signOutEverywhere', { personId });
+    for (const code of [revoked, signedOut])
+      expect(await exchange(there, code, key)).toMatchObject({ reason: 'CODE_NOT_GOOD' });
+  });
+
+  it.each([
+    [9, 200],
+    [10, 400],
+  ])('after %i wrong tries on pages and in apps together, the right code gets %i', async (count, status) => {
+    const [known, other] = (await codesFor(village, [village.members[0]!.personId]))[0]!;
+    for (let tries = 0; tries < count; tries++)
+      await (tries % 2 ? enterWith(here, `${known}0000${tries}`) : exchange(there, `${known}0000${tries}`));
+    expect((await exchange(here, known + other)).status).toBe(status);
+  });
+
+  it('an app is told if no codes can be sent', async () => {
+    expect(await post(here, 'code', { to: '+251911000001' })).toMatchObject({ status: 400, reason: 'NO_MESSAGES' });
+  });
+});

@@ -1,0 +1,35 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { buildSchema } from 'graphql';
+import { allRefusals } from '@jointly/domain';
+import { referenceFolder, requireListed } from './listed';
+
+const schema = buildSchema(readFileSync(join(__dirname, '../../../schema.graphql'), 'utf8'));
+const text = readdirSync(referenceFolder)
+  .map((file) => readFileSync(join(referenceFolder, file), 'utf8'))
+  .join('');
+
+describe('The reference of the API', () => {
+  it('has each query, mutation and subscription once', () => {
+    const roots = [schema.getQueryType()!, schema.getMutationType()!, schema.getSubscriptionType()!];
+    const names = roots.flatMap((root) => Object.keys(root.getFields()));
+    expect(text.match(/(?<=^### ).*/gm)!.sort()).toEqual(names.sort());
+  });
+
+  it('lists each refusal under a mutation, except those that come only from bids, sign-in and audit looks', () => {
+    const codes = Object.values(allRefusals).flatMap(Object.keys);
+    expect(codes.filter((code) => !text.includes(`\`${code}\``)).sort()).toEqual([
+      'BID_IS_LATE',
+      'CODE_NOT_GOOD',
+      'CODE_USED',
+      // Every proposal can be rejected now. Released programs know this code, so it stays in the schema.
+      'NOT_TURNED_DOWN',
+      'OUTSIDE_PERMIT',
+    ]);
+  });
+
+  it('lets a test pass with a refusal that it lists for the mutation, and fails it with another', () => {
+    expect(() => requireListed('reportPayment', 'PAYMENT_REPORTED')).not.toThrow();
+    expect(() => requireListed('setBasket', 'PAYMENT_REPORTED')).toThrow('does not list');
+  });
+});

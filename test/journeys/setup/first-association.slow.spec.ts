@@ -1,0 +1,119 @@
+import { newPage, type Page } from '../../console/driver';
+import { moveClock } from '../../support/harness/client';
+import { expectSoundLog, jointly } from '../../support/harness/command-line';
+import { freePort } from '../../support/harness/free-port';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { Receivers } from '../../api/messages/receivers';
+
+const founding = {
+  name: 'Health',
+  timeZone: 'Africa/Addis_Ababa',
+  currency: 'ETB',
+  locale: 'en',
+  'coordinator.name': 'Almaz Tekle',
+  'coordinator.phone': '091 122 3344',
+  'treasurer.name': 'Chaltu Bedada',
+  'treasurer.email': 'Chaltu@example.org',
+};
+
+const textOf = (page: Page): Promise<string> => page.getByRole('main').innerText();
+
+async function submit(page: Page, fields: Record<string, string>): Promise<void> {
+  for (const [name, value] of Object.entries(fields)) {
+    const field = page.locator(`[name="${name}"]`);
+    await (['timeZone', 'currency', 'locale'].includes(name) ? field.selectOption(value) : field.fill(value));
+  }
+  await page.getByRole('button', { name: 'Create the association' }).click();
+}
+
+test('A volunteer creates the first association in a browser', async () => {
+  const receivers = await Receivers.start();
+  const port = String(await freePort());
+  const publicUrl = `http://localhost:${port}`;
+  const settings = { ...receivers.settings, JOINTLY_PORT: port, JOINTLY_PUBLIC_URL: publicUrl };
+  const server = await SpawnedServer.here(undefined, settings);
+  afterTest(() => server.discard().then(() => receivers.stop()));
+  const newLink = async () => (await jointly(server.directory, ['setup'])).out.trim();
+  const page = newPage();
+  let link = '';
+
+  await step('The first page names the command', async () => {
+    await page.goto(publicUrl);
+    expect(await textOf(page)).toContain('jointly setup');
+  });
+
+  await step('A link ends after a day, and when a newer one is printed', async () => {
+    const expired = await newLink();
+    await moveClock(server, '2026-01-06T08:00:00Z');
+    expect((await fetch(expired)).status).toBe(410);
+    const replaced = await newLink();
+    link = await newLink();
+    await page.goto(replaced);
+    expect(await textOf(page)).toContain('This link does not work');
+  });
+
+  await step('The link has the public address, survives a preview, and is sent as no referrer', async () => {
+    expect(link).toMatch(`${publicUrl}/enter/setup/`);
+    const preview = await fetch(link);
+    expect([preview.status, preview.headers.get('referrer-policy')]).toEqual([200, 'strict-origin']);
+  });
+
+  await step('A form from another address leads to the public one', async () => {
+    await page.goto(link.replace(publicUrl, server.url));
+    const headers = { origin: server.url, accept: 'text/html' };
+    const answer = await fetch(page.url(), { method: 'POST', headers, body: new URLSearchParams(founding) });
+    expect([answer.status, await answer.text()]).toEqual([403, expect.stringContaining(`href="${link}"`)]);
+  });
+
+  await step('A mistake keeps the link and what was typed', async () => {
+    await page.goto(link);
+    await submit(page, { ...founding, 'treasurer.name': 'almaz teklé' });
+    expect(await page.getByRole('alert').innerText()).toContain('Treasurer: Name another person');
+    await submit(page, { ...founding, 'coordinator.email': 'chaltu@example.org', 'treasurer.phone': '+251911223344' });
+    expect((await page.getByRole('alert').innerText()).match(/The coordinator has this contact too/g)).toHaveLength(2);
+    await submit(page, {
+      'coordinator.email': '',
+      'coordinator.phone': '12',
+      'treasurer.email': 'chaltu',
+      'treasurer.phone': '',
+    });
+    expect(await page.getByRole('alert').innerText()).toMatch(
+      /Coordinator: This is not a phone.*Treasurer: Enter one/s,
+    );
+    expect(await page.getByLabel('Currency').inputValue()).toBe('ETB');
+    expect(await page.getByLabel('Name of the association').inputValue()).toBe('Health');
+  });
+
+  await step('Two forms at once make one association, and only its browser sees the links again', async () => {
+    const other = newPage();
+    await other.goto(link);
+    await Promise.all([submit(page, founding), submit(other, { ...founding, name: 'Health ' })]);
+    await Promise.all([page.goto(link), other.goto(link)]);
+    const headings = await Promise.all([page, other].map((one) => one.locator('h1').innerText()));
+    expect([...headings].sort()).toEqual(['Health is ready', 'This server is set up already']);
+    expect((await jointly(server.directory, ['sign-in'])).out.trim().split('\n')).toHaveLength(3);
+    const winner = headings[0] === 'Health is ready' ? page : other;
+    link = (await winner.getByLabel('Send this link to Chaltu Bedada').inputValue()).trim();
+    await winner.getByRole('button', { name: 'I am Almaz Tekle' }).click();
+    expect(winner.url()).toBe(`${publicUrl}/health_1`);
+    expect(await textOf(winner)).not.toContain('runs the server');
+    await winner.goto(`${publicUrl}/health_1/people/me`);
+    expect(await winner.getByRole('textbox', { name: 'Phone' }).inputValue()).toBe('+251911223344');
+  });
+
+  await step('The treasurer signs in with her own link, and has her e-mail address', async () => {
+    const treasurer = newPage();
+    await treasurer.goto(link);
+    await treasurer.getByRole('button', { name: 'Sign in' }).click();
+    await treasurer.goto(`${publicUrl}/health_1/people/me`);
+    expect(await treasurer.getByRole('textbox', { name: 'E-mail' }).inputValue()).toBe('chaltu@example.org');
+  });
+
+  await step('The command and the first page offer no second setup', async () => {
+    const { code, err } = await jointly(server.directory, ['setup']);
+    expect([code, err]).toEqual([1, expect.stringContaining('has an association already')]);
+    expect(await (await fetch(publicUrl)).text()).toContain('Your code');
+    await expectSoundLog(server, 'health_1');
+  });
+});

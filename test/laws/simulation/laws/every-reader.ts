@@ -1,0 +1,84 @@
+// Law 8. The server, a rebuilt server, a query at its first and its twentieth use, and an auditor get the same figures.
+import { spawnSync } from 'node:child_process';
+import { readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { testAssociation } from '@jointly/domain/testing';
+import { formatMoney } from '@jointly/kernel';
+import { caughtUp } from '../../../support/harness/caught-up';
+import { Client } from '../../../support/harness/client';
+import { freshDirectory, SpawnedServer } from '../../../support/harness/spawned-server';
+import { reader, writeDataDirectory } from '../data-directory';
+import { rowOf, withFigures } from '../figures';
+import { foundedAt } from '../founding';
+import type { Play } from '../play';
+import { requireSame, requireThat, type Law } from './law';
+
+const amounts = (names: string): string => names.replace(/\w+/g, '$& { amount }');
+
+const queryUntil = (end: string): string => `{
+  results(periodStartsAt: "${foundedAt}", periodEndsAt: "${end}") {
+    total { ...Row } byMonth { ...Row } byKind { ...Row } byAction { ...Row }
+    byMember { ...Row enterprise { reliability { expected } results { saved { amount } } } }
+  }
+}
+fragment Row on ResultRow {
+  startsAt kind action { id } enterprise { id } actions participants { k n } kept { k n }
+  ${amounts('saved borneByAssociation costAlone costTogether subsidy incomeAlone incomeTogether softSaved reportedSales')}
+  account { ${amounts('billed earned invested dividends dues unpaid writtenOff')} }
+}`;
+
+export const everyReader: Law = {
+  title: 'Law 8, every reader gets the same',
+  isSlow: true,
+  async check(played) {
+    const play = played.play.fork();
+    const directory = freshDirectory();
+    const query = queryUntil(play.inDays(1));
+    try {
+      await writeDataDirectory(play, directory);
+      const first = await askServer(directory, query, 20);
+      // Figures are judged at the last event. In the fork, that is the reader’s login, which can be days later.
+      await compareWithPlay(first.results.total, played.play);
+      audit(directory);
+      jointly(directory, 'projections', 'rebuild');
+      requireSame('The rebuilt server', await askServer(directory, query, 1), first);
+    } finally {
+      rmSync(directory, { recursive: true, force: true });
+    }
+  },
+};
+
+/** A server compiles a query that it is often asked, and keeps what it has computed. */
+async function askServer(directory: string, query: string, uses: number) {
+  const server = await SpawnedServer.start(directory, { JOINTLY_LOG_LEVEL: 'error' });
+  try {
+    await caughtUp(server);
+    const client = await Client.of(server, reader, testAssociation);
+    const first = await client.ask(query);
+    for (let use = 2; use <= uses; use++) requireSame(`Use ${use} of the query`, await client.ask(query), first);
+    return first;
+  } finally {
+    await server.stop();
+  }
+}
+
+/** The other laws have checked the figures that the server shows. */
+async function compareWithPlay(shown: Record<'saved' | 'kept' | 'actions', unknown>, { world }: Play): Promise<void> {
+  const { saved, kept, actions } = rowOf(await withFigures(world, ({ results }) => results.lines()));
+  const played = { saved: { amount: formatMoney(saved) }, kept: { k: kept.k, n: kept.n }, actions };
+  requireSame('The server’s total', shown, { ...shown, ...played });
+}
+
+/** The export has the hashes of the server's figures. The verifier computes them again from the events. */
+function audit(directory: string): void {
+  const file = join(directory, 'export.ndjson');
+  jointly(directory, 'audit', 'export', testAssociation, '--to', file);
+  requireThat(readFileSync(file, 'utf8').includes('"id":"results/'), 'The export has no results to compare.');
+  jointly(directory, 'audit', 'verify', file);
+}
+
+function jointly(directory: string, ...args: string[]): void {
+  const options = { env: { JOINTLY_DATA_DIR: directory }, encoding: 'utf8' } as const;
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['dist/apps/cli/src/main.js', ...args], options);
+  requireThat(status === 0, `jointly ${args.slice(0, 2).join(' ')} fails:\n${stdout}${stderr}`);
+}

@@ -1,0 +1,127 @@
+import { Client, proposals, verdict } from '../../support/harness/client';
+import { agreed, opened } from '../../support/scenes/mill';
+import type { SpawnedServer } from '../../support/harness/spawned-server';
+import { statutes } from '../../support/scenes/statutes';
+import { appoint, birr, evidence, found, kg, opening } from '../../support/scenes/village';
+import { ofAsset, pressInService, slot } from '../../support/scenes/workshop';
+import type { Named } from './samples';
+
+const audit = { scope: { purpose: 'Grant 7' }, end: '2026-12-01T00:00:00Z' };
+
+/** An association with somebody in each role, who holds no other, and one of everything that can be asked about. */
+export async function castFor(server: SpawnedServer, roles: readonly string[]) {
+  const village = await found(server, 'village', 1);
+  const { coordinator, treasurer } = village.by;
+  const { by: delegate, enterpriseId, personId } = village.members[0]!;
+
+  const assetId = await pressInService(village, {}, '10');
+  const member = { enterpriseId, assetId };
+  const { bookingId } = await delegate.does('requestBooking', { ...member, ...slot(7, '09:00', '11:00') }, 'bookingId');
+  const series = { ...member, ...slot(8, '09:00', '11:00'), every: 'DAY', lastAt: slot(9, '08:00', '09:00').start };
+  const { seriesId } = await delegate.does('requestRecurringBooking', { ...series, onConflict: 'SKIP' }, 'seriesId');
+  const { purchaseId } = await coordinator.does('openBulkPurchase', opening(village), 'purchaseId');
+  const { networkId } = await coordinator.does('formNetwork', { name: 'Pressers of Adama' }, 'networkId');
+  const company = { clusterId: village.clusterId, title: 'REOP plc', registrationDueAt: '2027-01-01T00:00:00Z' };
+  const founding = { ...company, rulePackId: 'ethiopia_plc', rules: statutes() };
+  const { consortiumId } = await coordinator.does('proposeConsortium', founding, 'consortiumId');
+  const terms = { target: kg(1_000), grades: ['fermented'], priceAlone: 'Two named traders', advance: '0.5' };
+  const cocoa = { clusterId: village.clusterId, title: 'Cocoa', item: { name: 'Cocoa', unit: 'kg', unitDecimals: 0 } };
+  const { saleId } = await coordinator.does('openJointSale', { ...cocoa, terms }, 'saleId');
+  const criteria = { title: 'Pressed cold', requirements: 'Below 50 °C', years: 3, evidence };
+  const { markId } = await coordinator.does('setUpQualityMark', criteria, 'markId');
+  const fair = { clusterId: village.clusterId, title: 'Fair', purpose: 'To find buyers', salesRule: 'Ordered there' };
+  const { campaignId } = await coordinator.does('openCampaign', fair, 'campaignId');
+  const funded = { actionId: campaignId };
+  await coordinator.does('openFunding', { ...funded, target: birr(9), closesAt: '2027-01-01T00:00:00Z' });
+  const grant = { ...funded, grantor: 'Municipality', amount: birr(5), evidence };
+  const { grantId } = await coordinator.does('recordGrant', grant, 'grantId');
+  const { agreementId, priceListId } = await agreed(village);
+  const roundId = await opened(village, agreementId, 1);
+  const mandateId = await appoint(village, village.members[0]!, { enterpriseId, scopes: ['VOTE'] });
+  const claim = { enterpriseId, lineId: bookingId, reason: 'NOT_AT_FAULT', statement: 'The road was flooded.' };
+  const { disputeId } = await delegate.does('openDispute', claim, 'disputeId');
+  const party = { kind: 'MEMBER', id: enterpriseId };
+  const payment = { party, direction: 'IN', amount: birr(5), paidAt: '2026-01-05T08:00:00Z', reference: '7' };
+  await treasurer.does('enterPayments', { payments: [payment] });
+  const [entered] = (await treasurer.ask('{ accountItems(first: 1) { nodes { id } } }')).accountItems.nodes;
+  const readings = ofAsset('readings(first: 1) { nodes { id } }');
+  const [reading] = (await coordinator.ask(readings, { id: assetId })).sharedAsset.readings.nodes;
+  const named: Named = {
+    assetId,
+    bookingId,
+    seriesId,
+    networkId,
+    consortiumId,
+    mandateId,
+    enterpriseId,
+    personId,
+    lineId: bookingId,
+    disputeId,
+    dispute: disputeId,
+    markId,
+    qualityMark: markId,
+    campaignId,
+    campaign: campaignId,
+    cluster: village.clusterId,
+    grantId,
+    purchaseId,
+    saleId,
+    roundId,
+    agreementId,
+    priceListId,
+    partyId: enterpriseId,
+    memberId: enterpriseId,
+    fromEnterpriseId: enterpriseId,
+    // Of a part that there is not, its whole stands for it: so much is known of where it would belong.
+    costId: assetId,
+    figureId: village.clusterId,
+    maintenanceId: assetId,
+    damageId: assetId,
+    readingId: reading.id,
+    runId: assetId,
+    lotId: saleId,
+    placeId: roundId,
+    offerId: purchaseId,
+    deliveryId: purchaseId,
+    invoiceId: purchaseId,
+    writeOff: entered.id,
+    reverseItem: entered.id,
+    actionId: assetId,
+    voidCampaignCost: campaignId,
+    itemId: consortiumId,
+    guaranteeId: consortiumId,
+    decisionId: consortiumId,
+    meetingId: consortiumId,
+    // By the questions that are about one thing.
+    sharedAsset: assetId,
+    booking: bookingId,
+    bookingSeries: seriesId,
+    bulkPurchase: purchaseId,
+    network: networkId,
+    consortium: consortiumId,
+    jointSale: saleId,
+    orderRound: roundId,
+    supplyAgreement: agreementId,
+    priceList: priceListId,
+    voidRoundInvoice: roundId,
+    enterprise: enterpriseId,
+    person: personId,
+    node: assetId,
+    history: assetId,
+  };
+
+  const enter = async (subject: string): Promise<string> =>
+    (await coordinator.does('registerPerson', { person: { name: subject, login: { subject } } }, 'personId')).personId;
+  await coordinator.does('nameCustodians', { assetId, custodians: [await enter('custodian')] });
+  for (const role of roles) {
+    const grant = { personId: await enter(role), role, ...(role === 'AUDITOR' && audit) };
+    const given = await coordinator.does('grantRole', grant, proposals);
+    await treasurer.does('decide', verdict(given, 'FOR', undefined, { subject: role }));
+  }
+  // Nobody decides on their own phone, so it is that of somebody who asks nothing.
+  const owner = await enter('owner of a phone');
+  const phones = { reportLostPhone: owner, confirmLostPhone: owner, cancelLostPhone: owner };
+  const by: Record<string, Client> = { delegate };
+  for (const who of ['custodian', ...roles, 'operator']) by[who] = await Client.of(server, who, 'village');
+  return { village, named: { ...named, ...phones } as Named, by };
+}

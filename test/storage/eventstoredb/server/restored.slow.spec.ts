@@ -1,0 +1,166 @@
+import { execSync } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { isTransient, LogStopped, noStream, OutcomeUnknown } from '@jointly/event-store';
+import { deliveredAfter, exampleAppend, linseed, sesame } from '../../contract/example-events';
+import { jointly } from '../../../support/harness/command-line';
+import { SpawnedServer, startFails } from '../../../support/harness/spawned-server';
+import { found } from '../../../support/scenes/village';
+import { isComplete, Nodes, until, type Log } from '../nodes';
+import { startStandIn, type StandIn } from '../stand-in/stand-in';
+
+let standIn: StandIn;
+let nodes: Nodes;
+beforeEach(async () => {
+  standIn = await startStandIn();
+  nodes = new Nodes();
+});
+afterEach(async () => {
+  await nodes.discard();
+  standIn.stop();
+});
+
+describe('A server whose database is restored from a backup', () => {
+  async function withBackup() {
+    const log = await nodes.open(standIn, { quiet: 3_600_000 });
+    await log.append(exampleAppend(sesame, noStream, 2));
+    await isComplete(log);
+    return { log, backup: standIn.log.records.length };
+  }
+
+  /** The first append may meet the broken connection, and then its outcome is unknown. */
+  async function refusesToAppend(log: Log): Promise<void> {
+    await expect(log.append(exampleAppend(linseed))).rejects.toThrow(/has lost events|has stopped|is not known/);
+    await expect(log.append(exampleAppend(linseed))).rejects.toThrow(LogStopped);
+  }
+
+  it('records nothing more in any stream, and reports how many events only its local copy has', async () => {
+    const { log, backup } = await withBackup();
+    await log.append(exampleAppend(sesame, 1, 3));
+    await deliveredAfter(log);
+    await standIn.restore(backup);
+    await refusesToAppend(log);
+    await expect(log.head()).rejects.toThrow(LogStopped);
+    expect(standIn.log.records).toHaveLength(backup);
+    expect(log.status()).toMatchObject({
+      state: 'stopped',
+      error: expect.stringMatching(/may have been restored.* 3 events are only in .*kaffa from event 3/) as string,
+    });
+  });
+
+  it('records nothing if it has written lost events that its copy never got', async () => {
+    const { log, backup } = await withBackup();
+    standIn.faults.silence = true;
+    await log.append(exampleAppend(sesame, 1));
+    await standIn.restore(backup);
+    await refusesToAppend(log);
+    expect(standIn.log.records).toHaveLength(backup);
+  });
+
+  it('stops although a new server has written more events than were lost', async () => {
+    const { log, backup } = await withBackup();
+    await log.append(exampleAppend(sesame, 1));
+    await deliveredAfter(log);
+    const elsewhere = await startStandIn({ log: standIn.log });
+    standIn.stop();
+    standIn.log.restoreTo(backup);
+    await (await nodes.open(elsewhere)).append(exampleAppend(sesame, 1, 5, 'other'));
+    await standIn.start();
+    await until(() => log.status().state === 'stopped');
+    expect(log.status().error).toMatch(/ 1 event is only in /);
+    elsewhere.stop();
+  });
+
+  it('resumes by itself if the database has the lost events again', async () => {
+    const { log, backup } = await withBackup();
+    await log.append(exampleAppend(sesame, 1));
+    await deliveredAfter(log);
+    const lost = standIn.log.records.slice(backup);
+    await standIn.restore(backup);
+    await until(() => log.status().state === 'stopped');
+    standIn.log.append(sesame, 1, lost);
+    await until(() => log.status().state !== 'stopped');
+    expect((await log.append(exampleAppend(sesame, 2))).revision).toBe(3);
+    expect((await deliveredAfter(log)).events).toHaveLength(4);
+  });
+
+  it('throws OutcomeUnknown for an append that was under way, since its events may come back', async () => {
+    const { log, backup } = await withBackup();
+    await log.append(exampleAppend(sesame, 1));
+    standIn.faults.onAppend('stall after commit');
+    const outcome = log.append(exampleAppend(linseed)).catch((fault: unknown) => fault);
+    await until(() => standIn.log.streams.has(linseed));
+    await standIn.restore(backup);
+    expect(await outcome).toBeInstanceOf(OutcomeUnknown);
+  });
+
+  it('gives waiting readers a transient error, since the events may come back', async () => {
+    const { log, backup } = await withBackup();
+    standIn.faults.silence = true;
+    await log.append(exampleAppend(sesame, 1));
+    const outcome = deliveredAfter(log).catch((fault: unknown) => fault);
+    await log.head();
+    await standIn.restore(backup);
+    expect(isTransient(await outcome)).toBe(true);
+  });
+
+  it('goes on if the backup has all events', async () => {
+    const { log, backup } = await withBackup();
+    await standIn.restore(backup);
+    expect((await log.append(exampleAppend(sesame, 1))).revision).toBe(2);
+  });
+});
+
+/** The commands of the manual, as they stand there. */
+function stepsAfterARestore(): string[] {
+  const [, section] = readFileSync('docs/operations/eventstoredb.md', 'utf8').split('## After a restore');
+  const blocks = [...section!.split('\n## ')[0]!.matchAll(/```sh\n(.*?)```/gs)];
+  return blocks.flatMap(([, lines]) => lines!.trim().split(/\s*\n\s*/));
+}
+
+it('two servers refuse commands after a restore, and the operator saves the lost events as the manual says', async () => {
+  const settings = {
+    JOINTLY_EVENT_STORE_URL: standIn.url,
+    JOINTLY_MASTER_KEY: randomBytes(32).toString('base64'),
+    JOINTLY_PAPERS_DIR: nodes.newDirectory(),
+    JOINTLY_CLOCK: 'wall',
+  };
+  const servers = [await SpawnedServer.here(undefined, settings), await SpawnedServer.here(undefined, settings)];
+  const { directory } = servers[0]!;
+  const { coordinator } = (await found(servers[0]!, 'village', 0)).by;
+  const backup = standIn.log.records.length;
+  await coordinator.does('registerSupplier', { name: 'Union' }, 'supplierId');
+  for (const server of servers) await coordinator.on(server).ask('{ me { person { id } } }');
+  await standIn.restore(backup);
+
+  for (const server of servers) {
+    await expect(coordinator.on(server).does('registerSupplier', { name: 'Mill' }, 'supplierId')).rejects.toThrow(
+      'UNAVAILABLE',
+    );
+    const health = await fetch(`${server.url}/health/ready`);
+    const error = expect.stringMatching(/may have been restored from a backup\. 1 event is only in /) as string;
+    expect([health.status, await health.json()]).toMatchObject([503, { log: { state: 'stopped', error } }]);
+    await server.stop();
+  }
+  const message = await startFails({ ...settings, JOINTLY_DATA_DIR: directory });
+  const [, association, from] = /1 event is only in .*: (\S+) from event (\d+)\. .*“After a restore”/.exec(message)!;
+
+  const cwd = nodes.newDirectory();
+  symlinkSync(directory, join(cwd, 'data'));
+  for (const step of stepsAfterARestore()) {
+    const [, command] = /^npx jointly (.*)/.exec(step.replaceAll('<association>', association!)) ?? [];
+    if (!command) execSync(step, { cwd });
+    else {
+      const args = command.replace('--to ', `--to ${cwd}/`).split(' ');
+      expect(await jointly(directory, args, settings)).toMatchObject({ code: 0 });
+    }
+  }
+  const exported = join(cwd, `${association}-before-restore.jsonl`);
+  expect(readFileSync(exported, 'utf8')).toContain(`"sequence":"${from}","type":"SupplierRegistered"`);
+  expect(await jointly(directory, ['audit', 'verify', exported])).toMatchObject({ code: 0 });
+
+  const after = await SpawnedServer.here(directory, settings);
+  await expect(coordinator.on(after).ask('{ me { person { id } } }')).rejects.toThrow('TOKEN_BEFORE_RESTORE');
+  for (const server of [after, servers[1]!]) await server.discard();
+});

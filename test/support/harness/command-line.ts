@@ -1,0 +1,51 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { format } from 'node:util';
+import { report } from '@jointly/terminal';
+import { commandLine } from '../../../apps/cli/src/command-line';
+
+export interface Ran {
+  readonly code: number;
+  readonly out: string;
+  readonly err: string;
+}
+
+/**
+ * Runs a command on a data directory, in the process of its test: a process of its own would take most of its time to
+ * load the code. test/journeys/operator/installed.slow.spec.ts runs the shipped file.
+ */
+export async function jointly(directory: string, args: readonly string[], settings: object = {}): Promise<Ran> {
+  const environment = process.env;
+  process.env = { ...environment, JOINTLY_DATA_DIR: directory, ...settings };
+  const written = { out: '', err: '' };
+  const onto =
+    (stream: keyof typeof written, toText: (...parts: unknown[]) => string = String) =>
+    (...parts: unknown[]): true => {
+      written[stream] += toText(...parts);
+      return true;
+    };
+  const printed = (...parts: unknown[]): string => `${format(...parts)}\n`;
+  const spies = [
+    jest.spyOn(process.stdout, 'write').mockImplementation(onto('out')),
+    jest.spyOn(process.stderr, 'write').mockImplementation(onto('err')),
+    jest.spyOn(console, 'log').mockImplementation(onto('out', printed)),
+    jest.spyOn(console, 'error').mockImplementation(onto('err', printed)),
+  ];
+  try {
+    await commandLine().parseAsync(args, { from: 'user' }).catch(report);
+    return { code: Number(process.exitCode ?? 0), ...written };
+  } finally {
+    for (const spy of spies) spy.mockRestore();
+    process.exitCode = undefined;
+    process.env = environment;
+  }
+}
+
+/** Exports the log of an association, and expects `jointly audit verify` to find no fault in it. */
+export async function expectSoundLog({ directory }: { directory: string }, association: string): Promise<void> {
+  const file = join(directory, `${association}.ndjson`);
+  rmSync(file, { force: true });
+  await jointly(directory, ['audit', 'export', association, '--to', file]);
+  const { code, out, err } = await jointly(directory, ['audit', 'verify', file]);
+  expect(code === 0 ? 'sound' : out + err).toBe('sound');
+}
