@@ -25,7 +25,8 @@ const isSigned = verify(null, Buffer.from(`${tree}\n`), key, signature);
 const event = Buffer.from(extra, 'base64').toString();
 const seam = event.indexOf('},{"data":') + 1;
 let node = sha256([0], sha256(event.slice(1, seam)), sha256(event.slice(seam + 1, -1)));
-let [at, last] = [Number(index), Number(size) - 1];
+let at = Number(index);
+let last = Number(size) - 1;
 for (const sibling of path.map((hash) => Buffer.from(hash, 'base64'))) {
   while (last > 0 && at % 2 === 0 && at === last) [at, last] = [at / 2, last / 2];
   node = at % 2 === 1 ? sha256([1], sibling, node) : sha256([1], node, sibling);

@@ -37,15 +37,19 @@ async function finds(reader: Client, text: string, group?: string): Promise<stri
   return search.nodes.map(describeHit);
 }
 
-const [firstPayment, secondPayment] = ['PAYMENTS QK7-Harvest', 'PAYMENTS ZZ9-Harvest'];
-const [fair, round] = ['JOINT_ACTIONS Harvest fair', 'JOINT_ACTIONS MILL-1'];
+const firstPayment = 'PAYMENTS QK7-Harvest';
+const secondPayment = 'PAYMENTS ZZ9-Harvest';
+const fair = 'JOINT_ACTIONS Harvest fair';
+const round = 'JOINT_ACTIONS MILL-1';
 
 test('The search', async () => {
   const server = await SpawnedServer.here(undefined, { JOINTLY_WORK_PER_PERSON: '1000000' });
   afterTest(() => server.discard());
   const { village, roundId, campaignId } = await villageWithThingsToFind(server);
   const { coordinator, treasurer, cashier } = village.by;
-  const [owner, rival, idle] = [village.members[0]!, village.members[1]!, village.members[2]!];
+  const owner = village.members[0]!;
+  const rival = village.members[1]!;
+  const idle = village.members[2]!;
   const end = '2027-12-01T00:00:00Z';
   const auditor = (name: string, scope: object) =>
     giveRole(server, village, name, { role: 'AUDITOR', end, scope: { purpose: 'Grant', ...scope } });

@@ -1,4 +1,5 @@
-export const [linesInBasket, articleCount] = [30, 200];
+export const linesInBasket = 30;
+export const articleCount = 200;
 
 /** The lines of a member's basket. The articles have the codes A0, A1 and so on. */
 export const linesOf = (member: number) =>

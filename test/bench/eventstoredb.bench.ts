@@ -22,7 +22,8 @@ export const bench: Bench = {
     const url = await standIn.told();
     const counts = JSON.stringify({ enterprises, invited: 2 * (warmUp + rounds), listed: 0 });
     const servers = [await start<Jointly>('jointly.js', counts, url), await start<Jointly>('jointly.js', counts)];
-    const [shared, embedded] = [await servers[0]!.told(), await servers[1]!.told()];
+    const shared = await servers[0]!.told();
+    const embedded = await servers[1]!.told();
     const client = EventStoreDBClient.connectionString(url);
     const figures: Figure[] = [
       {

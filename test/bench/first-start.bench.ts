@@ -52,7 +52,8 @@ async function startStandIn(): Promise<string> {
 
 /** Moves the log to EventStoreDB's stand-in. A first server reads it and shares its data, and a second one takes it. */
 async function shared(events: number): Promise<Cost[]> {
-  const [directory, papers] = [await directoryWithLog(events, years), newDirectory()];
+  const directory = await directoryWithLog(events, years);
+  const papers = newDirectory();
   const settings = { JOINTLY_EVENT_STORE_URL: await startStandIn(), JOINTLY_PAPERS_DIR: papers };
   const first = { ...settings, JOINTLY_DATA_DIR: directory };
   const migrate = [join(__dirname, '../../apps/cli/src/main.js'), 'store', 'migrate', '--from', 'sqlite:'];

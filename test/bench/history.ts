@@ -127,7 +127,10 @@ function* pooled(purchaseId: string, members: readonly EnterpriseId[], at: Insta
 }
 
 function* awarded(purchaseId: string, members: readonly EnterpriseId[], at: Instant): Generator<BulkPurchaseEvent> {
-  const [baselineId, basis, offerId, supplierId] = ['baseline', 'STANDALONE' as const, 'offer', 'supplier'];
+  const baselineId = 'baseline';
+  const basis = 'STANDALONE' as const;
+  const offerId = 'offer';
+  const supplierId = 'supplier';
   const schedule = [{ from: '0', unitPrice: price('50') }];
   yield {
     type: 'BaselineDeclared',
@@ -225,7 +228,8 @@ function* paid(purchaseId: string, enterpriseId: EnterpriseId, at: Instant): Gen
     string,
     string,
   ];
-  const [dueAt, paidAt] = [later(at, days(45)), at];
+  const dueAt = later(at, days(45));
+  const paidAt = at;
   const lines = (against: string, amount: number) => [
     { account: `party:${enterpriseId}`, minor: amount },
     { account: against, minor: -amount },

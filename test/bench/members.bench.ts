@@ -66,7 +66,8 @@ async function approveAll(page: HttpPage, home: string, members: number): Promis
 
 /** The longest time that somebody else waits for an answer meanwhile, in milliseconds. */
 async function longestWait(other: Client, work: Promise<unknown>): Promise<number> {
-  let [longest, isOver] = [0, false];
+  let longest = 0;
+  let isOver = false;
   const over = work.finally(() => (isOver = true));
   while (!isOver) {
     const start = performance.now();

@@ -96,7 +96,8 @@ class Desk {
   }
 
   private async note(costs: Map<number, Cost[]>, size: number, step: () => Promise<unknown>): Promise<void> {
-    let [longestWait, isDone] = [0, false];
+    let longestWait = 0;
+    let isDone = false;
     const asking = async (): Promise<void> => {
       for (; !isDone; await pause(50)) {
         const start = performance.now();
@@ -116,10 +117,8 @@ class Desk {
 function scaling(step: string, memberCount: number, costs: ReadonlyMap<number, readonly Cost[]>): Figure {
   const rates = (size: number): number[] => costs.get(size)!.map(({ seconds }) => size / seconds);
   const large = costs.get(memberCount)!;
-  const [seconds, wait] = [
-    median(large.map((cost) => cost.seconds)),
-    Math.max(...large.map((cost) => cost.longestWait)),
-  ];
+  const seconds = median(large.map((cost) => cost.seconds));
+  const wait = Math.max(...large.map((cost) => cost.longestWait));
   return {
     name: `${step} a round of ${memberCount} baskets, beside one of ${memberCount / 10}`,
     ...{ ours: rates(memberCount), bare: rates(memberCount / 10), unit: 'baskets', goal: 0.83 },

@@ -28,15 +28,14 @@ export function* withSupplierPaid(history: Iterable<HistoryEntry>): Generator<Hi
 
 function* paid({ purchaseId, supplierId, invoiceId, total }: Invoice, at: Instant): Generator<AccountEvent> {
   const { minor } = total;
-  const [party, action] = [
-    { kind: 'SUPPLIER' as const, id: supplierId },
-    { kind: 'bulkPurchase', id: purchaseId },
-  ];
+  const party = { kind: 'SUPPLIER' as const, id: supplierId };
+  const action = { kind: 'bulkPurchase', id: purchaseId };
   const lines = (against: string, amount: number) => [
     { account: `party:${supplierId}`, minor: amount },
     { account: against, minor: -amount },
   ];
-  const [bill, itemId] = [{ itemId: invoiceId, action, dueAt: at }, `payment_${purchaseId}`];
+  const bill = { itemId: invoiceId, action, dueAt: at };
+  const itemId = `payment_${purchaseId}`;
   const owed = { party, ...bill, kind: 'OBLIGATION' as const, amount: { ...total, minor: -minor }, matches: [] };
   const cost = lines(`action:bulkPurchase:${purchaseId}`, -minor);
   yield { type: 'ItemPosted', data: { ...owed, standing: [{ ...bill, open: minor }], lines: cost } };

@@ -8,7 +8,8 @@ import { interleaved, perBusySecond, type Bench, type Figure } from './figures';
 import { association, settledPurchases } from './history';
 import { write } from './write';
 
-const [members, rounds] = [50, 5];
+const members = 50;
+const rounds = 5;
 
 /** As `jointly audit verify` does on a data directory. @throws Error where something is found to be wrong */
 const verify = (rows: LogRows, checks: () => readonly Check[]) =>

@@ -35,7 +35,8 @@ export async function differencesOfPages(release: Release, server: SpawnedServer
 
 async function open(address: URL, cookie: string): Promise<Answer> {
   const response = await fetch(address, { headers: { accept: 'text/html', 'accept-language': 'en', cookie } });
-  const [{ status }, text] = [response, await response.text()];
+  const { status } = response;
+  const text = await response.text();
   const type = response.headers.get('content-type')?.split(';')[0];
   if (new URL(response.url).pathname.startsWith('/enter')) return { status: 'signed out' };
   if (status === 403 || status === 404) return { status: 'refused' };

@@ -49,7 +49,8 @@ test.each(releases)('The data of commit %s', async (release) => {
   await step('has the same tables as a new log, unless the format version has changed', async () => {
     const directory = freshDirectory();
     await (await openSqliteEventStore({ directory, clock: 'controlled' })).close();
-    const [released, fresh] = [layoutOf(join(server.directory, 'log')), layoutOf(directory)];
+    const released = layoutOf(join(server.directory, 'log'));
+    const fresh = layoutOf(directory);
     rmSync(directory, { recursive: true });
     expect(fresh.format === released.format ? fresh : released).toEqual(released);
   });

@@ -62,7 +62,8 @@ describe('After a person is erased', () => {
 
 it('the log alone does not reveal an idempotency key to a dictionary search', async () => {
   // Whatever follows from what stands in the log and a word is the same in every installation.
-  const [one, other] = [installation(), installation(Buffer.alloc(32, 2))];
+  const one = installation();
+  const other = installation(Buffer.alloc(32, 2));
   const ids = await Promise.all([one, other].map(async ({ register }) => (await register('berhanu', almaz)).commandId));
   expect(ids[0]).not.toBe(ids[1]);
   expect((await one.register('berhanu', almaz)).commandId).toBe(ids[0]);

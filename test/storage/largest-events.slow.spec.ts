@@ -23,7 +23,9 @@ interface Schema {
 
 const { $defs } = JSON.parse(readFileSync('docs/event-schemas.json', 'utf8')) as { $defs: Record<string, Schema> };
 
-const [articles, baskets, members] = [10_000, 2_000, 10_000];
+const articles = 10_000;
+const baskets = 2_000;
+const members = 10_000;
 
 /** The lists whose schema has no limit, with the most that the rules allow. A new list of this kind has to be added here. */
 const longest: Readonly<Record<string, number>> = {

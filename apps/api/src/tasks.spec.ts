@@ -48,9 +48,11 @@ async function viewing({ world }: Story, person: PersonId, files: object) {
 
 it('A booking from the waitlist that needs approval waits for a custodian, and not for the member', async () => {
   const story = new AssetStory({ rules: { approval: 'REQUIRED' } });
-  const [from, until] = [monday('12:00'), monday('13:00')];
+  const from = monday('12:00');
+  const until = monday('13:00');
   const declined = story.book(1, from, until);
-  const [other, bookingId] = [memberId(2), story.book(2, from, until, { orWait: true })];
+  const other = memberId(2);
+  const bookingId = story.book(2, from, until, { orWait: true });
   const { events } = story.does(DeclineBooking, { ...story.naming(declined), reason: 'Not then.' }, custodian);
   const held = { id: bookingId, assetId: story.id, expiresAt: events.at(-1)!.data['expiresAt'] };
   const listed = (...entries: object[]) => Promise.resolve({ entries });

@@ -40,8 +40,10 @@
     // The server asks for the same form again. It stays as it is, with its files and its key.
     if (page.getElementById('again'))
       return explain([...page.querySelectorAll('[role=alert]')].map(({ textContent }) => textContent));
-    const [before, after] = [document.querySelector('main'), page.querySelector('main')];
-    const [shell, nextShell] = [document.querySelector('.shell'), page.querySelector('.shell')];
+    const before = document.querySelector('main');
+    const after = page.querySelector('main');
+    const shell = document.querySelector('.shell');
+    const nextShell = page.querySelector('.shell');
     // If only one of the pages has a shell, as after signing out, the browser loads the whole page.
     if (!before || !after || !shell !== !nextShell) return location.assign(response.url);
     // After an update of the server, the page needs the new style sheet.

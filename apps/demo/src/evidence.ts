@@ -32,7 +32,8 @@ function pdfOf(title: string, lines: readonly string[]): Buffer {
     `<< /Length ${text.length} >>\nstream\n${text}\nendstream`,
     '<< /Type /Font /Subtype /Type1 /BaseFont /Helvetica /Encoding /WinAnsiEncoding >>',
   ];
-  let [file, places] = ['%PDF-1.4\n', '0000000000 65535 f \n'];
+  let file = '%PDF-1.4\n';
+  let places = '0000000000 65535 f \n';
   for (const [index, object] of objects.entries()) {
     places += `${String(file.length).padStart(10, '0')} 00000 n \n`;
     file += `${index + 1} 0 obj\n${object}\nendobj\n`;

@@ -7,7 +7,9 @@
   }
 
   const byId = <Element extends HTMLElement = HTMLInputElement>(id: string) => document.getElementById(id) as Element;
-  const [form, result, bar] = [byId<HTMLFormElement>('form'), byId('result'), byId<HTMLProgressElement>('progress')];
+  const form = byId<HTMLFormElement>('form');
+  const result = byId('result');
+  const bar = byId<HTMLProgressElement>('progress');
 
   const all = JSON.parse(byId('texts').textContent) as Record<string, Record<string, string>>;
   const language = navigator.languages.flatMap((tag) => [tag, tag.split('-')[0]!]).find((tag) => tag in all) ?? 'en';

@@ -54,7 +54,8 @@ async function textsOf({ kept, typed }: Chosen) {
 }
 
 async function compare(files: readonly File[], named: ReadonlySet<string>): Promise<Result['papers']> {
-  const [found, unknown] = [new Set<string>(), [] as string[]];
+  const found = new Set<string>();
+  const unknown = [] as string[];
   for (const file of files) {
     const hash = await sha256Of(file);
     if (named.has(hash)) found.add(hash);

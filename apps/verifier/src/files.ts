@@ -22,7 +22,8 @@ export const beginningOf = async (file: Blob, bytes: number): Promise<string> =>
 /** The lines of a file that are not empty, without spaces around them. `onProgress` gets the share that was read. */
 export async function* linesOf(file: Blob, onProgress: (share: number) => void): AsyncGenerator<string> {
   const decoder = new TextDecoder(await encodingOf(file));
-  let [rest, read] = ['', 0];
+  let rest = '';
+  let read = 0;
   for await (const chunk of chunksOf(file)) {
     const lines = decoder.decode(chunk, { stream: true }).split(/[\r\n]/);
     lines[0] = rest + lines[0];

@@ -46,7 +46,9 @@ const data =
   (event) => ({ data: { ...event.data, ...change(event.data as never) } });
 const invoiceWith = (fields: object): Change =>
   data(({ memberInvoice }: { memberInvoice: object }) => ({ memberInvoice: { ...memberInvoice, ...fields } }));
-const [use, company, sales] = [used(), guaranteed(), sold()];
+const use = used();
+const company = guaranteed();
+const sales = sold();
 
 /** By the sentence that it breaks: in which story, the last event of which type is told otherwise, and how. */
 const tampered: Readonly<Record<string, readonly [story: readonly Entry[], type: string, change: Change]>> = {

@@ -64,8 +64,10 @@ describe('an export of a whole purchase', () => {
   });
 
   it('is valid with decrypted names beside its events, and invalid if a name was replaced', async () => {
-    const [at, other] = [placeOf('EnterpriseRegistered'), entries.findLastIndex(({ event }) => event?.data['name'])];
-    const [named, elsewhere] = [nameLine(entries[at]!), nameLine(entries[other]!)];
+    const at = placeOf('EnterpriseRegistered');
+    const other = entries.findLastIndex(({ event }) => event?.data['name']);
+    const named = nameLine(entries[at]!);
+    const elsewhere = nameLine(entries[other]!);
     const keyIn = (line: string): string => /"\/name":"(.*?)"/.exec(line)![1]!;
     expect((await verified(lines.toSpliced(at + 1, 0, named), kept)).faults).toEqual([]);
     const swapped = lines.toSpliced(at + 1, 0, named.replace(keyIn(named), keyIn(elsewhere)));
@@ -75,7 +77,8 @@ describe('an export of a whole purchase', () => {
   });
 
   it('has the server’s shown figures checked only if their formula version is the current one', async () => {
-    const [sequence, figure] = [entries.length, 'savings'];
+    const sequence = entries.length;
+    const figure = 'savings';
     const shown = { is: 'shown', association: testAssociation, sequence, figure, digest: 'another' } as const;
     const by = (formula: number) => verified([...lines, exportLine(log, { ...shown, formula })], kept);
     expect(await by(formulaOf(figure)!)).toMatchObject({

@@ -34,9 +34,12 @@ function drawMeanings(dice: Dice): string[] {
 }
 
 function draw(dice: Dice): KnownList {
-  const [used, headings] = [drawMeanings(dice), dice.pick(headingsByLanguage)];
-  const [[moneyIn, moneyOut], feeSign] = [dice.pick(sides) as [string, string], dice.pick([-1, 1])];
-  let [balance, dayOfYear] = [dice.whole(-100_000, 900_000), dice.whole(1, 300)];
+  const used = drawMeanings(dice);
+  const headings = dice.pick(headingsByLanguage);
+  const [moneyIn, moneyOut] = dice.pick(sides) as [string, string];
+  const feeSign = dice.pick([-1, 1]);
+  let balance = dice.whole(-100_000, 900_000);
+  let dayOfYear = dice.whole(1, 300);
   const lines = Array.from({ length: dice.whole(3, 8) }, (_, index) => {
     const day = new Date(Date.UTC(2026, 0, (dayOfYear += dice.whole(0, 5)))).toISOString().slice(0, 10);
     // Every list has money in and money out.

@@ -29,7 +29,8 @@ describe('A column of fees', () => {
     `2026-03-02,Mill,80.00,0.00,${balances[0]}`,
     `2026-03-03,Farm,40.00,2.00,${balances[1]}`,
   ];
-  const [gross, net] = [withBalances('80.00', '118.00'), withBalances('80.00', '120.00')];
+  const gross = withBalances('80.00', '118.00');
+  const net = withBalances('80.00', '120.00');
   const ownRow = [...net, '2026-03-03,Service,-2.00,0.00,118.00'];
 
   it.each([[gross], [net], [ownRow], [withBalances('', '')]])(

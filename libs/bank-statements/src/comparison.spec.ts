@@ -60,7 +60,8 @@ describe('Comparing a bank statement with the cash book', () => {
     const { recorded } = compare(rows, lines, period, difference);
     return rows.map((row) => lines.findIndex((line) => line.reference === recorded.get(row)?.reference));
   };
-  const [abay, guna] = [{ partyIds: ['abay'] }, { partyIds: ['guna'] }];
+  const abay = { partyIds: ['abay'] };
+  const guna = { partyIds: ['guna'] };
 
   it('pairs equal amounts within a week, prefers a matching reference, and lists the rest', () => {
     const rows = [on(15, 500, 'PRESS'), on(15, 500, 'MILL'), on(20, -70, 'RENT'), on(29, 9)];
@@ -73,7 +74,8 @@ describe('Comparing a bank statement with the cash book', () => {
   });
 
   it('pairs a row with an entry from before the list, unless the balances agree without that', () => {
-    const [rows, lines] = [[on(15, -500)], [on(12, -500)]];
+    const rows = [on(15, -500)];
+    const lines = [on(12, -500)];
     expect(compare(rows, lines, period, 0)).toMatchObject({ onlyInList: [], earlier: 0 });
     expect(compare(rows, lines, period, undefined)).toMatchObject({ onlyInList: [] });
     expect(compare(rows, lines, period, -500)).toMatchObject({ onlyInList: rows, earlier: 0 });
@@ -110,7 +112,8 @@ describe('Comparing a bank statement with the cash book', () => {
   });
 
   it('leaves out the rows up to the day of the opening balance', () => {
-    const [rows, opening] = [[on(15, 50), on(20, 9), on(21, 50)], on(20, 1000, 'opening', { isOpening: true })];
+    const rows = [on(15, 50), on(20, 9), on(21, 50)];
+    const opening = on(20, 1000, 'opening', { isOpening: true });
     expect(places(rows, [opening])).toEqual([0, 0, -1]);
     expect(compare(rows, [opening], period, 50)).toMatchObject({ onlyInList: [rows[2]], onlyInBook: [], earlier: 0 });
   });

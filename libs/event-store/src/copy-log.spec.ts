@@ -75,7 +75,8 @@ const interruptions = fc.array(fc.tuple(fc.nat({ max: 12 }), fc.boolean()), { ma
 test('copyLog can be interrupted anywhere and resumed, and keeps the order of events', async () => {
   await fc.assert(
     fc.asyncProperty(histories, interruptions, async (history, stops) => {
-      const [from, target] = [await logOf(history), openMemoryEventStore()];
+      const from = await logOf(history);
+      const target = openMemoryEventStore();
       for (const [appends, lostAnswer] of stops)
         await copyLog({ from, target, to: failing(target, appends, lostAnswer) }).catch((error: Error) =>
           expect(error.message).toBe('pulled'),
@@ -92,8 +93,10 @@ const nothing: fc.Arbitrary<[StreamId, number][]> = fc.constant([]);
 test('copyLog accepts only a target whose events are a prefix of the source’s', async () => {
   await fc.assert(
     fc.asyncProperty(histories, fc.nat({ max: 60 }), fc.oneof(nothing, histories), async (history, shared, more) => {
-      const [from, target] = [await logOf(history), await logOf([...history.slice(0, shared), ...more])];
-      const [originals, held] = [await eventsOf(from), await eventsOf(target)];
+      const from = await logOf(history);
+      const target = await logOf([...history.slice(0, shared), ...more]);
+      const originals = await eventsOf(from);
+      const held = await eventsOf(target);
       const isBeginning = held.every(({ eventId }, index) => originals[index]?.eventId === eventId);
       const copied = copyLog({ from, target, to: target });
       if (isBeginning) expect(await copied).toBe(originals.length);
@@ -104,11 +107,13 @@ test('copyLog accepts only a target whose events are a prefix of the source’s'
 });
 
 const [seed, oil] = streams as [StreamId, StreamId];
-const [elsewhere, farOff] = [streams[2]!, streams[4]!];
+const elsewhere = streams[2]!;
+const farOff = streams[4]!;
 
 describe('copyLog refuses a target that differs from the source', () => {
   const whyNot = async (history: History, other: History): Promise<string> => {
-    const [from, target] = [await logOf(history), await logOf(other)];
+    const from = await logOf(history);
+    const target = await logOf(other);
     const error = await copyLog({ from, target, to: target }).catch((fault: Error) => fault);
     expect(error).toBeInstanceOf(LogsDiffer);
     return (error as LogsDiffer).message;
@@ -149,13 +154,15 @@ describe('copyLog refuses a target that differs from the source', () => {
   });
 
   test('by the content of an event', async () => {
-    const [from, target] = [await logOf([[seed, 1]]), openMemoryEventStore()];
+    const from = await logOf([[seed, 1]]);
+    const target = openMemoryEventStore();
     await target.append({ stream: seed, expected: noStream, events: [exampleEvent(seed, 0, 'another amount')] });
     await expect(copyLog({ from, target, to: target })).rejects.toThrow(LogsDiffer);
   });
 
   test('because somebody writes to the target, or to the source, meanwhile', async () => {
-    const [from, target] = [await logOf([[seed, 2]]), openMemoryEventStore()];
+    const from = await logOf([[seed, 2]]);
+    const target = openMemoryEventStore();
     const rival = { stream: seed, expected: noStream, events: [{ ...exampleEvent(seed, 0), eventId: 'x' as EventId }] };
     const contested = { append: async (append: Append) => (await target.append(rival), target.append(append)) };
     await expect(copyLog({ from, target, to: contested })).rejects.toThrow(/somebody else writes to/);
@@ -172,7 +179,8 @@ describe('copyLog refuses a target that differs from the source', () => {
 });
 
 test('copyLog fills each append up to the target’s size limit', async () => {
-  const [from, target] = [openMemoryEventStore(), openMemoryEventStore()];
+  const from = openMemoryEventStore();
+  const target = openMemoryEventStore();
   for (let revision = 0; revision < 12; revision++)
     await from.append({
       stream: seed,

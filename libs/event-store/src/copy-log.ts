@@ -61,7 +61,8 @@ interface Beginning {
 /** How much of `from` the target holds. @throws LogsDiffer when it holds anything else */
 async function sharedBeginning(from: EventFeed, target: EventFeed): Promise<Beginning> {
   const originals = eventsOf(from);
-  let [count, position] = [0, 0n];
+  let count = 0;
+  let position = 0n;
   let original = await originals.next();
   for await (const copy of eventsOf(target)) {
     if (original.done || !isCopy(copy, original.value)) throw await differenceError(from, target, copy, original.value);

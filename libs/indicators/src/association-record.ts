@@ -91,7 +91,8 @@ export function yearRecord(
   stakes: readonly Stake[],
   [before, year]: readonly [Period, Period],
 ): Pick<AssociationRecord, 'returning' | 'growingStakes'> {
-  const [earlier, later] = [sumStakesByMember(stakes, before), sumStakesByMember(stakes, year)];
+  const earlier = sumStakesByMember(stakes, before);
+  const later = sumStakesByMember(stakes, year);
   const returning = [...fulfilled].filter((member) => later.has(member));
   const hasGrown = (member: string): boolean => later.get(member)! > (earlier.get(member) ?? 0);
   return {

@@ -9,7 +9,8 @@ test('getOrAdd makes a value only for a key that has none', () => {
 
 test('oncePerState computes once for each state', () => {
   const compute = jest.fn(({ count }: { count: number }) => count * 2);
-  const [doubled, state] = [oncePerState(compute), { count: 2 }];
+  const doubled = oncePerState(compute);
+  const state = { count: 2 };
   expect([doubled(state), doubled(state), doubled({ count: 3 })]).toEqual([4, 4, 6]);
   expect(compute).toHaveBeenCalledTimes(2);
 });

@@ -1,7 +1,8 @@
 import { sumBy } from 'es-toolkit';
 
 /** The bytes that an object takes, and each of its fields. */
-const [perObject, perField] = [24, 8];
+const perObject = 24;
+const perField = 8;
 
 /** About how many bytes a value takes in memory. What is in two places counts twice. */
 function weightOf(value: unknown): number {

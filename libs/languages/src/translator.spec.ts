@@ -2,7 +2,8 @@ import { directionOf } from './direction';
 import { findLanguage } from './files';
 import { translatorFor } from './translator';
 
-const [en, fr] = [translatorFor('en'), translatorFor('fr-SN')];
+const en = translatorFor('en');
+const fr = translatorFor('fr-SN');
 
 it('findLanguage maps a language tag to a supported language, and anything else to none', () => {
   expect(['fr-SN', 'ES', 'en'].map(findLanguage)).toEqual(['fr', 'es', 'en']);

@@ -48,10 +48,8 @@ function descend(size: number, goesLeft: (middle: number) => boolean, isThere: (
   let reached: Span = { from: 0, to: size };
   while (reached.to - reached.from > 1 && !isThere(reached)) {
     const middle = reached.from + splitPoint(reached.to - reached.from);
-    const [left, right] = [
-      { ...reached, to: middle },
-      { ...reached, from: middle },
-    ];
+    const left = { ...reached, to: middle };
+    const right = { ...reached, from: middle };
     const [entered, other] = goesLeft(middle) ? [left, right] : [right, left];
     skipped.unshift(other);
     reached = entered;

@@ -41,7 +41,8 @@ export function segmentsOf(text: string): number {
   const sizes = Array.from(text, (one) => (singleLimit === 160 && extended.has(one) ? 2 : one.length));
   if (sum(sizes) <= singleLimit) return 1;
   // A character that takes the room of two is never split between segments.
-  let [segments, used] = [1, 0];
+  let segments = 1;
+  let used = 0;
   for (const size of sizes)
     [segments, used] = used + size > limitPerPart ? [segments + 1, size] : [segments, used + size];
   return segments;

@@ -90,7 +90,8 @@ export class Bucket implements SharedFiles {
 
   /** Tries until no other server has changed the file between reading and writing, or until the time is up. */
   private async replace(name: string, found: Answer, change: Change): Promise<void> {
-    const [id, end] = [randomIds(1), performance.now() + this.client.patience];
+    const id = randomIds(1);
+    const end = performance.now() + this.client.patience;
     let bytes = change(found.ok ? found.bytes : undefined);
     for (let tries = 1; !(await this.put(name, found, bytes, id)); tries++) {
       await pauseAfter(tries);

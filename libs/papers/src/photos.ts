@@ -33,7 +33,9 @@ function photoIn(bytes: Buffer, place: number): Photo {
   const segments = paperTypeOf(bytes) === 'image/jpeg' ? segmentsOf(bytes) : [];
   // C0 to C2 begin a picture in the three codings that PDF can show. E1 has the Exif data.
   const frame = segments.find(({ marker, data }) => marker >= 0xc0 && marker <= 0xc2 && data.length >= 6)?.data;
-  const [height, width, colours] = [frame?.readUInt16BE(1), frame?.readUInt16BE(3), frame && colourSpaces[frame[5]!]];
+  const height = frame?.readUInt16BE(1);
+  const width = frame?.readUInt16BE(3);
+  const colours = frame && colourSpaces[frame[5]!];
   if (!height || !width || !colours)
     throw new UnsupportedPaper(`File ${place + 1} is not a JPEG photo. Attach several JPEG photos, or one file alone.`);
   const exif = segments.find(({ marker, data }) => marker === 0xe1 && data.toString('latin1', 0, 4) === 'Exif');

@@ -17,7 +17,8 @@ function hasIndex(directory: string, projection: AnyProjection): boolean {
 
 /** Folds ten events at a time until the last projection is at `end`. Returns whether it had its index after each batch. */
 async function indexedAt(feed: FixtureLog, directory: string, projections: readonly AnyProjection[], end: bigint) {
-  const [seen, stop] = [new Map<bigint, boolean>(), new AbortController()];
+  const seen = new Map<bigint, boolean>();
+  const stop = new AbortController();
   await runProjections({
     ...{ feed, registry, directory, projections, batchSize: 10, signal: stop.signal },
     onProgress(report) {
@@ -35,14 +36,16 @@ describe('Indexes of read models on a long log', () => {
   });
 
   it('are created by the next start if the first one was interrupted', async () => {
-    const [log, directory] = [logOf(numbers(40)), temporaryDirectory()];
+    const log = logOf(numbers(40));
+    const directory = temporaryDirectory();
     expect(await indexedAt(log, directory, [ledger], 20n)).toEqual([false, false]);
     await foldAll(log, directory, [ledger]);
     expect(hasIndex(directory, ledger)).toBe(true);
   });
 
   it('exist from the beginning for a read model that is rebuilt beside running ones', async () => {
-    const [log, directory] = [logOf(numbers(100)), temporaryDirectory()];
+    const log = logOf(numbers(100));
+    const directory = temporaryDirectory();
     await foldAll(log, directory, [totals]);
     expect(await indexedAt(log, directory, [totals, ledger], 100n)).not.toContain(false);
   });

@@ -59,7 +59,8 @@ describe('A projection', () => {
   });
 
   it('derives a document once for a batch, and also when it is read in between', async () => {
-    const [once, often] = [temporaryDirectory(), temporaryDirectory()];
+    const once = temporaryDirectory();
+    const often = temporaryDirectory();
     const log = logOf([1, 2, 3, 4], 1);
     derivations.count = 0;
     await foldAll(log, once, [derived]);
@@ -70,7 +71,8 @@ describe('A projection', () => {
   });
 
   it('that is new catches up with the others, which fold nothing twice', async () => {
-    const [apart, together] = [temporaryDirectory(), temporaryDirectory()];
+    const apart = temporaryDirectory();
+    const together = temporaryDirectory();
     await foldAll(logOf(numbers(6)), apart, [totals]);
     const log = logOf(numbers(9));
     await foldAll(log, apart, projections, 4);
@@ -117,7 +119,8 @@ describe('Folding each event exactly once', () => {
   const log = logOf(numbers(24));
 
   it.each(numbers(11))('holds when the projector stops after batch %i and starts again', async (batches) => {
-    const [whole, broken] = [temporaryDirectory(), temporaryDirectory()];
+    const whole = temporaryDirectory();
+    const broken = temporaryDirectory();
     await foldAll(log, whole, projections);
     const run = start(log, broken, projections, 2);
     await run.until(({ projections: [first] }) => first!.position >= BigInt(2 * batches));
@@ -127,7 +130,8 @@ describe('Folding each event exactly once', () => {
   });
 
   it.each(numbers(12))('holds when a fold breaks off in the middle of transaction %i', async (transaction) => {
-    const [whole, broken] = [temporaryDirectory(), temporaryDirectory()];
+    const whole = temporaryDirectory();
+    const broken = temporaryDirectory();
     await foldAll(log, whole, [totals]);
     let folded = 0;
     const breaking = {

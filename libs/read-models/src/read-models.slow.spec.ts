@@ -46,7 +46,8 @@ function contents(directory: string): unknown {
 describe('The read models', () => {
   it.each([1, 7, 1000])('are the same when updated in batches of %i and when rebuilt', async (batchSize) => {
     const feed = await logOf(storyWorld());
-    const [along, rebuilt] = [temporaryDirectory(), temporaryDirectory()];
+    const along = temporaryDirectory();
+    const rebuilt = temporaryDirectory();
     await follow(feed, along, batchSize);
     await rebuildProjections({
       feed,

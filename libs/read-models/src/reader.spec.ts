@@ -31,7 +31,8 @@ function fill(model: AnyProjection): void {
 
 /** Reads a table in each way that a reader offers for it. */
 async function readInAllWays(reader: Reader<AnyProjection>, name: string, { kind, columns }: AnyTable) {
-  const [table, page] = [name as never, { first: 9 }];
+  const table = name as never;
+  const page = { first: 9 };
   const rows = reader.from(table).selectAll().execute();
   if (kind === 'rows') return [await rows];
   const pages = 'since' in columns ? [reader.oldestFirst(table, page), reader.newestFirst(table, page)] : [];
@@ -56,7 +57,8 @@ beforeAll(async () => {
 
 describe('An association can’t read another association’s rows', () => {
   it.each(readModels)('in any table of $name', async (model) => {
-    const [database, cache] = [openReadModel(directory, model), new AnswerCache(neverChanging)];
+    const database = openReadModel(directory, model);
+    const cache = new AnswerCache(neverChanging);
     for (const association of associations) {
       const reader = new Reader(model, database, association, cache);
       for (const [name, table] of Object.entries<AnyTable>(model.tables)) {

@@ -46,7 +46,8 @@ export function corrected(rows: Rows, { cells = [] }: ListChoices, prefix = ''):
   const result = [...rows];
   for (const { cell, text } of cells) {
     const [, sheet = '', letters = '', number] = new RegExp(cellPattern).exec(cell) ?? [];
-    const [row, column] = [result[Number(number) - 1], columnIndex(letters)];
+    const row = result[Number(number) - 1];
+    const column = columnIndex(letters);
     if (!row || sheet !== prefix || textIn(row[column]) === text.trim()) continue;
     const length = Math.max(row.length, column + 1);
     result[Number(number) - 1] = Array.from({ length }, (_, at) => (at === column ? text.trim() : (row[at] ?? '')));
@@ -55,7 +56,8 @@ export function corrected(rows: Rows, { cells = [] }: ListChoices, prefix = ''):
 }
 
 /** Each column that is shown is an option of every field. The API takes no column beyond ZZ. */
-const [mostColumns, widest] = [150, 702];
+const mostColumns = 150;
+const widest = 702;
 
 function firstValues(lines: readonly Line[], index: number): string[] {
   const values = new Set<string>();

@@ -4,7 +4,8 @@ import { sheetsOf } from './workbook';
 
 /** A file of Excel 95 with one cell, which names no code page. */
 function oldFile(text: string, codePage: number, characterSet: number): Uint8Array {
-  const [book, filler] = [utils.book_new(), 'x'.repeat(text.length)];
+  const book = utils.book_new();
+  const filler = 'x'.repeat(text.length);
   utils.book_append_sheet(book, utils.aoa_to_sheet([[filler]]), 'One');
   const file = write(book, { bookType: 'biff5', type: 'buffer' }) as Buffer;
   encode(text, `windows-${codePage}`).copy(file, file.indexOf(filler));

@@ -18,7 +18,9 @@ const codePages: Readonly<Partial<Record<number, number>>> = {
   238: 1250,
 };
 
-const [fontRecord, endRecord, characterSetAt] = [0x31, 0x0a, 12];
+const fontRecord = 0x31;
+const endRecord = 0x0a;
+const characterSetAt = 12;
 
 interface Container {
   read(bytes: Uint8Array, options: { type: 'buffer' }): unknown;

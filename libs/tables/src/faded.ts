@@ -10,7 +10,8 @@ const within = (xml: string, name: string): string =>
 
 /** The light grey of striped tables does not count. Colour 0 of a theme is white, and colour 1 is black. */
 function isGrey(color: string): boolean {
-  const [theme, tint] = [attribute(color, 'theme'), Number(attribute(color, 'tint'))];
+  const theme = attribute(color, 'theme');
+  const tint = Number(attribute(color, 'tint'));
   if (theme) return (theme === '0' && tint < -0.2) || (theme === '1' && tint > 0.4);
   return /^(?:..)?([7-9a-c].)\1\1$/i.test(attribute(color, 'rgb')) || /^(22|23|55)$/.test(attribute(color, 'indexed'));
 }

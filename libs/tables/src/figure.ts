@@ -56,7 +56,8 @@ export function writtenFigure(text: string): WrittenFigure | undefined {
 function possibleValues(body: string): FigureValue[] {
   const marks = [...body.replace(/\d/g, '')].map((mark) => (blank.test(mark) ? ' ' : mark));
   const parts = body.split(/\D/);
-  const [lastMark, earlierMarks] = [marks.at(-1), marks.slice(0, -1)];
+  const lastMark = marks.at(-1);
+  const earlierMarks = marks.slice(0, -1);
   if (!lastMark) return [{ value: trimmed(body) }];
   const grouping = marks[0] === ' ' ? {} : { groupedBy: marks[0] as '.' | ',' };
   const values: FigureValue[] = [];

@@ -64,7 +64,8 @@ export function hiddenInOds(xml: string): Hiding[] {
   return sheets.map((sheet) => {
     let next = 1;
     const hiddenRows = tagsIn(sheet, 'table-row').flatMap((tag) => {
-      const [first, count] = [next, Number(attribute(tag, 'number-rows-repeated')) || 1];
+      const first = next;
+      const count = Number(attribute(tag, 'number-rows-repeated')) || 1;
       next += count;
       // No list is read beyond this row.
       const isHidden = /collapse|filter/.test(attribute(tag, 'visibility')) && first < 100_000;

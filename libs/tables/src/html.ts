@@ -11,7 +11,8 @@ export function rowsOfHtml(text: string, merged?: Map<string, number>): string[]
   if (!text.trimStart().startsWith('<') || !/<tr[\s>]/i.test(text)) return undefined;
   const rows: string[][] = [];
   // `openCell` is the index of the cell that takes the following text, or -1 between cells.
-  let [openCell, cellCount] = [-1, 0];
+  let openCell = -1;
+  let cellCount = 0;
   // For each column, the last row that a cell from above reaches. The rows below it leave that cell out.
   let coveredTo: number[] = [];
   for (const [, tag = '', attributes = '', content = ''] of text.matchAll(/<(\/?\w*)([^<>]*)>?([^<]*)/g)) {
@@ -21,11 +22,9 @@ export function rowsOfHtml(text: string, merged?: Map<string, number>): string[]
     const row = rows.at(-1);
     if (/^(\/t[dhr]|\/table|tr)$/.test(name)) openCell = -1;
     if (row && /^t[dh]$/.test(name)) {
-      const [before, span, lastRow] = [
-        row.length,
-        spanIn(attributes, 'colspan'),
-        rows.length + spanIn(attributes, 'rowspan') - 1,
-      ];
+      const before = row.length;
+      const span = spanIn(attributes, 'colspan');
+      const lastRow = rows.length + spanIn(attributes, 'rowspan') - 1;
       while ((coveredTo[row.length] ?? 0) >= rows.length) row.push('');
       openCell = row.push(...Array<string>(span).fill('')) - span;
       for (let at = openCell; at < row.length; at++) coveredTo[at] = lastRow;

@@ -18,10 +18,8 @@ function looseLength(rest: string, delimiter: string): number {
 /** A quote without a closing one is part of the text. Otherwise a cell like 12" pipe would include the rows below. */
 export function splitLoosely(text: string, delimiter: string): string[][] {
   const end = escapeRegExp(delimiter);
-  const [proper, plain] = [
-    new RegExp(`"([^"]{0,2000}(?:""[^"]{0,2000}){0,50})"(?=${end}|\\n|$)`, 'y'),
-    new RegExp(`[^\\n${end}]*`, 'y'),
-  ];
+  const proper = new RegExp(`"([^"]{0,2000}(?:""[^"]{0,2000}){0,50})"(?=${end}|\\n|$)`, 'y');
+  const plain = new RegExp(`[^\\n${end}]*`, 'y');
   const cellAt = (start: number): [cell: string, length: number] => {
     proper.lastIndex = plain.lastIndex = start;
     const [quoted, content = ''] = proper.exec(text) ?? [];

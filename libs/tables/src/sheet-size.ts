@@ -13,7 +13,10 @@ const address = /(?:^|[\s:])r\s*=\s*["']([^"']*)/;
 
 /** The cells that reading this XML of a sheet makes. An empty row counts as one. @throws UnreadableTable */
 export function cellsIn(xml: string): number {
-  let [rows, filledRows, filledColumns, row] = [0, 0, 0, 0];
+  let rows = 0;
+  let filledRows = 0;
+  let filledColumns = 0;
+  let row = 0;
   for (const [, tag, rest] of xml.matchAll(rowOrCell)) {
     const place = placeOf(address.exec(rest!)?.[1]);
     if (!place) continue;
@@ -40,7 +43,8 @@ function placeOf(text: string | undefined): { readonly row: number; readonly col
 
 /** The cells with content in an .ods workbook, where one tag can stand for a million equal rows or cells. */
 export function cellsInOds(xml: string): number {
-  let [cells, rows] = [0, 1];
+  let cells = 0;
+  let rows = 1;
   for (const [tag, kind] of xml.matchAll(/table-(row|cell)[\s>][^<]*/g)) {
     const repeats = Math.max(1, Number(/-repeated\s*=\s*["']([^"']*)/.exec(tag)?.[1]) || 1);
     if (kind === 'row') rows = repeats;

@@ -50,7 +50,8 @@ export class GraphQLClient {
 
   /** @throws Failure when the server can't be reached or answers with an error */
   async query<Data>(document: string, variables: Variables = {}): Promise<Data> {
-    let [state, advice] = ['is too busy to answer', 'Try again later.'];
+    let state = 'is too busy to answer';
+    let advice = 'Try again later.';
     for (const wait of pauses) {
       const { data, errors } = await this.post(document, variables);
       if (!errors) return data as Data;

@@ -113,7 +113,8 @@ test('Auditors and programs with a key read the event feed', async () => {
     await step('shows its secret once, and the log has only its hash', async () => {
       const make = () =>
         village.by.treasurer.does('createProgramKey', { ...input, idempotencyKey: 'once' }, 'programKeyId secret');
-      const [first, again] = [await make(), await make()];
+      const first = await make();
+      const again = await make();
       expect(again).toMatchObject({ programKeyId: first['programKeyId'], secret: null });
       expect(JSON.stringify(await read(auditor))).not.toContain(first['secret'].split('.').at(-1));
       await village.by.treasurer.does('revokeProgramKey', { programKeyId: first['programKeyId'] });

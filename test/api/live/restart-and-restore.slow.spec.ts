@@ -41,7 +41,8 @@ describe('With the embedded log', () => {
     server = await SpawnedServer.here();
     const { directory } = server;
     let village = await found(server, 'village', 0, ['coordinator', 'treasurer']);
-    const [key, revoked] = [await approvedKey(village, ['MONEY']), await approvedKey(village, ['MONEY'])];
+    const key = await approvedKey(village, ['MONEY']);
+    const revoked = await approvedKey(village, ['MONEY']);
     const follower = new Follower(key.secret);
     for (const amount of [1_000, -150.25]) await book(village, amount);
     expect(await follower.readPage(server.url)).toBe(true);
@@ -109,10 +110,8 @@ test('With two servers on EventStoreDB', async () => {
     const program = new Listener(servers[1]!.url, key.secret);
     const person = new Listener(servers[1]!.url, await servers[0]!.token('coordinator@village'));
     const query = `subscription ($after: String) { eventFeed(after: $after) { ${feedFields} } }`;
-    const [feed, tasks] = [
-      program.subscribe(query, { after: follower.cursor }),
-      person.subscribe('subscription { myTasksChanged { command } }'),
-    ];
+    const feed = program.subscribe(query, { after: follower.cursor });
+    const tasks = person.subscribe('subscription { myTasksChanged { command } }');
     const before = await tasks.message();
     await book(village, 8);
     await feed.message(({ nodes }) => nodes.at(-1)?.type === 'ItemPosted');
@@ -128,7 +127,8 @@ test('With two servers on EventStoreDB', async () => {
   });
 
   await step('a program learns what survived a restore of the database', async () => {
-    const [backup, last] = [standIn.log.records.length, follower.cursor];
+    const backup = standIn.log.records.length;
+    const last = follower.cursor;
     await book(village, 777);
     await expectWhole(follower, servers[0]!, village);
     expect(follower.cursor).not.toBe(last);

@@ -60,7 +60,8 @@ test('A person who gets messages', async () => {
 
   await step('has the reason shown to the coordinator if messages can’t reach them', async () => {
     const { coordinator, treasurer } = village.by;
-    const [phone, { personId }] = ['+251911000002', village.members[1]!];
+    const phone = '+251911000002';
+    const { personId } = village.members[1]!;
     const obstacle = async (): Promise<string> => {
       const { messages } = await coordinator.ask('{ messages { obstacle person { id } } }', {}, treasurer.token);
       return messages.find(({ person }: { person: { id: string } }) => person.id === personId).obstacle;

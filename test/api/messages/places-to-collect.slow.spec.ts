@@ -6,7 +6,8 @@ import { agreed, opened } from '../../support/scenes/mill';
 import { found, type Village } from '../../support/scenes/village';
 import { isReachedBy, Receivers } from './receivers';
 
-const [first, second] = ['hawi@example.org', 'abebe@example.org'];
+const first = 'hawi@example.org';
+const second = 'abebe@example.org';
 
 let receivers: Receivers;
 let server: SpawnedServer;

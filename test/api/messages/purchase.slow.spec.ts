@@ -8,7 +8,9 @@ import { Receivers } from './receivers';
 
 const all = Array.from({ length: 15 }, (_, n) => phoneOf(n));
 /** 10 answer from their messages, 3 at a meeting on one signed list, and 2 by a call of which the coordinator keeps a note. */
-const [online, atMeeting, byCall] = [all.slice(0, 10), all.slice(10, 13), all.slice(13)];
+const online = all.slice(0, 10);
+const atMeeting = all.slice(10, 13);
+const byCall = all.slice(13);
 const note = { uri: 'file:calls.pdf', sha256: 'd'.repeat(64) };
 
 test('A purchase of 15 members, who are told what concerns them', async () => {

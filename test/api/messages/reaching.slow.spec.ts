@@ -6,7 +6,8 @@ import { step } from '../../support/harness/story';
 import { found, opening, type Village } from '../../support/scenes/village';
 import { isReachedBy, Receivers } from './receivers';
 
-const [phone, mail] = ['+251911000001', 'bekele@example.org'];
+const phone = '+251911000001';
+const mail = 'bekele@example.org';
 
 let receivers: Receivers;
 let server: SpawnedServer;
@@ -65,7 +66,8 @@ const cookiesOf = ({ headers }: Response): string =>
 test('Messages reach a member at the contact that an officer approved', async () => {
   await step('A member enters its phone number on its own page, and an officer approves it', async () => {
     const [{ by }] = village.members as [Village['members'][number]];
-    const [member, page] = [await signedIn(server, by, origin), '/village/people/me'];
+    const member = await signedIn(server, by, origin);
+    const page = '/village/people/me';
     expect(await (await member('/village')).text()).toContain(`href="${page}"`);
     expect((await send(member, page, { phone: 'none' })).status).toBe(422);
     expect((await send(member, page, { phone: '0911 00 00 01' })).status).toBe(303);
@@ -147,7 +149,8 @@ test('Messages reach a member at the contact that an officer approved', async ()
 
   await step('Codes for a meeting last until it is over, and are offered to those not signed in', async () => {
     const { coordinator, treasurer } = village.by;
-    const [officer, page] = [await signedIn(server, coordinator, origin), '/village/people/codes?all=members'];
+    const officer = await signedIn(server, coordinator, origin);
+    const page = '/village/people/codes?all=members';
     const [first, second, third] = village.members.map(({ personId }) => personId) as [string, string, string];
     const offered = await (await officer(page)).text();
     expect([first, second, third].map((id) => offered.includes(id))).toEqual([false, true, true]);

@@ -134,7 +134,8 @@ const decoded = (header: string): string =>
 
 /** Reads a mail of one part, as the server writes them. */
 function readMail(mail: string) {
-  const [head, body] = [mail.slice(0, mail.indexOf('\r\n\r\n')), mail.slice(mail.indexOf('\r\n\r\n') + 4)];
+  const head = mail.slice(0, mail.indexOf('\r\n\r\n'));
+  const body = mail.slice(mail.indexOf('\r\n\r\n') + 4);
   const field = (name: string): string => new RegExp(`^${name}: (.*(?:\\r\\n\\s.*)*)`, 'im').exec(head)?.[1] ?? '';
   const isQuoted = field('Content-Transfer-Encoding') === 'quoted-printable';
   return {

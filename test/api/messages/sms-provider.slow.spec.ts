@@ -16,7 +16,10 @@ test('A text message is repeated only if the provider surely did not take it, an
   afterTest(() => server.discard().finally(sms.stop));
   const village = await found(server, 'village', 4);
   const { by, members, clusterId } = village;
-  const [reached, unanswered, invalid, unpaid] = [phoneOf(0), phoneOf(1), phoneOf(2), phoneOf(3)];
+  const reached = phoneOf(0);
+  const unanswered = phoneOf(1);
+  const invalid = phoneOf(2);
+  const unpaid = phoneOf(3);
   sms.fates.set(unanswered, 'no answer').set(invalid, 403).set(unpaid, 405);
   const { agreementId } = await agreed(village);
   const countOf = (phone: string): number => sms.texts.filter(({ to }) => to === phone).length;
@@ -58,7 +61,8 @@ test('A supplier whose text message may be lost is left for the officers to tell
   afterTest(() => server.discard().finally(sms.stop));
   const village = await found(server, 'village', 3);
   const { coordinator, approver } = village.by;
-  const [unanswered, reached] = [phoneOf(7), phoneOf(8)];
+  const unanswered = phoneOf(7);
+  const reached = phoneOf(8);
   sms.fates.set(unanswered, 'no answer');
   const supplierIds: string[] = [];
   for (const phone of [unanswered, reached])

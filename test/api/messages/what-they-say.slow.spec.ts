@@ -9,8 +9,12 @@ import { step } from '../../support/harness/story';
 import { birr, evidence, found, kg, opening, type Village } from '../../support/scenes/village';
 import { isReachedBy, Receivers } from './receivers';
 
-const [mail, phone, frenchPhone, sharedPhone] = ['hawi@example.org', '+251911000001', '+251911000002', '+251911000003'];
-const [coordinatorsMail, treasurersMail] = ['almaz@example.org', 'treasurer@example.org'];
+const mail = 'hawi@example.org';
+const phone = '+251911000001';
+const frenchPhone = '+251911000002';
+const sharedPhone = '+251911000003';
+const coordinatorsMail = 'almaz@example.org';
+const treasurersMail = 'treasurer@example.org';
 
 let receivers: Receivers;
 let server: SpawnedServer;
@@ -50,7 +54,8 @@ const lastSubject = (): string => receivers.mails.findLast(({ to }) => to === ma
 async function overnight(day: string, happens: () => Promise<unknown>, what: string, to = [mail, phone]) {
   await moveClock(server, `2026-${day}T01:00:00.000Z`);
   await happens();
-  const [mails, posts] = [receivers.mails.length, receivers.posts.length];
+  const mails = receivers.mails.length;
+  const posts = receivers.posts.length;
   await moveClock(server, `2026-${day}T05:00:00.000Z`);
   const since = () => [...receivers.mails.slice(mails), ...receivers.posts.slice(posts)];
   await receivers.until(

@@ -13,7 +13,10 @@ let server: SpawnedServer;
 let village: Village;
 let by: Village['by'];
 let [ama, bekele, chaltu, dawit] = [] as unknown as [Member, Member, Member, Member];
-let [agreementId, roundId, invoiceId, purchaseId] = ['', '', '', ''];
+let agreementId = '';
+let roundId = '';
+let invoiceId = '';
+let purchaseId = '';
 
 beforeAll(async () => {
   server = await SpawnedServer.here();
@@ -189,7 +192,8 @@ test('a group orders in December, corrects what went wrong, and goes on in Janua
     const item = { name: 'Cheese', unit: 'kg', unitDecimals: 3 };
     const cheese = { ...opening(village, { minimumQuantity: kg(10), ...dates }), item };
     ({ purchaseId } = await coordinator.does('openBulkPurchase', cheese, 'purchaseId'));
-    const [buyers, { supplierId }] = [[ama, bekele], village];
+    const buyers = [ama, bekele];
+    const { supplierId } = village;
     await coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds: buyers.map((one) => one.enterpriseId) });
     const five = { purchaseId, quantity: kg(5), termsVersion: 1 };
     for (const { by, enterpriseId } of buyers) await by.does('registerDemand', { ...five, enterpriseId });
@@ -228,7 +232,8 @@ test('a group orders in December, corrects what went wrong, and goes on in Janua
     await on('2027-01-03');
     await pays(bekele, 103, '2026-12-31');
     await pays(ama, 34.63, '2027-01-02');
-    const [end, owed] = ['"2026-12-31T21:00:00Z"', '{ receivables { amount } }'];
+    const end = '"2026-12-31T21:00:00Z"';
+    const owed = '{ receivables { amount } }';
     expect(
       await by.treasurer.ask(
         `{ dated: balanceSheet(periodEndsAt: ${end}) ${owed} known: balanceSheet(asOf: ${end}) ${owed} }`,
@@ -262,7 +267,8 @@ test('a group orders in December, corrects what went wrong, and goes on in Janua
 
   await step('counts one credit for the basket of one round, and an advance only for its own', async () => {
     const group = await found(server, 'ahead', 1);
-    const [{ coordinator, treasurer, cashier }, { by: member, enterpriseId }] = [group.by, group.members[0]!];
+    const { coordinator, treasurer, cashier } = group.by;
+    const { by: member, enterpriseId } = group.members[0]!;
     const { agreementId } = await agreed(group, millPrices, { paidAhead: true, expiresAt: '2027-06-01T00:00:00Z' });
     const ids: string[] = [];
     for (const number of [1, 2]) {

@@ -79,7 +79,8 @@ describe('An app signs a member in', () => {
   });
 
   it('and loses the session if a refresh token comes again after its successor was used', async () => {
-    const [first, otherApp] = [await signIn(0), await signIn(0)];
+    const first = await signIn(0);
+    const otherApp = await signIn(0);
     const third = await refresh(server, await refresh(server, first));
     expect(await refresh(server, first)).toMatchObject({ ...ended, reason: 'REFRESH_TOKEN_REUSED' });
     expect(await refresh(server, third)).toMatchObject(ended);
@@ -89,7 +90,8 @@ describe('An app signs a member in', () => {
 
   it('and goes on after an older copy of the sessions was put back', async () => {
     const first = await signIn(0);
-    const [folder, copy] = [join(server.directory, 'sign-in'), join(server.directory, 'sign-in-copy')];
+    const folder = join(server.directory, 'sign-in');
+    const copy = join(server.directory, 'sign-in-copy');
     cpSync(folder, copy, { recursive: true });
     const third = await refresh(server, await refresh(server, first));
     cpSync(copy, folder, { recursive: true });
@@ -208,7 +210,8 @@ describe('A person', () => {
   });
 
   it('signs out everywhere, which ends browsers and apps', async () => {
-    const [browser, app] = [await withCode(server, await ownCode(member(3).by)), await signIn(3)];
+    const browser = await withCode(server, await ownCode(member(3).by));
+    const app = await signIn(3);
     await member(3).by.does('signOutEverywhere', { personId: member(3).personId });
     expect([(await browser('/village')).status, await whoHas(server, app)]).toEqual([401, 'UNAUTHENTICATED']);
     expect(await refresh(server, app)).toMatchObject(ended);
@@ -237,7 +240,8 @@ describe('A person', () => {
   it('has 100 sessions at most, and loses the one that was unused longest', async () => {
     // With the clock of a demonstration, a code works more than once.
     const code = await ownCode(member(6).by);
-    const [used, unused] = [await exchange(server, code), await exchange(server, code)];
+    const used = await exchange(server, code);
+    const unused = await exchange(server, code);
     await refresh(server, used);
     for (let count = 2; count < 101; count++) await exchange(server, code);
     expect([await whoHas(server, used), await whoHas(server, unused)]).toEqual([
@@ -248,7 +252,8 @@ describe('A person', () => {
   });
 
   it('stays signed in while they use the app, and not after 180 days without it', async () => {
-    const [used, unused] = [await signIn(4), await signIn(4)];
+    const used = await signIn(4);
+    const unused = await signIn(4);
     await wait(179);
     const next = await refresh(server, used);
     await wait(1);

@@ -57,7 +57,8 @@ describe('With two servers on one log', () => {
   });
 
   it('a code works once, for the pages or for an app', async () => {
-    const [forPages, forApp] = [await newCode(), await newCode()];
+    const forPages = await newCode();
+    const forApp = await newCode();
     expect((await enterWith(here, forPages)).status).toBe(303);
     expect(await exchange(there, forPages)).toMatchObject({ error: 'invalid_grant', reason: 'CODE_USED' });
     expect((await exchange(here, forApp)).status).toBe(200);
@@ -65,7 +66,8 @@ describe('With two servers on one log', () => {
   });
 
   it('an app repeats a sign-in whose answer was lost with its key, until it has refreshed', async () => {
-    const [code, key] = [await newCode(), { idempotency_key: randomUUID() }];
+    const code = await newCode();
+    const key = { idempotency_key: randomUUID() };
     const lost = await exchange(here, code, key);
     expect(await exchange(there, code, { idempotency_key: randomUUID() })).toMatchObject({ reason: 'CODE_USED' });
     const tokens = await exchange(there, code, key);
@@ -76,7 +78,9 @@ describe('With two servers on one log', () => {
 
   it('a repeated sign-in brings no ended session back', async () => {
     const { by, personId } = village.members[1]!;
-    const [revoked, signedOut, key] = [await newCode(1), await newCode(1), { idempotency_key: randomUUID() }];
+    const revoked = await newCode(1);
+    const signedOut = await newCode(1);
+    const key = { idempotency_key: randomUUID() };
     await post(here, 'revoke', { token: (await exchange(here, revoked, key)).refresh_token });
     expect(await exchange(there, revoked, key)).toMatchObject({ reason: 'CODE_USED' });
     expect((await exchange(here, signedOut, key)).status).toBe(200);

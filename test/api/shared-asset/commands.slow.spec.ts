@@ -64,7 +64,8 @@ test('Members and officers use the other commands of a shared asset', async () =
           'bookingId',
         )
       ).bookingId;
-    const [kept, lost] = [await hold(7), await hold(8)];
+    const kept = await hold(7);
+    const lost = await hold(8);
     await by.does('confirmBooking', { bookingId: kept });
     await moveClock(server, '2026-01-05T10:00:00.000Z');
     const later = await eventually(

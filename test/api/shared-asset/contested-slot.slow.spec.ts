@@ -49,7 +49,8 @@ test('A time slot that many members want to book', async () => {
     const [first, second] = village.members.filter((member) => member !== winner);
     const wait = async ({ by, enterpriseId }: Village['members'][number]) =>
       (await by.does('requestBooking', { orWait: true, assetId, enterpriseId, ...hour }, 'bookingId')).bookingId;
-    const [firstPlace, secondPlace] = [await wait(first!), await wait(second!)];
+    const firstPlace = await wait(first!);
+    const secondPlace = await wait(second!);
     const { sharedAsset } = await second!.by.ask(ofAsset('waiting waitlist { place booking { id } }'), { id: assetId });
     expect(sharedAsset).toEqual({ waiting: 2, waitlist: [{ place: 2, booking: { id: secondPlace } }] });
     await winner.by.does('releaseBooking', { bookingId });

@@ -89,11 +89,9 @@ test('a custodian’s late entry from paper', async () => {
 
   await step('lists whom each step of a downtime displaces, and the other slots that they are offered', async () => {
     const { inspector } = village.by;
-    const [first, second, third] = [
-      await books(0, 8, '09:00', '10:00'),
-      await books(1, 9, '09:00', '10:00'),
-      await books(1, 13, '09:00', '10:00'),
-    ];
+    const first = await books(0, 8, '09:00', '10:00');
+    const second = await books(1, 9, '09:00', '10:00');
+    const third = await books(1, 13, '09:00', '10:00');
     const displaced = 'displaced { id enterprise { id } status displacement { cause alternatives { start } } }';
     const start = {
       assetId,

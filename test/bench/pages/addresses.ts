@@ -46,7 +46,8 @@ export async function findAddresses(pid: number, open: Browsing, counts: Map<str
     if (answer.ok && unlinked.includes(address)) counts.set(kindOf(address), 1);
     for (const [, link] of text.matchAll(/<a [^>]*href="(\/village[^"#]*)/g)) {
       const next = link!.replaceAll('&amp;', '&');
-      const [kind, count] = [kindOf(next), counts.get(kindOf(next)) ?? 0];
+      const kind = kindOf(next);
+      const count = counts.get(kindOf(next)) ?? 0;
       if (queue.has(next) || count >= pagesOfAKind(kind) || !isPlain(next) || next.includes('language=')) continue;
       counts.set(kind, count + 1);
       queue.add(next);

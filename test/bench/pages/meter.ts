@@ -27,7 +27,8 @@ export async function measure(pid: number, open: () => Promise<Response>): Promi
  * thread used between a query and its answer: the longest wait on a machine that has nothing else to do.
  */
 export async function longestWait(pid: number, other: Client, open: () => Promise<Response>): Promise<number> {
-  let [longest, isOver] = [0, false];
+  let longest = 0;
+  let isOver = false;
   const over = measure(pid, open).finally(() => (isOver = true));
   while (!isOver) {
     const before = timeOfThread(pid, pid);

@@ -9,12 +9,15 @@ type Priced = Pick<Selectable<Tables['articles']>, 'code' | 'step' | 'price'>;
 /** Checks the lines, and returns their value at list prices and the most that they can cost. */
 function valueOf(lines: SetBasketInput['lines'], listed: readonly Priced[]) {
   const articles = new Map(listed.map((article) => [article.code, article]));
-  let [goods, highest] = [0, 0];
+  let goods = 0;
+  let highest = 0;
   for (const { article: code, quantity, most = quantity } of lines) {
     const article = articles.get(code);
     if (!article) throw new Refusal('ARTICLE_NOT_LISTED_OR_REPEATED');
     articles.delete(code);
-    const [wanted, accepted, step] = [Number(quantity), Number(most), Number(article.step)];
+    const wanted = Number(quantity);
+    const accepted = Number(most);
+    const step = Number(article.step);
     if (wanted % step !== 0 || accepted % step !== 0) throw new Refusal('NOT_WHOLE_STEPS');
     if (accepted < wanted) throw new Refusal('MOST_BELOW_QUANTITY');
     goods += wanted * Number(article.price);

@@ -88,7 +88,8 @@ export class Quotes {
     const quantity = Number(value);
     const money = (amount: number) => ({ amount: amount.toFixed(2), currency });
     const landed = (price: number): LandedPrice => ({ total: money(price * quantity), unitPrice: money(price) });
-    const [present, alone] = [priceAt(tiers, Number(pool)), priceAt(baseline, quantity)];
+    const present = priceAt(tiers, Number(pool));
+    const alone = priceAt(baseline, quantity);
     const saving = money((alone - present) * quantity);
     return { quantity: { value, unit }, present: landed(present), alone: landed(alone), saving };
   }

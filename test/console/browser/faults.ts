@@ -31,7 +31,8 @@ function visibleLines(): Line[] {
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   const lines: Line[] = [];
   for (let node = 0; walker.nextNode(); node++) {
-    const [text, parent] = [walker.currentNode.textContent!.trim(), walker.currentNode.parentElement!];
+    const text = walker.currentNode.textContent!.trim();
+    const parent = walker.currentNode.parentElement!;
     if (!text || !parent.checkVisibility({ visibilityProperty: true }) || !isShown(parent)) continue;
     const range = document.createRange();
     range.selectNodeContents(walker.currentNode);

@@ -122,7 +122,8 @@ test('A consortium, from its founding to a dividend, by its tasks and next steps
   });
 
   await step('pays no dividend that a loss after the last vote has used up', async () => {
-    const [book, by] = [address.split('/').at(-1), village.members[1]!.by];
+    const book = address.split('/').at(-1);
+    const by = village.members[1]!.by;
     const agenda = [{ subject: 'APPROVE_ACCOUNTS' }, { subject: 'PAY_OUT', amount: birr(300) }];
     const times = { startsAt: '2026-02-02T08:00:00Z', endsAt: '2026-02-02T10:00:00Z' };
     const call = { idempotencyKey: 'second', consortiumId: book, title: 'Second dividend', agenda, ...times };

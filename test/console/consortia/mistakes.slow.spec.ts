@@ -112,7 +112,8 @@ test('The mistakes in a consortium are mended where they are shown', async () =>
   });
 
   await step('a seller agrees to transfer its share, and withdraws that', async () => {
-    const [buyer, seller] = [members[1], members[2]];
+    const buyer = members[1];
+    const seller = members[2];
     await buyer?.by.does('signStatutes', {
       consortiumId,
       enterpriseId: buyer.enterpriseId,

@@ -25,7 +25,8 @@ export function submission(form: Element, pressed: Element | undefined, pageUrl:
   const invalid = setting('novalidate') === null && fields.find((field) => !isValid(field));
   if (invalid) throw new Error(`A browser would not send this form, because of ${invalid.outerHTML}`);
 
-  const [multipart, encoded] = [new FormData(), new URLSearchParams()];
+  const multipart = new FormData();
+  const encoded = new URLSearchParams();
   for (const field of fields)
     for (const value of valuesOf(field, pressed)) {
       multipart.append(field.name, value);

@@ -2,7 +2,8 @@
 import { labelsFor, type Element } from './dom';
 import type { Role, Text } from './page';
 
-const [elementNode, textNode] = [1, 3];
+const elementNode = 1;
+const textNode = 3;
 
 const withRole: Partial<Record<Role, string>> = {
   button: 'button, input[type=submit], input[type=file]',

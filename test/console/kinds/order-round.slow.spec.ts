@@ -18,7 +18,13 @@ import {
 } from './order-round.steps';
 
 let server: SpawnedServer;
-let coordinator: Page, approver: Page, treasurer: Page, inspector: Page, ama: Page, bekele: Page, chaltu: Page;
+let coordinator: Page;
+let approver: Page;
+let treasurer: Page;
+let inspector: Page;
+let ama: Page;
+let bekele: Page;
+let chaltu: Page;
 let round: string;
 
 beforeAll(async () => {

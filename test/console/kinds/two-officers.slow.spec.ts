@@ -57,7 +57,8 @@ test('Two officers who are members mend shares and a funding', async () => {
     press(village, await personOf(by.coordinator)),
     'assetId',
   );
-  const [funded, address] = [{ actionId: assetId }, `${home}/equipment/${assetId}`];
+  const funded = { actionId: assetId };
+  const address = `${home}/equipment/${assetId}`;
 
   await step('the page says why pledges can’t be collected on the day after a corrected target', async () => {
     await by.coordinator.does('openFunding', { ...funded, target: birr(9000), closesAt: local(20, '00:00') });

@@ -93,7 +93,8 @@ describe.each(languageTags())('%s.json', (language) => {
   it('has the placeholders of the English message in each message', () => {
     const wrong = Object.entries(texts).flatMap(([key, message]) => {
       if (!message || !english[key]) return [];
-      const [found, expected] = [placeholdersOf(message), placeholdersOf(english[key])];
+      const found = placeholdersOf(message);
+      const expected = placeholdersOf(english[key]);
       const needed = expected.filter((name) => !(key.startsWith('refusal.') && englishValues.has(name)));
       return [
         ...found.filter((name) => !expected.includes(name)).map((name) => `${key} has the unknown {${name}}`),

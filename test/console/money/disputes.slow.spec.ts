@@ -13,10 +13,8 @@ test('A bill of 40.00 that was entered again with 10.00 more, which is due later
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2);
   const { by, supplierId, members } = village;
-  const [proposer, approver] = [
-    await giveRole(server, village, 'one', { role: 'MEDIATOR' }),
-    await giveRole(server, village, 'two', { role: 'MEDIATOR' }),
-  ];
+  const proposer = await giveRole(server, village, 'one', { role: 'MEDIATOR' });
+  const approver = await giveRole(server, village, 'two', { role: 'MEDIATOR' });
   const purchaseId = await cheeseDelivered(server, village);
   const invoice = (total: number) => {
     return { purchaseId, supplierId, number: 'D-1', evidence, lines: [{ kind: 'GOODS', amount: birr(total) }] };

@@ -28,7 +28,8 @@ const cents = (amount: string | undefined): number => Math.round(Number(amount?.
 const total = (rows: readonly Pick<Row, 'amount'>[]): number => sumBy(rows, ({ amount }) => cents(amount.amount));
 const ofGroups = (rows: readonly Row[], groups: RegExp): number =>
   total(rows.filter(({ group }) => groups.test(group)));
-const [parties, tills] = [/^(MEMBERS|SUPPLIERS|OTHER_PARTIES)$/, /^(BANK|CASH|MOBILE)$/];
+const parties = /^(MEMBERS|SUPPLIERS|OTHER_PARTIES)$/;
+const tills = /^(BANK|CASH|MOBILE)$/;
 const dayOf = (at: number, timeZone: string): string => new Date(at).toLocaleDateString('sv', { timeZone });
 const withoutZeros = (amounts: Record<string, number>) => pickBy(amounts, (amount) => amount !== 0);
 
@@ -69,7 +70,8 @@ export async function expectAgreementAt(read: ReadBook, end: string): Promise<vo
     { book: read.book, end },
   );
   const accounts = trialBalance as Row[];
-  const [owed, owing] = [await debtsOn(read, end, 'ASSOCIATION'), await debtsOn(read, end, 'PARTY')];
+  const owed = await debtsOn(read, end, 'ASSOCIATION');
+  const owing = await debtsOn(read, end, 'PARTY');
   const net = mapValues({ ...owed, ...owing }, (_, party) => (owed[party] ?? 0) - (owing[party] ?? 0));
   const balances = accounts
     .filter(({ account }) => account.startsWith('party:'))
@@ -103,7 +105,8 @@ export async function statementOf({ ask, book }: ReadBook, end?: string) {
 
 /** A year's statement agrees with the lists that it links to, and with what hledger computes from its journal. */
 async function expectAgreedYear(read: ReadBook, year: { startsAt: string; endsAt: string }, timeZone: string) {
-  const [from, until] = [dayOf(Date.parse(year.startsAt), timeZone), dayOf(Date.parse(year.endsAt) - 1, timeZone)];
+  const from = dayOf(Date.parse(year.startsAt), timeZone);
+  const until = dayOf(Date.parse(year.endsAt) - 1, timeZone);
   const { owed, owing, accounts } = await statementOf(read, year.endsAt);
   const links = (await textAt(read, `/statement?year=${until}`)).match(/\/ageing\?show=\w+&amp;until=[\d-]+/g)!;
   const lists = await Promise.all(links.map((link) => textAt(read, link.replace('&amp;', '&'))));
@@ -146,7 +149,8 @@ export async function expectOneFigure(read: ReadBook): Promise<Summary> {
   const summary = Object.fromEntries(figures.map((name) => [name, cents(bookSummary?.[name].amount)])) as Summary;
   const { money, receivables, notYetDue, settledNextYear, payables, paidInAdvance, paidForNextYear, loans, reserves } =
     summary;
-  const [owed, owing] = [receivables + settledNextYear, payables + paidInAdvance + paidForNextYear];
+  const owed = receivables + settledNextYear;
+  const owing = payables + paidInAdvance + paidForNextYear;
   expect(await statementOf(read)).toMatchObject({ money, owed, owing, loans, reserves });
   expect(Math.min(settledNextYear, paidForNextYear, payables)).toBeGreaterThanOrEqual(0);
   if (!read.book) {

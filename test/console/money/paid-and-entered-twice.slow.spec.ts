@@ -79,7 +79,8 @@ test('A member reports a payment, and officers merge what was entered twice', as
         });
         return JSON.parse(await answer.text()).data.withdrawPaymentNotice.userErrors[0];
       };
-      const [english, french] = [await refusalIn('en'), await refusalIn('en;q=0.5, am, fr-SN;q=0.8')];
+      const english = await refusalIn('en');
+      const french = await refusalIn('en;q=0.5, am, fr-SN;q=0.8');
       expect([english.code, french.code]).toEqual(['NOT_FOUND', 'NOT_FOUND']);
       expect(french.message).toBe(textsOf('fr')['refusal.NOT_FOUND']);
       expect(await refusalIn('am')).toEqual(english);

@@ -19,9 +19,12 @@ let village: Village;
 let by: Village['by'];
 let [ama, bekele, chaltu] = [] as unknown as [Member, Member, Member];
 let [treasurer, cashier] = [] as unknown as [Page, Page];
-let [agreementId, roundId, money] = ['', '', ''];
+let agreementId = '';
+let roundId = '';
+let money = '';
 
-const [start, end] = ['2025-12-31T21:00:00.000Z', '2026-12-31T21:00:00.000Z'];
+const start = '2025-12-31T21:00:00.000Z';
+const end = '2026-12-31T21:00:00.000Z';
 const on = (day: string) => moveClock(server, `${day}T08:00:00.000Z`);
 
 /** The treasurer enters it, and the cashier approves. */

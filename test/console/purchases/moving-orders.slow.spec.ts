@@ -56,14 +56,16 @@ test('Two officers whose firms were mixed up in a purchase, and a round for the 
     treasurer,
     third?.by ?? treasurer,
   ]);
-  const [url, tasks] = [`${server.url}/village/purchases/${purchaseId}`, `${server.url}/village/tasks`];
+  const url = `${server.url}/village/purchases/${purchaseId}`;
+  const tasks = `${server.url}/village/tasks`;
 
   await step('keep the two links of a row apart, and within a phone’s screen', async () => {
     await hisPage.goto(url);
     await lookAt(hisPage, async (shown) => {
       await shown.setViewportSize({ width: 1280, height: 800 });
       const boxOf = (name: string) => shown.getByRole('link', { name }).boundingBox();
-      const [left, right] = [await boxOf('Correct: Presser 0'), await boxOf('Wrong member? Presser 0')];
+      const left = await boxOf('Correct: Presser 0');
+      const right = await boxOf('Wrong member? Presser 0');
       const gaps = left && right ? [right.x - left.x - left.width, right.y - left.y - left.height] : [];
       expect(Math.max(...gaps)).toBeGreaterThanOrEqual(8);
       expect(await layoutFaultsOf(shown, 360)).toEqual([]);

@@ -8,8 +8,13 @@ import { paper, send, signIn, type Page } from '../driver';
 import { correct } from './correcting';
 
 let server: SpawnedServer;
-let coordinator: Page, approver: Page, treasurer: Page, inspector: Page, member: Page;
-let round: string, agreement: string;
+let coordinator: Page;
+let approver: Page;
+let treasurer: Page;
+let inspector: Page;
+let member: Page;
+let round: string;
+let agreement: string;
 
 beforeAll(async () => {
   server = await SpawnedServer.here();

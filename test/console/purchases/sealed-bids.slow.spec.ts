@@ -38,7 +38,8 @@ test('Sealed bids from phones', async () => {
     expect(await halves(coordinator)).toEqual([]);
     await approver.goto(purchase);
     await send(approver, 'Approve');
-    const [first, second] = [await halves(coordinator), await halves(approver)];
+    const first = await halves(coordinator);
+    const second = await halves(approver);
     expect([first.length, second.length]).toEqual([4, 4]);
     await coordinator.goto(`${server.url}/village`);
     await coordinator.getByText('Send the suppliers their links').waitFor();

@@ -49,7 +49,8 @@ const page = (subject: string, operations: readonly Operation[]): string =>
 
 function entry({ root, field: { name, description, deprecationReason, args, type }, refusals }: Operation): string {
   const about = deprecationReason ? `Deprecated. ${deprecationReason}` : description;
-  const [input, payload] = [getNamedType(args[0]?.type), getNamedType(type)];
+  const input = getNamedType(args[0]?.type);
+  const payload = getNamedType(type);
   const facts =
     root === 'Mutation' && isInputObjectType(input) && isObjectType(payload)
       ? {

@@ -201,7 +201,8 @@ test('a campaign', async () => {
     const { treasurer } = village.by;
     const cost = { campaignId, line: 'Stands', amount: birr(600), supplierId: village.supplierId, evidence };
     await treasurer.does('recordCampaignCost', cost);
-    const [url, headers] = [`${server.url}/village/campaigns/${campaignId}`, await enters(treasurer)];
+    const url = `${server.url}/village/campaigns/${campaignId}`;
+    const headers = await enters(treasurer);
     const page = await (await fetch(url, { headers })).text();
     const ids = village.members.map(({ enterpriseId }) => enterpriseId);
     expect([...page.matchAll(/name="enterpriseIds" value="(\w+)"/g)].map(([, id]) => id).sort()).toEqual(ids.sort());

@@ -16,7 +16,8 @@ describe('networks', () => {
     const formed = async (name: string, parentId?: string) =>
       (await coordinator.does('formNetwork', { name, parentId }, 'networkId')).networkId as string;
     const territory = await formed('Bonanza');
-    const [cocoa, coffee] = [await formed('Cocoa', territory), await formed('Coffee', territory)];
+    const cocoa = await formed('Cocoa', territory);
+    const coffee = await formed('Coffee', territory);
     const [first, second, third] = village.members.map(({ enterpriseId }) => enterpriseId);
     const joins = (networkId: string, enterpriseId: string | undefined) =>
       coordinator.does('joinNetwork', { networkId, enterpriseId, evidence });

@@ -52,10 +52,8 @@ test('a cluster’s programme', async () => {
     const role = { person: { name: 'Desta', login }, role: 'COORDINATOR', clusterIds: [clusterId] };
     const granted = await by.coordinator.does('grantRole', role, proposals);
     await by.treasurer.does('decide', verdict(granted, 'FOR', undefined, login));
-    const [steers, helps] = [
-      await Client.of(server, 'steers', 'village'),
-      await Client.of(server, 'limited', 'village'),
-    ];
+    const steers = await Client.of(server, 'steers', 'village');
+    const helps = await Client.of(server, 'limited', 'village');
     const first = { command: 'inviteEnterprises', subject: { id: purchaseId } };
     const task = '{ command subject { id } }';
     expect((await steers.ask(`{ me { toDo ${task} } }`, {}, by.treasurer.token)).me.toDo).toEqual([first]);

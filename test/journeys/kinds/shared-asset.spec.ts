@@ -274,7 +274,9 @@ test('a filter press, from its funding to the surplus that it brings', async () 
       }`,
       { enterpriseId },
     );
-    const [alone, together, saving] = [{ amount: '180.00' }, { amount: '100.00' }, { amount: '80.00' }];
+    const alone = { amount: '180.00' };
+    const together = { amount: '100.00' };
+    const saving = { amount: '80.00' };
     const realised = { n: 1, baselineCost: alone, jointCost: together, saving };
     expect(savings).toMatchObject([{ basis: 'HIRE_RATE', class: 'HARD', realised }]);
     expect(reliability.status).toBe('PUBLISHED');

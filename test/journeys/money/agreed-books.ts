@@ -86,7 +86,8 @@ export async function agreedYear(treasurer: Client, year: number, book?: string,
     { book, number, start: `${year - 1}-12-31T21:00:00Z`, end: `${year}-12-31T21:00:00Z` },
   );
   const accounts = byAccount(statement.accounts);
-  const [income, expenses] = [sum([statement.income.total]), sum([statement.expenses.total])];
+  const income = sum([statement.income.total]);
+  const expenses = sum([statement.expenses.total]);
   expect(sum([statement.surplus])).toBeCloseTo(income - expenses);
   expect(sum([statement.assets.total])).toBe(
     sum([statement.liabilities.total, statement.funds.total, statement.surplus]),

@@ -46,7 +46,8 @@ test('two members buy cheese, get their invoices, and buy again', async () => {
   });
 
   await step('shows a member’s invoices and details to no other member and to no inspector', async () => {
-    const [ana, ben] = [village.members[0]!, village.members[1]!];
+    const ana = village.members[0]!;
+    const ben = village.members[1]!;
     const [{ id }] = await invoices(ana.by, 'id');
     const query = `{ node(id: "${id}") { id } }`;
     expect(await ana.by.ask(query)).toEqual({ node: { id } });
@@ -66,7 +67,8 @@ test('two members buy cheese, get their invoices, and buy again', async () => {
       openItems(periodEndsAt: ${day}) { kind datedAt recordedAt }
       memberStatement(partyId: "${village.supplierId}", first: 5, periodEndsAt: ${day}) { nodes { at datedAt } }
     }`);
-    const [datedAt, at] = ['2026-02-12T08:00:00.000Z', '2026-02-14T08:00:00.000Z'];
+    const datedAt = '2026-02-12T08:00:00.000Z';
+    const at = '2026-02-14T08:00:00.000Z';
     expect(books).toEqual({
       dated: { payables: { amount: '100.00' } },
       recorded: null,

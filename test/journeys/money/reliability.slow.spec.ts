@@ -115,7 +115,8 @@ test('Members’ payments of a year give their reliability', async () => {
 
     await step('quotes what is left of the allowance in a purchase, and asks for what it quoted', async () => {
       const { coordinator, approver, verifier } = village.by;
-      const [member, enterpriseId] = [delegateOf('steady'), idOf('steady')];
+      const member = delegateOf('steady');
+      const enterpriseId = idOf('steady');
       const prepayment = { share: '0.5', dueAt: fifteenth(6, 3), waivedForGoodRecord: true };
       const terms = { demandClosesAt: fifteenth(5), commitmentsCloseAt: fifteenth(6), minimumMembers: 1, prepayment };
       const { purchaseId } = await coordinator.does('openBulkPurchase', opening(village, terms), 'purchaseId');

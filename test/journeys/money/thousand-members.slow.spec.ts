@@ -94,7 +94,8 @@ class Village {
 
   /** The first events of a stream, as somebody wrote them before. */
   private async tell(stream: StreamId, ...events: { type: string; data: JsonObject }[]): Promise<void> {
-    const [occurredAt, recordedAt] = [this.now, this.now];
+    const occurredAt = this.now;
+    const recordedAt = this.now;
     const stored = events.map((event, revision) => {
       const id = deadlineEventId(stream, event.type, String(revision));
       const caused = { correlationId: id, causationId: id, authority: [], salt: 'c2FsdA' };

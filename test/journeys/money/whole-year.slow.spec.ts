@@ -101,7 +101,9 @@ async function recordOf({ by, enterpriseId }: Member) {
 // `owed` has the balances of Ama, Bekele and Chaltu.
 test('an association keeps its books for a year, takes entries back, and goes on in January', async () => {
   afterTest(repeatLater(() => server));
-  let [duesId, agreementId, roundId] = ['', '', ''];
+  let duesId = '';
+  let agreementId = '';
+  let roundId = '';
   village = await found(server, 'mill', 3);
   [ama, bekele, chaltu] = village.members as [Member, Member, Member];
   [first, second] = [village.by.treasurer, village.by.cashier];
@@ -138,7 +140,8 @@ test('an association keeps its books for a year, takes entries back, and goes on
   });
 
   await auditedStep('pays a bill in dollars at a worse rate, reverses that, and pays it at a better one', async () => {
-    const [{ supplierId }, dollars] = [village, (amount: string) => ({ amount, currency: 'USD' })];
+    const { supplierId } = village;
+    const dollars = (amount: string) => ({ amount, currency: 'USD' });
     const purchaseId = await cheeseDelivered(
       server,
       { ...village, members: [ama, bekele] },

@@ -11,7 +11,8 @@ import { found } from '../../support/scenes/village';
 
 test('An installation that is restored from a backup', async () => {
   /** Consistency tokens of what is in the backup, and of what is not. */
-  let [kept, lost] = ['', ''];
+  let kept = '';
+  let lost = '';
   const backups = freshDirectory();
   const backup = join(backups, 'monday');
   let server = await SpawnedServer.here();

@@ -72,11 +72,15 @@ const filesIn = (directory: string): string[] =>
   );
 
 test('An operator asks the doctor', async () => {
-  const [folder, port] = [freshDirectory(), await freePort()];
-  const [dataDir, authority] = [join(folder, 'data'), join(folder, 'certificate.pem')];
+  const folder = freshDirectory();
+  const port = await freePort();
+  const dataDir = join(folder, 'data');
+  const authority = join(folder, 'certificate.pem');
   const pem = makeCertificate(authority);
-  const [mail, proxy] = [await startMailServer(pem), await startProxy(pem, port)];
-  const [sms, bucket] = [await startSmsProvider(), await startBucket()];
+  const mail = await startMailServer(pem);
+  const proxy = await startProxy(pem, port);
+  const sms = await startSmsProvider();
+  const bucket = await startBucket();
   afterTest(async () => [sms.stop(), bucket.stop()]);
   const settings: Settings = {
     ...sms.settings,

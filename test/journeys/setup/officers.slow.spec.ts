@@ -31,7 +31,8 @@ test('Officers keep their e-mail addresses, and get back in after a lost phone',
     ...['--coordinator', 'Almaz Tekle', '--subject', 'almaz', '--treasurer', 'Chaltu Bedada'],
     ...['--treasurer-subject', 'chaltu'],
   );
-  const [almaz, chaltu] = [await Client.of(server, 'almaz', 'reop'), await Client.of(server, 'chaltu', 'reop')];
+  const almaz = await Client.of(server, 'almaz', 'reop');
+  const chaltu = await Client.of(server, 'chaltu', 'reop');
   const coordinator = await enter(new RegExp(`${publicUrl}/enter/\\w+`).exec(created.err)?.[0] ?? '');
 
   async function approveAll(): Promise<void> {

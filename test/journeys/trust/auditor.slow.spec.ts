@@ -14,7 +14,8 @@ test('an auditor', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3);
-  const [purchaseId, otherId] = [await open(), await open()];
+  const purchaseId = await open();
+  const otherId = await open();
   const { enterpriseId, by } = village.members[0]!;
   await by.does('registerDemand', { purchaseId, enterpriseId, quantity: kg(360), termsVersion: 1 });
   const { coordinator } = village.by;
@@ -181,7 +182,8 @@ test('an auditor', async () => {
       end: '2026-03-01T00:00:00Z',
     });
     const { accountItems } = await treasurer.ask('{ accountItems(first: 9) { nodes { id } } }');
-    const [early, late] = ['"2026-01-06T12:00:00Z"', '"2027-01-01T00:00:00Z"'];
+    const early = '"2026-01-06T12:00:00Z"';
+    const late = '"2027-01-01T00:00:00Z"';
     const seen = await ofWeek.ask(
       `query ($touching: ID!, $later: ID!, $before: ID!, $after: ID!) {
         touching: bulkPurchase(id: $touching) { id }

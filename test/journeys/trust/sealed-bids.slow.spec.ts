@@ -115,7 +115,8 @@ test('Before the bids are opened', async () => {
 
   /** What differs between the two. */
   async function differing(people: readonly string[]): Promise<string[]> {
-    const [one, other] = [await known(servers[0]!, people), await known(servers[1]!, people)];
+    const one = await known(servers[0]!, people);
+    const other = await known(servers[1]!, people);
     return Object.keys(one).filter((name) => JSON.stringify(one[name]) !== JSON.stringify(other[name]));
   }
 

@@ -111,7 +111,8 @@ async function hideInMoney(server: SpawnedServer, { by: { treasurer, cashier }, 
 async function hideInActions(village: Village) {
   const { by, clusterId, members } = village;
   const { coordinator, treasurer } = by;
-  const [{ by: owner, enterpriseId }, former] = [members[0]!, members[3]!];
+  const { by: owner, enterpriseId } = members[0]!;
+  const former = members[3]!;
   const title = markers['a purchase that it left'];
   const { purchaseId } = await coordinator.does('openBulkPurchase', { ...opening(village), title }, 'purchaseId');
   await coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds: members.map((one) => one.enterpriseId) });

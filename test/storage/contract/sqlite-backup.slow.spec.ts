@@ -43,7 +43,8 @@ afterEach(async () => {
 });
 
 const at = (name: string): string => join(base, name);
-const [log, backup] = ['log', 'backup'];
+const log = 'log';
+const backup = 'backup';
 
 async function openLog(name = log): Promise<EventStore> {
   const store = await openSqliteEventStore({ directory: at(name), clock: 'controlled' });
@@ -156,7 +157,8 @@ describe('A restored log', () => {
     await makeLog();
     await backUp();
     expect(await restore('elsewhere')).toMatchObject({ events: 3, setAside: undefined });
-    const [original, restored] = [await read(log), await read('elsewhere')];
+    const original = await read(log);
+    const restored = await read('elsewhere');
     expect(restored.events.slice(0, 3)).toEqual(original.events);
     expect(restored.identity).toEqual({ ...original.identity, restoreEpoch: expect.any(Number) as number });
     expect(restored.identity.restoreEpoch).toBeGreaterThan(original.identity.restoreEpoch);

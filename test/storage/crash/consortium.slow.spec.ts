@@ -70,7 +70,8 @@ test(`after kill -9 amid a registration, a decision and an exit, ${rounds} times
     const registration = { consortiumId, enterpriseId, evidence, idempotencyKey: 'registration' };
     await amid(async () => (await by('coordinator')).does('registerConsortium', registration));
 
-    const [startsAt, endsAt] = [`${year}-03-02T08:00:00Z`, `${year}-03-02T10:00:00Z`];
+    const startsAt = `${year}-03-02T08:00:00Z`;
+    const endsAt = `${year}-03-02T10:00:00Z`;
     const agenda = [
       { subject: 'ELECT', personId: village.members[0]!.personId, office: 'CHAIR' },
       { subject: 'APPROVE_ACCOUNTS', amount: birr(48_000) },

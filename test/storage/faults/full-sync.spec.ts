@@ -21,7 +21,8 @@ it('The log, its backup, a restored log and the keys are opened with fullfsync',
     if (!this.readonly) settings.add([basename(this.name), ...values].join(' '));
     return reallyClose.call(this);
   });
-  const [directory, backup] = [mkdtempSync(join(parent, 'log-')), join(parent, 'backup')];
+  const directory = mkdtempSync(join(parent, 'log-'));
+  const backup = join(parent, 'backup');
   await (await openSqliteEventStore({ directory, clock: 'wall' })).close();
   await backUpLog({ directory, to: backup });
   await restoreLog({ backup, directory, replace: true });

@@ -67,7 +67,8 @@ class Store {
 
   async answer(request: IncomingMessage, body: Buffer): Promise<Answer> {
     const { faults } = this;
-    const [method, url] = [request.method, request.url!];
+    const method = request.method;
+    const url = request.url!;
     if (faults.redirect) return [307, '', { location: faults.redirect }];
     if (faults.drops > 0 && faults.drops--) return 'drop';
     if (faults.failures > 0 && faults.failures--) return error(503, 'SlowDown');

@@ -14,7 +14,8 @@ export async function codesFor({ by }: Village, personIds: readonly string[]): P
     (await who.ask('{ signInSheets { codes { half } } }')).signInSheets
       .at(-1)
       .codes.map(({ half }: { half: string }) => half);
-  const [asked, approved] = [await halvesOf(coordinator), await halvesOf(treasurer)];
+  const asked = await halvesOf(coordinator);
+  const approved = await halvesOf(treasurer);
   return asked.map((half, at) => [half, approved[at]!]);
 }
 

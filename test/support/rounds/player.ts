@@ -82,7 +82,8 @@ export class Player {
   }
 
   private async setRules({ fee: purchaseFee, sales_tax: salesTax }: Row): Promise<void> {
-    const [{ coordinator, treasurer }, rules] = [this.village.by, `${purchaseFee} ${salesTax}`];
+    const { coordinator, treasurer } = this.village.by;
+    const rules = `${purchaseFee} ${salesTax}`;
     if (rules !== this.rules)
       await this.approved(await coordinator.does('changeRules', { purchaseFee, salesTax }, proposals), treasurer);
     this.rules = rules;

@@ -46,7 +46,8 @@ function explainAnswer({ status }: Page, server: FoundServer | undefined): strin
 }
 
 export function checkCertificate(url: string, certificate: Pick<PeerCertificate, 'valid_from' | 'valid_to'>): Finding {
-  const [from, to] = [Date.parse(certificate.valid_from), Date.parse(certificate.valid_to)];
+  const from = Date.parse(certificate.valid_from);
+  const to = Date.parse(certificate.valid_to);
   const text = `${url} reaches this server. Its certificate lasts until ${new Date(to).toISOString().slice(0, 10)}.`;
   // Certificates are renewed when a third of their time is left, and some last only hours.
   const isLate = to - Date.now() < Math.min(14 * day, (to - from) / 5);

@@ -39,7 +39,8 @@ function faultOf(name: string, environment: Environment): string | undefined {
 function distance(one: string, other: string): number {
   let row = Array.from({ length: other.length + 1 }, (_, index) => index);
   for (const [done, letter] of Array.from(one).entries()) {
-    let [diagonal, left] = [done, done + 1];
+    let diagonal = done;
+    let left = done + 1;
     const next = row.slice(1).map((above, index) => {
       left = Math.min(above + 1, left + 1, diagonal + Number(letter !== other[index]));
       diagonal = above;

@@ -109,7 +109,8 @@ async function cutToLastCheckpoint(path: string, association: string, rows: LogR
   const written = new Map<string, number>();
   const roots = new Map<string, string>();
   const { size } = statSync(path);
-  let [readBytes, completeBytes] = [0, 0];
+  let readBytes = 0;
+  let completeBytes = 0;
   for await (const line of createInterface({ input: createReadStream(path), crlfDelay: Infinity })) {
     const [, lineAssociation, events, root] = lineForm.exec(line) ?? [];
     const isFirst = readBytes === 0;

@@ -20,7 +20,8 @@ export async function serverFigures(
   const directory = join(dataDir, 'read');
   const positions = [facts, accounts].map((readModel) => fileStatusOf(directory, readModel).position);
   if (positions.includes(0n)) return [];
-  const [indicators, ledger] = [openReadModel(directory, facts), openReadModel(directory, accounts)];
+  const indicators = openReadModel(directory, facts);
+  const ledger = openReadModel(directory, accounts);
   try {
     const shown = {
       association,

@@ -48,9 +48,11 @@ function mentionBucket(dataDir: string): void {
  * @param keepsPresent whether bids that are already in `to` stay as they are
  */
 async function copyBids(from: string, to: string, keepsPresent = false): Promise<void> {
-  const [source, target] = [resolve(from, 'bids'), resolve(to, 'bids')];
+  const source = resolve(from, 'bids');
+  const target = resolve(to, 'bids');
   if (isBucket(from) || isBucket(to) || source === target || !existsSync(source)) return;
-  const [bids, copies] = [new SharedFolder(source), new SharedFolder(target)];
+  const bids = new SharedFolder(source);
+  const copies = new SharedFolder(target);
   // A file that is still being written ends in .new, and a lock in .lock.
   for (const name of readdirSync(source).filter((file) => !/\.(new|lock)$/.test(file))) {
     const bid = keepsPresent && (await copies.has(name)) ? undefined : await bids.read(name);

@@ -26,9 +26,11 @@ function roundUp(value: number): number {
 
 /** The values at which the vertical axis has a line. Zero is always among them. */
 export function chooseTicks(values: readonly number[]): number[] {
-  const [low, high] = [Math.min(0, ...values), Math.max(0, ...values)];
+  const low = Math.min(0, ...values);
+  const high = Math.max(0, ...values);
   const step = roundUp(Math.max((high - low) / 2, 1));
-  const [first, last] = [Math.floor(low / step), Math.max(Math.ceil(high / step), low < 0 ? 0 : 1)];
+  const first = Math.floor(low / step);
+  const last = Math.max(Math.ceil(high / step), low < 0 ? 0 : 1);
   return Array.from({ length: last - first + 1 }, (_, index) => (first + index) * step);
 }
 
@@ -52,7 +54,9 @@ function Frame({ draw, ...chart }: ChartProps & { readonly draw: (scale: Scale) 
   const { t, format } = visit;
   const write = (value: number) => format.number(value, isShare ? { style: 'percent', maximumFractionDigits: 0 } : {});
   const ticks = isShare ? [0, 0.5, 1] : chooseTicks(values.map((value) => value ?? 0));
-  const [low, high, height] = [ticks[0]!, ticks.at(-1)!, isSmall ? 104 : 208];
+  const low = ticks[0]!;
+  const high = ticks.at(-1)!;
+  const height = isSmall ? 104 : 208;
   const y = (value: number) => Math.round(10 + ((high - value) / (high - low)) * (height - 34));
   const x = (index: number) => (index + 0.5) / months.length;
   const digits = Math.max(...ticks.map((tick) => write(tick).length));

@@ -55,7 +55,8 @@ it('A form that corrects a record never takes the values of the form for a new o
 
 it('The member that was first in a list stays chosen when another one comes before it', async () => {
   const listing = (options: object) => formWith({}, field('enterpriseId', { options }));
-  const [opened, present] = [listing({ b: 'Bekele', c: 'Chala' }), listing({ a: 'Abebe', b: 'Bekele' })];
+  const opened = listing({ b: 'Bekele', c: 'Chala' });
+  const present = listing({ a: 'Abebe', b: 'Bekele' });
   const { fields, codes } = await send(opened, { enterpriseId: 'b' }, present);
   expect([fields['enterpriseId'], codes]).toEqual(['b', []]);
 });

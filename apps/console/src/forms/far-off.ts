@@ -24,7 +24,8 @@ const code = 'FIGURE_FAR_OFF';
 
 /** Zero is never far: people write it on purpose, and it gives no scale. */
 function isFar(figure: number, expected: number, usualUpTo = 0): boolean {
-  const [low, high] = [Math.min(figure, expected), Math.max(figure, expected)];
+  const low = Math.min(figure, expected);
+  const high = Math.max(figure, expected);
   return low > 0 && high > low * farFactor && high > usualUpTo;
 }
 
@@ -32,7 +33,8 @@ function isFar(figure: number, expected: number, usualUpTo = 0): boolean {
 function askAbout({ name, label, unit, by, figures, usualUpTo }: Expectation, form: FormData, format: Formatter) {
   const choice = by ? readText(form, by) : '';
   const beside = (field: string) => readText(form, name.replace(/\w+$/, field));
-  const [currency, measure] = [beside('currency'), beside('unit')];
+  const currency = beside('currency');
+  const measure = beside('unit');
   const figure = format.read(
     readText(form, name),
     currency ? { currency, isPrice: true } : ifSet({ unit: measure || undefined }),

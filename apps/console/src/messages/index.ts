@@ -79,7 +79,8 @@ export function codeMessage(requestedLanguage: string, given: CodeParts): Letter
   const parts = withoutLineBreaks(given);
   const { person, association, code, link } = parts;
   const t = translatorFor(requestedLanguage);
-  const [hello, codeText] = [t('message.hello', { person }), t('message.code.text', { association, code })];
+  const hello = t('message.hello', { person });
+  const codeText = t('message.code.text', { association, code });
   // The browser that asked for the code remembers the next page, so a text message can leave it out.
   const shortLink = link.split('?')[0]!;
   return {

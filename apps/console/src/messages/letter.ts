@@ -37,7 +37,8 @@ const mostInMail = 20;
 export function writeLetter(visit: MemberVisit, all: readonly Paragraph[], input: MessageInput): Letter {
   const { t, who } = visit;
   const { origin, to, stop, shortLink } = input;
-  const [person, association] = [oneLine(who.me?.person?.name ?? ''), oneLine(who.association?.name ?? '')];
+  const person = oneLine(who.me?.person?.name ?? '');
+  const association = oneLine(who.association?.name ?? '');
   const linkTo = (href: string): string => `${origin}${href}${href.includes('?') ? '&' : '?'}to=${to}`;
   const paragraphs = all.map((one) => withMember(visit, one));
   const shown = paragraphs.slice(0, mostInMail);

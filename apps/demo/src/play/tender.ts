@@ -39,7 +39,8 @@ export async function tender(play: PurchaseInPlay, rivals: object): Promise<void
   const [ofCoordinator, ofApprover] = [await ask(coordinator), await ask(approver)].map((one) => one.tender.invited);
   for (const [place, [, rival]] of bids.entries()) {
     const tiers = rival ? [{ from: '0', price: rival.price }] : plan.offer;
-    const [link, otherLink] = [`${clock.url}${ofCoordinator![place]!.link}`, ofApprover![place]!.link];
+    const link = `${clock.url}${ofCoordinator![place]!.link}`;
+    const otherLink = ofApprover![place]!.link;
     await send(link, otherLink, tiers, rival?.freight ?? plan.freight);
   }
   await clock.pass(biddingDays);

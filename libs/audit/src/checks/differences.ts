@@ -24,7 +24,8 @@ export function differences(): Invariant {
     const posting = data as Posting;
     const paymentId = type === 'ItemPosted' && posting.undoes === undefined && paymentOfDifference(posting.itemId);
     if (!paymentId) return [];
-    const [account, size] = [after as OpenAccount, Math.abs(posting.amount.minor)];
+    const account = after as OpenAccount;
+    const size = Math.abs(posting.amount.minor);
     if (!isSmallDifference(posting)) return exchangeFaults(account, paymentId, posting.amount.minor);
     if (size > (limits.get(association) ?? 0)) return [`it lets ${size} go, which is above the association’s limit`];
     const isSmall = billsPaidBy(account, paymentId).some(({ left }) => size * 100 <= left);

@@ -12,7 +12,8 @@ const { log } = story.ordered().received().billed().world;
 /** The faults of the log, after one text was replaced in the first event of this type. */
 function faultsAfter(type: string, text: string, replacement: string): string[] {
   const forged = log.find((event) => event.type === type);
-  const [check, states] = [billedAsOrdered(), new Map<string, unknown>()];
+  const check = billedAsOrdered();
+  const states = new Map<string, unknown>();
   return log.flatMap((recorded) => {
     const event =
       recorded === forged

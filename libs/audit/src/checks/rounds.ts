@@ -73,7 +73,8 @@ export function billedAsOrdered(): Invariant {
   /** The totals of all members' documents, by the stream of their round. */
   const billed = new Map<string, number>();
   return (recorded, after) => {
-    const [event, round] = [recorded as RecordedEvent<RoundEvent>, after as Round];
+    const event = recorded as RecordedEvent<RoundEvent>;
+    const round = after as Round;
     const { stream, association } = event;
     if (recorded.type === 'ArticlesListed')
       lists.set(`${association} ${parseStreamId(stream).id}`, (after as SupplierPriceList).articles);

@@ -9,7 +9,8 @@ describe('The auditor’s figures', () => {
     const pair = { originalId: memberId(1), duplicateId: memberId(3) };
     const proposed = story.does(JoinEntries, { ...pair, personIds: [delegateOf(pair.duplicateId)], enterpriseIds: [] });
     story.does(ConfirmJoin, { ...pair, joinId: idIn(proposed, 'joinId') }, treasurer);
-    const [history, figures] = [new History(), new Figures()];
+    const history = new History();
+    const figures = new Figures();
     for (const event of story.world.log) {
       const { before, after } = history.add(event);
       figures.take(event, factsIn(before, event, after));

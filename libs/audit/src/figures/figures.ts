@@ -96,7 +96,8 @@ export class Figures {
 
   /** All figures as they are shown, by name. */
   all(rules: AssociationRules) {
-    const [{ folded }, asOf] = [this, this.asOf!];
+    const { folded } = this;
+    const asOf = this.asOf!;
     const balances = sortBy([...this.minorByAccount], [([key]) => key]).map(([key, minor]) => {
       const [account, currency] = key.split(' ');
       return { account: account!, balance: money(minor, currency!) };

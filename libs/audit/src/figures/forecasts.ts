@@ -27,10 +27,8 @@ export class ForecastReplay {
     const happened = this.history.upcast(event);
     const { before, after } = this.history.add(happened);
     const known = this.associations.get(place.association);
-    const [asOf, facts] = [
-      latest(known?.asOf ?? event.recordedAt, event.recordedAt),
-      known?.facts ?? new Map<string, DatedObligationFact[]>(),
-    ];
+    const asOf = latest(known?.asOf ?? event.recordedAt, event.recordedAt);
+    const facts = known?.facts ?? new Map<string, DatedObligationFact[]>();
     this.associations.set(place.association, { asOf, sequence, facts });
     for (const fact of factsIn(before, happened, after))
       if ('obligation' in fact) getOrAdd(facts, fact.enterprise, () => []).push({ ...fact, recordedAt: asOf });

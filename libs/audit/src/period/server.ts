@@ -45,7 +45,8 @@ async function* entriesUpTo(last: number, { association, log }: PeriodSource, pa
 
 /** Reads the log to the end of the period, or as far as both read models have come. */
 async function readLog(source: PeriodSource, { start, end }: Period, pause?: Pause) {
-  const [known, books] = [await source.indicators.time(), await source.accounts.books()];
+  const known = await source.indicators.time();
+  const books = await source.accounts.books();
   const carryOver = new CarryOver(start ?? null);
   const reached = { sequence: 0, asOf: instant(0), currency: '' as Currency };
   for await (const entry of entriesUpTo(known.sequence, source, pause)) {

@@ -38,7 +38,8 @@ const isUsable = ({ day, amount, currency }: ClosingBalance, books: Books): bool
 
 function toCheckedRow({ row, isPending, currency: named, ...booking }: PlacedRow, books: Books): ListRow<Booking> {
   const { day, text, amount } = booking;
-  const [currency, placed] = [named || books.currency, { place: `${row}`, cells: [day, text, amount] }];
+  const currency = named || books.currency;
+  const placed = { place: `${row}`, cells: [day, text, amount] };
   const hasAmount = isMoney(amount, currency) && Number(amount) > 0;
   const code = isPending ? 'NOT_COMPLETED' : !hasAmount ? 'NO_AMOUNT' : !isDay(day) ? 'NO_DAY' : undefined;
   if (code) return { ...placed, status: isPending ? 'SKIPPED' : 'WRONG', remarks: [{ code, values: {} }] };

@@ -29,7 +29,8 @@ export const transactionNumbers = (reference: string): string[] =>
 
 function describe<One extends Movement>(one: One) {
   const words = significantWords(one.reference);
-  const [text, numbers] = [words.join(''), transactionNumbers(one.reference)];
+  const text = words.join('');
+  const numbers = transactionNumbers(one.reference);
   return { ...one, one, words, text, numbers, dayNumber: Date.parse(one.day) / 86_400_000 };
 }
 type Described = ReturnType<typeof describe<Movement>>;
@@ -50,7 +51,8 @@ const fits: readonly Fit[] = [
 
 /** The entry of each row that has one. An entry stands for one row only, so two equal rows are two payments. */
 export function findPairs<Line extends Movement>(rows: readonly Movement[], lines: readonly Line[], reach = daysApart) {
-  const [entries, amounts] = [lines.map(describe), new Set(lines.map(({ minor }) => minor))];
+  const entries = lines.map(describe);
+  const amounts = new Set(lines.map(({ minor }) => minor));
   // Each row is looked up 150 times, which takes seconds for a long list. Most have an amount that no entry has.
   const described = sortBy(rows.filter(({ minor }) => amounts.has(minor)).map(describe), ['day']);
   /** @param rounds for each round, the days from a row to those on which its entry is looked for */

@@ -62,7 +62,8 @@ function partyFinderByPayer(payments: readonly Payment[]): (text: string) => str
 
 /** Returns the party that a text stood for before or, without one, those that it names. */
 export function partyFinderAmong({ parties, payments }: Known): (text: string) => string[] {
-  const [named, knownPayer] = [partyFinder(parties), partyFinderByPayer(payments)];
+  const named = partyFinder(parties);
+  const knownPayer = partyFinderByPayer(payments);
   return (text) => {
     const payer = knownPayer(text);
     return payer ? [payer] : named(text);

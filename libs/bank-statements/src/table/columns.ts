@@ -49,7 +49,8 @@ function findStatus(sample: Sample): number[] {
  * DR and CR. If no word is known, two short values such as I and O may still be the directions.
  */
 function findSide(sample: Sample, free: readonly number[]): number[] {
-  const [headed, columns] = [sample.headed('side'), difference(free, sample.headed('other', 'status'))];
+  const headed = sample.headed('side');
+  const columns = difference(free, sample.headed('other', 'status'));
   const marked = sample.columnsWith((cell) => directionInCell(`${cell}`) !== undefined, columns, 0.6);
   const candidates = uniq([...intersection(headed, columns), ...marked]);
   const directionsIn = (column: number) => sample.lines.flatMap((line) => directionInSide(line.text(column)) ?? []);

@@ -12,7 +12,8 @@ export function findDayColumns(sample: Sample, days: readonly number[]): number[
   // Only some payments have a day of a refund or a dispute.
   const isUsual = (column: number) => dayIn(column).filter(Boolean).length >= sample.lines.length * 0.8;
   const possible = difference(days, sample.headed('other'));
-  const [booked, plain] = [sample.whole('bookingDay'), sample.whole('day')];
+  const booked = sample.whole('bookingDay');
+  const plain = sample.whole('day');
   const others = difference(possible, sample.headed('valueDay')).filter(isUsual);
   const ranks = [booked, plain, sample.headed('bookingDay'), others, possible];
   const best = ranks.map((rank) => intersection(rank, possible)).find(({ length }) => length > 0) ?? [];

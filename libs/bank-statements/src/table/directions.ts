@@ -18,7 +18,8 @@ export function setWrittenSigns(payments: readonly Payment[], table: BankTable):
   const plainOut = payments.filter((one, at) => !hasMinus(one) && marks[at] === 'OUT');
   const isSigned = payments.filter((one, at) => hasMinus(one) && marks[at] !== 'IN').length > plainOut.length;
   for (const [at, payment] of payments.entries()) {
-    const [mark, bySign] = [marks[at] && signs[marks[at]], hasMinus(payment) ? -1 : 1] as const;
+    const mark = marks[at] && signs[marks[at]];
+    const bySign = hasMinus(payment) ? -1 : 1;
     payment.sign = mark ? (isSigned ? bySign : mark) : hasMinus(payment) ? -1 : undefined;
     // In a list without signs, a minus beside "DR" may take the payment back.
     if (mark && (isSigned ? mark !== bySign : hasMinus(payment))) payment.doubts.push('DIRECTION');
@@ -45,7 +46,8 @@ const mostMarks = 6;
 /** If nothing else shows the directions, the person says which unknown mark stands for money in, and which for money out. */
 function sideReader(payments: readonly Payment[], table: BankTable): (text: string) => Direction | undefined {
   const texts = payments.map(({ line }) => line.text('side').slice(0, 30).trim());
-  const [pair, all] = [findPair(texts), byFrequency(texts.filter(Boolean))];
+  const pair = findPair(texts);
+  const all = byFrequency(texts.filter(Boolean));
   const isChosen = [...table.chosen.values()].includes('side') && all.length > 1 && all.length <= mostMarks;
   const usual = pair.length === 0 && isChosen ? all : pair;
   if (usual.every(directionInSide) || payments.some(hasMinus) || table.columns.balance) return directionInSide;

@@ -53,7 +53,8 @@ export const textOf = (line: BankLine): string =>
   (line.table.columns.text ?? []).flatMap((column) => line.text(column) || []).join(' ');
 
 export function readLine(line: BankLine, format: TableFormat): Written | NoPayment {
-  const [day, text] = [format.readDay(line.cell('day')), textOf(line)];
+  const day = format.readDay(line.cell('day'));
+  const text = textOf(line);
   // With a day, "Total Repairs" is a payer.
   const isSum = day ? line.isTotal && !text.includes(' ') : line.isTotal || isTotal(text);
   // Among "Credit" and "Debit", "Memo" marks a row that moves no money.

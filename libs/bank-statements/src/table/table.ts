@@ -114,8 +114,10 @@ function toBooking(entry: Entry, books: Books, closing: ClosingBalance | undefin
       ? line.skip(written.remark, written.at)
       : line.refuse(written.remark, written.at);
   }
-  const [gross, toText] = [grossOf(entry), (minor: number) => `${minor / 10 ** books.decimals}`];
-  const [amount, fee] = [toText(Math.abs(gross)), toText(entry.fee)];
+  const gross = grossOf(entry);
+  const toText = (minor: number) => `${minor / 10 ** books.decimals}`;
+  const amount = toText(Math.abs(gross));
+  const fee = toText(entry.fee);
   if (!entry.sign) throw line.refuse('NO_DIRECTION', written.column);
   if (![amount, fee].every((one) => isMoney(one, currency))) throw line.refuse('NO_AMOUNT', written.column);
   for (const code of entry.doubts) line.doubt(code, code === 'BALANCE' ? 'balance' : written.column);

@@ -92,7 +92,8 @@ describe('a mandate to commit', () => {
   });
 
   it('is valid from its start up to, but not including, its end', () => {
-    const [start, end] = [later(morning, days(1)), later(morning, days(2))];
+    const start = later(morning, days(1));
+    const end = later(morning, days(2));
     const enterprise = memberPress(delegateAppointed(hawi, { start, end }));
     const known = parties({ association: associationWith(), enterprise });
     const at = (now: typeof start) => answer(commit, asking(hawi, {}, now), known);

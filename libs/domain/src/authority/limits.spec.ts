@@ -72,7 +72,8 @@ describe('a role that is limited to a cluster', () => {
   it('does not let a coordinator admit, change or remove members, not even those of that cluster', () => {
     const story = new Story();
     story.world.tell(associationStream(testAssociation), roleGranted(hawi, 'COORDINATOR', limits));
-    const [enterpriseId, former] = [memberId(1), memberId(2)];
+    const enterpriseId = memberId(1);
+    const former = memberId(2);
     story.does(EndMembership, { enterpriseId: former, reason: 'It left.' });
     const entry = { name: 'Fana Oil', kind: 'FIRM', size: 'MICRO', sector: 'Oil', clusterId: oilCluster } as const;
     const answers = [

@@ -41,7 +41,9 @@ import {
 import { lookUp } from '../framework/proposals';
 import { allProposals } from '../catalogue/catalogue';
 
-const [own, hers, other] = [memberId(1), memberId(2), memberId(3)];
+const own = memberId(1);
+const hers = memberId(2);
+const other = memberId(3);
 const outsider = delegateOf(other);
 
 /** The coordinator acts for the first member, and the treasurer for the second. Only these officers stay. */

@@ -239,7 +239,8 @@ export const stories: Readonly<Record<string, () => Pick<Story, 'world'>>> = {
   },
   'two entries of one enterprise'() {
     const story = new PurchaseStory();
-    const [originalId, duplicateId] = [story.members[0]!, story.members[1]!];
+    const originalId = story.members[0]!;
+    const duplicateId = story.members[1]!;
     story.does(JoinEntries, { duplicateId, originalId, personIds: [delegateOf(duplicateId)], enterpriseIds: [] });
     return story;
   },

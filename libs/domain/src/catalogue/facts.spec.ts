@@ -20,7 +20,8 @@ describe('the facts derived from events', () => {
     const factsFrom = (kind: string, event: DomainEvent) => {
       const { type, data } = enterpriseRegistered();
       const registered = happened(stream, 0, { type, data: { ...data, kind } }) as RecordedEvent<EnterpriseEvent>;
-      const [before, next] = [evolveEnterprise(noEnterprise, registered), happened(stream, 1, event)];
+      const before = evolveEnterprise(noEnterprise, registered);
+      const next = happened(stream, 1, event);
       return factsOf(before, next, evolveEnterprise(before, next as RecordedEvent<EnterpriseEvent>));
     };
     expect(factsFrom('FIRM', memberAdmitted())).toEqual([{ ...membership, active: true }]);

@@ -47,7 +47,8 @@ describe('With the longest texts that commands accept, and blanks around them', 
 });
 
 it.each([' Oats', '\uFEFFOats'])('bills a round whose stored price list has the name %j', (name) => {
-  const [story, priceListId] = [new RoundStory(), 'priceList_old'];
+  const story = new RoundStory();
+  const priceListId = 'priceList_old';
   const articles = [article('OATS', '5', { name })];
   const data = { priceListId, supplierId, articles, isLast: true };
   story.world.tell(priceListStream(testAssociation, priceListId), { type: 'ArticlesListed', data });

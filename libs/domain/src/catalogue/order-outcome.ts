@@ -21,7 +21,8 @@ const tolerance = '1.02';
 
 function purchasePricesHeld({ memberCosts, confirmation, accepted, handOut }: Purchase): boolean | null {
   const heldPerMember = [...memberCosts].flatMap(([member, { charged, includesGoods }]) => {
-    const [share, taken] = [confirmation?.shares.get(member), handOut?.taken.get(member) ?? accepted?.get(member)];
+    const share = confirmation?.shares.get(member);
+    const taken = handOut?.taken.get(member) ?? accepted?.get(member);
     if (!includesGoods || charged.minor === 0 || !share || !taken || taken.value === '0') return [];
     return new Decimal(share.cost.minor)
       .div(share.quantity.value)

@@ -112,7 +112,8 @@ describe('What a member kept of a booking or a run', () => {
 
   it('counts for nothing once the cost of the run is corrected to zero', () => {
     const story = new AssetStory();
-    const [quantity, cost] = [{ value: '300', unit: 'kg' }, etb(900)];
+    const quantity = { value: '300', unit: 'kg' };
+    const cost = etb(900);
     const times = { joiningEndsAt: monday('12:00'), start: monday('14:00'), end: monday('18:00') };
     const run = { title: 'Pressing', capacity: quantity, minimum: quantity, estimatedCost: cost, ...times };
     const runId = idIn(story.does(ScheduleRun, { ...run, sharing: 'EQUAL' }), 'runId');

@@ -40,7 +40,8 @@ it('After a disputed round is billed again, a member owes the decided amount plu
 it('After a decision on its bill, a member still gets the deposit back for its empties', () => {
   const story = new RoundStory().agreed([article('MILK', '9', { deposit: price('1') })]).opened();
   story.closedWith({ MILK: 10 }).ordered().received().billed();
-  const [disputes, lineId] = [new Disputes(story), Object.keys(story.openOn(ama))[0]!];
+  const disputes = new Disputes(story);
+  const lineId = Object.keys(story.openOn(ama))[0]!;
   const action = { kind: 'orderRound', id: story.round.roundId };
   disputes.decides(disputes.opens({ enterpriseId: ama, lineId, action }), { amount: etb(70) });
   const returns = (quantity: string) => {
@@ -70,7 +71,8 @@ it('After a disputed use of an asset is corrected down and back, a member owes t
     tariff: { member: price('5000'), nonMember: price('6000'), basis: 'METER' },
   });
   const part = story.uses(1, tomorrow(8), tomorrow(12), ['100', '104']);
-  const [disputes, lineId] = [new Disputes(story), Object.keys(story.openOn(ama))[0]!];
+  const disputes = new Disputes(story);
+  const lineId = Object.keys(story.openOn(ama))[0]!;
   const action = { kind: 'sharedAsset', id: story.id, part };
   disputes.decides(disputes.opens({ enterpriseId: ama, lineId, action }), { amount: etb(14_000) });
   const owed = ['103', '104', '101', '104'].map((reading) => {

@@ -101,7 +101,8 @@ describe('A dispute about a bill', () => {
 
   it('charges a reduction to the association, not to the other members', () => {
     const story = new PurchaseStory({ wants: ['100', '200'] }).charge();
-    const [disputes, owed] = [new Disputes(story), story.members.map((id) => story.owes(id))];
+    const disputes = new Disputes(story);
+    const owed = story.members.map((id) => story.owes(id));
     const [lineId] = Object.keys(story.openOn(first));
     const line = { enterpriseId: first, lineId: lineId!, action: { kind: 'bulkPurchase', id: story.id } };
     const shared = story.balance(/^action:/);
@@ -142,7 +143,8 @@ describe('A dispute about a bill', () => {
 
   it('can’t reduce the price of a share', () => {
     const story = new ConsortiumStory();
-    const [disputes, action] = [new Disputes(story), { kind: 'consortium', id: story.id }];
+    const disputes = new Disputes(story);
+    const action = { kind: 'consortium', id: story.id };
     const share = { itemId: 'charge_share', action, against: 'capital', amount: etb(20_000) };
     story.posts({ party: { kind: 'MEMBER', id: first }, ...share });
     const opened = disputes.opens({ enterpriseId: first, lineId: share.itemId, action });
@@ -153,7 +155,8 @@ describe('A dispute about a bill', () => {
   function advanced() {
     const story = new SaleStory({ terms: { advance: '0.5' } }).contracts(100, 100);
     const deliveryId = story.delivers(1, 50);
-    const [disputes, [lineId]] = [new Disputes(story), Object.keys(story.openOn(first))];
+    const disputes = new Disputes(story);
+    const [lineId] = Object.keys(story.openOn(first));
     const line = { enterpriseId: first, lineId: lineId!, action: { kind: 'jointSale', id: story.id } };
     const sharesAll = () => {
       story.judges(story.sends(deliveryId), 50);

@@ -72,9 +72,11 @@ export type Schemas = Readonly<Record<string, TSchema | undefined>>;
 
 /** Pairs old and new values by field, and the rows of a list by their place. */
 export function listChanges(before: Values, after: Values, schemas: Schemas): FieldChange[] {
-  const [old, proposed] = [new Map(rowsByField(before, schemas)), new Map(rowsByField(after, schemas))];
+  const old = new Map(rowsByField(before, schemas));
+  const proposed = new Map(rowsByField(after, schemas));
   return uniq([...proposed.keys(), ...old.keys()]).flatMap((field) => {
-    const [oldRows, rows] = [old.get(field) ?? [], proposed.get(field) ?? []];
+    const oldRows = old.get(field) ?? [];
+    const rows = proposed.get(field) ?? [];
     return Array.from({ length: Math.max(oldRows.length, rows.length) }, (_, place) => {
       return { field, before: oldRows[place] ?? [], after: rows[place] ?? [] };
     });
@@ -88,7 +90,8 @@ export const listValues = (field: string, value: unknown, schemas: Schemas): Typ
 /** The fields of an inner object get a path, such as "scope.end". */
 function rowsByField(values: Values, schemas: Schemas, path = ''): [string, TypedValue[][]][] {
   return Object.entries(values).flatMap(([name, value]): [string, TypedValue[][]][] => {
-    const [field, schema] = [`${path}${name}`, schemas[name]];
+    const field = `${path}${name}`;
+    const schema = schemas[name];
     if (isGroup(value)) return rowsByField(value, (schema?.properties ?? {}) as Schemas, `${field}.`);
     const areRows = Array.isArray(value) && value.some(isGroup);
     const rows = areRows

@@ -29,7 +29,9 @@ import {
 
 type Story = AssetStory | CampaignStory;
 
-const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const second = memberId(2);
+const third = memberId(3);
 const debts = (story: Story) =>
   story.members.map((member) => ('items' in story.account(member) ? story.owes(member) / 100 : 0));
 const latest = (story: Story) => story.fund.fundings.last()!;

@@ -15,7 +15,8 @@ import {
 import { CancelFunding, CloseFunding } from '.';
 
 const programme = 'supplier_programme';
-const [first, sixth] = [memberId(1), memberId(6)];
+const first = memberId(1);
+const sixth = memberId(6);
 const paying = [1, 2, 3, 4, 5].map(memberId);
 
 /** A machine for 900,000: a programme gives 300,000, six members pledge 100,000 each, and all but the sixth have paid. */
@@ -66,7 +67,7 @@ describe('money that was raised for an asset that was never delivered', () => {
       cancels(story);
       return owed(story);
     };
-    const [first] = [loses(story, 90_000)];
+    const first = loses(story, 90_000);
     expect(after()).toEqual([-85_000, 15_000, -300_000]);
     loses(story, 60_000);
     expect(after()).toEqual([-75_000, 25_000, -300_000]);

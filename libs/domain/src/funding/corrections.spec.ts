@@ -25,7 +25,8 @@ import {
 } from '.';
 import { fundingStream } from '../framework/streams';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 const debts = (story: CampaignStory) => story.members.map((member) => story.owes(member) / 100);
 const latest = (story: CampaignStory) => story.fund.fundings.last()!;
 const grantIdOf = (story: CampaignStory) => [...latest(story).grants.keys()][0]!;

@@ -3,7 +3,8 @@ import { AssetStory, delegateOf, etb, memberId, monday, supplierId } from '../te
 import { RecordAssetCost } from '../kinds/shared-asset';
 import { CancelFunding, CloseFunding, WithdrawPledge } from '.';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 
 const facts = <Name extends NewFact['fact']>(story: AssetStory, name: Name) => {
   const isOfThatName = (fact: NewFact): fact is Extract<NewFact, { fact: Name }> => fact.fact === name;

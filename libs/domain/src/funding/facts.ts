@@ -74,7 +74,9 @@ const listPledgers = ({ contributions }: Funding): EnterpriseId[] => [
 
 /** Who answered, and who raised the money together, once a called pledge was added, moved or withdrawn. */
 function changedPledgersFacts(ids: OfFunding, before: Funding, after: Funding): NewFact[] {
-  const [earlier, parties, action] = [listPledgers(before), listPledgers(after), partOfAction(ids)];
+  const earlier = listPledgers(before);
+  const parties = listPledgers(after);
+  const action = partOfAction(ids);
   const answers = xor(earlier, parties).map((enterprise): NewFact => {
     return { fact: 'responded', enterprise, response: parties.includes(enterprise) ? 'JOINED' : 'NONE', action };
   });
@@ -92,7 +94,8 @@ function commitmentFacts(
 ): NewFact[] {
   const factId = (event: EventId): string => `${event}/committed/${enterprise}`;
   const factIds = { id: factId(by), ...(earlier !== undefined && { supersedes: factId(earlier) }) };
-  const [action, secured] = [partOfAction(ids), money(0, value.currency)];
+  const action = partOfAction(ids);
+  const secured = money(0, value.currency);
   return [
     { fact: 'committed', enterprise, value, binding: value.minor > 0, action, ...factIds },
     { fact: 'exposure', enterprise, value, secured, action },

@@ -25,7 +25,8 @@ describe('A grant that was left out before the call', () => {
   it.each(['FIRST', 'ALIKE', 'NEVER'] as const)(
     'counts after the end as if it had been there, if it goes back %s',
     (goesBack) => {
-      const [late, inTime] = [called(), new CampaignStory().budgets(900)];
+      const late = called();
+      const inTime = new CampaignStory().budgets(900);
       inTime.raises(200, 300, { goesBack });
       for (const story of [late, inTime]) {
         story.spends(450);

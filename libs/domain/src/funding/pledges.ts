@@ -62,7 +62,8 @@ export const WithdrawPledge = memberFundingCommand({
   rules: [canBeWithdrawn, hasPledged],
   allowedWhenClosed: true,
   decide: (command, fund) => {
-    const [funding, data] = [currentFunding(fund), omit(command.data, ['actionId'])];
+    const funding = currentFunding(fund);
+    const data = omit(command.data, ['actionId']);
     return funding.outcome
       ? accept(...pledgeCorrectionEvents(command, fund, funding, { ...data, amount: money(0, fund.currency) }))
       : accept({ type: 'PledgeWithdrawn', data: { ...data, ...fundingIds(fund, funding) } });

@@ -4,7 +4,8 @@ import { SetBuyerDetails, SetSellerDetails } from './billing-details';
 
 describe('Details for invoices', () => {
   const details = { address: 'Mill Road 4\nAdama', taxNumber: '0012345678' };
-  const [own, other] = [memberId(1), memberId(2)];
+  const own = memberId(1);
+  const other = memberId(2);
 
   it('are set for an enterprise by its delegate or an officer, and by nobody else', () => {
     const story = new Story();

@@ -27,7 +27,8 @@ export const invoiceNumbers: Aggregate<InvoiceNumbers, InvoiceBookEvent> = {
     }
     if (event.type !== 'InvoicesNumbered') return numbers;
     const { series, first, count, billingId, action } = event.data;
-    const [billings, actions] = [numbers.billings.add(billingId), numbers.actions.add(action.id)];
+    const billings = numbers.billings.add(billingId);
+    const actions = numbers.actions.add(action.id);
     return { ...numbers, series, next: first + count, billings, actions };
   },
   commands: [NumberInvoices, ReplaceMemberInvoice, InvoiceDecision],

@@ -20,7 +20,8 @@ import {
   type Answer,
 } from '../testing';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 const commandNamed = (type: string) => allCommands.find((definition) => definition.type === type)!;
 
 /** What another person says to what a coordinator recorded last. */

@@ -25,7 +25,9 @@ import {
 } from '../testing';
 import { clusterStream } from '../framework/streams';
 
-const [leaver, second, third] = [memberId(1), memberId(2), memberId(3)];
+const leaver = memberId(1);
+const second = memberId(2);
+const third = memberId(3);
 const kg = (value: string) => ({ value, unit: 'kg' });
 
 /** Ends the first member's membership. Starting the processes over then must record nothing. */
@@ -81,7 +83,8 @@ describe('A member that leaves during a purchase', () => {
 describe('A member that leaves while it has booked a machine', () => {
   it('frees its time for the next in the queue, leaves the queue, and gets neither a fee nor a bad mark', () => {
     const story = new AssetStory();
-    const [own, waiting] = [story.book(1, tomorrow(8), tomorrow(10)), story.waits(2, tomorrow(8), tomorrow(10))];
+    const own = story.book(1, tomorrow(8), tomorrow(10));
+    const waiting = story.waits(2, tomorrow(8), tomorrow(10));
     story.book(3, tomorrow(12), tomorrow(14));
     const queued = story.waits(1, tomorrow(12), tomorrow(14));
     leaves(story.wait(1));
@@ -165,7 +168,8 @@ describe('A member that leaves while money is raised', () => {
 
 describe('A member that leaves the association', () => {
   it('is dropped as a founder of a proposed consortium, but keeps its shares in a founded one', () => {
-    const [proposed, founded] = [new ConsortiumStory({ until: 'PROPOSED' }), new ConsortiumStory()];
+    const proposed = new ConsortiumStory({ until: 'PROPOSED' });
+    const founded = new ConsortiumStory();
     for (const member of proposed.members) proposed.signs(member);
     for (const story of [proposed, founded]) leaves(story);
     proposed.does(FoundConsortium, {});

@@ -16,7 +16,9 @@ import {
 import { IssueShare, RecordAssetCost } from '../kinds/shared-asset';
 import { AgreeOnSharing, ApproveDistribution, ProposeDistribution, RejectDistribution, type SharingTerms } from '.';
 
-const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const second = memberId(2);
+const third = memberId(3);
 const hourly: AssetSetting = {
   tariff: { basis: 'HOUR', member: price('1000'), nonMember: price('1000') },
   association: { costLimit: etb(10_000) },

@@ -181,7 +181,8 @@ export class World {
   }
 
   private passDeadlines(stream: StreamId): RecordedEvent[] {
-    const [aggregate, state] = [aggregateOf(stream), this.state(stream)];
+    const aggregate = aggregateOf(stream);
+    const state = this.state(stream);
     const next = nextDue(aggregate, state, this.now);
     if (!next) return [];
     const events = aggregate.passDeadline!(state, next, this.now);

@@ -91,7 +91,8 @@ describe('a deadline that passed while no server ran', () => {
 
   it('is recorded once by two processes that wake at the same time', async () => {
     const { node, events } = await afterAnOutage();
-    const [one, other] = [node(), node()];
+    const one = node();
+    const other = node();
     const answers = await Promise.all([
       one.recordDueDeadlines(stream),
       other.execute(storing('late')),

@@ -28,7 +28,8 @@ describe('The actors of streams', () => {
 
   it('are evicted when others grow, the least recently used first', () => {
     const all = actors(1_000);
-    const [first, second] = [all.get(stream(1)), all.get(stream(2))];
+    const first = all.get(stream(1));
+    const second = all.get(stream(2));
     for (let n = 3; n <= 12; n++) {
       const heavier = all.get(stream(n));
       weigh(heavier, 88);

@@ -24,7 +24,9 @@ export class EventCounter {
   /** Positions after the end of the file are taken to have events of the average size, and at least one. */
   between(after: Position, upTo: Position): number {
     if (upTo <= after) return 0;
-    const [from, to, head] = [Number(after), Number(upTo), this.selectHead.get()!];
+    const from = Number(after);
+    const to = Number(upTo);
+    const head = this.selectHead.get()!;
     const inFile = this.countUpTo(Math.min(to, head)) - this.countUpTo(Math.min(from, head));
     if (to <= head) return inFile;
     const bytesEach = head === 0 ? usualBytes : head / this.countUpTo(head);
@@ -43,7 +45,8 @@ export class EventCounter {
   private sequenceAt(position: number, association: string, size: number): number {
     const isReached = (sequence: number): boolean => this.positionOf.get(association, sequence)! <= position;
     if (isReached(size)) return size;
-    let [reached, notReached] = [0, size];
+    let reached = 0;
+    let notReached = size;
     while (notReached - reached > 1) {
       const middle = Math.floor((reached + notReached) / 2);
       if (isReached(middle)) reached = middle;

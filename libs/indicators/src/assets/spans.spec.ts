@@ -13,7 +13,8 @@ test('mergePeriods joins overlapping and adjacent periods, and drops empty ones'
 });
 
 test('intersection gives the time that two lists of periods share, and difference the rest of the first', () => {
-  const [open, down] = [mergePeriods(spans([8, 12], [14, 18])), mergePeriods(spans([7, 9], [11, 15], [18, 19]))];
+  const open = mergePeriods(spans([8, 12], [14, 18]));
+  const down = mergePeriods(spans([7, 9], [11, 15], [18, 19]));
   expect(intersection(open, down)).toEqual(spans([8, 9], [11, 12], [14, 15]));
   expect(difference(open, down)).toEqual(spans([9, 11], [15, 18]));
   expect(difference(open, [])).toEqual(open);

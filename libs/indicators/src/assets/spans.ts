@@ -22,7 +22,8 @@ export function mergePeriods(periods: readonly Period[]): Spans {
 export function intersection(a: Spans, b: Spans): Spans {
   const found: Period[] = [];
   for (let i = 0, j = 0; i < a.length && j < b.length;) {
-    const [one, other] = [a[i]!, b[j]!];
+    const one = a[i]!;
+    const other = b[j]!;
     const both = { from: latest(one.from, other.from), until: earliest(one.until, other.until) };
     if (both.from < both.until) found.push(both);
     if (one.until < other.until) i++;

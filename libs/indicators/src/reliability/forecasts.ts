@@ -107,7 +107,8 @@ function summariseBand(from: number, byMember: readonly (readonly Forecast[])[],
 
 /** @param byMember what `forecastsOf` gives for each member */
 export function forecastCheck(byMember: readonly (readonly Forecast[])[], asOf: Instant): ForecastCheck {
-  const [all, members] = [byMember.flat(), countMembers(byMember)];
+  const all = byMember.flat();
+  const members = countMembers(byMember);
   const saysEnough = all.length >= enoughForecasts.inAll && members >= enoughForecasts.members;
   const meanSquaredError = (forecast: (one: Forecast) => number) =>
     saysEnough ? sixDigits(mean(all, (one) => (forecast(one) - one.outcome) ** 2)) : null;

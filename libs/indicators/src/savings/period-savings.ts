@@ -89,7 +89,8 @@ const sumJointCost = (lines: readonly SavingChange[]): number => addUp(lines, ({
 /** @param lines at least one, all in the same currency */
 function sumAmounts(lines: readonly SavingChange[]) {
   const { currency } = lines[0]!.baselineCost;
-  const [alone, saved] = [addUp(lines, ({ baselineCost }) => baselineCost.minor), addUpSavings(lines)];
+  const alone = addUp(lines, ({ baselineCost }) => baselineCost.minor);
+  const saved = addUpSavings(lines);
   return {
     members: new Set(lines.map(({ enterprise }) => enterprise)).size,
     baselineCost: money(alone, currency),
@@ -131,7 +132,8 @@ export function hardShare(changes: readonly SavingChange[], currency: Currency):
   // the largest total of one basis, and not the sum of all lines.
   const costCountedOnce = (lines: readonly SavingChange[]): number =>
     Math.max(0, ...[...groupBy(lines, ({ basis }) => basis).values()].map(sumJointCost));
-  let [hard, all] = [0, 0];
+  let hard = 0;
+  let all = 0;
   for (const part of groupBy(costs, ({ action, enterprise }) => `${actionKey(action)}/${enterprise}`).values()) {
     hard += costCountedOnce(part.filter((line) => line.class === 'HARD'));
     all += costCountedOnce(part);

@@ -112,7 +112,8 @@ function stageFigure(sums: GroupSums, stage: SavingStage, currency: Currency): S
   const found = sums[stage];
   if (!found) return null;
   const amount = (field: string) => money(Number(found[field]), currency);
-  const [baselineCost, saving] = [amount('baselineCost'), amount('saving')];
+  const baselineCost = amount('baselineCost');
+  const saving = amount('saving');
   const rate = quotient(moneyToDecimal(saving), moneyToDecimal(baselineCost));
   const n = Number(found['n']);
   return { n, baselineCost, jointCost: amount('jointCost'), saving, subsidy: amount('subsidy'), rate };
@@ -121,8 +122,10 @@ function stageFigure(sums: GroupSums, stage: SavingStage, currency: Currency): S
 function leakage({ LEAKAGE: found }: GroupSums, currency: Currency): Leakage | null {
   if (!found) return null;
   const amount = (field: string) => money(Number(found[field]), currency);
-  const [contracted, realised] = [amount('contracted'), amount('realised')];
-  const [volume, market] = [amount('volume'), amount('market')];
+  const contracted = amount('contracted');
+  const realised = amount('realised');
+  const volume = amount('volume');
+  const market = amount('market');
   const price = subtractMoney(subtractMoney(subtractMoney(contracted, realised), volume), market);
   return { n: Number(found['n']), contracted, realised, volume, price, market };
 }

@@ -37,7 +37,8 @@ export function sumsOf(lines: readonly SavingLine[]): SavingsSums {
     for (const line of groupLines) add(line.stage, amountsOf(line));
     for (const part of groupBy(groupLines, partKey).values()) {
       const lineAt = (stage: SavingStage) => part.find((line) => line.stage === stage);
-      const [contracted, realised] = [lineAt('CONTRACTED'), lineAt('REALISED')];
+      const contracted = lineAt('CONTRACTED');
+      const realised = lineAt('REALISED');
       if (contracted && realised) add('LEAKAGE', leakageOf(contracted, realised));
       if (realised && lineAt('VERIFIED')) add('BOTH', { n: 1 });
     }

@@ -7,7 +7,8 @@ const day = 24 * hour;
 
 /** A machine on which time passes, and whose clock somebody sets. */
 function machine() {
-  let [wall, steady] = [Date.parse(noon), 5_000];
+  let wall = Date.parse(noon);
+  let steady = 5_000;
   return {
     wall: () => wall,
     steady: () => steady,

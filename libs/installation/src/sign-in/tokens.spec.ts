@@ -150,7 +150,8 @@ describe('a token of the association’s own identity provider', () => {
 
   it('is accepted if the provider’s clock is up to a minute ahead or behind', async () => {
     const verifier = tokenVerifier(settings, await local());
-    const [early, late] = [await sign({ nbf: inSeconds(50) }), await sign({ exp: inSeconds(-50) })];
+    const early = await sign({ nbf: inSeconds(50) });
+    const late = await sign({ exp: inSeconds(-50) });
     expect([await verifier.verify(early), await verifier.verify(late)]).toHaveLength(2);
     await expect(verifier.verify(await sign({ exp: inSeconds(-70) }))).rejects.toThrow('expired');
   });

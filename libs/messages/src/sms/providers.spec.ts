@@ -29,7 +29,8 @@ function channel(provider: SmsProvider, given: Reply[], settings: SmsSettings = 
   return textsBy(provider, { smsAccount: 'AC1', smsSecret: 'sesame', smsFrom: 'Mill', smsUrl, ...settings });
 }
 
-const [to, short] = ['+251911000001', 'ዘር & oil = 5+5%'];
+const to = '+251911000001';
+const short = 'ዘር & oil = 5+5%';
 const letter = { type: 'tasks.waiting', language: 'en', subject: '', text: 'long', short, parts: {} };
 
 const outcomeOf = (send: Channel): Promise<string> =>
@@ -123,10 +124,8 @@ describe.each<[SmsProvider, Reply]>([
   });
 
   test('a message that may have gone out is not sent a second time', async () => {
-    const [taken, doubtful] = [
-      [[503] as const, success, success],
-      ['hang up' as const, success],
-    ];
+    const taken = [[503] as const, success, success];
+    const doubtful = ['hang up' as const, success];
     for (const given of [taken, doubtful]) {
       const send = channel(provider, [...given]);
       const outcomes = [await outcomeOf(send), await outcomeOf(send), await outcomeOf(send)];

@@ -102,7 +102,8 @@ describe('changing the master key', () => {
   });
 
   it('accepts the old and the new key as arguments if they are not kept in master.key', () => {
-    const [from, to] = [Buffer.alloc(32, 1), Buffer.alloc(32, 2)];
+    const from = Buffer.alloc(32, 1);
+    const to = Buffer.alloc(32, 2);
     const marks = marksOf(from);
     rotateMasterKey(directory, { from, to });
     expect(marksOf(to)).toEqual(marks);

@@ -54,8 +54,10 @@ describe('Encryption keys that servers share through EventStoreDB', () => {
   });
 
   it('agree on one key for a person if two servers create one at once', async () => {
-    const [one, other] = [await open('one', true), await open('other')];
-    const [first, second] = [one.store.keyFor(reop, 'person'), other.store.keyFor(reop, 'person')];
+    const one = await open('one', true);
+    const other = await open('other');
+    const first = one.store.keyFor(reop, 'person');
+    const second = other.store.keyFor(reop, 'person');
     await one.settled([first.id]);
     await other.settled([second.id]);
     expect(other.store.has(second.id)).toBe(false);
@@ -63,7 +65,8 @@ describe('Encryption keys that servers share through EventStoreDB', () => {
   });
 
   it('are destroyed for all servers, also for one that starts later', async () => {
-    const [one, other] = [await open('one', true), await open('other')];
+    const one = await open('one', true);
+    const other = await open('other');
     const { id } = one.store.keyFor(reop, 'person');
     await one.settled();
     other.take(stream.records);
@@ -105,7 +108,8 @@ describe('Encryption keys that servers share through EventStoreDB', () => {
   });
 
   it('are wrapped again after the master key was changed on one server', async () => {
-    const [one, other] = [await open('one', true), await open('other')];
+    const one = await open('one', true);
+    const other = await open('other');
     const { id } = one.store.keyFor(reop, 'person');
     await one.settled();
     other.take(stream.records);
@@ -118,7 +122,8 @@ describe('Encryption keys that servers share through EventStoreDB', () => {
   });
 
   it('are not lost if the master key was changed on a server that lacks some of them', async () => {
-    const [one, other] = [await open('one', true), await open('other')];
+    const one = await open('one', true);
+    const other = await open('other');
     one.store.keyFor(reop, 'early');
     await one.settled();
     const { id } = other.store.keyFor(reop, 'late');

@@ -19,7 +19,8 @@ describe('a sealed value', () => {
   });
 
   it('opens with its own field key, which opens no other field of the same person', () => {
-    const [name, phone] = [seal('Almaz'), seal('+251 911 000000', '/phone')];
+    const name = seal('Almaz');
+    const phone = seal('+251 911 000000', '/phone');
     const key = fieldKey(name, secret, place);
     expect(openField(name, key, place)).toBe('Almaz');
     expect(() => openField(phone, key, place)).toThrow(BrokenSeal);

@@ -34,7 +34,8 @@ describe('the token of a calendar feed', () => {
   });
 
   it('does not reveal its content, and differs each time', () => {
-    const [first, second] = [tokens.encode(grant), tokens.encode(grant)];
+    const first = tokens.encode(grant);
+    const second = tokens.encode(grant);
     expect(first).toMatch(/^[\w-]+$/);
     expect(first).not.toBe(second);
     expect(Buffer.from(first, 'base64url').toString('latin1')).not.toMatch(/reop|hawi|press/);

@@ -14,7 +14,8 @@ describe('a consistency token', () => {
   });
 
   it('does not reveal its position, and differs each time', () => {
-    const [first, second] = [tokens.encode(reop, 7n), tokens.encode(reop, 7n)];
+    const first = tokens.encode(reop, 7n);
+    const second = tokens.encode(reop, 7n);
     expect(first).toMatch(/^[\w-]+$/);
     expect(first).not.toBe(second);
     expect(Buffer.from(first, 'base64url').toString('latin1')).not.toContain('log-1');

@@ -71,7 +71,8 @@ describe('A rebuild', () => {
         history,
         fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 4 }),
         async (events, stops) => {
-          const [live, rebuilt] = [temporaryDirectory(), temporaryDirectory()];
+          const live = temporaryDirectory();
+          const rebuilt = temporaryDirectory();
           const log = new FixtureLog();
           for (const [i, { stream, amount }] of events.entries()) {
             log.count(counter(`c${stream}`, stream % 2 ? 'reop' : 'samara'), amount);

@@ -8,7 +8,8 @@ import { removeTemporaryDirectories, start, temporaryDirectory } from '../testin
 afterAll(removeTemporaryDirectories);
 
 it('A reader’s first query during the switch to a rebuilt file gets the rows of the old file', async () => {
-  const [feed, directory] = [logOf(numbers(10)), temporaryDirectory()];
+  const feed = logOf(numbers(10));
+  const directory = temporaryDirectory();
   const before = start(feed, directory, [ledger]);
   await before.until(({ projections }) => projections[0]!.position === 10n);
   const reader = openReadModel(directory, ledger);

@@ -12,7 +12,9 @@ const positionsIn = ({ projections }: ProgressReport): number[] => projections.m
 async function afterUpdate(log: FixtureLog, options: Pick<ProjectionOptions, 'projections' | 'first'>) {
   const directory = temporaryDirectory();
   await foldAll(log, directory, [totals]);
-  const [seen, stop, end] = [[] as number[][], new AbortController(), (await log.head()) + 60n];
+  const seen = [] as number[][];
+  const stop = new AbortController();
+  const end = (await log.head()) + 60n;
   const onProgress = (report: ProgressReport): void => {
     if (seen.push(positionsIn(report)) <= 60) log.count(counter('new'), 1);
     if (report.projections.every(({ position, state }) => position === end || state === 'stopped')) stop.abort();

@@ -11,7 +11,8 @@ afterAll(removeTemporaryDirectories);
 
 /** Starts as a server does, and goes on until the projection has stopped. Then a reader asks for it. */
 async function readAfterStart(feed: FixtureLog, directory: string, projection: AnyProjection): Promise<void> {
-  const [endAtStart, stop] = [await feed.head(), new AbortController()];
+  const endAtStart = await feed.head();
+  const stop = new AbortController();
   const status = new ProjectionStatus([projection], undefined, undefined, { endAtStart, count: withoutGaps });
   await runProjections({
     ...{ feed, registry, directory, projections: [projection], signal: stop.signal },
@@ -25,13 +26,15 @@ async function readAfterStart(feed: FixtureLog, directory: string, projection: A
 
 describe('A read model that has stopped', () => {
   it('refuses reads after every restart if it never reached the end of the log', async () => {
-    const [log, directory] = [logOf([1, 2, 13, 4], 1), temporaryDirectory()];
+    const log = logOf([1, 2, 13, 4], 1);
+    const directory = temporaryDirectory();
     for (let starts = 0; starts < 2; starts++)
       await expect(readAfterStart(log, directory, superstitious)).rejects.toBeInstanceOf(ProjectionFaulted);
   });
 
   it('shows its last good state after a restart, if it had been complete', async () => {
-    const [log, directory] = [logOf([1, 2], 1), temporaryDirectory()];
+    const log = logOf([1, 2], 1);
+    const directory = temporaryDirectory();
     await foldAll(log, directory, [superstitious]);
     for (const amount of [3, 13]) log.count(counter('c0'), amount);
     for (let starts = 0; starts < 2; starts++)
@@ -39,7 +42,9 @@ describe('A read model that has stopped', () => {
   });
 
   it('is not taken for complete at the end of a copy of the log that is still being filled', async () => {
-    const [log, directory, stop] = [logOf([1, 2], 1), temporaryDirectory(), new AbortController()];
+    const log = logOf([1, 2], 1);
+    const directory = temporaryDirectory();
+    const stop = new AbortController();
     await runProjections({
       ...{ feed: log, registry, directory, projections: [superstitious], endAtStart: 4n, signal: stop.signal },
       onProgress: ({ projections }) => void (projections[0]!.position === 2n && stop.abort()),

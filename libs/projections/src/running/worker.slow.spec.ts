@@ -27,7 +27,8 @@ afterAll(removeTemporaryDirectories);
 
 describe('The projections in their worker thread', () => {
   it('fold what is appended and let a reader wait for it', async () => {
-    const [log, directory] = [temporaryDirectory(), temporaryDirectory()];
+    const log = temporaryDirectory();
+    const directory = temporaryDirectory();
     const store = await openSqliteEventStore({ directory: log, clock: 'controlled' });
     const running = await start(log, directory);
     for (let revision = 0; revision < 20; revision++) {
@@ -41,7 +42,8 @@ describe('The projections in their worker thread', () => {
   });
 
   it('continue from their checkpoint after a restart', async () => {
-    const [log, directory] = [temporaryDirectory(), temporaryDirectory()];
+    const log = temporaryDirectory();
+    const directory = temporaryDirectory();
     const store = await openSqliteEventStore({ directory: log, clock: 'controlled' });
     for (let revision = 0; revision < 3; revision++) {
       const running = await start(log, directory);
@@ -53,11 +55,13 @@ describe('The projections in their worker thread', () => {
   });
 
   it('rebuild a file that a reader found damaged, report that meanwhile, and never serve older data', async () => {
-    const [log, directory] = [temporaryDirectory(), temporaryDirectory()];
+    const log = temporaryDirectory();
+    const directory = temporaryDirectory();
     const store = await openSqliteEventStore({ directory: log, clock: 'controlled' });
     const { status, stop } = await start(log, directory);
     await status.waitFor(['totals', 'ledger'], await append(store, 0), 60_000);
-    const [whole, database] = [contents(directory, totals), openReadModel(directory, totals, status)];
+    const whole = contents(directory, totals);
+    const database = openReadModel(directory, totals, status);
     status.reportDamage('totals');
     expect(status.all()).toMatchObject([
       { state: 'catching-up', lagEvents: 1, error: 'Its file was damaged and is being made again from the log.' },
@@ -77,12 +81,14 @@ describe('The projections in their worker thread', () => {
   });
 
   it('take over a file that was rebuilt meanwhile, and readers get its rows', async () => {
-    const [log, directory] = [temporaryDirectory(), temporaryDirectory()];
+    const log = temporaryDirectory();
+    const directory = temporaryDirectory();
     const store = await openSqliteEventStore({ directory: log, clock: 'controlled' });
     const { status, stop } = await start(log, directory);
     await status.waitFor(['totals'], await append(store, 0), 60_000);
     openDatabase(projectionPath(directory, totals)).exec('UPDATE documents SET sum = 999').close();
-    const [database, feed] = [openReadModel(directory, totals, status), openSqliteFeed(log)];
+    const database = openReadModel(directory, totals, status);
+    const feed = openSqliteFeed(log);
     const sums = () => database.selectFrom('documents').select('sum').execute();
     expect(await sums()).toEqual([{ sum: 999 }]);
     await rebuildProjections({ feed, registry, directory, projections: [totals], isInUse: true });
@@ -94,7 +100,8 @@ describe('The projections in their worker thread', () => {
   });
 
   it('reject waiting readers when they are stopped', async () => {
-    const [log, directory] = [temporaryDirectory(), temporaryDirectory()];
+    const log = temporaryDirectory();
+    const directory = temporaryDirectory();
     await (await openSqliteEventStore({ directory: log, clock: 'controlled' })).close();
     const { status, stop } = await start(log, directory);
     const waiting = status.waitFor(['totals'], 1n, 20_000).catch((error: unknown) => error);
@@ -103,7 +110,9 @@ describe('The projections in their worker thread', () => {
   });
 
   it('refuse to start on another log, and tell the operator to rebuild', async () => {
-    const [first, second, directory] = [temporaryDirectory(), temporaryDirectory(), temporaryDirectory()];
+    const first = temporaryDirectory();
+    const second = temporaryDirectory();
+    const directory = temporaryDirectory();
     for (const log of [first, second])
       await (await openSqliteEventStore({ directory: log, clock: 'controlled' })).close();
     await (await start(first, directory)).stop();

@@ -21,7 +21,8 @@ import { buildBalanceSheet, sumResultsByAction } from './balance-sheet';
 import { standingAt } from './documents';
 import type { ItemFilter } from './conditions';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 
 /** The first owes 9 500 and the second 19 000, in thirty days. */
 const charged = () => new PurchaseStory({ wants: ['100', '200'] }).charge();

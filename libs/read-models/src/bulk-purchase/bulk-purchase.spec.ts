@@ -14,7 +14,9 @@ import {
 } from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
-const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const second = memberId(2);
+const third = memberId(3);
 
 /** The first wants 100 kg and the second 200; the third says no. */
 function demanded(earlier?: PurchaseStory): PurchaseStory {
@@ -54,7 +56,8 @@ describe('The list of purchases', () => {
 
   it('lists the newest first even after an older one changed, page by page, and can be filtered by phase', async () => {
     const oldest = demanded();
-    const [older, newest] = [demanded(oldest), demanded(oldest)];
+    const older = demanded(oldest);
+    const newest = demanded(oldest);
     oldest.award();
     const ids = ({ entries }: { entries: readonly { id: string }[] }) => entries.map(({ id }) => id);
     await lookAt(oldest, async ({ bulkPurchases }) => {

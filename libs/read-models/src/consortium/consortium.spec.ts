@@ -106,7 +106,8 @@ describe('The read model of a consortium', () => {
     const meetingId = idIn(story.calls([{ subject: 'DISSOLVE' }]), 'meetingId');
     const proxies = async () =>
       (await lookAt(story, ({ consortia }) => consortia.meetings(story.id, page))).entries[0]!.proxies;
-    const [enterpriseId, holderId] = [memberId(1), memberId(2)];
+    const enterpriseId = memberId(1);
+    const holderId = memberId(2);
     story.does(GiveProxy, { meetingId, enterpriseId, holderId }, delegateOf(enterpriseId));
     expect(await proxies()).toEqual([{ enterpriseId, proxyId: holderId }]);
     story.does(GiveProxy, { meetingId, enterpriseId }, delegateOf(enterpriseId));

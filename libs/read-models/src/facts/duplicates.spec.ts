@@ -3,7 +3,8 @@ import { delegateOf, idIn, memberId, PurchaseStory, treasurer } from '@jointly/d
 import { days, later } from '@jointly/kernel';
 import { lookAt } from '../testing/look-at';
 
-const [originalId, duplicateId] = [memberId(1), memberId(3)];
+const originalId = memberId(1);
+const duplicateId = memberId(3);
 
 /** Three are invited and two answer. The third is a second entry of the first. */
 function joined(): PurchaseStory {

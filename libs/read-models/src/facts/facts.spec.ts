@@ -7,7 +7,9 @@ import { assetLife } from '../testing/asset-life';
 import { lookAt } from '../testing/look-at';
 import { NothingRecorded, type IndicatorQueries, type Scope } from './queries';
 
-const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const second = memberId(2);
+const third = memberId(3);
 const rules = { reliability: { halfLifeDays: 365, minimumObservations: 1 }, disclosure: 'OPEN' } as const;
 
 /** The first two buy 300 kg together and the third says no. */
@@ -102,11 +104,9 @@ describe('The indicators of an association', () => {
 
   it('show how reliably members keep their commitments', async () => {
     await lookAt(story, async ({ indicators }) => {
-      const [punctual, late, unknown] = [
-        (await indicators.reliability(first)).figure,
-        (await indicators.reliability(second)).figure,
-        (await indicators.reliability(third)).figure,
-      ];
+      const punctual = (await indicators.reliability(first)).figure;
+      const late = (await indicators.reliability(second)).figure;
+      const unknown = (await indicators.reliability(third)).figure;
       expect(punctual).toMatchObject({ status: 'PUBLISHED', n: 1, broken: '0.000000', rulesVersion: 1 });
       expect(Number(late.broken)).toBeGreaterThan(0.4);
       expect(Number(punctual.expected)).toBeGreaterThan(Number(late.expected));

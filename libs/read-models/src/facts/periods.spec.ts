@@ -33,7 +33,8 @@ describe('The results of a period', () => {
     paid(last.wait(400));
     const { now } = last.world;
     return lookAt(last, async (models) => {
-      const [find, fold] = [jest.spyOn(Reader.prototype, 'find'), jest.spyOn(IndicatorQueries.prototype, 'facts')];
+      const find = jest.spyOn(Reader.prototype, 'find');
+      const fold = jest.spyOn(IndicatorQueries.prototype, 'facts');
       const { funnel } = await resultsOf(models, later(now, -days(200)), later(now, days(1)));
       const documents = sum(await Promise.all(find.mock.results.map(async ({ value }) => (await value).length)));
       const work = { invited: funnel.invited, documents, folds: fold.mock.calls.length };
@@ -51,7 +52,8 @@ describe('The results of a period', () => {
   it('stay as they were at its end when a joint action goes on afterwards', async () => {
     const story = charged();
     story.wait(30).pay(members[0]!, 9_500_00);
-    const [from, until] = [later(story.world.now, -days(200)), later(story.world.now, days(1))];
+    const from = later(story.world.now, -days(200));
+    const until = later(story.world.now, days(1));
     // A payment for nothing moves the association's time past the end of the period.
     story.wait(5).pay(members[0]!, 1_00);
     const before = await lookAt(story, (models) => resultsOf(models, from, until));

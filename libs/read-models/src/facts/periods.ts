@@ -112,7 +112,8 @@ export class PeriodQueries {
       const participation = await this.reader.find('participation', columns, within);
       return { participation, reliability: await this.reader.find('reliability', columns, within) };
     }
-    const [participation, reliability] = [new InMemory<Part<'participation'>>(), new InMemory<Part<'reliability'>>()];
+    const participation = new InMemory<Part<'participation'>>();
+    const reliability = new InMemory<Part<'reliability'>>();
     for await (const page of this.indicators.facts({ ...scope, action: actionId }, later(until, -1)))
       for (const fact of page) {
         if (!('enterprise' in fact)) continue;

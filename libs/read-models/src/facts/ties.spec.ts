@@ -37,7 +37,9 @@ it('The use of another member’s machine creates a tie, and the owner’s own u
 });
 
 describe('An order that is mended', () => {
-  const [first, wrong, right] = [memberId(1), memberId(2), memberId(3)];
+  const first = memberId(1);
+  const wrong = memberId(2);
+  const right = memberId(3);
   const move = { fromEnterpriseId: wrong, enterpriseId: right, evidence: paper };
   const partiesIn = async (story: Story<string>) =>
     (await lookAt(story, ({ ties }) => ties.all())).map(({ parties }) => parties.toSorted());

@@ -158,7 +158,8 @@ describe('The finding PAPER_REUSED', () => {
 
   it('does not report one supplier’s price list in two purchases, or one bank list for many payments', async () => {
     const story = new Story();
-    const [priceList, bankList] = [newPaper(), newPaper()];
+    const priceList = newPaper();
+    const bankList = newPaper();
     for (const _ of [1, 2]) offer(prepared(story), supplierId, '90', priceList);
     for (const member of story.members) story.pay(member, 5_000, { evidence: bankList });
     expect(await foundBy('PAPER_REUSED', story)).toEqual([]);

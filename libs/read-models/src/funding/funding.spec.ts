@@ -12,7 +12,8 @@ import {
 import { days, later } from '@jointly/kernel';
 import { lookAt, sealed } from '../testing/look-at';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 const closesAt = january(20, '00:00');
 const opened = () => new AssetStory({ until: 'REGISTERED' }).opensFunding(900, closesAt);
 const shownOf = (story: AssetStory) => lookAt(story, ({ fundings }) => fundings.ofAction(story.id));

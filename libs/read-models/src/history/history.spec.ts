@@ -3,7 +3,8 @@ import { wholeList } from '../paging';
 import { lookAt } from '../testing/look-at';
 import type { EventFilter } from './event-queries';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 
 it('The history of a purchase or a member lists all events about it and no others, page by page', async () => {
   const story = new PurchaseStory().charge();

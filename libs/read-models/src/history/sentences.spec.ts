@@ -168,7 +168,8 @@ describe('The sentence', () => {
   });
 
   it('tells a commitment that was replaced from one that was withdrawn', () => {
-    const [withdrawn, made] = [golden.get('CommitmentWithdrawn')!, golden.get('CommitmentMade')!];
+    const withdrawn = golden.get('CommitmentWithdrawn')!;
+    const made = golden.get('CommitmentMade')!;
     const madeBy = (commandId: unknown) => () => ({ ...made, metadata: { commandId } }) as RecordedEvent;
     expect(
       [withdrawn.metadata.commandId, 'other'].map((id) => describeEvent(withdrawn, { ...named, next: madeBy(id) })),

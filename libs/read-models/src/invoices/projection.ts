@@ -58,7 +58,8 @@ export const memberInvoices = defineProjection({
   fold(recorded: Recorded, tables) {
     if (recorded.type === 'ItemPosted') return noteDueDate(recorded.data as unknown as Posting, tables);
     noteTexts(recorded, tables);
-    const [bill, event] = [findMemberInvoice(recorded), recorded as Recorded<InvoiceBookEvent>];
+    const bill = findMemberInvoice(recorded);
+    const event = recorded as Recorded<InvoiceBookEvent>;
     if (bill) addInvoice(bill.billingId, toUnissuedInvoice(bill, event, tables), tables);
     else if (event.type === 'InvoicesNumbered') issueInvoices(event, tables);
     else if (event.type === 'MemberInvoiceReplaced') {

@@ -3,7 +3,8 @@ import { etb, exporter, inspector, kg, memberId, SaleStory } from '@jointly/doma
 import { lookAt } from '../testing/look-at';
 
 const page = { first: 10 };
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 
 describe('The read model of a joint sale', () => {
   it('lists sales with their phase and quantities, the newest first', async () => {

@@ -30,7 +30,9 @@ import {
 import { days, later, type EnterpriseId, type PersonId } from '@jointly/kernel';
 import { sealed, lookAt } from '../testing/look-at';
 
-const [tolosa, bekele, chala] = [memberId(1), memberId(2), memberId(3)];
+const tolosa = memberId(1);
+const bekele = memberId(2);
+const chala = memberId(3);
 const elsewhere = 'samara' as typeof testAssociation;
 
 const identity = 'i'.repeat(43);

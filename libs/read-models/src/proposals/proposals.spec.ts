@@ -122,7 +122,8 @@ it('The proposal for a run’s cost is closed if the cost is corrected to the es
 
 it('A booking from the waitlist waits for approval, in the name of the person who asked for it', async () => {
   const story = new AssetStory({ rules: { approval: 'REQUIRED' } });
-  const [from, until] = [monday('12:00'), monday('13:00')];
+  const from = monday('12:00');
+  const until = monday('13:00');
   const declined = story.book(1, from, until);
   const bookingId = story.book(2, from, until, { orWait: true });
   story.does(DeclineBooking, { ...story.naming(declined), reason: 'Not then.' }, custodian);

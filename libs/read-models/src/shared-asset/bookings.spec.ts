@@ -13,7 +13,9 @@ import {
 import { later } from '@jointly/kernel';
 import { lookAt, sealed } from '../testing/look-at';
 
-const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const second = memberId(2);
+const third = memberId(3);
 const slot = (day: number, from: string, until: string) => ({ start: january(day, from), end: january(day, until) });
 
 /** Wednesday’s. */
@@ -44,7 +46,8 @@ describe('A booking in the read model', () => {
       confirmedBy: 'RULE',
       handOver: null,
     });
-    const [from, until] = [january(7, '06:45'), january(7, '08:30')];
+    const from = january(7, '06:45');
+    const until = january(7, '08:30');
     story.handsOver(id, from, { reading: '100', note: 'Clean' }).takesBack(id, until, { reading: '350' });
     expect(await bookingIn(story, id)).toMatchObject({
       status: 'RETURNED',
@@ -177,7 +180,8 @@ describe('A booking in the read model', () => {
 
   it('that is excused keeps its status, shows the reason, and has its fee refunded', async () => {
     const { story, id } = booked();
-    const [at, reason] = [january(8, '06:00'), 'The road was flooded.'];
+    const at = january(8, '06:00');
+    const reason = 'The road was flooded.';
     story.at(at).does(commands.ExcuseBooking, { ...story.naming(id), reason }, custodian);
     expect(await bookingIn(story, id)).toMatchObject({
       status: 'NO_SHOW',
@@ -258,7 +262,8 @@ describe('Bookings', () => {
   it('of a released series all show the reason that was given for the series', async () => {
     const story = new AssetStory();
     const asked = story.does(commands.RequestRecurringBooking, everyWeek, delegateOf(first));
-    const [seriesId, bookingId] = [idIn(asked, 'seriesId'), [...story.asset.bookings.keys()][0]!];
+    const seriesId = idIn(asked, 'seriesId');
+    const bookingId = [...story.asset.bookings.keys()][0]!;
     const reason = 'The seed did not come.';
     const given = { enterpriseId: first, bookingId, andFollowing: true, reason };
     story.does(commands.ReleaseBooking, given, delegateOf(first));

@@ -13,7 +13,9 @@ import {
 import { days, later, type Instant } from '@jointly/kernel';
 import { lookAt, sealed } from '../testing/look-at';
 
-const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const second = memberId(2);
+const third = memberId(3);
 const on = (day: number, from: string, until: string) => ({ start: january(day, from), end: january(day, until) });
 const wednesday = (time: string) => january(7, time);
 const week = [january(5, '00:00'), january(12, '00:00')] as const;
@@ -56,7 +58,8 @@ describe('A calendar', () => {
 
   it('finds a booking by the times of its hand-over and return', async () => {
     const { story, id } = booked();
-    const [from, until] = [wednesday('06:00'), wednesday('08:00')];
+    const from = wednesday('06:00');
+    const until = wednesday('08:00');
     story.handsOver(id, from).takesBack(id, until);
     expect(await calendarOf(story, from, wednesday('06:30'))).toEqual([[id, from, until]]);
     expect(await calendarOf(story, until, wednesday('09:00'))).toEqual([]);

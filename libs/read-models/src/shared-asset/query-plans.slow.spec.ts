@@ -90,7 +90,8 @@ describe('With a hundred thousand bookings', () => {
   });
 
   it('the calendar of a week long ago is complete', async () => {
-    const [from, until] = [instant('2016-06-06'), instant('2016-06-13')];
+    const from = instant('2016-06-06');
+    const until = instant('2016-06-13');
     const found = await assets.calendar(filterPressId, { from, until }, week.from);
     expect(found).toHaveLength(7 * 24);
   });

@@ -17,7 +17,8 @@ import {
 } from '@jointly/domain/testing';
 import { lookAt, sealed } from '../testing/look-at';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 
 const shownOf = (story: AssetStory) =>
   lookAt(story, async ({ sharedAssets }) => ({

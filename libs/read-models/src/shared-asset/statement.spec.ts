@@ -102,11 +102,9 @@ describe('The statement of an asset', () => {
 
   it('splits hours and costs between two periods, so that they add up to the whole', async () => {
     const { story } = weekOfUse();
-    const [first, second, both] = [
-      await stated(story, week[0], january(13, '08:00')),
-      await stated(story, january(13, '08:00'), week[1]),
-      await stated(story, ...week),
-    ];
+    const first = await stated(story, week[0], january(13, '08:00'));
+    const second = await stated(story, january(13, '08:00'), week[1]);
+    const both = await stated(story, ...week);
     const hours = [first, second, both].map(({ utilisation }) => [utilisation.openHours, utilisation.usedHours]);
     expect(hours).toEqual([
       ['13.000000', '4.000000'],

@@ -70,7 +70,8 @@ export function buildStatement(
 function openingTimes(asset: AssetDocument, { openings: versions }: AssetDetails, period: Period): Period[] {
   const { rules, timeZone, commissionedAt, retiredAt } = asset;
   if (commissionedAt === null) return [];
-  const [first, last] = [latest(commissionedAt, period.from), earliest(retiredAt ?? period.until, period.until)];
+  const first = latest(commissionedAt, period.from);
+  const last = earliest(retiredAt ?? period.until, period.until);
   return versions.flatMap(({ from, hours }, index) => {
     // The first opening hours apply from commissioning on.
     const start = index === 0 ? first : latest(from, first);

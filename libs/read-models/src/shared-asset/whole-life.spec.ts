@@ -28,7 +28,8 @@ describe('A history of an asset with every event type', () => {
         calendar: await sharedAssets.calendar(story.id, month, month.from),
       }));
 
-      const [shown, known] = [calendar.map(blockOf), selectBlocks(state)];
+      const shown = calendar.map(blockOf);
+      const known = selectBlocks(state);
       expect(shown).toEqual(expect.arrayContaining(known));
       expect(bookings.map(standing)).toEqual(bookings.map(({ id }) => standing(state.bookings.get(id)!)));
       expect(bookings).toHaveLength(state.bookings.size);

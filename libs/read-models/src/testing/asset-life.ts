@@ -17,7 +17,9 @@ import {
 import type { World } from '@jointly/domain/testing';
 import { mended, rejected, usesMended } from './asset-mendings';
 
-const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const second = memberId(2);
+const third = memberId(3);
 const slot = (day: number, from: string, until: string) => ({ start: january(day, from), end: january(day, until) });
 
 /** Registers an asset on Monday 5 January. Uses are billed by its meter, and a custodian approves each booking. */

@@ -28,7 +28,8 @@ export function mended(story: AssetStory): void {
   story.does(commands.IssueShare, { enterpriseId: memberId(3), shares: 5 });
   story.does(commands.WithdrawShare, { enterpriseId: memberId(3), shares: 5 });
 
-  const [start, end] = [january(31, '07:00'), january(31, '09:00')];
+  const start = january(31, '07:00');
+  const end = january(31, '09:00');
   const inFebruary = (day: number) => ({ start: daysAfter(start, day), end: daysAfter(end, day) });
   const maintenanceId = idIn(
     story.does(commands.ScheduleMaintenance, { title: 'Oil change', ...inFebruary(2) }),
@@ -61,7 +62,8 @@ export function rejected(story: AssetStory): void {
 
 /** A use from the logbook is disputed, upheld and withdrawn. A booking is extended, and a run is corrected. */
 export function usesMended(story: AssetStory): void {
-  const [enterpriseId, reason] = [memberId(1), 'See the logbook.'];
+  const enterpriseId = memberId(1);
+  const reason = 'See the logbook.';
   const inHours = (count: number) => later(january(31, '21:00'), count * 3_600_000);
   const { rules, rulesVersion, meterUnit, readings } = story.at(inHours(14)).asset;
   const reading = readings.last()?.value ?? '0';

@@ -87,7 +87,8 @@ describe('Unused columns', () => {
 
 describe('The columns that a person is shown', () => {
   it('include a used one far to the right, and the cells of one that is filled only far below', async () => {
-    const [gap, rows] = [';x'.repeat(170), Array.from({ length: 300 }, () => 'Ada;')];
+    const gap = ';x'.repeat(170);
+    const rows = Array.from({ length: 300 }, () => 'Ada;');
     const { columns } = await reading(
       [`Name;Note${gap};Balance`, ...[...rows, 'Bo;late'].map((row) => `${row}${gap};5`)].join('\n'),
     );

@@ -12,7 +12,9 @@ const isFigure = (cell: Cell): boolean => /^\P{L}?\s?[\d.,]+\s?\D{0,4}$/u.test(t
 /** Fills the rows below merged cells. A row without a used cell of its own only continues the one above. */
 export function fillMerged<Meaning extends string>(kind: Kind<Meaning>, table: ListTable<Meaning>, merged: Merged) {
   const columnsFor = (meanings: readonly Meaning[] = []) => meanings.flatMap((one) => table.columns[one] ?? []);
-  const [used, once, needed] = [usedIn(kind, table), columnsFor(kind.countsOnce), columnsFor(kind.needs.flat())];
+  const used = usedIn(kind, table);
+  const once = columnsFor(kind.countsOnce);
+  const needed = columnsFor(kind.needs.flat());
   const isEntry = (line: ListLine<Meaning>) =>
     !line.isTotal && (once.length > 0 ? once : used).some((index) => line.text(index) !== '');
   const lines = sortBy([...table.lines, ...table.leftOut], ['row']);

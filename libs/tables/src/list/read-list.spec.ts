@@ -108,7 +108,8 @@ describe('A list of any kind', () => {
   it('takes the choices for an earlier list with its headings, unless the cells decide', async () => {
     const { layout, questions } = await reading('Name;Amount;Agreed\nAda;1.250;1.250');
     expect(questions).toMatchObject([{ code: 'DECIMAL_MARK', answer: undefined }]);
-    const [columns, answers] = [[{ column: 'C', meaning: 'amount' }], [{ question: 'DECIMAL_MARK', answer: 'COMMA' }]];
+    const columns = [{ column: 'C', meaning: 'amount' }];
+    const answers = [{ question: 'DECIMAL_MARK', answer: 'COMMA' }];
     const earlier = [{ layout: layout!, columns, answers }];
     expect(await read('Name;Amount;Agreed\nAda;1;2.500', {}, earlier)).toEqual(['2 Ada 2500']);
     expect(await read('Name;Amount;Agreed\nAda;1;2.500\nBo;1;2.75', {}, earlier)).toEqual(['2 Ada 2.5', '3 Bo 2.75']);

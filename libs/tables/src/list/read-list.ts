@@ -123,7 +123,8 @@ function rowsOf<Meaning extends string, Value, Known>(
   kind: ListKind<Meaning, Value, Known, unknown>,
   table: ListTable<Meaning>,
 ): ListRow<Value>[] {
-  const [used, shapes] = [usedIn(kind, table), shapesIn(kind, table)];
+  const used = usedIn(kind, table);
+  const shapes = shapesIn(kind, table);
   const lines = [...table.lines, ...table.leftOut.map((line) => Object.assign(line, asLeftOut))];
   return sortBy(lines as ListLine<Meaning, Value>[], ['row'])
     .filter(({ status, value }) => status !== 'TAKEN' || value !== undefined)

@@ -23,7 +23,8 @@ interface Patterns {
 
 /** The words of a column count if they repeat, as units do. Those of names and of long texts don't. */
 function patternsIn(texts: readonly string[]): Patterns {
-  const [fine, rough] = [texts.map((text) => (text.length > 30 ? 'a' : finePattern(text))), texts.map(roughPattern)];
+  const fine = texts.map((text) => (text.length > 30 ? 'a' : finePattern(text)));
+  const rough = texts.map(roughPattern);
   const count = new Set(fine).size;
   const hasFigures = texts.filter((text) => /^\W*\d/.test(text)).length * 2 > texts.filter(Boolean).length;
   const repeats = hasFigures || (count * 2 <= texts.length && count <= 12);

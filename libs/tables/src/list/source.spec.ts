@@ -86,7 +86,8 @@ describe('The heading row', () => {
   });
 
   it('is remembered with its sheet, and found again in another row', async () => {
-    const [said, first] = [{ SHEET: 'New', HEADING_ROW: '2' }, 'Name;Amount\nAda;1'];
+    const said = { SHEET: 'New', HEADING_ROW: '2' };
+    const first = 'Name;Amount\nAda;1';
     const { layout = '' } = await read(saved({ Old: first, New: list }), said);
     const remembered = [{ layout, columns, answers: toAnswers(said) }];
     const next = await read(saved({ Old: first, New: `May\n${list}` }), {}, remembered);

@@ -64,7 +64,8 @@ export function chosenRowIn({ rows }: NamedRows, { row = '' }: Start): number | 
   return /^\d+$/.test(row) && (row === '0' || rows[Number(row) - 1]?.some(isFilled)) ? Number(row) : undefined;
 }
 
-const [mostSheetsOffered, mostRowsOffered] = [200, 40];
+const mostSheetsOffered = 200;
+const mostRowsOffered = 40;
 
 /** What the person can choose from. */
 export function describeSource(

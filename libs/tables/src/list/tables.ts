@@ -72,7 +72,8 @@ export function prepareTables<Meaning extends string, Known>(
   const main = own.find(({ isChosen }) => isChosen) ?? findMain(kind, known, own);
   const layout = layoutOf(main);
   const remembered = list.remembered?.find((one) => one.layout === layout);
-  const [report, leftOut] = [new Report(choices.answers, remembered?.answers), new Set(choices.leftOut)];
+  const report = new Report(choices.answers, remembered?.answers);
+  const leftOut = new Set(choices.leftOut);
   const chosen = withAnsweredColumns(kind.meanings, choices.columns ?? remembered?.columns ?? [], report);
   const all = found.map((one) => {
     // The choices of columns apply to all tables with the headings of the main one.

@@ -43,12 +43,12 @@ function drawMeanings(dice: Dice): string[] {
 }
 
 function draw(dice: Dice): KnownList {
-  const [used, headings] = [drawMeanings(dice), dice.pick(headingsByLanguage)];
-  const [counts, spellsTax] = [
-    dice.has('codes that count the rows'),
-    dice.pick(['percent', 'sign', 'fraction'] as const),
-  ];
-  const [hasKeys, hasZero] = [dice.hasUnclear('keys for tax'), dice.hasUnclear('a row priced 0')];
+  const used = drawMeanings(dice);
+  const headings = dice.pick(headingsByLanguage);
+  const counts = dice.has('codes that count the rows');
+  const spellsTax = dice.pick(['percent', 'sign', 'fraction'] as const);
+  const hasKeys = dice.hasUnclear('keys for tax');
+  const hasZero = dice.hasUnclear('a row priced 0');
   const titleSaysTax =
     used.join().includes('tax,price') &&
     !/casePrice|gross|Alone/.test(used.join()) &&
@@ -56,11 +56,11 @@ function draw(dice: Dice): KnownList {
   const lines = names.slice(0, dice.whole(3, names.length)).map((name, index): KnownList['lines'][number] => {
     // Whole multiples of 0.20 have whole cents with tax.
     const cents = hasZero && index === 1 ? 0 : dice.whole(2, 9_000) * 20;
-    const [rate, count, unit] = [[10, 20][index] ?? dice.pick([10, 20]), dice.pick([6, 1, 12]), dice.pick(units)];
-    const [code, isOffered] = [
-      counts ? `${index + 1}` : `A${index * 7 + 10}`,
-      !used.includes('available') || index !== 2,
-    ];
+    const rate = [10, 20][index] ?? dice.pick([10, 20]);
+    const count = dice.pick([6, 1, 12]);
+    const unit = dice.pick(units);
+    const code = counts ? `${index + 1}` : `A${index * 7 + 10}`;
+    const isOffered = !used.includes('available') || index !== 2;
     const tax = { percent: `${rate}`, sign: `${rate} %`, fraction: figure(rate) }[spellsTax];
     const gross = (cents * (100 + rate)) / 100;
     const cells: Readonly<Record<string, Value>> = {

@@ -29,7 +29,8 @@ export function articleReader(table: PriceTable, known: PriceListKnown, remarks:
   const figures = new Figures(table, known.currency, known.isPreview);
   const sales = new Sales(table, figures, main, remarks, known.isPreview);
   const prices = new Prices(table, figures, known, main);
-  const [hasTaxIn, rateIn] = [inclusionAsker(table, main, remarks), rateReader(table, figures, main, known)];
+  const hasTaxIn = inclusionAsker(table, main, remarks);
+  const rateIn = rateReader(table, figures, main, known);
   const { codeAt } = codeColumnsOf(table);
   const requireOffered = offerChecker(table, known, codeAt);
   return (line: PriceLine, heading: string): ListedArticle => {
@@ -39,11 +40,14 @@ export function articleReader(table: PriceTable, known: PriceListKnown, remarks:
     const column = [main, ...(table.columns.casePrice ?? [])].find((one) => figures.moneyIn(line, one));
     const price = figures.moneyIn(line, column);
     if (column === undefined || !price) throw line.skip('NO_PRICE', main);
-    const [name, code] = [nameIn(line), line.text(codeAt)];
+    const name = nameIn(line);
+    const code = line.text(codeAt);
     if (code.length > longestCode) throw line.refuse('CODE_TOO_LONG', codeAt);
     // The questions about tax are asked together with those about the pack.
-    const [hasTax, rate] = [unlessUnanswered(() => hasTaxIn(line, column)), unlessUnanswered(() => rateIn(line))];
-    const [sale, taxRate] = [sales.read(line, column, price), rate ?? rateIn(line)];
+    const hasTax = unlessUnanswered(() => hasTaxIn(line, column));
+    const rate = unlessUnanswered(() => rateIn(line));
+    const sale = sales.read(line, column, price);
+    const taxRate = rate ?? rateIn(line);
     // A heading says more than the number of a group.
     const group = /\p{L}/u.test(line.text('section')) ? line.text('section') : heading || line.text('section');
     const weight = weightOf(line, sale, figures) ?? 0;
@@ -81,7 +85,8 @@ function offerChecker(table: PriceTable, known: PriceListKnown, codeAt: number |
   const needsMark = !isStatus && table.hasMostly('available', (text) => means(text, 'yes'));
   const changesOffer = (text: string) => mentions(text, 'soldOut') || /^(?:per|par|por|pro|je) (?:\d|k)/i.test(text);
   return (line: PriceLine): void => {
-    const [available, unavailable] = [line.text('available'), line.text('unavailable')];
+    const available = line.text('available');
+    const unavailable = line.text('unavailable');
     const name = line.text(nameAt(line));
     const isArticle = name && (/\d/.test(name) || line.cell(codeAt) || line.cell('pack'));
     if (line.isTotal && !isArticle) throw line.skip('TOTAL');

@@ -54,7 +54,8 @@ export function settleCodes(lines: readonly Taken[], earlier: readonly KnownArti
   refuseRepeated(lines, hasCode);
   const numbered = lines.flatMap((line) => {
     const { numberAt, isCounted = false } = columns.get(line.table) ?? {};
-    const [number, isTaken] = [line.text(numberAt), line.status === 'TAKEN'];
+    const number = line.text(numberAt);
+    const isTaken = line.status === 'TAKEN';
     if (!isTaken || !isNumber(number)) return [];
     return { line, number, isCounted, byName: hasCode(line) ? codeFromName(line, line.value.name) : line.value.code };
   });
@@ -82,7 +83,8 @@ const toCompare = ({ value, table, cells }: Taken, isCoded: boolean) => [
 function refuseRepeated(lines: readonly Taken[], hasCode: (line: Taken) => boolean): void {
   const seen = new Map<string, Taken>();
   for (const line of lines) {
-    const [{ code, caseSize, unit }, isCoded] = [line.value, hasCode(line)];
+    const { code, caseSize, unit } = line.value;
+    const isCoded = hasCode(line);
     const first = seen.get(code)?.value;
     if (first && !isCoded && (first.caseSize !== caseSize || first.unit !== unit))
       line.value = { ...line.value, code: codeFrom(`${code} ${caseSize} x ${unit}`) };
@@ -112,7 +114,8 @@ function compareWithEarlier(rows: readonly Numbered[], earlier: readonly KnownAr
     ...earlier.map((one) => [one.code, one] as const),
   ]);
   return rows.flatMap((row) => {
-    const [{ name, unit }, holder] = [row.line.value, bySpelling.get(row.number)];
+    const { name, unit } = row.line.value;
+    const holder = bySpelling.get(row.number);
     const isHolder = holder?.name === name && holder.unit === unit;
     const named = bySpelling.get(row.byName) ?? (isHolder ? holder : bySpelling.get(`${name}\t${unit}`));
     const before = named ?? (holder?.name === name ? holder : undefined);

@@ -178,7 +178,8 @@ function keepOnePrice(table: PriceTable, meanings: Meanings): void {
   meanings.dropWorse(listPrices, (_, heading) => includesTax(heading));
   meanings.dropWorse(['unitPrice', 'price', 'grossPrice'], () => true);
   meanings.dropWorse(['unitPrice', 'price'], (index, text) => meanings.get(index) === 'price' && pricedPer.test(text));
-  const [[price], [ofUnit]] = [meanings.of('price'), meanings.of('unitPrice')];
+  const [price] = meanings.of('price');
+  const [ofUnit] = meanings.of('unitPrice');
   const isOfCase = holdsMostly(table, (line) => {
     const ratio = roughly(line.cell(price)) / roughly(line.cell(ofUnit));
     return ratio > 0 && countIn(line) > 1 ? Math.abs(ratio / countIn(line) - 1) < 0.1 : undefined;

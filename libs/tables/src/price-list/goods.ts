@@ -60,7 +60,9 @@ function withContent(unit: string, content: string): string {
 type Counting = (count: string, unit: string, isMultipack?: boolean) => Goods;
 
 function withPack(line: PriceLine, unit: string, text: string, counting: Counting): Goods {
-  const [pack, inUnit, amount] = [packIn(text), packIn(unit), amountIn(text, roughly)];
+  const pack = packIn(text);
+  const inUnit = packIn(unit);
+  const amount = amountIn(text, roughly);
   if (pack?.unit) return counting(pack.count, pack.unit, true);
   const hasNoCount = /^[\p{L} .]*$/u.test(text) && !/^(?:nan|inf(?:inity)?)$/i.test(text);
   if (inUnit?.unit && (hasNoCount || amount || isSameCase(line, inUnit.count, pack?.count, unit)))

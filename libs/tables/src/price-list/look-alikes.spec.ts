@@ -15,10 +15,8 @@ describe('rows and columns that only look alike', () => {
   });
 
   it('keeps one name under several brands apart, in whatever order they come', async () => {
-    const [nila, aditi] = [
-      ['Nila,', 'Rice,9'],
-      ['Aditi,', 'Rice,9'],
-    ];
+    const nila = ['Nila,', 'Rice,9'];
+    const aditi = ['Aditi,', 'Rice,9'];
     const found = await articles(['Name,Price', ...nila, ...aditi], untaxed);
     expect(found.map(({ name }) => name)).toEqual(['Rice (Nila)', 'Rice (Aditi)']);
     expect(await articles(['Name,Price', ...aditi, ...nila], untaxed)).toEqual(found.toReversed());

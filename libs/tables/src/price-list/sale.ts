@@ -128,7 +128,8 @@ export class Sales {
       line.ask(code, options, column, proposed, example(line, goods));
     if (group === 'WEIGHED') return ask('PRICE_OF_PIECE', ['KILOGRAM', 'PIECE'], this.isPreview ? undefined : 'PIECE');
     if (group === 'MULTIPACK') return ask('PRICE_PER', ['UNIT', 'CASE', 'KILOGRAM', 'WRITTEN']);
-    const [options, hasCase] = [answers[group], (goods.caseSize ?? 1) !== 1];
+    const options = answers[group];
+    const hasCase = (goods.caseSize ?? 1) !== 1;
     const proposed = this.isPreview && openGroups.includes(group) ? undefined : options[0];
     // A price for "kg" or "1 l" is that of a kilogram or a litre already.
     const isKilogram = sizeOf(goods.unit) === 1 && group !== 'KILOGRAM';

@@ -6,7 +6,8 @@ import { roughly } from './figures';
 import { listPrices, unusedIn, type PriceLine, type PriceTable } from './meanings';
 
 export const longestSection = 60;
-const [mostLevels, longestNote] = [3, 600];
+const mostLevels = 3;
+const longestNote = 600;
 
 /** Merged cells may repeat a text, and a spreadsheet's formulas may give 0 or -1. */
 const textsIn = (cells: readonly (Cell | undefined)[]): string[] =>
@@ -31,7 +32,8 @@ function isHeading(line: PriceLine, text: string, isPreview: boolean): boolean {
   if (beside.some((one) => /\p{L}/u.test(one)) || /\d[.,]\d\d\b/.test(text)) return false;
   if (!hasFigure(line) && beside.every((one) => one === line.text('section'))) return true;
   if (line.isTotal) return false;
-  const [values, proposed] = [{ row: line.place, name: cut(text, 60) }, isPreview ? undefined : 'ARTICLE'];
+  const values = { row: line.place, name: cut(text, 60) };
+  const proposed = isPreview ? undefined : 'ARTICLE';
   return line.table.report.ask('NAME_ONLY', ['HEADING', 'ARTICLE'], values, proposed) === 'HEADING';
 }
 

@@ -5,7 +5,8 @@ import type { Play } from '../play';
 /** @returns the ids of the rounds that opened */
 export function repeatForSomeWeeks(play: Play, agreementId: string): string[] {
   const eventsBefore = play.world.log.length;
-  const [first, second] = [play.inDays(6), play.inDays(13)];
+  const first = play.inDays(6);
+  const second = play.inDays(13);
   play.officer(domain.RepeatRounds, { agreementId, closesAt: first, everyWeeks: 1, daysOpen: 5 });
   for (const closesAt of [first, second]) play.officer(domain.SkipRoundDate, { agreementId, closesAt });
   play.officer(domain.RestoreRoundDate, { agreementId, closesAt: play.dice.pick([second, first]) });

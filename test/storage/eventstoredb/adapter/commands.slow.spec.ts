@@ -48,7 +48,8 @@ describe('a command on a log that several servers write to', () => {
     ['from its copy', false],
     ['from the server while its copy gets no events', true],
   ])('sees what another server acknowledged before, which it reads %s', async (_, silence) => {
-    const [one, other] = [await open(), await open()];
+    const one = await open();
+    const other = await open();
     standIn.faults.silence = silence;
     for (let turn = 0; turn < 20; turn++) {
       await one.execute(keeper(`keeper ${turn}`, turn % 2 ? 'amina' : 'abebe'));

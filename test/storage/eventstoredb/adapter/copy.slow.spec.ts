@@ -30,8 +30,10 @@ const newDirectory = (): string => nodes.newDirectory();
 
 describe('The local copy of an EventStoreDB log', () => {
   test('has the same sequences, positions and trees on two nodes, although their subscriptions are cut', async () => {
-    const [here, there] = [newDirectory(), newDirectory()];
-    const [one, other] = [await open({ directory: here }), await open({ directory: there })];
+    const here = newDirectory();
+    const there = newDirectory();
+    const one = await open({ directory: here });
+    const other = await open({ directory: there });
     for (let at = -1; at < 40; at++) {
       await Promise.all([one.append(exampleAppend(sesame, at)), other.append(exampleAppend(linseed, at))]);
       if (at % 10 === 5) standIn.cutSubscriptions('unavailable');
@@ -45,11 +47,10 @@ describe('The local copy of an EventStoreDB log', () => {
   });
 
   test('has the leaves and the tree that an embedded log of the same events has', async () => {
-    const [here, embedded] = [newDirectory(), newDirectory()];
-    const [log, sqlite] = [
-      await open({ directory: here }),
-      await openSqliteEventStore({ directory: embedded, clock: 'controlled' }),
-    ];
+    const here = newDirectory();
+    const embedded = newDirectory();
+    const log = await open({ directory: here });
+    const sqlite = await openSqliteEventStore({ directory: embedded, clock: 'controlled' });
     for (const store of [log, sqlite])
       for (const stream of [sesame, linseed]) await store.append(exampleAppend(stream, noStream, 5));
     const leaves = async (reader: Pick<Log, 'readAssociation'>): Promise<string[]> =>

@@ -53,7 +53,9 @@ async function copyWithStops(from: Feed, { to, target }: End): Promise<void> {
 }
 
 test('A log copied to EventStoreDB and back keeps its events and order, despite interruptions', async () => {
-  const [first, copy, back] = [nodes.newDirectory(), nodes.newDirectory(), nodes.newDirectory()];
+  const first = nodes.newDirectory();
+  const copy = nodes.newDirectory();
+  const back = nodes.newDirectory();
   const from = await embeddedLog(first);
   const there = await nodes.open(standIn, { directory: copy });
   await copyWithStops(from, { to: there, target: there });

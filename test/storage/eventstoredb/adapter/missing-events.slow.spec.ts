@@ -87,7 +87,8 @@ describe('an acknowledged event that the feed leaves out', () => {
 describe('an event of another node that the feed has left out', () => {
   test('after the copy’s last event is fetched when the copy is opened', async () => {
     const directory = nodes.newDirectory();
-    const [log, other] = [await open({ directory }), await open()];
+    const log = await open({ directory });
+    const other = await open();
     await log.append(exampleAppend(sesame));
     await read(log);
     await log.close();
@@ -114,7 +115,8 @@ describe('an event of another node that the feed has left out', () => {
   });
 
   test('does not stop a copy whose connection failed many times before', async () => {
-    const [log, other] = [await open({ quiet: 60_000 }), await open()];
+    const log = await open({ quiet: 60_000 });
+    const other = await open();
     await Promise.all([log, other].map((node) => until(() => node.status().state === 'running')));
     standIn.faults.onSubscribe('refuse', 14); // 7 for each node
     standIn.faults.withhold = 2;
@@ -127,7 +129,8 @@ describe('an event of another node that the feed has left out', () => {
   });
 
   test('stops the copy with an error when a later event of its stream arrives', async () => {
-    const [log, other] = [await open({ quiet: 60_000 }), await open()];
+    const log = await open({ quiet: 60_000 });
+    const other = await open();
     await Promise.all([log, other].map((node) => until(() => node.status().state === 'running')));
     standIn.faults.withhold = 2;
     await other.append(exampleAppend(sesame));

@@ -50,7 +50,8 @@ describe('The status of the local copy of an EventStoreDB log', () => {
   test('is "stopped" at a foreign event in one of our streams, and names that event', async () => {
     const log = await open();
     await until(() => stateOf(log) === 'running');
-    const [contentType, metadata] = ['application/json', new Uint8Array()];
+    const contentType = 'application/json';
+    const metadata = new Uint8Array();
     standIn.log.append(sesame, 'no_stream', [
       { id: 'a', type: 'T', contentType, data: Buffer.from('{"half'), metadata },
     ]);

@@ -58,7 +58,8 @@ describe('Appending to EventStoreDB with lost or repeated answers', () => {
   });
 
   test('an append whose answer is lost succeeds, although others appended after it', async () => {
-    const [log, other] = [await open(), await open()];
+    const log = await open();
+    const other = await open();
     standIn.faults.onAppend('stall after commit');
     const stalled = log.append(exampleAppend(sesame, noStream, 2));
     await until(() => standIn.log.streams.has(sesame));
@@ -68,7 +69,8 @@ describe('Appending to EventStoreDB with lost or repeated answers', () => {
 
   test('an unanswered append is a conflict if another event took its revision', async () => {
     // The other one writes before this one has waited in vain.
-    const [log, other] = [await open({ callTimeout: 10_000 }), await open()];
+    const log = await open({ callTimeout: 10_000 });
+    const other = await open();
     standIn.faults.onAppend('stall');
     const late = expect(log.append(exampleAppend(sesame, noStream, 1, 'late'))).rejects.toThrow(RevisionConflict);
     await until(() => standIn.faults.pending === 0);
@@ -83,7 +85,8 @@ describe('Appending to EventStoreDB with lost or repeated answers', () => {
   });
 
   test('the same command from a second node is reported as a duplicate, and the first node’s events stay', async () => {
-    const [log, other] = [await open(), await open()];
+    const log = await open();
+    const other = await open();
     const append = exampleAppend(sesame, noStream, 2);
     await log.append(append);
     expect(await other.append(decidedElsewhere(append))).toMatchObject({ revision: 1, duplicate: true });
@@ -128,7 +131,8 @@ describe('An EventStoreDB server that does not answer', () => {
 describe('credentials', () => {
   test('a TLS server accepts the right password, and a wrong one gives LogRefused without showing it', async () => {
     const directory = newDirectory();
-    const [key, certificate] = [join(directory, 'key.pem'), join(directory, 'certificate.pem')];
+    const key = join(directory, 'key.pem');
+    const certificate = join(directory, 'certificate.pem');
     const subject = ['-subj', '/CN=localhost', '-addext', 'subjectAltName=DNS:localhost'];
     const files = ['-keyout', key, '-out', certificate];
     const kind = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes', '-days', '2'];
@@ -234,7 +238,8 @@ describe('foreign streams and events', () => {
 });
 
 test('two logs on one server do not see each other', async () => {
-  const [one, other] = [await open({ namespace: 'one.' }), await open({ namespace: 'other.' })];
+  const one = await open({ namespace: 'one.' });
+  const other = await open({ namespace: 'other.' });
   expect(one.identity.logId).not.toBe(other.identity.logId);
   await one.append(exampleAppend(sesame, noStream, 2));
   expect(await other.append(exampleAppend(sesame))).toMatchObject({ revision: 0, duplicate: false });

@@ -18,7 +18,8 @@ const file = (name: string): string => join(auditor, name);
 let databases: StandIn[];
 let masterKey: string;
 /** Where the log is now. */
-let [data, url] = [nodes.newDirectory(), 'sqlite:'];
+let data = nodes.newDirectory();
+let url = 'sqlite:';
 let recorded = 0;
 
 /** Runs a command of the operator, which has to succeed, and returns what it printed. */

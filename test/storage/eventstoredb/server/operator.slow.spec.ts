@@ -82,7 +82,8 @@ describe('An operator who migrates a log at the command line', () => {
   test('removes destroyed keys from the database’s disks with the command scavenge', async () => {
     await embeddedLog();
     const { store } = openKeys(join(data, 'keys'));
-    const [gone, kept] = [store.keyFor(kaffa, 'gone'), store.keyFor(kaffa, 'kept')];
+    const gone = store.keyFor(kaffa, 'gone');
+    const kept = store.keyFor(kaffa, 'kept');
     store.close();
     expect((await migrate(standIn.url, '--from', 'sqlite:')).code).toBe(0);
     const log = await openLog(standIn.url, data);

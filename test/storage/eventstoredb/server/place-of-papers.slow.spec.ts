@@ -43,7 +43,8 @@ describe('Several servers on one log', () => {
   const inAnotherPlace = [expect.stringMatching(/^This server keeps papers .* in another place/), 'papers-place'];
 
   it('notice that one of them keeps papers in another folder, until its files are in the shared one', async () => {
-    const [wrong, shared] = [nodes.newDirectory(), nodes.newDirectory()];
+    const wrong = nodes.newDirectory();
+    const shared = nodes.newDirectory();
     expect([await warningsWith(wrong), await warningsWith(wrong)]).toEqual([[], []]);
     expect(await warningsWith(shared)).toEqual(inAnotherPlace);
     cpSync(wrong, shared, { recursive: true });

@@ -21,7 +21,8 @@ test('A scavenge keeps the id of a key that one server made while another one er
     return keys;
   };
   try {
-    const [one, other] = [await server(), await server()];
+    const one = await server();
+    const other = await server();
     one.store.destroy(kaffa, 'person');
     const { id } = other.store.keyFor(kaffa, 'person');
     await one.settled();

@@ -85,7 +85,8 @@ test('servers on one log', async () => {
   });
 
   await step('all refuse the key of a person who was erased on one of them', async () => {
-    const [first, second] = [village.by.coordinator, village.by.coordinator.on(servers[1]!)];
+    const first = village.by.coordinator;
+    const second = village.by.coordinator.on(servers[1]!);
     const { personId } = await first.does('registerPerson', { person: { name: 'Gone' } }, 'personId');
     expect(await nameOf(second, personId)).toBe('Gone');
     await first.does('eraseEntry', { id: personId, reason: 'CONSENT_WITHDRAWN' });

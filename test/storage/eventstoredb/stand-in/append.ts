@@ -39,7 +39,8 @@ async function respond(
   if (fault === 'not leader, unexplained') return answer(notLeader());
   const refused = node.refuses(call.metadata);
   if (refused) return answer(refused);
-  const [stream, expected] = [nameOf(options.getStreamIdentifier()), expectedOf(options)];
+  const stream = nameOf(options.getStreamIdentifier());
+  const expected = expectedOf(options);
   try {
     const response = appendResponse(node.log.append(stream, expected, events), stream, expected);
     if (node.faults.delay > 0) await sleep(node.faults.delay);

@@ -103,7 +103,8 @@ export class StandInLog {
 
   /** The index of the first record behind a position. */
   indexAfter(position: bigint): number {
-    let [low, high] = [0, this.records.length];
+    let low = 0;
+    let high = this.records.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if (this.records[middle]!.position <= position) low = middle + 1;

@@ -83,7 +83,9 @@ export class StandIn implements Node {
 
   async start(): Promise<void> {
     const server = new Server({ 'grpc.max_receive_message_length': 16 * 1024 * 1024 });
-    const [append, batchAppend, read] = [handleAppend(this), handleBatchAppend(this), handleRead(this)];
+    const append = handleAppend(this);
+    const batchAppend = handleBatchAppend(this);
+    const read = handleRead(this);
     const unused = (): never => {
       throw new Error('The stand-in does not know this call.');
     };

@@ -118,7 +118,8 @@ export class Subscription {
   /** Behind the position or revision that is asked for: it is excluded. */
   private firstPosition(): bigint {
     const { log } = this.node;
-    const [all, stream] = [this.options.getAll(), this.options.getStream()];
+    const all = this.options.getAll();
+    const stream = this.options.getStream();
     if (all?.hasEnd() || stream?.hasEnd()) return log.records.at(-1)?.position ?? 0n;
     if (all?.hasPosition()) return BigInt(all.getPosition()!.getCommitPosition());
     if (!stream?.hasRevision()) return 0n;

@@ -10,7 +10,8 @@ function yearArgs(latest: number) {
 }
 
 it('checkArguments refuses arguments that only another class of the same name has accepted', () => {
-  const [lenient, strict] = [yearArgs(9999), yearArgs(2200)];
+  const lenient = yearArgs(9999);
+  const strict = yearArgs(2200);
   checkArguments(lenient, { year: 3000 });
   expect(() => checkArguments(strict, { year: 3000 })).toThrow('must not be greater than 2200');
 });

@@ -43,7 +43,10 @@ describe('an overloaded server', () => {
 /** The most requests that are started in one turn of the event loop, if each of 50 takes so many milliseconds. */
 async function mostInOneTurn(each: number): Promise<number> {
   const server = fastify();
-  let [now, inTurn, most, isOver] = [0, 0, 0, false];
+  let now = 0;
+  let inTurn = 0;
+  let most = 0;
+  let isOver = false;
   takeInTurn(server, () => now);
   server.get('/work', async () => {
     now += each;

@@ -57,10 +57,12 @@ export const sameName = (one: string, other: string): boolean => plain(one) === 
 
 /** Whether two names differ by no more than a slip, as Yusuf and Yussuf do. Names with other digits are not alike. */
 export function isAlike(one: string, other: string): boolean {
-  const [a, b] = [plain(one), plain(other)];
+  const a = plain(one);
+  const b = plain(other);
   if (a.replace(/\D/g, '') !== b.replace(/\D/g, '')) return false;
   // The lengths of their common beginning and their common end. What lies between differs.
-  let [start, end] = [0, 0];
+  let start = 0;
+  let end = 0;
   const shorter = Math.min(a.length, b.length);
   while (start < shorter && a[start] === b[start]) start++;
   while (start + end < shorter && a.at(-1 - end) === b.at(-1 - end)) end++;

@@ -40,6 +40,7 @@ export async function withinPermit<Args extends Asked>(viewer: Viewer, args: Arg
   const { start, end } = period;
   const notBefore = (at?: Instant | null) => at && latest(at, start ?? at);
   const inside = (at?: Instant | null) => notBefore(at && earliest(at, end ?? at)) ?? null;
-  const [periodStartsAt, periodEndsAt] = [inside(args.periodStartsAt ?? start), inside(args.periodEndsAt ?? end)];
+  const periodStartsAt = inside(args.periodStartsAt ?? start);
+  const periodEndsAt = inside(args.periodEndsAt ?? end);
   return { ...args, periodStartsAt, periodEndsAt, ...(args.asOf && { asOf: notBefore(args.asOf)! }) };
 }

@@ -32,7 +32,8 @@ function withoutMistakes(items: readonly MovingItem[]): MovingItem[] {
 export async function compareList(viewer: Viewer, args: BankRowsArgs, models: ReadModels) {
   const list = await readBankList(viewer, args, models);
   const { currency, timeZone, summary: { closing, isOfMessages } = {} } = list;
-  const [payments, where] = [requirePayments(list), inBook(args)];
+  const payments = requirePayments(list);
+  const where = inBook(args);
   const startOf = (day: string, days: number) =>
     instant(Temporal.PlainDate.from(day).add({ days }).toZonedDateTime(timeZone).epochMilliseconds);
   const days = payments.map(({ day }) => day).sort();
@@ -44,7 +45,8 @@ export async function compareList(viewer: Viewer, args: BankRowsArgs, models: Re
     firstDay,
     lastDay: stated?.day ?? lastRowDay,
   };
-  const [account, datedUntil] = [period.account.toLowerCase(), startOf(period.lastDay, 1)];
+  const account = period.account.toLowerCase();
+  const datedUntil = startOf(period.lastDay, 1);
   const entries = withoutMistakes(await models.accounts.movements(startOf(firstDay, -rememberedDays), where.book));
   const { known, items } = await readKnownForRows(models, payments, entries, where.book);
   const findParties = partyFinderAmong(known);

@@ -52,7 +52,8 @@ export const toEntry = ({ evidence, ...item }: MovingItem, models: ReadModels) =
  */
 export function isRepeat(one: Partial<Entry>, other: Partial<Entry>): boolean {
   const words = wordsOf(one.reference ?? '');
-  const [sameDay, sameWords] = [one.day === other.day, words !== '' && words === wordsOf(other.reference ?? '')];
+  const sameDay = one.day === other.day;
+  const sameWords = words !== '' && words === wordsOf(other.reference ?? '');
   if (one.isFromList && other.isFromList) return sameDay && sameWords;
   return sameDay || sameWords || (Boolean(one.paper) && one.paper === other.paper);
 }

@@ -58,6 +58,7 @@ export function requirePayments(list: BankList) {
     ...(payments.length === 0 ? list.rows.flatMap(({ remarks }) => remarks) : []).filter(isKnown),
   ];
   if (!open) return payments;
-  const [[question, message], example] = [describeQuestion(open), open.values['text'] || firstRow];
+  const [question, message] = describeQuestion(open);
+  const example = open.values['text'] || firstRow;
   throw badInput(`${message} The list says: ${example}`, { question, example });
 }

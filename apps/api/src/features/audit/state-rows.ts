@@ -95,7 +95,8 @@ const isSame = (one: unknown, other: unknown): boolean =>
 /** The rows that differ. Of a row that changed, only its name and the values that differ are listed. */
 export function compareStates(earlier: object, later: object): FieldChange[] {
   const byKey = (state: object) => new Map(toRows(state).map((row) => [`${row.field} ${row.key}`, row]));
-  const [old, present] = [byKey(earlier), byKey(later)];
+  const old = byKey(earlier);
+  const present = byKey(later);
   return uniq([...present.keys(), ...old.keys()])
     .map((key) => [old.get(key), present.get(key)])
     .filter(([was, is]) => !isSame(was?.value, is?.value))

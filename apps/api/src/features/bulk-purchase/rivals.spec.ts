@@ -10,7 +10,8 @@ import { delegateOf, memberId, PurchaseStory, testAssociation } from '@jointly/d
 import { toAction, bulkPurchaseShape, type PurchaseDocument } from '@jointly/read-models';
 import { visiblePart } from '../../core/rights/visibility';
 
-const [spy, rival] = [memberId(1), memberId(2)];
+const spy = memberId(1);
+const rival = memberId(2);
 const opened = { openedBy: delegateOf(spy), since: 1 } as PurchaseDocument;
 
 /** All that a member is told of a purchase while it commits to one quantity after the other, to find out a rival's. */

@@ -68,7 +68,8 @@ export const consortiumYears = defineField(consortiumShape, 'years', {
     const state = await loadConsortium(id, models);
     if (state.status === 'ABSENT' || !state.enterpriseId) return [];
     if (!(await consortiumVisibility(viewer, id, models)).all) return [];
-    const [book, isKeeper] = [await readBook(id, models), await keepsBook(viewer, id)];
+    const book = await readBook(id, models);
+    const isKeeper = await keepsBook(viewer, id);
     const present = book.yearAt(book.now);
     const before =
       book.firstDate && book.firstDate < present.startsAt ? [book.yearAt(momentBefore(present.startsAt))] : [];

@@ -80,7 +80,8 @@ export class FeedReaders {
   private async auditor(context: RequestContext): Promise<FeedReader> {
     const { association, person, signInBy, asOf } = await this.viewers.identify(context);
     const { state } = await this.models.load<Partial<ActiveAssociation>>(associationStream(association), asOf);
-    const [grants, now] = [state.grants ?? [], this.models.clock.now()];
+    const grants = state.grants ?? [];
+    const now = this.models.clock.now();
     const scope = permitOf(grants, person, now)?.scope;
     if (!scope) throw forbidden('Only auditors, and programs with an approved key, can read the feed.');
     if (holdsRole(grants, person, ['COORDINATOR', 'TREASURER'], now))

@@ -34,7 +34,8 @@ const withoutSetOff = async ({ queries }: Book, balances: Balances, { closing }:
 
 export function buildSections({ currency }: Book, balances: Balances, before: Balances = new Map()) {
   const section = (accountClass: AccountClass) => buildSection(accountClass, balances, before, currency);
-  const [income, expenses] = [section('INCOME'), section('EXPENSE')];
+  const income = section('INCOME');
+  const expenses = section('EXPENSE');
   return {
     income,
     expenses,

@@ -73,7 +73,8 @@ export const bookSummary = defineField('Query', 'bookSummary', {
     const cut = { until: yearEndsAt, sequence: null };
     const balances = [...(await book.queries.posted(cut))];
     if (balances.length === 0 && !book.firstDate) return null;
-    const [open, advances] = [await book.queries.sumOpenItems(yearEndsAt), await findAdvances(book, models)];
+    const open = await book.queries.sumOpenItems(yearEndsAt);
+    const advances = await findAdvances(book, models);
     const sumGroups = (...groups: AccountGroup[]) =>
       sumBy(balances, ([account, minor]) => (groups.includes(groupOfAccount(account)) ? minor : 0));
     const sumOpen = (side: string, isLater = 0) =>

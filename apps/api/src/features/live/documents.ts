@@ -32,7 +32,8 @@ const figuresOfLastEvent = new Set(['Reliability', 'MemberRecord', 'Participatio
 /** Refuses fields that change with every event. Their updates would tell a member that a competitor has just acted. */
 const noTraceOfOthers = (context: ValidationContext): ASTVisitor => ({
   Field({ name: { value: name } }) {
-    const [parent, field] = [context.getParentType(), context.getFieldDef()];
+    const parent = context.getParentType();
+    const field = context.getFieldDef();
     if (!parent || !field || !('getFields' in parent)) return;
     const namesLastEvent = (name === 'asOf' || name === 'sequence') && 'asOf' in parent.getFields();
     if (namesLastEvent || figuresOfLastEvent.has(getNamedType(field.type).name))

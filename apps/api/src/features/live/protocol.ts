@@ -89,7 +89,8 @@ export class Protocol {
     const sender = isKeySecret(token)
       ? await requireActiveKey(holder, this.parts.installation.models)
       : await this.parts.viewers.identify({ holder, association: header('jointly-association') });
-    const [association, id] = [sender.association, 'person' in sender ? sender.person : sender.programKeyId];
+    const association = sender.association;
+    const id = 'person' in sender ? sender.person : sender.programKeyId;
     if (!socket.isOpen) return false;
     const subscriber = { socket, token, holder, association, id, watches: new Set<Watch>() };
     this.subscribers.add(subscriber);

@@ -2,7 +2,9 @@ import { performance } from 'node:perf_hooks';
 import { setTimeout as pause } from 'node:timers/promises';
 
 /** In milliseconds. A job that waits for a read model goes on beside the next ones. */
-const [turnLength, longestWaitForJob, longestRest] = [5, 50, 1_000];
+const turnLength = 5;
+const longestWaitForJob = 50;
+const longestRest = 1_000;
 
 /** How many times as long as a turn the rest after it lasts. */
 const restFactor = { idle: 1, busy: 50 };
@@ -38,7 +40,8 @@ export class Turns {
 
   /** Resolves to the milliseconds in which the thread worked. */
   private async takeTurn(): Promise<number> {
-    const [before, end] = [performance.eventLoopUtilization(), performance.now() + turnLength];
+    const before = performance.eventLoopUtilization();
+    const end = performance.now() + turnLength;
     const timeout = rest(longestWaitForJob);
     for (const job of this.waiting) {
       this.waiting.delete(job);

@@ -27,7 +27,8 @@ const logOf = (all: readonly LogRow[]) => ({
 
 it('continueCheck verifies 25,000 events in one call, and the rest in the next', async () => {
   const rows = rowsOf(25_001);
-  const [log, tree] = [logOf(rows), treeOf(rows)];
+  const log = logOf(rows);
+  const tree = treeOf(rows);
   const first = await continueCheck(log, tree, start);
   const second = await continueCheck(log, tree, first);
   expect([first.tree.size, second.tree.size, second.faultAt]).toEqual([25_000, 25_001, undefined]);

@@ -10,7 +10,8 @@ import { defineField } from '../../core/fields/define-field';
 import { inspectOnce } from '../../core/rights/inspect';
 
 /** One request checks this many events at most, and lets other requests go first after each step. */
-const [mostEvents, eventsInStep] = [25_000, 500];
+const mostEvents = 25_000;
+const eventsInStep = 500;
 
 interface Progress {
   readonly startedAt: Instant;
@@ -58,7 +59,8 @@ export const logCheck = defineField('Query', 'logCheck', {
     const { association } = viewer;
     const { log, clock } = models;
     const all = progressIn(log);
-    const [known, now] = [all.get(association), clock.now()];
+    const known = all.get(association);
+    const now = clock.now();
     const from = known && now < daysAfter(known.startedAt, 1) ? known : { startedAt: now, tree: emptyFrontier };
     const stored = log.trees().find((tree) => tree.association === association)!;
     const progress = from.faultAt ? from : await continueCheck(log, stored, from);

@@ -83,7 +83,8 @@ export class MessagePages implements MessageServer {
     const association = id as AssociationId;
     const models = this.installation.models.of(association);
     this.budget.spend(anonymousHolder, 2 * costOfMillisecond);
-    const [end, code] = [token.slice(0, personInLink), token.slice(personInLink)];
+    const end = token.slice(0, personInLink);
+    const code = token.slice(personInLink);
     const people = (await models.directory.people()).filter((one) => one.id.slice(-personInLink) === end);
     for (const { id: person } of people) {
       const { hashOf, choicePage } = await this.letters.linksOf(association, person);

@@ -45,13 +45,16 @@ function wantedLines({ articles }: LoadedRound, lines: readonly BasketLine[]) {
 }
 
 function orderedLines({ round, articles }: LoadedRound, basket: Basket, priceOf: ReturnType<typeof membersPrices>) {
-  const [wanted, unsignedOf] = [indexBy(basket.lines, 'article'), unsignedBy(round, basket.enterpriseId)];
+  const wanted = indexBy(basket.lines, 'article');
+  const unsignedOf = unsignedBy(round, basket.enterpriseId);
   return [...takenBy(round, basket)].map(([code, taken]) => {
     const { quantity, most = quantity } = wanted.get(code) ?? { quantity: '0' };
-    const [article, member] = [articles.get(code)!, basket.enterpriseId];
+    const article = articles.get(code)!;
+    const member = basket.enterpriseId;
     // The tier that others reached is shown only to a member that pays it.
     const unitPrice = taken === '0' ? listPriceOf(article) : priceOf(article).unitPrice;
-    const [allotted, planned] = [allottedTo(round, member, code), plannedFor(round, member, code)];
+    const allotted = allottedTo(round, member, code);
+    const planned = plannedFor(round, member, code);
     const unsigned = unsignedOf(code, taken).toFixed();
     return { article, quantity, most, allotted, planned, taken, unsigned, unitPrice };
   });

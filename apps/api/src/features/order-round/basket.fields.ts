@@ -27,15 +27,18 @@ const waitsFor = [orderRounds, directory];
 
 /** The baskets of these members. Credit, bill and the reason for leaving one out need the right to see its account. */
 async function shownBaskets(loaded: LoadedRound, members: readonly EnterpriseId[], viewer: Viewer, models: ReadModels) {
-  const [{ round }, contentOf] = [loaded, basketContents(loaded)];
+  const { round } = loaded;
+  const contentOf = basketContents(loaded);
   const own = await viewer.ownEnterprises();
   const answers = await models.orderRounds.roundAnswers(round.roundId, members);
   const paidAhead = await paidAheadIn(round, models);
   const placeOf = await loadPlaces(round, models);
   const withPaper = new Set(round.words.valueSeq().map(({ enterpriseId }) => enterpriseId));
   return mapAsync(members, async (enterpriseId) => {
-    const [basket, seesAccount] = [round.baskets.get(enterpriseId), viewer.seesMembers || own.includes(enterpriseId)];
-    const [content, bill] = [contentOf(basket), seesAccount && round.bills.get(enterpriseId)];
+    const basket = round.baskets.get(enterpriseId);
+    const seesAccount = viewer.seesMembers || own.includes(enterpriseId);
+    const content = contentOf(basket);
+    const bill = seesAccount && round.bills.get(enterpriseId);
     const ahead = seesAccount ? await paidAhead(enterpriseId, content) : nothingAhead;
     // Spreading the content would compute all its figures.
     return Object.assign(content, {

@@ -71,7 +71,8 @@ export async function priceByLists(
     articles.has(code) && articles.get(code)!.unit === all.find((list) => list.has(code))!.get(code)!.unit;
   const common = lines.filter(({ article }) => all.every((articles) => hasInSameUnit(articles, article)));
   return mapAsync(lists, async (list, index) => {
-    const [articles, { terms }] = [all[index]!, await versionsFor(list, models)];
+    const articles = all[index]!;
+    const { terms } = await versionsFor(list, models);
     const { currency } = listPriceOf(articles.first()!);
     const goods = sumBy(common, ({ article, quantity }) =>
       minorAt(unitPriceAt(articles.get(article)!.tiers, new Decimal(quantity))!, quantity),

@@ -37,7 +37,8 @@ const recordParts = allOrNothing(async ({ ask, send }, data) => {
   const parts = await ask(findParts, data as Input);
   if (parts.length < uniq(otherRoundIds).length || 'credits' in data || 'supplierId' in data)
     throw unknownId('order round', 'otherRoundIds');
-  const [paper, others] = [omit(data, ['otherRoundIds']), sumBy(parts, (part) => part.total.minor)];
+  const paper = omit(data, ['otherRoundIds']);
+  const others = sumBy(parts, (part) => part.total.minor);
   // The first part is checked as a whole invoice is, so a number that was used before is refused.
   for (const [at, part] of parts.entries()) {
     const asAgreed = { ...omit(paper, ['freight', 'freeLines']), ...part, lines: [], isPart: isPart || at > 0 };

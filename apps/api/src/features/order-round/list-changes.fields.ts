@@ -48,7 +48,8 @@ function kindOfChange(before: Article | null, after: Article | null): ChangeKind
 
 export const compareLists = (oldArticles: Articles | undefined, newArticles: Articles) =>
   uniq([...newArticles.keys(), ...(oldArticles?.keys() ?? [])]).flatMap((code) => {
-    const [before, after] = [oldArticles?.get(code) ?? null, newArticles.get(code) ?? null];
+    const before = oldArticles?.get(code) ?? null;
+    const after = newArticles.get(code) ?? null;
     const kind = kindOfChange(before, after);
     return kind ? { kind, before, after } : [];
   });

@@ -137,7 +137,8 @@ function listOrderLines(
         rest: '0',
         unitPrice: listPriceOf(article),
       };
-      const [fullCase, received] = [fullCases.get(code), receivedOf(round, code)];
+      const fullCase = fullCases.get(code);
+      const received = receivedOf(round, code);
       // A further case is ordered once members accept the share `fillFrom` of it.
       const missing = wanted.gt(quantity)
         ? new Decimal(caseSize).times(round.terms.fillFrom).plus(quantity).minus(accepted)

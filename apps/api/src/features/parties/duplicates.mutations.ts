@@ -38,7 +38,8 @@ export async function requireNoHistory({ ask }: MutationContext, id: string): Pr
 }
 
 const join: MutationHandler = async (work, data) => {
-  const [duplicateId, originalId] = [data['duplicateId'] as string, data['originalId'] as string];
+  const duplicateId = data['duplicateId'] as string;
+  const originalId = data['originalId'] as string;
   const { hasHistory, ...mandated } = await work.ask(duplicateEntry, { id: duplicateId });
   const original = await work.ask(duplicateEntry, { id: originalId });
   const withHistory = compact([hasHistory && duplicateId, original.hasHistory && originalId]);

@@ -19,7 +19,8 @@ interface Now {
 /** The last finished period of so many months, counted from the start of the plan. */
 function lastPeriod({ startsAt, endsAt }: ClusterDocument['plans'][number], months: number, { at, timeZone }: Now) {
   const end = earliest(endsAt, at);
-  const [first, last] = [localTime(startsAt, timeZone), localTime(end, timeZone)];
+  const first = localTime(startsAt, timeZone);
+  const last = localTime(end, timeZone);
   const endOfPeriod = (periods: number) => calendarLater(startsAt, { months: periods * months }, timeZone);
   const periodsByMonths = Math.floor(((last.year - first.year) * 12 + last.month - first.month) / months);
   // Counting whole months ignores the day, so the last of these periods may not be over yet.

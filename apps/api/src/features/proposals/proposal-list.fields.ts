@@ -56,7 +56,8 @@ export const proposalList = defineField('Query', 'proposals', {
   cost: 500,
   waitsFor,
   async answer(viewer, args, models): Promise<ProposalDocument[]> {
-    const [kinds, statuses] = [oneOf(args.kinds), oneOf(args.statuses)];
+    const kinds = oneOf(args.kinds);
+    const statuses = oneOf(args.statuses);
     const isSearch = statuses ?? args.mine;
     // The database leaves out what can't be the viewer's, so that a short page does not read all proposals.
     const own = await viewer.ownEnterprises();

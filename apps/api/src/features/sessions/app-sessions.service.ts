@@ -121,7 +121,8 @@ export class AppSessions {
 
   private readRefreshToken(token: string) {
     const parts = token.split('.').slice(0, -1);
-    const [sent, issued] = [Buffer.from(token), Buffer.from(this.withProof(parts.join('.')))];
+    const sent = Buffer.from(token);
+    const issued = Buffer.from(this.withProof(parts.join('.')));
     if (sent.length !== issued.length || !timingSafeEqual(sent, issued)) return undefined;
     const [, association, person, id, rotation] = parts as [string, AssociationId, PersonId, string, string];
     return { association, person, id, rotation: Number(rotation) };

@@ -37,7 +37,8 @@ describe('people who guess sign-in codes', () => {
     } as never;
     const server = () => new Codes(installation, new WorkBudget(1_000), new WrongCodes(installation));
     const codeOf = (person: string) => secrets.signInCode(reop, 'sheet', person);
-    const [here, there] = [server(), server()];
+    const here = server();
+    const there = server();
     const [known] = codeOf('almaz');
     for (let tries = 0; tries < 10; tries++) {
       expect(await here.use(codeOf('almaz').join(''))).toHaveProperty('id');

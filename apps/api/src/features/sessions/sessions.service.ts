@@ -96,7 +96,8 @@ export class Sessions {
 
   /** Returns the test whether a session of this person has neither expired nor been ended. */
   private async loadIsActive(owner: Owner): Promise<(session: ListedSession) => boolean> {
-    const [person, now] = [await this.loadPerson(owner), this.installation.time.now()];
+    const person = await this.loadPerson(owner);
+    const now = this.installation.time.now();
     return (session) => now < idleUntil(session.usedAt) && !hasSessionEnded(person, session);
   }
 

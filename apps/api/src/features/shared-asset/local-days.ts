@@ -36,7 +36,8 @@ export function localWeek(date: string, timeZone: string): LocalWeek | undefined
 }
 
 /** Outside these years, a week could contain times that can't be written as an instant. */
-export const [firstYear, lastYear] = [1900, 9998];
+export const firstYear = 1900;
+export const lastYear = 9998;
 
 function parseDate(text: string): Temporal.PlainDate | undefined {
   try {

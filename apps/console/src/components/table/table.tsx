@@ -193,7 +193,8 @@ function Content<Row>({
   const { format } = useVisit();
   const content = cell ? cell(row) : writeValue(value?.(row), format, currency);
   const shown = tone ? <Badge tone={tone(row)}>{content}</Badge> : content;
-  const [link, secondLine] = [href?.(row), note?.(row)];
+  const link = href?.(row);
+  const secondLine = note?.(row);
   return (
     <>
       {link ? <a href={link}>{shown}</a> : shown}

@@ -94,7 +94,8 @@ const mostInFile = 20_000;
 export const history: AuditPage = async (visit) => {
   const { t, address, access } = visit;
   const subjects = await loadSubjects(visit, readId(visit, 'about'));
-  const [from, to] = [readDay(visit, 'from', 'start'), readDay(visit, 'to', 'end')];
+  const from = readDay(visit, 'from', 'start');
+  const to = readDay(visit, 'to', 'end');
   const type = readId(visit, 'type') ?? null;
   const topic = topics.find((one) => one === address.searchParams.get('kind'));
   const filter: Filter = {

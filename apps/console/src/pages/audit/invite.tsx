@@ -42,7 +42,8 @@ export async function invite(visit: AuditVisit): Promise<PageContent> {
   const isKnown = address.searchParams.has('known') || address.searchParams.has('q');
   const people = isKnown ? await loadKnownPeople(visit) : undefined;
   const { actions } = await loadSubjects(visit);
-  const [title, back] = [t('audit.invite.title'), linkTo('audit', 'auditors')];
+  const title = t('audit.invite.title');
+  const back = linkTo('audit', 'auditors');
   const tabs = [
     { href: linkTo('audit', 'auditors', 'new'), label: t('audit.invite.newPerson'), isCurrent: !isKnown },
     {

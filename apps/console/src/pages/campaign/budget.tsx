@@ -126,7 +126,8 @@ export function Budget({ campaign, fields }: BudgetProps) {
 export const noteRenamedLines: Check = (form) => {
   const textsOf = (fields: RegExp) =>
     [...form.keys()].filter((field) => fields.test(field)).map((field) => readText(form, field).trim());
-  const [names, formerNames] = [textsOf(/^lines\.\d+\.name$/), textsOf(/\.formerName$/)];
+  const names = textsOf(/^lines\.\d+\.name$/);
+  const formerNames = textsOf(/\.formerName$/);
   const noted = new FormData();
   for (const [field, value] of form) {
     const place = /^renamed\.(\d+)\./.exec(field)?.[1];

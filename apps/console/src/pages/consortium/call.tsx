@@ -13,7 +13,8 @@ export async function callMeeting(visit: MemberVisit, id: string): Promise<PageC
   const { t, linkTo } = visit;
   const data = await visit.query(callDocument, { id, supplier: searchedSupplier(visit) });
   if (!data.consortium || !maySend(data.consortium, 'callMeeting')) return undefined;
-  const [title, back] = [t('meeting.call.title'), linkTo('consortia', id)];
+  const title = t('meeting.call.title');
+  const back = linkTo('consortia', id);
   return withHeader(
     {
       back: [back, data.consortium.title],
@@ -91,7 +92,8 @@ export async function decideAsOfficer(visit: MemberVisit, id: string): Promise<P
       (delegableSubjects.includes(subject) && Number(limitOf(subject)?.value) > 0) ||
       (subject === 'SPEND' && hasBudget),
   );
-  const [title, back] = [t('consortium.decide.title'), linkTo('consortia', id)];
+  const title = t('consortium.decide.title');
+  const back = linkTo('consortia', id);
   return withHeader(
     { back: [back, data.consortium.title], title, note: t('consortium.decide.help'), isNarrow: true },
     <>

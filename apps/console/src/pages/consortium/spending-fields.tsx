@@ -17,7 +17,8 @@ export function BudgetEnd({ name, of }: { readonly name: string; readonly of: Me
   const { t, format } = useVisit();
   const end = new Date(of.consortium?.years?.[0]?.endsAt ?? format.now);
   if (end.getTime() - Date.parse(format.now) < lastQuarter) end.setUTCFullYear(end.getUTCFullYear() + 1);
-  const [label, hint] = [t('meeting.call.budgetUntil'), t('meeting.call.budgetHelp')];
+  const label = t('meeting.call.budgetUntil');
+  const hint = t('meeting.call.budgetHelp');
   return <Input name={name} day="end" label={label} hint={hint} value={end.toISOString()} />;
 }
 

@@ -44,7 +44,8 @@ export function listMembers({ parts, contract, item, dueAt }: StaffSale, now: st
       const binding = promised.filter(
         ({ grade, leastPrice }) => !contract || priceFor(grade) >= Number(leastPrice?.amount ?? 0),
       );
-      const [owed, delivered] = [sumQuantities(binding, item.unit), sumQuantities(deliveries, item.unit)];
+      const owed = sumQuantities(binding, item.unit);
+      const delivered = sumQuantities(deliveries, item.unit);
       const isShort = Number(delivered.value) < Number(owed.value);
       const withoutGoods = promised.length > 0 ? 'notBound' : 'noPromise';
       const withoutShortfall = binding.length + deliveries.length > 0 ? 'complete' : withoutGoods;

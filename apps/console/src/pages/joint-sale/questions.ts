@@ -41,7 +41,8 @@ const askAboveTarget =
   (isKnown: (total: Decimal, promised: Decimal) => boolean): Ask =>
   async (form, visit) => {
     const { path, total } = readQuantities(form, visit);
-    const [id, member] = [readText(form, 'saleId'), readText(form, 'enterpriseId')];
+    const id = readText(form, 'saleId');
+    const member = readText(form, 'enterpriseId');
     const sale = path && id && member ? (await visit.query(document, { id, member })).jointSale : null;
     if (!sale) return [];
     const { target } = sale.terms;

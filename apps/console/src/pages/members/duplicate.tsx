@@ -85,10 +85,12 @@ export async function duplicate(visit: MemberVisit): Promise<PageContent | undef
   const search = address.searchParams.get('q')?.trim() ?? name?.split(' ')[0] ?? '';
   const found = (await visit.query(othersDocument, { search })).enterprises?.nodes ?? [];
   const others = found.filter((other) => other.id !== id);
-  const [ownPeople, people] = [listPeople(visit, [enterprise]), listPeople(visit, [enterprise, ...others])];
+  const ownPeople = listPeople(visit, [enterprise]);
+  const people = listPeople(visit, [enterprise, ...others]);
   const joined = [...duplicates, ...delegates.flatMap(({ person }) => person?.duplicates ?? [])];
   const account = await loadDuplicateAccount(visit, id);
-  const [title, then] = [t('people.join.title'), linkTo('members', id)];
+  const title = t('people.join.title');
+  const then = linkTo('members', id);
   return withHeader(
     { back: [then, name ?? ''], title, note: t('people.join.help'), isNarrow: true },
     <>

@@ -221,7 +221,8 @@ export const sheetPage: Page = async (visit, id = '') => {
   const { t, query, address } = visit;
   const round = (await query(roundDocument, { id })).orderRound;
   if (!round?.orderedAt || isCalledOff(round) || !(isStaff(visit) || round.disclosure === 'OPEN')) return undefined;
-  const [sheet, title] = [{ round, articles: await loadArticles(visit, round) }, t('round.sheet.title')];
+  const sheet = { round, articles: await loadArticles(visit, round) };
+  const title = t('round.sheet.title');
   const isForm =
     maySend(round, 'recordRoundHandOut') && sheet.articles.length > 0 && !address.searchParams.has('paper');
   const tabs = <PlaceTabs round={round} />;

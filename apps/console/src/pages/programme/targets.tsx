@@ -38,7 +38,9 @@ export function computeProgress(
   target: string,
   indicator?: Target['indicator'],
 ): number {
-  const [from, now, to] = [Number(first ?? 0), Number(reached), Number(target)];
+  const from = Number(first ?? 0);
+  const now = Number(reached);
+  const to = Number(target);
   // More is better for every computed figure, also if it began above its target.
   if (indicator && from >= to && to > 0) return now / to;
   return from === to ? Number(now >= to) : (now - from) / (to - from);

@@ -8,7 +8,8 @@ import type { Clusters } from './query';
 
 /** The days that the address names, as far as they lie between the founding and today. Undefined if none does. */
 export function chosenPeriod(visit: MemberVisit, foundedAt: string): Period | undefined {
-  const [asked, usual] = [readPeriod(visit), lastTwelveMonths(visit)];
+  const asked = readPeriod(visit);
+  const usual = lastTwelveMonths(visit);
   const first = asked.start ?? (asked.end ? foundedAt : usual.start);
   const start = Math.max(Date.parse(first), getStartOfDay(visit, foundedAt).epochMilliseconds);
   const end = Math.min(Date.parse(asked.end ?? usual.end), Date.parse(usual.end));
@@ -37,7 +38,8 @@ interface ChoiceProps {
 export function Choice({ foundedAt, clusters, clusterId, kind }: ChoiceProps) {
   const visit = useMemberVisit();
   const { t, format, address } = visit;
-  const [founded, year] = [format.field(foundedAt), Number(format.field(format.now).slice(0, 4))];
+  const founded = format.field(foundedAt);
+  const year = Number(format.field(format.now).slice(0, 4));
   const tab = (label: string, from = '', until = '') => {
     const query = new URLSearchParams(
       Object.entries({ from, until, cluster: clusterId ?? '', kind: kind ?? '' }).filter(([, value]) => value),

@@ -49,7 +49,8 @@ export function buildChoice(part: Slot, whole: Slot, limits: Limits, timeZone: s
   const starts = listHours(part, timeZone)
     .slice(0, -1)
     .filter((start) => minutesBetween(start, whole.end) >= minimumMinutes);
-  const [first, last] = [starts[0], starts.at(-1)];
+  const first = starts[0];
+  const last = starts.at(-1);
   if (first === undefined || last === undefined) return undefined;
   const ends = listHours({ start: first, end: whole.end }, timeZone).filter(
     (end) => minutesBetween(first, end) >= minimumMinutes && minutesBetween(last, end) <= maximumMinutes,

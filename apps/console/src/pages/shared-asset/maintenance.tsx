@@ -32,7 +32,8 @@ export async function maintenanceSection(visit: MemberVisit, asset: Asset) {
   const upkeep = (await visit.query(upkeepDocument, { id: asset.id })).sharedAsset;
   if (!upkeep) return null;
   const { everyDays, everyUnits } = upkeep.maintenancePlan ?? {};
-  const [rows, forms] = [listEntries(visit, asset, upkeep), upkeepForms(visit, asset, upkeep)];
+  const rows = listEntries(visit, asset, upkeep);
+  const forms = upkeepForms(visit, asset, upkeep);
   return (
     <>
       <Card title={t('equipment.costs.MAINTENANCE')}>

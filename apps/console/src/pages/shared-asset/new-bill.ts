@@ -60,7 +60,8 @@ async function askAboutNewBill({ query, format }: MemberVisit, correction: Corre
 }
 
 export const showBillOfNewTimes: Ask = (form, visit) => {
-  const [id, times] = [readText(form, 'bookingId'), readTimes(form, visit, ['start', 'end'])];
+  const id = readText(form, 'bookingId');
+  const times = readTimes(form, visit, ['start', 'end']);
   return id && times ? askAboutNewBill(visit, { id, ...times }) : [];
 };
 

@@ -40,7 +40,8 @@ const listEarlierTariffs = (visit: Visit, { tariffs }: Asset) =>
 export function Prices({ asset }: AssetProps) {
   const visit = useVisit();
   const { t, format } = visit;
-  const [tariff, hirePrices] = [findCurrent(asset.tariffs, format.now), listHirePrices(asset)];
+  const tariff = findCurrent(asset.tariffs, format.now);
+  const hirePrices = listHirePrices(asset);
   const rate = (amount: Money, per: Per) => rateInWords(visit, asset, amount, per);
   const coming = asset.tariffs.filter(({ startsAt }) => startsAt > format.now);
   const formsOf = (hire: HirePrice): Some<RowForm> => [

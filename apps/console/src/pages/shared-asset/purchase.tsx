@@ -16,9 +16,11 @@ import type { Acquisition } from './ownership.query';
 /** People type the invoice's total. The API takes the price without what grants paid, which is at most that total. */
 export const takeGrantsOffTotal: Check = (form, { format }) => {
   const read = (name: string) => format.read(readText(form, name), { currency: readText(form, 'price.currency') });
-  const [total, grants] = [read('price.amount'), read('granted.amount')];
+  const total = read('price.amount');
+  const grants = read('granted.amount');
   if (!form.has('isTotal') || typeof total !== 'string' || typeof grants !== 'string' || !total || !grants) return form;
-  const [sent, granted] = [toForm([...form]), Decimal.min(total, grants)];
+  const sent = toForm([...form]);
+  const granted = Decimal.min(total, grants);
   sent.set('granted.amount', format.typed(granted.toFixed()));
   sent.set('price.amount', format.typed(new Decimal(total).minus(granted).toFixed()));
   return sent;

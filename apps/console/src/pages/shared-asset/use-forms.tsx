@@ -28,7 +28,8 @@ interface EntryProps extends AssetProps {
 function EntryFields({ asset, members, wrong }: EntryProps) {
   const { t } = useAssetVisit();
   const { meterUnit: unit } = asset;
-  const [times, user] = [wrong && timesOf(wrong), wrong?.enterprise];
+  const times = wrong && timesOf(wrong);
+  const user = wrong?.enterprise;
   const options = user && !members.some(({ id }) => id === user.id) ? [user, ...members] : members;
   const reading = (name: 'firstReading' | 'lastReading', value: string | null | undefined) => (
     <Input name={name} label={t(`equipment.logbook.${name}`, { unit: unit ?? '' })} value={value} expected={null} />
@@ -84,7 +85,8 @@ function timesForm(visit: MemberVisit, use: Use): RowForm {
 
 function keepersForms(visit: MemberVisit, asset: Asset, use: Use, members: readonly Named[]): Some<RowForm> {
   const { t, format } = visit;
-  const [name, values] = [nameOf(visit, use), { bookingId: use.id }];
+  const name = nameOf(visit, use);
+  const values = { bookingId: use.id };
   const bill = format.money(use.bill?.amount ?? { amount: '0', currency: asset.currency });
   const isImpartial = decidesOn(visit, asset, use);
   const hasTimesForm = !use.enteredAt && isImpartial && isCoordinator(visit) && canSayWhen(visit, asset);

@@ -33,7 +33,8 @@ const comparable = ({ email, phone }: FirstOfficer) => ({
 
 /** The API can't tell that two entries are one person. Whoever gets the codes of both could sign in as both. */
 export function findMistakes({ coordinator, treasurer }: Founding): Refusal[] {
-  const [one, other] = [comparable(coordinator), comparable(treasurer)];
+  const one = comparable(coordinator);
+  const other = comparable(treasurer);
   const contacts = (['email', 'phone'] as const).filter((field) => one[field] && one[field] === other[field]);
   const fields = isSameName(coordinator.name, treasurer.name) ? ['name', ...contacts] : contacts;
   return fields.map((field) => ({ code: samePerson, message: '', path: `treasurer.${field}` }));

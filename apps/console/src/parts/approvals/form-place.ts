@@ -50,7 +50,8 @@ const formsOfAssociation: Readonly<Record<string, readonly string[]>> = {
 export function linkToForm({ linkTo }: MemberVisit, entry: Entry): string | undefined {
   if (entry.isCorrection) return undefined;
   const mutation = entry.mutation ?? '';
-  const [action, below] = [getDecisionPath(entry), formsOfActions[mutation]];
+  const action = getDecisionPath(entry);
+  const below = formsOfActions[mutation];
   const path = below && action.length > 1 ? [...action, ...below] : formsOfAssociation[mutation];
   const link = path && linkTo(...path);
   return link && `${link}${link.includes('?') ? '&' : '?'}again=${entry.id}#${draftId}`;

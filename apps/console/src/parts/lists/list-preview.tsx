@@ -63,7 +63,8 @@ export function ListPreview<Value>({
   const { rows, said, faults, questions, isConfirmed } = list;
   const withStatus = (...wanted: ListRow<Value>['status'][]) =>
     wanted.flatMap((one) => rows.filter(({ status }) => status === one));
-  const [wrong, others] = [withStatus('WRONG'), withStatus('LEFT_OUT', 'SKIPPED')];
+  const wrong = withStatus('WRONG');
+  const others = withStatus('LEFT_OUT', 'SKIPPED');
   const isClear = faults.length + wrong.length === 0 && questions.every((question) => isAnswered(question, said));
   const isReady = isClear && isConfirmed;
   const taken = sortBy(takenRows(list), [({ remarks, original }) => (remarks.length > 0 ? 0 : original ? 1 : 2)]);

@@ -151,7 +151,8 @@ export async function requireShown(form: FormData, { query }: MemberVisit) {
   if (form.has('isExpired')) return unclear('LIST_EXPIRED', {});
   if (Object.keys(changesIn(form)).length > 0) return unclear('LIST_CHANGED', {});
   if (form.has('isUnconfirmed')) return unclear('LIST_UNCONFIRMED', {});
-  const [choices, idempotencyKey] = [readText(form, 'remember'), `${readText(form, 'idempotencyKey')}-choices`];
+  const choices = readText(form, 'remember');
+  const idempotencyKey = `${readText(form, 'idempotencyKey')}-choices`;
   if (choices) await query(rememberDocument, { input: { ...parsedField(choices), idempotencyKey } as never });
   return form;
 }

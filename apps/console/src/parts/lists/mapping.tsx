@@ -88,7 +88,8 @@ function Summary({ of: list }: Props) {
   const { t } = useVisit();
   const nameOf = useFieldName(list);
   const parts = slotsOf(list).map(({ meaning, index, column }) => {
-    const [field, constant] = [nameOf(meaning), index === 0 && list.said[`answer.ALL:${meaning}`]];
+    const field = nameOf(meaning);
+    const constant = index === 0 && list.said[`answer.ALL:${meaning}`];
     if (column) return t('list.fromColumn', { field, column: column.heading || column.column });
     return constant && t('list.fromConstant', { field, constant });
   });
@@ -137,7 +138,8 @@ const optionFor = ({ column, heading, examples: [example] }: ListColumn) =>
 
 function ColumnChoice({ of: list, slot: { meaning, index, column } }: Props & { readonly slot: Slot }) {
   const { t } = useVisit();
-  const [name, question] = [useFieldName(list)(meaning), questionAbout(list, meaning)];
+  const name = useFieldName(list)(meaning);
+  const question = questionAbout(list, meaning);
   const constant = `ALL:${meaning}`;
   // A constant that the kind asks for stands among the questions.
   const takesConstant = list.kind.constants?.includes(meaning) && !list.questions.some(({ code }) => code === constant);

@@ -27,7 +27,8 @@ export function PagedRows<Shown>(props: Props<Shown>) {
   const { t } = useVisit();
   const { group, rows, columns = {}, note, count, action } = props;
   if (rows.length === 0) return null;
-  const [title, total] = [t(`list.groups.${group}`), rows.length];
+  const title = t(`list.groups.${group}`);
+  const total = rows.length;
   const { page, last, before, shown } = pageOf(props);
   const turn = (to: number, key: 'table.previous' | 'table.next') =>
     to >= 0 && to <= last && <UpdateButton says={{ [`page.${group}`]: `${to}` }}>{t(key)}</UpdateButton>;
@@ -99,7 +100,8 @@ function Correction({ row, said, constants = {} }: CorrectionProps) {
   const { t } = useVisit();
   const { place, status, cells, headings = [], used, original } = row;
   // An open question is asked once, above the rows. Its answer comes before any row is left out.
-  const [isWaiting, remarks] = [status === 'WAITING', status === 'WAITING' ? [] : row.remarks];
+  const isWaiting = status === 'WAITING';
+  const remarks = status === 'WAITING' ? [] : row.remarks;
   // Behind the last heading stand the cells that are too many.
   const isShown = (index: number) => used?.includes(index) || (used && !headings[index] && cells[index]);
   const indexes = range(Math.min(100, Math.max(headings.length, cells.length))).filter(isShown);

@@ -35,7 +35,8 @@ export function describeDays(
   { at, datedAt, belongsAt, status = 'POSTED' }: Days,
 ): string {
   if (belongsAt) return joinWithCommas(format.day(datedAt), t('year.belongsTo', { day: format.dayAndYear(belongsAt) }));
-  const [day, recorded] = [format.day(datedAt), format.day(at)];
+  const day = format.day(datedAt);
+  const recorded = format.day(at);
   return day === recorded
     ? day
     : t(status === 'POSTED' ? 'money.bookedLater' : 'money.recordedLater', { day, recorded });

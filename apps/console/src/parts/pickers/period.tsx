@@ -21,7 +21,8 @@ function typedPeriod(visit: MemberVisit, usual: UsualDays) {
   const asked = Object.fromEntries(address.searchParams);
   const typed = 'from' in asked || 'until' in asked ? asked : usual;
   const { start, end } = findLimits(visit) || {};
-  const [first, last] = [start ? format.field(start) : '', end ? format.field(lastMomentBefore(end)) : undefined];
+  const first = start ? format.field(start) : '';
+  const last = end ? format.field(lastMomentBefore(end)) : undefined;
   // Sorting puts a missing day last.
   const [from = '', until = ''] = [typed.from ?? '', typed.until || last].map((day) => [first, day, last].sort()[1]);
   return { from, until, moments: [from && format.moment(from, 'start'), until && format.moment(until, 'end')] };

@@ -32,7 +32,8 @@ describe('A correction', () => {
 
   it('can’t be entered or approved once the wrong entry is gone', () => {
     const { story, replaces, correct } = mistyped();
-    const [first, second] = [correct(), correct()];
+    const first = correct();
+    const second = correct();
     story.confirm(first);
     expect(story.confirm(second).refusal?.code).toBe('ALREADY_REVERSED');
     expect(story.tries(EnterIncomeOrExpense, { ...rent, replaces }, treasurer).refusal?.code).toBe('ALREADY_REVERSED');

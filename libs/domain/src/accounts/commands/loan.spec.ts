@@ -4,7 +4,8 @@ import { ConsortiumStory, memberId, testAssociation, rulesWith, supplierId, type
 import { accountStream } from '../../framework/streams';
 import { openItems } from '../state/balances';
 
-const [shoemaker, second] = [memberId(1), memberId(2)];
+const shoemaker = memberId(1);
+const second = memberId(2);
 const cfa = (francs: number) => money(francs, 'XOF');
 const advanceFor = (story: ConsortiumStory) => ({ kind: 'consortium', id: story.id });
 

@@ -21,7 +21,8 @@ import { WriteOff } from './correcting';
 import { ConfirmItem } from './deciding';
 import { EnterTransfer } from './enter-transfer';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 
 /** The old and the new value of a field in the latest approval. */
 function shownToApprover({ world }: Pick<Story, 'world'>, name: string) {
@@ -50,7 +51,8 @@ describe('A payment that was entered for the wrong member', () => {
 
   it('moves only once', () => {
     const { story, move } = entered();
-    const [earlier, latest] = [move(), move()];
+    const earlier = move();
+    const latest = move();
     story.confirm(earlier);
     expect([story.confirm(latest).refusal?.code, move().refusal?.code]).toEqual([
       'ALREADY_REVERSED',

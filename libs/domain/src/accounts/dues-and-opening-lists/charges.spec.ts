@@ -20,7 +20,8 @@ import { lookUp } from '../../framework/proposals';
 import { enterpriseStream } from '../../framework/streams';
 import { ApproveBatch, CorrectBatch, ProposeCharges, ReverseBatch } from '.';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 const levy = { title: 'Roof', ...year2026, dueAt: later(morning, days(30)), account: 'revenue:other', amount: etb(50) };
 
 function withDues() {

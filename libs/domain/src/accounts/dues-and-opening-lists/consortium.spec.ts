@@ -18,12 +18,14 @@ import { EnterExpense } from '../commands/own-entries';
 import { EnterTransfer } from '../commands/enter-transfer';
 import { memberParty, supplierParty } from '../settlement/postings';
 
-const [member, rates] = [memberId(1), [{ amount: etb(100) }]];
+const member = memberId(1);
+const rates = [{ amount: etb(100) }];
 
 describe('In a consortium’s book', () => {
   it('its officers charge dues apart from the association’s, and a member can dispute them', () => {
     const story = new ConsortiumStory().seats();
-    const [own, association] = [new Bookkeepers(story, story.id), new Bookkeepers(story)];
+    const own = new Bookkeepers(story, story.id);
+    const association = new Bookkeepers(story);
     const owes = () => netDebt(story.world.state(accountStream(testAssociation, member, story.id)));
     const run = own.proposeDues({ rates });
     own.approve(run);

@@ -7,7 +7,8 @@ import { Bookkeepers, etb, idIn, memberId, morning, Story, testAssociation, trea
 import { currentDueDate, type OpenAccount } from '../state/account';
 import { openItems } from '../state/balances';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 const inDays = (count: number) => later(morning, days(count));
 const dues = (wrong: number, right: number) => ({ kind: 'DUES' as const, wrong: etb(wrong), right: etb(right) });
 

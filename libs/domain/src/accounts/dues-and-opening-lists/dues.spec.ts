@@ -16,7 +16,9 @@ import { ProposeDues } from '.';
 import { WriteOff } from '../commands/correcting';
 import { memberParty } from '../settlement/postings';
 
-const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const second = memberId(2);
+const third = memberId(3);
 const rates = [{ amount: etb(100) }];
 
 function started() {

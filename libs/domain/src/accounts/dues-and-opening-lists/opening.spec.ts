@@ -17,7 +17,8 @@ import { classOfAccount, openingKind } from '../chart';
 import { EnterTransfer } from '../commands/enter-transfer';
 import { memberParty, supplierParty } from '../settlement/postings';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 const dueAt = instant('2025-11-30T00:00:00Z');
 const debt = { kind: 'RECEIVABLE', party: memberParty(first), amount: etb(400), dueAt } as const;
 

@@ -18,7 +18,8 @@ import { memberParty } from '../settlement/postings';
 import { currentDueDate, type OpenAccount } from '../state/account';
 import { openItems } from '../state/balances';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 
 function started() {
   const story = new Story();

@@ -60,7 +60,8 @@ const intoReserve = { against: 'reserve', to: 'opening' };
 
 /** What an opening list leaves goes to the free reserve, so that the account `opening` ends at zero. */
 function moveRestToReserve(batch: BatchPostings, causeId: string, sign: 1 | -1): Reaction[] {
-  const [action, { minor, currency }] = [asAction(batch), totalOfLines(batch.lines)];
+  const action = asAction(batch);
+  const { minor, currency } = totalOfLines(batch.lines);
   if (action.kind !== openingKind) return [];
   const item = { itemId: partId('entry', causeId, 'reserve'), action, datedAt: batch.datedAt };
   return postTransfer({ ...item, amount: money(sign * minor, currency), ...intoReserve });

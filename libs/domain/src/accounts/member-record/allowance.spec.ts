@@ -21,7 +21,8 @@ import type { World } from '../../testing';
 import { amountPaidAhead, computeWaiver } from './allowance';
 import type { Waiver } from '../rules/waiver';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 const payBy = later(morning, days(65));
 
 /** The first member takes 100 kg for 9,500.00. Members pay half ahead, unless the terms say otherwise. */

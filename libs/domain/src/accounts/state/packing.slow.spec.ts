@@ -68,7 +68,8 @@ function outcomeOf(world: Watched) {
 
 /** Plays the same history without packing and with it. */
 function expectSameOutcome(nth: number, play: (world: World) => void): void {
-  const [plain, packing] = [new Watched(), packingEvery(nth)];
+  const plain = new Watched();
+  const packing = packingEvery(nth);
   for (const world of [plain, packing]) play(world);
   expect(outcomeOf(packing)).toEqual(outcomeOf(plain));
 }

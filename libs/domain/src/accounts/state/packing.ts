@@ -21,7 +21,8 @@ export function packOldItems(state: AccountState, now: Instant): AccountState {
 }
 
 export function withPackedItems(account: OpenAccount, items: readonly Item[]): OpenAccount {
-  const [ids, matchKeys] = [items.map(({ itemId }) => itemId), items.flatMap(({ matchedBy }) => matchedBy)];
+  const ids = items.map(({ itemId }) => itemId);
+  const matchKeys = items.flatMap(({ matchedBy }) => matchedBy);
   return {
     ...account,
     items: withPacked(account.items, ids, Object.values(itemIndexes)),

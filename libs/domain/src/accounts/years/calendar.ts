@@ -32,7 +32,8 @@ function twelveMonthsAround(at: Instant, { timeZone, rules }: YearRule): Financi
 export function findFinancialYear(at: Instant, rule: YearRule, closed: readonly FinancialYear[]): FinancialYear {
   const { startsAt, endsAt } =
     closed.find((year) => year.startsAt <= at && at < year.endsAt) ?? twelveMonthsAround(at, rule);
-  const [closedFrom, closedUntil] = [closed[0]?.startsAt, closed.at(-1)?.endsAt];
+  const closedFrom = closed[0]?.startsAt;
+  const closedUntil = closed.at(-1)?.endsAt;
   if (closedUntil && startsAt < closedUntil && closedUntil <= at) return { startsAt: closedUntil, endsAt };
   if (closedFrom && at < closedFrom && closedFrom < endsAt) return { startsAt, endsAt: closedFrom };
   return { startsAt, endsAt };

@@ -5,7 +5,8 @@ import * as cast from '../../testing';
 import { coordinator, delegateOf, etb, kg, memberId, monday, price, treasurer } from '../../testing';
 import { appoint, decides } from './officers.fixture';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 const typesOf = ({ events }: cast.Answer) => events.map(({ type }) => type);
 
 /** The treasurer acts for the first member, which buys milk. The second buys flour. */

@@ -11,7 +11,9 @@ import {
 } from '../../testing';
 import { appoint, decides } from './officers.fixture';
 
-const [third, wrong, right] = [memberId(1), memberId(2), memberId(3)];
+const third = memberId(1);
+const wrong = memberId(2);
+const right = memberId(3);
 const move = {
   ...{ fromEnterpriseId: wrong, enterpriseId: right },
   ...{ termsVersion: 1, maximumLandedUnitPrice: price('99'), evidence: paper },

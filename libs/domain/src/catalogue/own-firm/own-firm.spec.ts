@@ -9,7 +9,9 @@ import { committee, coordinator, delegateOf, memberId, secondTreasurer, treasure
 import { allEvents } from '../catalogue';
 import { appoint, decides, type AnyStory } from './officers.fixture';
 
-const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const second = memberId(2);
+const third = memberId(3);
 
 function keepOnly({ world }: AnyStory, ...staying: readonly PersonId[]): void {
   for (const [personId, role] of cast.officers.filter(([person]) => !staying.includes(person)))

@@ -17,7 +17,8 @@ import { later, days, type AnyCommandDefinition } from '@jointly/kernel';
 import * as commands from './commands';
 import { quote, quoteRefusal } from './rules/quote';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 const huge = '999999999999';
 
 const demands = (story: PurchaseStory, member: typeof first, value: string) => {

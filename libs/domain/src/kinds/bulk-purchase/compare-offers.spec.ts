@@ -56,7 +56,8 @@ describe('The comparison of offers', () => {
 
   it('still has the other offers after one was awarded', () => {
     const story = priced();
-    const [chosen, other] = [offered(story, '95', 0), offered(story, '90', 0)];
+    const chosen = offered(story, '95', 0);
+    const other = offered(story, '90', 0);
     story.does(AwardDirectly, { offerId: chosen, reason: 'It delivers earlier.' });
     story.does(ApproveAward, {}, committee);
     const { offers } = compareOffers(story.purchase)!;

@@ -9,7 +9,8 @@ import {
   WithdrawFromPurchase,
 } from './commands';
 
-const [first, third] = [memberId(1), memberId(3)];
+const first = memberId(1);
+const third = memberId(3);
 
 const savings = (story: PurchaseStory, stage: string, enterprise: EnterpriseId) =>
   story.facts('saving').filter((saving) => saving.stage === stage && saving.enterprise === enterprise);

@@ -5,7 +5,9 @@ import { packSizeOf } from './rules/packs';
 import { quote, quoteRefusal } from './rules/quote';
 
 const inBags = () => new PurchaseStory({ terms: { packSize: '25' }, wants: ['50', '25', '225'] });
-const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const second = memberId(2);
+const third = memberId(3);
 
 describe('a purchase of goods in bags of 25 kg', () => {
   const asks = (change: JsonObject, actor = delegateOf(first)) => {

@@ -35,7 +35,8 @@ const invoiceProposal = ({ purchaseId, invoiceId, supplierId, total }: InvoiceDa
 function comparedWithAgreement({ supplierId, invoiceId }: InvoiceData, purchase: Purchase): Values {
   if (supplierId !== purchase.confirmation?.supplierId) return { isAwardedSupplier: false };
   const sums = agreedAndInvoiced(withApproved(purchase, invoiceId));
-  const [agreed, invoiced] = [sums.agreed.round().toNumber(), sums.invoiced.toNumber()];
+  const agreed = sums.agreed.round().toNumber();
+  const invoiced = sums.invoiced.toNumber();
   const amount = (minor: number) => money(minor, purchase.currency);
   return { agreed: amount(agreed), invoiced: amount(invoiced), difference: amount(invoiced - agreed) };
 }

@@ -4,7 +4,8 @@ import { orderPrices } from './rules/order-prices';
 import { outlookOf } from './rules/outlook';
 import { quote } from './rules/quote';
 
-const [first, third] = [memberId(1), memberId(3)];
+const first = memberId(1);
+const third = memberId(3);
 const open = { banded: false };
 const freight: PurchaseSetting = { charges: [{ kind: 'FREIGHT', amount: { minor: 600_00, currency: 'ETB' } }] };
 

@@ -18,7 +18,8 @@ import {
 import { EndCampaign, ProposeCampaignBudget, spentOn } from '.';
 
 const code = ({ refusal }: { readonly refusal: { readonly code: string } | undefined }) => refusal?.code;
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 
 /** Three members and a municipality pay for stands at 700 each: members 300 of it. */
 const atTheFair = (more: object = {}) => new CampaignStory().budgets(2_100, 600).raises(300, 1_200, more);

@@ -51,7 +51,8 @@ describe('A corrected cost of a campaign', () => {
   });
 
   it('changes what members bear and save after the end, as if it had been right at once', () => {
-    const [mended, right] = [funded(), funded()];
+    const mended = funded();
+    const right = funded();
     const wrong = mended.spends(2_100);
     right.spends(1_200);
     for (const story of [mended, right]) story.ends();

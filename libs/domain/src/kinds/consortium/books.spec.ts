@@ -17,7 +17,8 @@ import {
 } from '../../testing';
 import { FoundConsortium } from './commands';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 
 /** What a party owes in the consortium's own books; below zero it is owed that. */
 function ownBooks(story: ConsortiumStory, party: string): number {

@@ -2,7 +2,8 @@ import { days, later } from '@jointly/kernel';
 import { CancelFunding, OpenFunding, Pledge, RecordGrant } from '../../funding';
 import { ConsortiumStory, coordinator, delegateOf, etb, memberId, paper, secondTreasurer } from '../../testing';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 
 const called = (story: ConsortiumStory, birr: number) => {
   const closesAt = later(story.world.now, days(30));

@@ -13,7 +13,8 @@ import {
 import { CorrectShares, DraftStatutes, FoundConsortium } from '.';
 import type { RuleName } from '../../book-owner/schemas';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 
 /** A share costs 100. The first founder has signed for 50, and the second for 5. */
 function founded(more: { readonly isPaidDirectly?: true } = {}): ConsortiumStory {

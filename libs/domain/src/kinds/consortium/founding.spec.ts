@@ -22,7 +22,9 @@ import {
 } from '.';
 import type { Rule } from '../../book-owner/schemas';
 
-const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const second = memberId(2);
+const third = memberId(3);
 const proposed = (rules?: readonly Rule[], rulePackId?: string, members?: number) =>
   new ConsortiumStory({
     until: 'PROPOSED',

@@ -15,7 +15,8 @@ import {
 } from '../../testing';
 import { CallGuarantee, FoundConsortium, LeaveConsortium, RecordGuaranteedDebt, type Motion } from '.';
 
-const [shoemaker, second] = [memberId(1), memberId(2)];
+const shoemaker = memberId(1);
+const second = memberId(2);
 const cfa = (francs: number) => money(francs, 'XOF');
 
 /** The Medina's: twenty members paid 500,000 each, and guarantees may come to five times that. */

@@ -96,7 +96,8 @@ describe('The refinery of a company', () => {
   it('is bought by officers alone as far as the statutes let them', () => {
     const limit = { rule: 'OFFICERS_UP_TO', subject: 'INVEST', value: '5000', clause: 'art. 20' } as const;
     const story = new ConsortiumStory({ rules: rulesWith({}, limit) }).seats();
-    const [pump, others] = [owned(story), new AssetStory({ until: 'REGISTERED' }, story.world)];
+    const pump = owned(story);
+    const others = new AssetStory({ until: 'REGISTERED' }, story.world);
     const decides = (asset: AssetStory, birr: number) =>
       story.tries(MakeOfficerDecision, { motion: invests(asset, birr) }).refusal?.code;
     expect([decides(pump, 5_001), decides(others, 5_000), decides(pump, 5_000)]).toEqual([

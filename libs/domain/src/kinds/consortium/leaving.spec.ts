@@ -19,7 +19,9 @@ import { AgreeToShareTransfer, FoundConsortium, LeaveConsortium, type Motion } f
 import { coverLoss } from './rules/guarantees';
 import { drawUpAnnualAccounts, shareCapital } from './state/share-value';
 
-const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const second = memberId(2);
+const third = memberId(3);
 const accounts = (birr: number): Motion => ({ subject: 'APPROVE_ACCOUNTS', amount: etb(birr) });
 const leaves = (story: ConsortiumStory, member = first, more: object = {}) =>
   story.tries(LeaveConsortium, { enterpriseId: member, ...more }, delegateOf(member));

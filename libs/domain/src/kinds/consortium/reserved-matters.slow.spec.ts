@@ -59,7 +59,8 @@ describe('A matter that the statutes reserve to a meeting', () => {
       .filter(({ policies }) => !policies.includes(systemOnly))
       .flatMap((definition) => {
         const { story } = company;
-        const [before, spent] = [story.world.log.length, spentBy(story)];
+        const before = story.world.log.length;
+        const spent = spentBy(story);
         for (const person of officers) everyWay(company, definition, person);
         const eventTypes = story.world.log.slice(before);
         for (const { type, data } of eventTypes)
@@ -89,7 +90,8 @@ const namedIn = ({ input }: AnyCommandDefinition, data: object): object =>
 /** All that its members decided on is spent: goods came, a refinery runs, and others may join what is pressed there. */
 function busyCompany() {
   const story = new ConsortiumStory().seats();
-  const [assets, purchases] = [{ until: 'REGISTERED', book: story.id } as const, { members: 4, book: story.id }];
+  const assets = { until: 'REGISTERED', book: story.id } as const;
+  const purchases = { members: 4, book: story.id };
   const refinery = new AssetStory(assets, story.world);
   const purchase = new PurchaseStory(purchases, story.world).open();
   story.decides(
@@ -98,7 +100,8 @@ function busyCompany() {
   );
   refinery.acquire().commission();
   purchase.charge();
-  const [start, end] = [later(story.world.now, days(1)), later(story.world.now, days(1.5))];
+  const start = later(story.world.now, days(1));
+  const end = later(story.world.now, days(1.5));
   const terms = { capacity: kg(500), sharing: 'EQUAL', estimatedCost: etb(50_000) } as const;
   const pressing = { title: 'Pressing', start, end, joiningEndsAt: start, ...terms };
   const runId = idIn(refinery.does(ScheduleRun, pressing), 'runId');

@@ -17,7 +17,8 @@ import {
 } from '../../testing';
 import * as consortia from '.';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 
 function owesInOwnBook(story: ConsortiumStory, party: string): number {
   const account = story.world.state<AccountState>(accountStream(testAssociation, party, story.id));
@@ -59,7 +60,8 @@ describe('A creditor’s claim that is withdrawn', () => {
   });
 
   it('makes room for the right claim', () => {
-    const [mistaken, right] = [guaranteed(), guaranteed()];
+    const mistaken = guaranteed();
+    const right = guaranteed();
     mistaken.claims(30_000);
     mistaken.withdraws();
     for (const { claims } of [mistaken, right]) claims(20_000);

@@ -5,12 +5,15 @@ import { isRefusalOfPerson } from '../../authority';
 import { delegateOf, etb, exporter, idIn, inspector, kg, memberId, SaleStory, treasurer } from '../../testing';
 import { CloseSaleDeliveries, SendSaleLot } from './commands';
 
-const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const second = memberId(2);
+const third = memberId(3);
 
 /** Two members have delivered 100 kg each for an advance of 156, and their goods are sent as one lot. */
 function sent() {
   const story = new SaleStory({ members: 3, terms: { advance: '0.6' } }).contracts(100, 100);
-  const [wrong, other] = [story.delivers(1, 100), story.delivers(2, 100)];
+  const wrong = story.delivers(1, 100);
+  const other = story.delivers(2, 100);
   return { story, wrong, other, lotId: story.sends(wrong, other) };
 }
 

@@ -18,7 +18,8 @@ import {
 } from '../../testing';
 import { ApproveSaleContract, ExcuseSalePromise, SendSaleLot } from './commands';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 
 describe('A member’s delivery to a joint sale', () => {
   it('counts once the member, or another person with a role, has confirmed what was weighed', () => {

@@ -2,14 +2,17 @@ import { coordinator, delegateOf, etb, idIn, memberId, paper, SaleStory, committ
 import { ApproveSaleContract, MoveSalePromise, VerifySaleGain } from './commands';
 import { describeMovedPromise } from './moved-promise';
 
-const [other, wrong, right] = [1, 2, 3];
+const other = 1;
+const wrong = 2;
+const right = 3;
 const move = { fromEnterpriseId: memberId(wrong), enterpriseId: memberId(right), evidence: paper };
 const moves = (story: SaleStory) => story.confirms(story.does(MoveSalePromise, move));
 
 /** A whole sale, in which the second promise is entered for this member. It is moved after the stage with this name. */
 function play(entered: number, mendedAfter?: string): SaleStory {
   const story = new SaleStory({ terms: { advance: '0.5' } });
-  let [seller, contractId] = [entered, ''];
+  let seller = entered;
+  let contractId = '';
   const stages = {
     promises: () => [story.promises(other, 100), story.promises(seller, 60)],
     offer: () => story.gate().offers(),

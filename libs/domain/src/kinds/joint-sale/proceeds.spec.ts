@@ -17,7 +17,9 @@ import {
 } from '../../testing';
 import { ApproveSaleContract, RecordSaleCost, SendSaleLot, ShareSaleProceeds, VerifySaleGain } from './commands';
 
-const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const second = memberId(2);
+const third = memberId(3);
 const clearing = /^action:jointSale:/;
 
 /** 18,200 kg of 20,000 are handed over and advances are paid; the third member’s 3,000 the buyer rejects. */
@@ -119,7 +121,8 @@ describe('The proceeds of a sale', () => {
 
   it('can’t depend on a second weight from a person who acts for a selling member', () => {
     const story = new SaleStory({ terms: { countedWeight: 'SECOND' } }).contracts(100, 100);
-    const [own, other] = [story.delivers(1, 100), story.delivers(2, 100)];
+    const own = story.delivers(1, 100);
+    const other = story.delivers(2, 100);
     story.grant(delegateOf(first), 'INSPECTOR');
     const sends = (more: object) => {
       const deliveries = [{ deliveryId: own, ...more }, { deliveryId: other }];

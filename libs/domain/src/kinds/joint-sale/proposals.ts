@@ -17,7 +17,8 @@ function describeGain(sale: Sale) {
       latestShares(sale).map((share) => share[part]),
       sale.currency,
     );
-  const [earned, atTheGate] = [total('due'), total('alone')];
+  const earned = total('due');
+  const atTheGate = total('alone');
   const gain = subtractMoney(earned, atTheGate);
   return { proceeds: total('proceeds'), costs: total('costs'), earned, atTheGate, gain };
 }

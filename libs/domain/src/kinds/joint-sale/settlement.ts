@@ -32,7 +32,8 @@ export const saleSettlementProcess = defineProcessManager<JointSaleEvent | Accou
     },
     SaleProceedsShared: ({ data }) => {
       const { saleId, shareId: itemId, buyerId, fromBuyer, fromReserve, lost, dueAt, isFinal } = data;
-      const [party, transfer] = [supplierParty(buyerId), { action: saleAction(saleId), against: 'action' }];
+      const party = supplierParty(buyerId);
+      const transfer = { action: saleAction(saleId), against: 'action' };
       // Members may keep advances above what is due to them. The buyer, the reserve or the association pays for it.
       return [
         ...postDebt(party, { itemId, action: saleAction(saleId), amount: fromBuyer, dueAt }),

@@ -110,12 +110,14 @@ function partsOf(sale: Sale): ReadonlyMap<EnterpriseId, MemberPart> {
     sumByMember([...deliveries.values()].map((one) => [one.enterpriseId, measure(one)]));
   const handedOver = byMember(({ quantity }) => quantityToDecimal(quantity));
   const alone = byMember((one) => new Decimal(worthOf(sale, [one], gatePricesAt(sale, one.weighedAt)).minor));
-  const [allProceeds, allCosts] = [shareProceeds(sale), shareCosts(sale, handedOver)];
+  const allProceeds = shareProceeds(sale);
+  const allCosts = shareCosts(sale, handedOver);
   const isFinal = isComplete(sale);
   const amountFor = (parts: Parts, id: EnterpriseId): Money => money(parts.get(id)?.toNumber() ?? 0, currency);
   return new Map(
     [...participants(sale)].sort().map((id) => {
-      const [proceeds, costs] = [amountFor(allProceeds, id), amountFor(allCosts, id)];
+      const proceeds = amountFor(allProceeds, id);
+      const costs = amountFor(allCosts, id);
       const { advances, inAll: credited } = creditedTo(sale, id);
       // The final part can be less than what was credited. The member then owes the difference, or keeps its advances.
       const leastDue = !isFinal ? credited.minor : terms.overpaid === 'KEPT' ? advances.minor : -Infinity;

@@ -1,7 +1,8 @@
 import * as rounds from '.';
 import { article, etb, idIn, memberId, price, RoundStory, secondTreasurer, treasurer } from '../../testing';
 
-const [ama, bekele] = [memberId(1), memberId(2)];
+const ama = memberId(1);
+const bekele = memberId(2);
 const rice = () =>
   new RoundStory({ members: 3, rules: { salesTax: '0' } })
     .agreed([article('RICE', '100')], {})

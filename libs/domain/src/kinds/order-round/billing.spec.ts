@@ -13,7 +13,8 @@ import {
   treasurer,
 } from '../../testing';
 
-const [ama, bekele] = [memberId(1), memberId(2)];
+const ama = memberId(1);
+const bekele = memberId(2);
 const tiers = [
   { from: '0', unitPrice: price('100') },
   { from: '8', unitPrice: price('90') },

@@ -1,7 +1,8 @@
 import { article, coordinator, memberId, price, RoundStory, secondTreasurer, treasurer } from '../../testing';
 import { BillRound, ConfirmRoundHandOuts, entriesToConfirm, RecordRoundEmpties } from '.';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 const entries = [
   { enterpriseId: first, article: 'MILK', quantity: '3' },
   { enterpriseId: first, article: 'MILK', quantity: '2', isEmpties: true },

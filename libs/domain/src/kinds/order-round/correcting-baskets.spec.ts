@@ -21,7 +21,8 @@ import type { SupplyTerms } from './agreement/events';
 
 type Wanted = Parameters<typeof basketLines>[0];
 
-const [wrong, other] = [memberId(1), memberId(2)];
+const wrong = memberId(1);
+const other = memberId(2);
 const confirmPaper = getOrThrow(indexBy(orderRound.commands, 'type'), 'ConfirmOrderRoundWord');
 const tiers = [
   { from: '0', unitPrice: price('10') },

@@ -10,7 +10,8 @@ import { orderedOf, receivedOf, takenInAll, takenOf } from './rules/quantities';
 import { isInOrder, type Round } from './state';
 
 function describeOrder(round: Round, articles: Articles, codes: readonly string[], member: EnterpriseId): Values {
-  const [{ order, terms }, taken] = [round, takenInAll(round)];
+  const { order, terms } = round;
+  const taken = takenInAll(round);
   const orderLines = codes.map((code) => {
     const { name, unit } = getOrThrow(articles, code);
     const left = Decimal.max(0, new Decimal(receivedOf(round, code)).minus(taken.get(code) ?? 0));

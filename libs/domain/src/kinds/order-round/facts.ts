@@ -23,7 +23,8 @@ function committedFacts(
   { data: { enterpriseId: enterprise }, eventId }: { data: { enterpriseId: EnterpriseId }; eventId: string },
   after: Round,
 ): NewFact[] {
-  const [earlier, basket] = [requireExisting(before).baskets.get(enterprise), after.baskets.get(enterprise)];
+  const earlier = requireExisting(before).baskets.get(enterprise);
+  const basket = after.baskets.get(enterprise);
   const binding = isInOrder(basket);
   if (!binding && !earlier?.statedIn) return [];
   const value = money(binding ? basket.limit : 0, after.currency);

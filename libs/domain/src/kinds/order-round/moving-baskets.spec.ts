@@ -4,7 +4,9 @@ import { approvalsIn, etb, idIn, memberId, paper, RoundStory, treasurer, article
 import { orderRound } from './aggregate';
 import { BillRound, MoveRoundBasket } from './commands';
 
-const [first, wrong, right] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const wrong = memberId(2);
+const right = memberId(3);
 const confirmPaper = getOrThrow(indexBy(orderRound.commands, 'type'), 'ConfirmOrderRoundWord');
 
 function moves(story: RoundStory, fromEnterpriseId = wrong, enterpriseId = right): RoundStory {

@@ -17,7 +17,9 @@ import {
   treasurer,
 } from '../../testing';
 
-const [ama, bekele, chaltu] = [memberId(1), memberId(2), memberId(3)];
+const ama = memberId(1);
+const bekele = memberId(2);
+const chaltu = memberId(3);
 const tiers = [
   { from: '0', unitPrice: price('10') },
   { from: '20', unitPrice: price('9') },

@@ -18,7 +18,9 @@ import {
   type Answer,
 } from '../../testing';
 
-const [ama, bekele, chaltu] = [memberId(1), memberId(2), memberId(3)];
+const ama = memberId(1);
+const bekele = memberId(2);
+const chaltu = memberId(3);
 type Baskets = Parameters<RoundStory['closedWith']>;
 
 const ordered = (list: rounds.Article[], baskets: Baskets, terms: Partial<rounds.SupplyTerms> = {}, salesTax = '0') =>

@@ -94,7 +94,8 @@ describe('An order by phone', () => {
 it('ChangeRoundCollection records only what changes, so that members are told of nothing else', () => {
   const story = phoned();
   const change = (data: object) => story.does(ChangeRoundCollection, data).events.map((event) => event.data);
-  const [{ roundId }, deliveryAt] = [story.named, later(story.world.now, days(5))];
+  const { roundId } = story.named;
+  const deliveryAt = later(story.world.now, days(5));
   change({ pickUp: 'The hall' });
   expect(change({ pickUp: 'The hall', deliveryAt })).toEqual([{ roundId, deliveryAt }]);
   expect(change({ deliveryAt })).toEqual([]);

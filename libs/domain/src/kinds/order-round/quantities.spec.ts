@@ -7,7 +7,9 @@ import { listObligations } from '../../accounts/member-record/payment-record';
 import { accountStream } from '../../framework/streams';
 import { article, etb, memberId, RoundStory, testAssociation, type Quantities } from '../../testing';
 
-const [ama, bekele, chaltu] = [memberId(1), memberId(2), memberId(3)];
+const ama = memberId(1);
+const bekele = memberId(2);
+const chaltu = memberId(3);
 const weighed = (code: string, step = '1', unitDecimals = 3) =>
   article(code, '10', { unit: 'kg', unitDecimals, step, caseSize: step });
 const list = [weighed('LEEK'), article('SALT', '5'), article('OIL', '4', { caseSize: '6' })];
@@ -96,7 +98,8 @@ describe('a slip', () => {
   });
 
   it('among several members is asked for at the line that needs it, and counts only for that member', () => {
-    const [story, members] = [delivered(), [takes(ama, { LEEK: 1.05 }), takes(bekele, { LEEK: 1, SALT: 3 })]];
+    const story = delivered();
+    const members = [takes(ama, { LEEK: 1.05 }), takes(bekele, { LEEK: 1, SALT: 3 })];
     expect(story.tries(rounds.RecordRoundHandOut, { members }).refusal?.field).toBe('members.1.lines.1.quantity');
     const { events } = story.does(rounds.RecordRoundHandOut, { members, evidence: story.paper });
     expect(events.map(({ data }) => data['unsigned'])).toEqual([[{ article: 'LEEK', quantity: '0.05' }], undefined]);
@@ -127,7 +130,8 @@ describe('an excess that a member did not sign for', () => {
     [15_00, 5_00],
     [0, 20_00],
   ])('is owed, but never counts against it: of an order of 20, %d paid leave %d', (paid, broken) => {
-    const [atOnce, afterwards] = [withExcess(), withExcess(delivered({ slipFrom: etb(20) }).billed())];
+    const atOnce = withExcess();
+    const afterwards = withExcess(delivered({ slipFrom: etb(20) }).billed());
     for (const story of [atOnce, afterwards]) {
       expect(story.owes(ama)).toBe(31_00);
       expect(brokenAfter(story, paid)).toEqual({ unpaid: broken, missed: broken });

@@ -5,7 +5,8 @@ import { orderRound } from './aggregate';
 import { RecordRoundHandOut, SetBasket } from './commands';
 import { describeEmptiedBasket } from './rules/emptied-basket';
 
-const [first, wrong] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const wrong = memberId(2);
 const confirmPaper = getOrThrow(indexBy(orderRound.commands, 'type'), 'ConfirmOrderRoundWord');
 const emptied = { enterpriseId: wrong, lines: [], evidence: paper };
 

@@ -20,7 +20,8 @@ import {
 } from '../../testing';
 import { roundResults } from './results';
 
-const [ama, bekele] = [memberId(1), memberId(2)];
+const ama = memberId(1);
+const bekele = memberId(2);
 
 const received = (list: rounds.Article[], baskets: Record<string, number>[], terms = {}, salesTax = '0.19') =>
   new RoundStory({ members: 2, rules: { salesTax } })

@@ -30,11 +30,9 @@ describe('A quality mark', () => {
 
   it('is suspended once the member has answered or after 14 days, and at once for dangerous products', () => {
     const story = new MarkStory().licenses(1).licenses(2).licenses(3);
-    const [first, second, third] = [
-      story.audits(1, 'LICENCE', false),
-      story.audits(2, 'LICENCE', false),
-      story.audits(3, 'LICENCE', false, { endangers: true }),
-    ];
+    const first = story.audits(1, 'LICENCE', false);
+    const second = story.audits(2, 'LICENCE', false);
+    const third = story.audits(3, 'LICENCE', false, { endangers: true });
     story.decides(third);
     expect(code(story.decides(first))).toBe('NOTICE_RUNS');
     expect(code(story.decides(second))).toBe('NOTICE_RUNS');

@@ -157,7 +157,9 @@ const withStanding = (licence: MarkLicence, standing: Standing, decidedAt: Insta
 /** A first licence reads as withdrawn from its first day. A later one gives way to the one that it replaced. */
 function licencesAfterWithdrawal({ licences, latestGrant }: MarkHolder, at: Instant): MarkLicence[] {
   const earlier = licences.slice(0, latestGrant?.place ?? 0);
-  const [replaced, granted, latest] = [earlier.at(-1), licences[earlier.length], licences.at(-1)];
+  const replaced = earlier.at(-1);
+  const granted = licences[earlier.length];
+  const latest = licences.at(-1);
   if (!granted || !latest) return earlier;
   if (!replaced || replaced.standing === 'WITHDRAWN')
     return [...earlier, ...[granted.decidedAt, at].map((since) => withStanding(granted, 'WITHDRAWN', since))];

@@ -2,7 +2,8 @@ import { AssetStory, delegateOf, etb, hourlyTariff, idIn, kg, memberId, price, t
 import { CompleteRun, CorrectCompletedRun, JoinRun, ReleaseBooking, ScheduleRun, SetTariff } from './commands';
 import { listBillDifferences } from './rules/billing-again';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 
 describe('A corrected tariff', () => {
   const right = { ...hourlyTariff, member: price('250') };

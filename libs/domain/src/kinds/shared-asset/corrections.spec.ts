@@ -57,7 +57,8 @@ describe('A corrected cost of an asset', () => {
 
   it('replaces the wrong one and keeps its day', () => {
     const story = new AssetStory();
-    const [corrects, incurredAt] = [spends(story, 890), story.world.now];
+    const corrects = spends(story, 890);
+    const incurredAt = story.world.now;
     const { events } = story.wait(48).does(commands.RecordAssetCost, { ...cost(89), corrects }, treasurer);
     expect(events.at(-1)!.data).toMatchObject({ incurredAt, corrects });
     expect(story.owes(supplierId)).toBe(-89_00);
@@ -124,7 +125,8 @@ describe('Maintenance', () => {
     const story = new AssetStory();
     const planned = { title: 'Oil change', start: tomorrow(8), end: tomorrow(10) };
     const maintenanceId = idIn(story.does(commands.ScheduleMaintenance, planned), 'maintenanceId');
-    const [waiting, booked] = [story.waits(1, tomorrow(8), tomorrow(9)), story.book(2, tomorrow(10), tomorrow(11))];
+    const waiting = story.waits(1, tomorrow(8), tomorrow(9));
+    const booked = story.book(2, tomorrow(10), tomorrow(11));
     story.does(commands.MoveMaintenance, { maintenanceId, start: tomorrow(9), end: tomorrow(11) }, custodian);
     expect([waiting, booked].map((bookingId) => story.booking(bookingId)!.status)).toEqual(['HELD', 'DISPLACED']);
   });

@@ -125,7 +125,8 @@ const asBooked = { condition: 'GOOD', isAsBooked: true } as const;
  */
 function notHandedOver(asset: Asset, booking: Booking, now: Instant): SharedAssetEvent[] {
   const { start, end } = booking;
-  const [ids, waited] = [bookingIds(asset, booking), { start, end: booking.noShowAt }];
+  const ids = bookingIds(asset, booking);
+  const waited = { start, end: booking.noShowAt };
   const alternatives = nextFreeSlots(asset, start, end, now);
   const { downtime } = asset;
   if ((downtime && !allActForEnterprise(asset, booking, downtime.reporters)) || minutesDown(asset, booking, waited) > 0)
@@ -141,7 +142,8 @@ function notHandedOver(asset: Asset, booking: Booking, now: Instant): SharedAsse
 
 /** A use that began as booked also ends as booked. Any other return is overdue. */
 function notReturned(asset: Asset, booking: Booking): SharedAssetEvent {
-  const [ids, at] = [bookingIds(asset, booking), booking.end];
+  const ids = bookingIds(asset, booking);
+  const at = booking.end;
   if (!booking.usage!.isAsBooked) return { type: 'ReturnOverdue', data: ids };
   const times = {
     usedMinutes: minutesOf(booking),

@@ -34,7 +34,8 @@ describe('a member’s debt for its uses', () => {
             story.tries(commands.CorrectMeterReading, reading, custodian);
           }
         const shown = new Map(story.asset.readings.map(({ readingId, value }) => [readingId, Number(value)]));
-        const [out, between] = [100, 104];
+        const out = 100;
+        const between = 104;
         const hours = shown.get(readings[0]!)! - out + (shown.get(readings[1]!)! - between);
         expect(story.owes(member)).toBe(Math.round(hours * rate) - paid);
         expect(story.balance(incomeAndCostAccounts)).toBe(0 - Math.round(hours * rate));

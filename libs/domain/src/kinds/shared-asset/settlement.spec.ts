@@ -25,7 +25,9 @@ import { assetSettlementProcess } from './settlement';
 
 /** What an hour, or a unit of the meter, costs. */
 const tariff = { member: price('5000'), nonMember: price('6000') };
-const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const second = memberId(2);
+const third = memberId(3);
 
 describe('a shared asset, from its funding to its surplus', () => {
   const story = new AssetStory({
@@ -91,7 +93,10 @@ describe('a shared asset, from its funding to its surplus', () => {
   it('leaves balanced books, with income less costs on the asset’s accounts', () => {
     const events = story.of(/^account-/).map(({ data }) => (data as { lines?: EntryLine[] }).lines ?? []);
     for (const lines of events) expect(lines.reduce((sum, { minor }) => sum + minor, 0)).toBe(0);
-    const [contributed, used, spent, shared] = [600_000_00, 50_000_00, 10_000_00, 20_000_00];
+    const contributed = 600_000_00;
+    const used = 50_000_00;
+    const spent = 10_000_00;
+    const shared = 20_000_00;
     expect(story.balance(incomeAndCostAccounts)).toBe(spent + shared - contributed - used);
     expect(story.balance('bank')).toBe(30_000_00);
     for (const member of story.members) expect(story.balance(`party:${member}`)).toBe(story.owes(member));
@@ -169,7 +174,8 @@ describe('the charges of a booking:', () => {
 
   it('a fee that is waived is taken off its own charge, though an older one is open', () => {
     const story = new AssetStory({ tariff });
-    const [older, newer] = [story.book(1, tomorrow(8), tomorrow(10)), story.book(1, tomorrow(12), tomorrow(14))];
+    const older = story.book(1, tomorrow(8), tomorrow(10));
+    const newer = story.book(1, tomorrow(12), tomorrow(14));
     story.at(tomorrow(16));
     const { chargeId } = story.booking(older)!.fee!;
     story.does(commands.ExcuseBooking, { ...story.naming(newer), reason: 'The road was flooded.' }, custodian);

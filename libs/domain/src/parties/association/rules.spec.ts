@@ -49,7 +49,8 @@ const looser: Required<Omit<SomeRules, 'paymentReference'>> = {
 describe('When a coordinator changes the association’s rules,', () => {
   it.each(Object.keys(looser))('a looser %s applies only once another person confirms it', (name) => {
     const story = new Story(usual);
-    const [before, change] = [rulesIn(story), { [name]: looser[name as 'costLimit'] }];
+    const before = rulesIn(story);
+    const change = { [name]: looser[name as 'costLimit'] };
     const ruleChangeId = idIn(story.does(ChangeRules, change), 'ruleChangeId');
     expect(story.tries(ConfirmRules, { ruleChangeId }).refusal?.code).toBe('SAME_PERSON');
     expect(rulesIn(story)).toEqual(before);
@@ -83,7 +84,8 @@ describe('When a coordinator changes the association’s rules,', () => {
 
   it('a delegate of a member for which the coordinator does not act can confirm them', () => {
     const story = new Story();
-    const [own, other] = [memberId(1), memberId(2)];
+    const own = memberId(1);
+    const other = memberId(2);
     const mandate = delegateAppointed(coordinator, { enterpriseId: own, scopes: ['VOTE'] });
     story.world.tell(enterpriseStream(testAssociation, own), mandate);
     const ruleChangeId = idIn(story.does(ChangeRules, { costLimit: etb(5_000) }), 'ruleChangeId');

@@ -81,9 +81,11 @@ describe('a telephone number for sign-in codes', () => {
     const beforeLoss = sent();
     story.does(SignOutEverywhere, { personId });
     story.wait(0.01);
-    const [beforeChange, contactId] = [sent(), proposes({ phone: '+251922000001' })];
+    const beforeChange = sent();
+    const contactId = proposes({ phone: '+251922000001' });
     story.wait(0.01).does(ConfirmContact, { personId, contact: 'PHONE', contactId }, treasurer);
-    const [beforeRemoval, good] = [sent(), sent()];
+    const beforeRemoval = sent();
+    const good = sent();
     expect([beforeLoss(), beforeChange(), good()]).toEqual(['CODE_NOT_GOOD', 'CODE_NOT_GOOD', undefined]);
     story.does(CorrectEntry, { id: personId, removes: ['PHONE'] });
     expect(beforeRemoval()).toBe('CODE_NOT_GOOD');

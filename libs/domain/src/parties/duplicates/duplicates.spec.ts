@@ -14,7 +14,8 @@ import { AdmitMember, EndMembership } from '../enterprise/commands';
 import { actsFor, isMember, type EnterpriseState } from '../enterprise/state';
 import { ConfirmJoin, JoinEntries, RejectJoin, SeparateEntries } from './commands';
 
-const [originalId, duplicateId] = [memberId(1), memberId(2)];
+const originalId = memberId(1);
+const duplicateId = memberId(2);
 const firms = { duplicateId, originalId, personIds: [delegateOf(duplicateId)], enterpriseIds: [] };
 
 function register() {

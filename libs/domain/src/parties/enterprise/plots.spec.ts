@@ -1,7 +1,8 @@
 import { delegateOf, inspector, memberId, Story } from '../../testing';
 import { LocatePlot } from './plots';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 const plot = { enterpriseId: first, plot: 'P-17' };
 
 describe('The coordinates of a plot', () => {

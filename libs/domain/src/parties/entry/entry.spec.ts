@@ -66,7 +66,8 @@ describe('a wrong entry in the register', () => {
       const id = idIn(story.does(CorrectEntry, { id: hawi, name }), 'correctionId');
       return { subjectId: hawi, detail: 'NAME' as const, correctionId: id };
     };
-    const [seen, latest] = [proposes('Hawi Tolosa'), proposes('Tola Bekele')];
+    const seen = proposes('Hawi Tolosa');
+    const latest = proposes('Tola Bekele');
     const confirms = (which: typeof seen, by: typeof hawi) => story.tries(ConfirmCorrection, which, by).refusal?.code;
     expect([confirms(latest, coordinator), confirms(latest, stranger), confirms(seen, treasurer)]).toEqual([
       'SAME_PERSON',

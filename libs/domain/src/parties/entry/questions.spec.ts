@@ -62,7 +62,8 @@ describe('The question on an agenda', () => {
   });
 
   it('stays while a ballot on paper waits, and once tellers may be counting', () => {
-    const [online, inRoom] = [calledMeeting(), calledMeeting({ byTellers: true })];
+    const online = calledMeeting();
+    const inRoom = calledMeeting({ byTellers: true });
     for (const { story, called } of [online, inRoom]) story.begins(called);
     const ballot = { itemId: online.itemId, enterpriseId: memberId(1), choice: 'FOR', evidence: paper } as const;
     expect(online.story.tries(CastBallot, ballot, coordinator).events).toMatchObject([{ type: 'WordRecorded' }]);

@@ -11,8 +11,10 @@ import type { LegalIdentityState } from '../legal-identity/state';
 import { CorrectEntry } from './commands';
 import { ConfirmCorrection, RejectCorrection } from './confirming';
 
-const [firm, other] = [memberId(1), memberId(2)];
-const [wrong, right] = ['w'.repeat(43), 'r'.repeat(43)];
+const firm = memberId(1);
+const other = memberId(2);
+const wrong = 'w'.repeat(43);
+const right = 'r'.repeat(43);
 const correction = { id: firm, registrationNumber: 'ET-4711', legalIdentity: right };
 
 function register() {

@@ -25,7 +25,8 @@ import { mandateFor, type RegisteredEnterprise } from '../enterprise/state';
 import { ConfirmNetwork, DismissLeader, ElectLeader, FormNetwork, JoinNetwork, LeaveNetwork, type Network } from '.';
 
 const leader = 'person_leader' as PersonId;
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 
 const knows = (story: Story, person: PersonId) =>
   story.world.tell(personStream(testAssociation, person), personRegistered(person));

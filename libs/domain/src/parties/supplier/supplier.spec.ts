@@ -45,10 +45,8 @@ describe('a supplier', () => {
 
   it('can’t be erased until its account is settled', () => {
     const story = new PurchaseStory();
-    const [party, action] = [
-      { kind: 'SUPPLIER' as const, id: supplierId },
-      { kind: 'fair', id: 'fair_1' },
-    ];
+    const party = { kind: 'SUPPLIER' as const, id: supplierId };
+    const action = { kind: 'fair', id: 'fair_1' };
     story.does(PostObligation, { party, itemId: 'invoice_1', action, amount: etb(-1000) }, systemActor);
     story.does(DeactivateSupplier, { supplierId });
     const code = () => story.tries(EraseEntry, { id: supplierId, reason: 'NO_LONGER_NEEDED' }).refusal?.code;

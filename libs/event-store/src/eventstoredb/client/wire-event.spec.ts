@@ -80,7 +80,8 @@ test('fromWire restores an event’s fields, and adds no optional field that was
 });
 
 test('only an append that the server would refuse is compressed, and it comes back as it was', () => {
-  const [long, tooLong] = [event({ note: 'ቡና'.repeat(150_000) }), event({ note: 'ቡና'.repeat(160_000) })];
+  const long = event({ note: 'ቡና'.repeat(150_000) });
+  const tooLong = event({ note: 'ቡና'.repeat(160_000) });
   expect([recorded(long).isJson, recorded(tooLong).isJson]).toEqual([true, false]);
   expect(fromWire(recorded(tooLong))).toEqual(tooLong);
 });

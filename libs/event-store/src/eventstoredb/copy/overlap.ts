@@ -42,7 +42,8 @@ export async function lossOf(connection: Connection, copy: Mirror): Promise<Even
     const event = await connection.readAt(last.position);
     return event !== undefined && isOurs(event.streamId) && fromWire(event).eventId === last.eventId;
   };
-  let [kept, lost] = [0n, copy.head];
+  let kept = 0n;
+  let lost = copy.head;
   if (await hasAllUpTo(lost)) return undefined;
   while (lost - kept > 1n) {
     const middle = (kept + lost) / 2n;

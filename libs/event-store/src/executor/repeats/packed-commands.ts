@@ -13,7 +13,9 @@ export type DatedCommand = RememberedCommand & { readonly at: number };
 
 /** The bytes of id, fingerprint, revision and time. */
 const width = 16 + 32 + 6 + 6;
-const [fingerprintAt, revisionAt, timeAt] = [16, 48, 54];
+const fingerprintAt = 16;
+const revisionAt = 48;
+const timeAt = 54;
 
 /**
  * Commands in the form of a snapshot, in the order of their last events. Each takes 60 bytes and is read in place, so

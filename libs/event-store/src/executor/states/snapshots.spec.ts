@@ -92,9 +92,11 @@ describe('a stream with a snapshot', () => {
     const history = fc.array(step, { minLength: 1, maxLength: 60 });
     await fc.assert(
       fc.asyncProperty(history, fc.integer({ min: 1, max: 9 }), async (steps, every) => {
-        const [kept, whole] = [hill({ every }), hill()];
+        const kept = hill({ every });
+        const whole = hill();
         const { snapshots, reports } = snapshotsInMemory();
-        let [ours, plain] = [kept.open(snapshots), whole.open()];
+        let ours = kept.open(snapshots);
+        let plain = whole.open();
         for (const each of steps) {
           await turn();
           if (each === 'restart') [ours, plain] = [kept.open(snapshots), whole.open()];

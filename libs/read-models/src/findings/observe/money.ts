@@ -37,7 +37,8 @@ export function observePayment(event: Recorded<AccountEvent>, tables: Tables): v
 
 function noteIfLate(event: Posted, { sequence, at, datedAt, paper }: Entry, tables: Tables): void {
   if (at <= daysAfter(datedAt, paper ? lateAfterDays.withPaper : lateAfterDays.withoutPaper)) return;
-  const [amount, variant] = [absoluteAmount(event.data.amount), paper ? 'WITH_PAPER' : 'WITHOUT_PAPER'] as const;
+  const amount = absoluteAmount(event.data.amount);
+  const variant = paper ? 'WITH_PAPER' : 'WITHOUT_PAPER';
   tally(
     tables,
     'LATE_PAYMENTS',

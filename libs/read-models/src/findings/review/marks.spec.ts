@@ -9,7 +9,8 @@ const detailsIn = async (story: Story) => (await review(story)).flatMap(({ markD
 describe('The marks say what they saw', () => {
   it('of an expense: the earlier entry, the reference, and the days by which it is dated back', async () => {
     const story = new Story();
-    const [evidence, paidAt] = [newPaper(), story.world.now];
+    const evidence = newPaper();
+    const paidAt = story.world.now;
     spend(story, 300, { evidence, reference: 'GAR-5501' });
     const earlier = { earlier: story.world.log.length - 1, comparedAt: paidAt, amount: etb(300) };
     wait(story, 75);

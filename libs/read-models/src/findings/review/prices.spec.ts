@@ -26,7 +26,8 @@ describe('Prices', () => {
   it('name each article that jumped, with both prices and the rise', async () => {
     const story = new RoundStory().agreed(list(100, 120));
     const [line] = await review(story.agreed(list(160, 192, 110)));
-    const [priceBefore, priceAfter] = [price('100'), price('160')];
+    const priceBefore = price('100');
+    const priceAfter = price('160');
     expect(line!.markDetails).toMatchObject([
       {
         mark: 'PRICE_JUMP',

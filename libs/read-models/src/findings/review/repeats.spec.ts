@@ -44,7 +44,8 @@ describe('An expense', () => {
 
   it('is marked as backdated if it replaces a small one of long ago', async () => {
     const story = new Story();
-    const [paidAt, replaces] = [story.world.now, spend(story, 10)];
+    const paidAt = story.world.now;
+    const replaces = spend(story, 10);
     const start = wait(story, 300);
     const raised = { account: 'expense:office', amount: etb(4_000), paidAt, reason: 'Ink.', replaces };
     story.confirm(story.does(domain.EnterIncomeOrExpense, raised, treasurer));

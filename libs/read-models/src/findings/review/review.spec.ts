@@ -99,7 +99,9 @@ describe('An expense', () => {
 
   it('that is dated 300 days back is marked despite its paper, in the periods of its date and of its entry only', async () => {
     const story = new Story();
-    const [dated, between, entered] = [wait(story, 1), wait(story, 100), wait(story, 200)];
+    const dated = wait(story, 1);
+    const between = wait(story, 100);
+    const entered = wait(story, 200);
     spend(story, 700, { paidAt: dated, evidence: newPaper() });
     spend(story, 60, { paidAt: later(entered, -days(60)), evidence: newPaper() });
     expect(await linesOf(story, dated, between)).toEqual(['EXPENSE 700 BACKDATED']);
@@ -130,7 +132,8 @@ describe('A payment', () => {
 
   it('is not marked as a standing order, as one of many on a statement, or after a rejection', async () => {
     const story = new Story();
-    const [statement, list] = [newPaper(), { ...newPaper(), uri: 'evidence-list:1' }];
+    const statement = newPaper();
+    const list = { ...newPaper(), uri: 'evidence-list:1' };
     story.reject(story.enter(member, 5_000, { reference: 'Member 17' }));
     for (const _ of [1, 2]) {
       for (const id of story.members) story.pay(id, 5_000, { reference: 'Member 17', evidence: statement });

@@ -26,7 +26,8 @@ function findRhythm(dates: readonly Instant[]): number {
 
 /** Whether a period has begun that the payments so far do not cover. So a late payment leaves room for the next. */
 function isDue(at: Instant, paid: readonly Instant[], rhythm: number): boolean {
-  const [first, last] = [paid[0], paid.at(-1)];
+  const first = paid[0];
+  const last = paid.at(-1);
   if (!first || !last) return true;
   const hasBegun = (daysLater: number) =>
     monthOfDay(at, daysLater) - monthOfDay(first, daysLater) > (paid.length - 1) * rhythm;

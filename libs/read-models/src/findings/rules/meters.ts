@@ -13,7 +13,8 @@ export const unbookedUse: Rule = ({ meter = [] }) =>
     const gaps = inOrder(months.flatMap((month) => month.gaps));
     const unbooked = addUpUnits(gaps.map(({ units }) => units));
     const all = unbooked.plus(addUpUnits(months.map(({ used }) => used)));
-    const [month, last] = [months[0], gaps.at(-1)];
+    const month = months[0];
+    const last = gaps.at(-1);
     if (!month || !last || unbooked.lt(all.times(leastShare))) return [];
     const quantity = { value: unbooked.toFixed(), unit: month.unit };
     const steps = uniqBy(

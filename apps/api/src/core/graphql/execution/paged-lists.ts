@@ -49,7 +49,8 @@ function addPaging(field: Field): void {
     countArg('skip', 'The number of entries to leave out at the start.'),
   ];
   changeResult<readonly unknown[]>(field, (all, page: ListPage) => {
-    const [first, skip] = [page.first ?? pageSize ?? Infinity, page.skip ?? 0];
+    const first = page.first ?? pageSize ?? Infinity;
+    const skip = page.skip ?? 0;
     if (skip < 0) throw badInput('skip must be 0 or more.', { field: 'skip' });
     if (first < 1 || first > (pageSize ?? first))
       throw badInput(`first must be 1 ${pageSize ? `to ${pageSize}` : 'or more'}.`, { field: 'first' });

@@ -81,7 +81,8 @@ function placeParts(field: Field, keys: readonly string[], ownerId: Field | unde
     const placed = parts.map((part, index) =>
       Object.assign(isMany ? { ...part } : copyWithGetters(part), {
         [makeId]() {
-          const [key, asked] = [listKeys()[index]!, sortBy(Object.entries(ifSet(omit(args, ['first', 'skip']))), [0])];
+          const key = listKeys()[index]!;
+          const asked = sortBy(Object.entries(ifSet(omit(args, ['first', 'skip']))), [0]);
           // Entries with equal keys, such as those of members that the viewer may not know, are told apart by their place.
           const place = listKeys().indexOf(key) < index && index;
           return partId('part', String(idOf(owner, context)), JSON.stringify([field.name, asked, key, place]));

@@ -22,7 +22,8 @@ export interface Connection<Node> {
 
 /** The connection type of a node type, by Relay's convention. */
 export function connectionType(shape: EntityShape, name = typeName(shape)): Type {
-  const [node, pageInfo] = [toOutputType(shape), toOutputType(pageInfoShape)];
+  const node = toOutputType(shape);
+  const pageInfo = toOutputType(pageInfoShape);
 
   @ObjectType(`${name}Edge`, { description: `A ${name} in a list.` })
   class Edge {

@@ -12,7 +12,8 @@ export const newsOfPhoneOrders: FindNews = async (enterpriseId, models) => {
     const { round, articles } = await loadRound(roundId, models);
     const order = round.words.find((word) => word.enterpriseId === enterpriseId && isByPhone(word));
     if (!order) return [];
-    const [{ wordId }, lines] = [order, order.said['lines'] as BasketLine[]];
+    const { wordId } = order;
+    const lines = order.said['lines'] as BasketLine[];
     const goods = lines.map(({ article, quantity: value }) => {
       const { name, unit } = articles.get(article)!;
       return { name, quantity: { value, unit } };

@@ -74,7 +74,8 @@ async function newsFor(
   if (round.allotting) return [];
   const lines = (round.baskets.get(enterpriseId)?.lines ?? []).map(({ article: code, quantity }) => {
     const article = articles.get(code)!;
-    const [{ name, unit }, planned] = [article, plannedFor(round, enterpriseId, code)];
+    const { name, unit } = article;
+    const planned = plannedFor(round, enterpriseId, code);
     const allotted = allottedTo(round, enterpriseId, code);
     // Weighed goods that arrive a little lighter are not cut.
     const isCut = new Decimal(planned).lt(

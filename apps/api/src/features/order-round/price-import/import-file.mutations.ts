@@ -109,7 +109,8 @@ async function importList({ ask, send }: MutationContext, data: Input, keep: (fi
   if (refused) throw new MalformedCommand([refused]);
   const reading = await readArticles(data, { currency, earlier: await ask(earlierArticles, ids) });
   const articles = reading.rows.flatMap(({ value }) => (value ? toArticle(value, currency) : []));
-  const [edited, file] = [editedRows(reading.rows), data.file && (await keep(Buffer.from(data.file, 'base64')))];
+  const edited = editedRows(reading.rows);
+  const file = data.file && (await keep(Buffer.from(data.file, 'base64')));
   // A command takes as many edited rows as articles, and needs at least one article.
   const count = Math.min(
     articles.length,

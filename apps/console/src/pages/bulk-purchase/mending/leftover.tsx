@@ -63,7 +63,8 @@ export async function giveLeftover(visit: MemberVisit, id: string) {
   if (!data || !mayPassOnGoods(data.purchase)) return undefined;
   const { purchase } = data;
   const { currency, item, termsVersion } = purchase;
-  const [title, receivers] = [t('purchase.leftover.title'), listReceivers(visit, data)];
+  const title = t('purchase.leftover.title');
+  const receivers = listReceivers(visit, data);
   const unordered = findLeftover(purchase)?.unordered;
   if (!unordered || receivers.length === 0)
     return formPage(

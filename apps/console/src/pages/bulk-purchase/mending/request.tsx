@@ -38,7 +38,9 @@ interface RequestFormProps extends OfPurchase {
 function RequestForm({ purchase, member, demand: { quantity, flexibleMaximum, maximumUnitPrice } }: RequestFormProps) {
   const { t, linkTo } = useMemberVisit();
   const { id: purchaseId, termsVersion, currency } = purchase;
-  const [{ unit }, then, label] = [quantity, linkTo('purchases', purchaseId), t('common.quantity')];
+  const { unit } = quantity;
+  const then = linkTo('purchases', purchaseId);
+  const label = t('common.quantity');
   const values = { purchaseId, termsVersion, enterpriseId: member.enterprise?.id };
   const done = t('purchase.correct.done');
   return (

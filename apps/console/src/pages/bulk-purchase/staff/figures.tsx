@@ -17,7 +17,8 @@ export function BeforeOrder({ purchase }: OfPurchase) {
   const reached = isOrdering ? committed : demanded;
   if (!reached || phase === 'DRAFT' || isOver(phase)) return null;
   const inUnits = (value: Decimal.Value) => format.quantity({ value: new Decimal(value).toFixed(), unit: item.unit });
-  const [value, minimum] = [Number(reached.quantity.value), Number(threshold.quantity.value)];
+  const value = Number(reached.quantity.value);
+  const minimum = Number(threshold.quantity.value);
   const missing = new Decimal(threshold.quantity.value).minus(reached.quantity.value);
   const missingMembers = threshold.members - reached.members;
   const unanswered = participants.filter(({ response }) => response === 'NONE').length;

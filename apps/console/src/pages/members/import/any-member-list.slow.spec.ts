@@ -14,7 +14,8 @@ function draw(dice: Dice): KnownList {
   const phoneStart = dice.pick(['0911 22 33 0', '+2519112233 0', '91122330']);
   const lines = Array.from({ length: dice.whole(2, 6) }, (_, index) => {
     const name = dice.pick(['Alder Bakery', 'Café Müller', 'Mill, North', 'Total Repairs', 'Village Shop']);
-    const [person, village] = [dice.pick(['Ada King', 'Zoë Peña', '']), dice.pick(['Ambo', 'Thiès', ''])];
+    const person = dice.pick(['Ada King', 'Zoë Peña', '']);
+    const village = dice.pick(['Ambo', 'Thiès', '']);
     const cells = [name, person, phoneStart + index, village, `R-${index}`];
     return { cells, gives: [cells.with(2, `+25191122330${index}`).join('|')] };
   });

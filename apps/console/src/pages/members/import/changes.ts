@@ -63,7 +63,8 @@ export async function compareMembers(
   });
   const placed = answered.some(({ answer }) => answer) ? await ask(answered.map(({ input }) => input)) : unanswered;
   const decided = rows.map(({ place }, index) => {
-    const [row, likeOfficer] = [answered[index]!, placed[index]!.officer];
+    const row = answered[index]!;
+    const likeOfficer = placed[index]!.officer;
     const isNewPerson = likeOfficer !== null && list.said[`person.${place}`] === 'new';
     return { ...row, likeOfficer, input: { ...row.input, ...(isNewPerson && { isNewPerson }) } };
   });

@@ -63,7 +63,8 @@ export function decide(table: Table): Columns<Meaning> {
 function withContacts(table: Table, { contact = [], person = [], phone = [], email = [], ...others }: Found): Found {
   const people = [...person, ...contact];
   const having = (test: typeof isPhone) => people.filter((column) => table.hasMostly(column, test));
-  const [emails, phones] = [having(isEmail), having(isPhone)];
+  const emails = having(isEmail);
+  const phones = having(isPhone);
   const named = difference(people, [...phones, ...emails]);
   const sure = named.filter((column) => isSure(table, column));
   return {

@@ -59,7 +59,8 @@ function Party({ book, row }: { readonly book: Book; readonly row: Row }) {
   const { value: match } = row;
   if (match.certainty === 'ENTERED') return <Related as="recorded" to={match.repeats} />;
   if (!canBeEntered(visit, match)) return <>{t('money.bank.isForeign')}</>;
-  const [name, payment] = [`each.payments.${match.index}.`, encodePayment(row, visit, book)];
+  const name = `each.payments.${match.index}.`;
+  const payment = encodePayment(row, visit, book);
   // A choice stays when the preview is updated, unless the row has changed.
   const asksWho = match.certainty !== 'SURE' && !match.isFee;
   const isSame = form?.get(`${name}with`) === payment && form.has(`${name}who`) === asksWho;

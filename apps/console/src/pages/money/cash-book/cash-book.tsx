@@ -140,7 +140,8 @@ function buildRows({ t, format, address }: MemberVisit, data: Loaded): Row[] | L
   const closingRow: Row = { title: t('money.cashBook.closing'), datedAt: lastDay, balances: closing };
   if (!('nodes' in lines)) return [openingRow, ...nodes, closingRow];
   if (lines.later) return { ...lines, ...carryBalances(withoutRepeats(lines, idOfLine), openingRow, closingRow) };
-  const [isFirst, isLast] = [!address.searchParams.get('after'), !lines.pageInfo.hasNextPage];
+  const isFirst = !address.searchParams.get('after');
+  const isLast = !lines.pageInfo.hasNextPage;
   return {
     pageInfo: lines.pageInfo,
     nodes: [...(isFirst ? [openingRow] : []), ...nodes, ...(isLast ? [closingRow] : [])],

@@ -25,7 +25,8 @@ export const keepRecordedPaper: Check = (form) => {
 
 /** A payment that moves to another party names none of the first one's bills, and nobody who paid for that one. */
 export const fitPaymentToParty: Check = (form) => {
-  const [recordedId, id] = [readText(form, 'recordedPartyId'), readText(form, 'payments.0.party.id')];
+  const recordedId = readText(form, 'recordedPartyId');
+  const id = readText(form, 'payments.0.party.id');
   if (!recordedId || id === recordedId) return form;
   const kind = id.startsWith('enterprise_') ? 'MEMBER' : id.startsWith('supplier_') ? 'SUPPLIER' : 'BOOK';
   const ofFirstParty = [...form.keys()].filter((name) => /obligationId|\.payer\./i.test(name));

@@ -69,11 +69,10 @@ export function readTerms(typed: Typed, classes: Classes) {
   const rates = [...classRates, { amount: typed.money('run.amount') }].flatMap(({ amount, ...of }) =>
     amount ? [{ ...of, amount }] : [],
   );
-  const [periodStartsAt, periodEndsAt] = [
-    typed.moment('run.periodStartsAt.start', 'start'),
-    typed.moment('run.periodEndsAt.end', 'end'),
-  ];
-  const [title, dueAt] = [typed.text('run.title'), typed.moment('run.dueAt.end', 'end')];
+  const periodStartsAt = typed.moment('run.periodStartsAt.start', 'start');
+  const periodEndsAt = typed.moment('run.periodEndsAt.end', 'end');
+  const title = typed.text('run.title');
+  const dueAt = typed.moment('run.dueAt.end', 'end');
   const fee = {
     joiningFee: typed.money('run.joiningFee.amount') ?? null,
     joinedSinceAt: typed.moment('run.joinedSinceAt.start', 'start') ?? null,

@@ -39,10 +39,8 @@ async function loadParties(visit: MemberVisit): Promise<Party[]> {
   return all.flatMap(({ name, ...party }) => (name ? [{ ...party, name }] : []));
 }
 
-const [money, funds] = [
-  ['BANK', 'CASH', 'MOBILE'],
-  ['CAPITAL', 'LOAN'],
-] as const;
+const money = ['BANK', 'CASH', 'MOBILE'] as const;
+const funds = ['CAPITAL', 'LOAN'] as const;
 
 /** The day of the list, and the balances that belong to no party. */
 export function BalanceFields({ currency, typed }: { readonly currency: string; readonly typed: Typed }) {

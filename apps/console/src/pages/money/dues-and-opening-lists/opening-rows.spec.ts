@@ -137,7 +137,9 @@ function draw(dice: Dice): KnownList {
   const decimal = (cents: number) => (cents / 100).toFixed(2);
   const lines = Array.from({ length: dice.whole(2, 6) }, (_, index) => {
     const { id, name, kind } = dice.pick([parties[0], parties[1], parties[4]]);
-    const [open, paid, day] = [dice.whole(1, 500_000), hasPaid ? dice.whole(0, 900) : 0, `2025-11-${13 + index}`];
+    const open = dice.whole(1, 500_000);
+    const paid = hasPaid ? dice.whole(0, 900) : 0;
+    const day = `2025-11-${13 + index}`;
     return {
       cells: [
         name,

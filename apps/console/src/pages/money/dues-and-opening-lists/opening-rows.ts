@@ -54,7 +54,8 @@ export const opening: ListKind<Meaning, OpenRow, Known> = {
       [party.name, party.memberNumber].flatMap((name) => (name ? { name, party } : [])),
     );
     const byName = groupBy(names, ({ name }) => wordsOf(name));
-    const [debitOf, dayOf] = [debitReader(table, known), dayReader(table.cells('due'), table.title, table.report)];
+    const debitOf = debitReader(table, known);
+    const dayOf = dayReader(table.cells('due'), table.title, table.report);
     return (line) => {
       const [{ party } = {}, another] = byName.get(wordsOf(line.text('name'))) ?? [];
       // A row that looks like a total is kept if it names a party, such as a supplier called "Total Energy".

@@ -93,7 +93,8 @@ export function inMinutesIfUneven(value: string, unit: string) {
   const minutes = Math.round(Number(value) * 60);
   const isUneven = unit === 'h' && /\.\d{6}$/.test(value) && Math.abs(minutes / 60 - Number(value)) < 1e-6;
   if (!isUneven) return { value, unit };
-  const [sign, length] = [minutes < 0 ? '−' : '', Math.abs(minutes)];
+  const sign = minutes < 0 ? '−' : '';
+  const length = Math.abs(minutes);
   return `${sign}${length < 60 ? '' : `${Math.floor(length / 60)} h `}${length % 60} min`;
 }
 
@@ -104,7 +105,8 @@ const timeOfUse = /^(\d{4}-\d\d-\d\d) (\d\d:\d\d)–(?:(\d{4}-\d\d-\d\d) )?(\d\d
 
 function describeUse({ t, format }: Visit, { name, isCorrection, amount }: Line): string | undefined {
   const [, day, from, lastDay = day, until] = timeOfUse.exec(name ?? '') ?? [];
-  const [start, end] = [`${day}T${from}Z`, `${lastDay}T${until}Z`];
+  const start = `${day}T${from}Z`;
+  const end = `${lastDay}T${until}Z`;
   if (!day || Number.isNaN(Date.parse(start) + Date.parse(end))) return undefined;
   const asWritten = format.inZone('UTC');
   const time = `${asWritten.dayAndYear(start)}, ${asWritten.span({ start, end })}`;

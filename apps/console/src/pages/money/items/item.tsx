@@ -85,7 +85,8 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
   const [item = node] = book.consortium ? [] : await withCostNotes(visit, [node]);
   const waiting = waitingFor(item, await loadWaiting(visit, book.id, item.party?.id ?? book.id));
   const { name, kind, details } = getItemWords(visit, book, item);
-  const [flaw, isOpen] = [findFlaw(item), isAboveZero(item.open)];
+  const flaw = findFlaw(item);
+  const isOpen = isAboveZero(item.open);
   const back = isOpen ? book.backTo(item.inFavourOf === 'PARTY' ? 'payables' : 'receivables') : book.back;
   const personOf = (person: typeof node.decidedBy) => person && format.name(person);
   const nameOf = (account: string | null) =>

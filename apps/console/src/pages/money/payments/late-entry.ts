@@ -47,7 +47,8 @@ export async function askAboutDate(form: FormData, { format, query }: MemberVisi
   const paidAt = format.moment(read('paidAt.start'), 'start');
   // The API says what is wrong with an unclear day. The form has no time of day, so a part of a day is not worth a question.
   if (typeof paidAt !== 'string' || format.field(paidAt) >= format.field(countsFrom)) return [];
-  const [named, book] = [read('obligationId'), read('book') || 'association'];
+  const named = read('obligationId');
+  const book = read('book') || 'association';
   const party = read('party.id');
   const { accountItems } = await query(document, { party, book });
   const bills = (accountItems?.nodes ?? []).filter(({ id }) => named === '' || id === named);

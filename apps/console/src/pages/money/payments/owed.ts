@@ -31,7 +31,8 @@ export function askAboutAmount(form: FormData, { format }: Pick<Visit, 'format'>
   const owed =
     form.has('owed') && (parsedField(form.get('owed')) as Record<string, [string, string]>)[read('party.id')];
   if (!owed) return [];
-  const [[who, open], currency] = [owed, read('amount.currency')];
+  const [who, open] = owed;
+  const currency = read('amount.currency');
   const amount = format.read(read('amount.amount'), { currency });
   // The API says what is wrong with an unclear amount.
   if (typeof amount !== 'string' || !(Number(amount) > Number(open))) return [];

@@ -32,7 +32,8 @@ const isZero = (typed: string): boolean => /^0*$/.test(typed);
 export function readDraft(form: FormData): Draft {
   const rows = [...form.keys()].flatMap((name) => /^(lines\.\d+)\.article$/.exec(name)?.[1] ?? []);
   const lines = rows.map((row) => {
-    const [quantity, most] = [readText(form, `${row}.quantity`).trim(), readText(form, `${row}.most`).trim()];
+    const quantity = readText(form, `${row}.quantity`).trim();
+    const most = readText(form, `${row}.most`).trim();
     return [readText(form, `${row}.article`), { quantity, most }] as const;
   });
   return new Map(lines.filter(([, { quantity, most }]) => !isZero(quantity) || !isZero(most)));
@@ -54,7 +55,8 @@ export function applyStep(
   format: Formatter,
 ): Draft {
   const [, way, code = ''] = /^(less|more):(.*)$/s.exec(button) ?? [];
-  const [step, line] = [way && stepOf(code), readLine(draft.get(code) ?? { quantity: '', most: '' }, format)];
+  const step = way && stepOf(code);
+  const line = readLine(draft.get(code) ?? { quantity: '', most: '' }, format);
   if (!step || 'code' in line) return draft;
   const steps = new Decimal(line.quantity).div(step);
   const quantity = (way === 'more' ? steps.floor().plus(1) : steps.ceil().minus(1)).times(step);

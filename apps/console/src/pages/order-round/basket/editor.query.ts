@@ -79,7 +79,8 @@ const mostLines = 200;
 
 /** The search and the page. Another search begins on the first page. */
 function readPlace(form = new FormData()) {
-  const [search, section] = [readText(form, 'q').trim(), readText(form, 'section')];
+  const search = readText(form, 'q').trim();
+  const section = readText(form, 'section');
   const key = JSON.stringify([search, section]);
   const [, turnedTo] = /^page:(.*)$/.exec(readText(form, 'ask')) ?? [];
   return {
@@ -143,7 +144,8 @@ export async function loadEditing(visit: MemberVisit, basket: BasketId, baskets:
   const { saved, last = [] } = baskets;
   const usual = new Map([...last, ...saved].map(({ article, quantity }) => [article.code, quantity]));
   const form = visit.form?.has('searched') ? visit.form : undefined;
-  const [sent, place] = [chooseDraft(visit, basket, baskets, form), readPlace(form)];
+  const sent = chooseDraft(visit, basket, baskets, form);
+  const place = readPlace(form);
   const { articles, sections, chosen, basis, unprovenArticles, version } = await loadArticles(visit, id, sent, place);
   // The round may have taken a newer list since the draft was begun.
   const typed = new Map([...sent].filter(([code]) => chosen.some((one) => one.code === code)));

@@ -42,7 +42,9 @@ function Line({
   const visit = useVisit();
   const { t, format } = visit;
   const { code, name, priceAlone, step, unit } = article;
-  const [line, price, at] = [draft.get(code), getListPrice(article), `lines.${row}`];
+  const line = draft.get(code);
+  const price = getListPrice(article);
+  const at = `lines.${row}`;
   const saving =
     priceAlone && hasProvenPrice(proof, code) && new Decimal(priceAlone.amount).minus(price.amount).toFixed();
   const quoted = quote?.lines.find((one) => one.article.code === code);

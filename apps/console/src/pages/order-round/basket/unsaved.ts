@@ -30,7 +30,8 @@ const keyOf = ({ who, linkAs }: MemberVisit, { roundId, enterpriseId }: BasketId
 /** "2.50" is the same as "2.5". A line that can't be read is the same as no other. */
 function isSameLine(typed: DraftLine | undefined, saved: DraftLine | undefined, format: Formatter): boolean {
   if (!typed || !saved) return typed === saved;
-  const [typedLine, savedLine] = [readLine(typed, format), readLine(saved, format)];
+  const typedLine = readLine(typed, format);
+  const savedLine = readLine(saved, format);
   if ('code' in typedLine || 'code' in savedLine) return false;
   return new Decimal(typedLine.quantity).eq(savedLine.quantity) && new Decimal(typedLine.most).eq(savedLine.most);
 }

@@ -12,7 +12,8 @@ export async function openPage(visit: MemberVisit, agreement: Agreement): Promis
   const { t, format, linkTo } = visit;
   const { closesAt, cluster } = agreement.nextRound;
   const clusters = await loadClusters(visit);
-  const [title, back] = [t('round.open.title'), linkTo('rounds', agreement.id)];
+  const title = t('round.open.title');
+  const back = linkTo('rounds', agreement.id);
   return formPage(
     { title, back: [back, format.name(agreement.supplier)] },
     <Form {...formToOpen(visit, agreement, clusters.length > 1 ? {} : { clusterId: cluster?.id })} cancel={back}>

@@ -152,7 +152,8 @@ export async function proposePage(
   agreement: Agreement | undefined,
 ): Promise<PageContent> {
   const { t, format, linkTo, who } = visit;
-  const [title, back] = [t('round.propose.title'), linkTo('rounds', priceListId)];
+  const title = t('round.propose.title');
+  const back = linkTo('rounds', priceListId);
   const version = agreement && (versionWith(agreement, 'CURRENT') ?? agreement.versions[0]);
   const values = { priceListId, supplierId: supplier.id, code: agreement?.code };
   return formPage(

@@ -5,7 +5,8 @@ import { UpdateButton } from '../../../parts/lists/fields';
 import { useMemberVisit } from '../../../visit';
 import type { Article } from '../fields.query';
 
-const [mostListed, mostFound] = [250, 20];
+const mostListed = 250;
+const mostFound = 20;
 
 interface Props<Line> {
   readonly name: string;
@@ -28,7 +29,8 @@ export function LinesTable<Line extends { readonly article: Pick<Article, 'code'
   const search = form?.get('find') as string | undefined;
   const words = [{ label: '', value: ({ article }: Line) => `${article.code} ${article.name}` }];
   const found = search ? searchRows(lines, words, search, visit) : [];
-  const [added, sent] = [found.slice(0, mostFound), new Set(form?.keys())];
+  const added = found.slice(0, mostFound);
+  const sent = new Set(form?.keys());
   const shown = lines.filter(
     (line, at) =>
       added.includes(line) || line.article.code === search || sent.has(`lines.${at}.article`) || isKept?.(line),

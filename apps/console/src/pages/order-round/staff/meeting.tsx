@@ -190,7 +190,8 @@ export async function meetingPage(visit: MemberVisit, round: StaffRound): Promis
   );
   const unanswered = (await loadAnswers(visit, round, 'NO_ANSWER', 'NAME')).filter(({ paperWaits }) => !paperWaits);
   const members = unanswered.map(({ enterprise }, row) => ({ id: enterprise!.id, name: format.name(enterprise), row }));
-  const [grid, title] = [{ round, members, articles }, t('round.meeting.title')];
+  const grid = { round, members, articles };
+  const title = t('round.meeting.title');
   if (address.searchParams.has('paper')) return subpage(visit, round, { title }, <ListToSign {...grid} />);
   const actions = articles.length > 0 && (
     <LinkButton href={withParameter(visit, 'paper', '1')} icon="print">

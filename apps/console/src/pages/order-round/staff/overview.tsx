@@ -147,8 +147,10 @@ function NextStep({ round }: StaffProps) {
 function ChangeRound({ round }: StaffProps) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const [mayMove, mayCancel] = [maySend(round, 'changeRoundDeadline'), maySend(round, 'cancelOrderRound')];
-  const [values, isOpen] = [{ roundId: round.id }, round.phase === 'OPEN'];
+  const mayMove = maySend(round, 'changeRoundDeadline');
+  const mayCancel = maySend(round, 'cancelOrderRound');
+  const values = { roundId: round.id };
+  const isOpen = round.phase === 'OPEN';
   const mayChangeCollection = maySend(round, 'changeRoundCollection');
   if (!mayMove && !mayCancel && !mayChangeCollection) return null;
   return (

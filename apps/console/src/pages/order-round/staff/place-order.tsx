@@ -14,7 +14,8 @@ export function OrderSums({ order }: { readonly order: NonNullable<StaffProps['r
 function FullCase({ line, mayChange }: { readonly line: OrderLine; readonly mayChange: boolean }) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const [{ code, name, unit }, { quantity, rest, restCost }] = [line.article, line.fullCase ?? line];
+  const { code, name, unit } = line.article;
+  const { quantity, rest, restCost } = line.fullCase ?? line;
   const others = readRoundUp(visit).filter((one) => one && one !== code);
   const link = withParameter(visit, 'roundUp', [...others, ...(line.fullCase ? [code] : [])].join('\n'));
   const values = {

@@ -104,7 +104,8 @@ function PriceForm({ round: { id, currency, billedAt }, paper, draft, line }: Pr
     'was.total': format.typed(draft.total.amount),
     'was.decimals': draft.total.amount.split('.')[1]?.length ?? 0,
   };
-  const [then, done] = [linkTo('rounds', id), t('purchase.correct.done')];
+  const then = linkTo('rounds', id);
+  const done = t('purchase.correct.done');
   return (
     <MutationForm
       mutation="recordRoundInvoice"

@@ -56,7 +56,8 @@ export const purchaseOrderPage: RoundPage = async (visit, round) => {
     address: null,
     taxNumber: null,
   };
-  const [title, lines] = [t('round.purchaseOrder.title'), order.lines.filter(({ quantity }) => isPositive(quantity))];
+  const title = t('round.purchaseOrder.title');
+  const lines = order.lines.filter(({ quantity }) => isPositive(quantity));
   const contact = unlessWithheld(() => supplier && { phone: supplier.phone, email: supplier.email }) ?? null;
   const place = round.deliveryAddress ?? round.pickUp ?? buyer.address;
   const facts = [

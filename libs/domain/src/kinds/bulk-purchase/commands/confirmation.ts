@@ -37,7 +37,8 @@ const canGoAhead: PurchaseRule = (purchase) => {
 
 /** Members may have committed before the award went to a supplier with other packages. */
 const fillsWholePacks: PurchaseRule = (purchase) => {
-  const [value, { unit }] = [supplierPack(purchase), purchase.item];
+  const value = supplierPack(purchase);
+  const { unit } = purchase.item;
   const { quantity } = outlookOf(purchase).pool;
   return value === undefined || quantity.mod(value).isZero()
     ? undefined

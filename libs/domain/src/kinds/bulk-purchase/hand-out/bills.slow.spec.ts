@@ -51,7 +51,8 @@ describe('Recording the quantities that were handed out to members', () => {
     const handOuts = fc.uniqueArray(handOut, { minLength: 1, maxLength: 3, selector: String });
     const holds = fc.property(handOuts, (all) => {
       fc.pre(all.every((grams) => grams.some((g) => g !== 5_000)));
-      const [{ story, ids }, first] = [play([], all), play([all.at(-1)!], []).story];
+      const { story, ids } = play([], all);
+      const first = play([all.at(-1)!], []).story;
       const bills = (member: string) => story.bills.filter(({ enterpriseId }) => enterpriseId === member);
       for (const [index, member] of story.members.entries()) {
         // The ids of the two stories' invoices differ, so the odd cents of their five lines may go to other members.

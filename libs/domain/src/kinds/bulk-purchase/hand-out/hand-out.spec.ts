@@ -9,7 +9,9 @@ import { CheeseStory } from './cheese.fixture';
 import { ApproveHandOut, RejectHandOut } from './commands';
 import { handOutEffects, quantitiesBefore } from './rules';
 
-const [ana, ben, cem] = [memberId(1), memberId(2), memberId(3)];
+const ana = memberId(1);
+const ben = memberId(2);
+const cem = memberId(3);
 
 const dropRepeats = (all: number[]) => all.filter((one, at) => one !== all[at - 1]);
 
@@ -30,7 +32,8 @@ describe('Recording the quantities that were handed out to members', () => {
     const property = fc.property(fc.array(fc.integer({ min: 0, max: 14 }), { maxLength: 4 }), (quantities) => {
       const story = new CheeseStory({ wants: ['10', '10'] });
       story.bill();
-      const [disputes, lineId] = [new Disputes(story), Object.keys(story.openOn(ana))[0]!];
+      const disputes = new Disputes(story);
+      const lineId = Object.keys(story.openOn(ana))[0]!;
       const action = { kind: 'bulkPurchase', id: story.id };
       disputes.decides(disputes.opens({ enterpriseId: ana, lineId, action }), { amount: etb(70) });
       const invoiced = () =>

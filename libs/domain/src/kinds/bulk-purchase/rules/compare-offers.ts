@@ -55,7 +55,8 @@ export function compareOffers(purchase: Purchase): OfferComparison | undefined {
   if (quantity.isZero()) return undefined;
   const priceAt = (offer: Offer, ordered: Decimal): UnitPrice => landedPrice(offer, purchase, ordered);
   const cost = (offer: Offer): ComparedOffer => {
-    const [half, double] = [quantity.div(2), quantity.times(2)];
+    const half = quantity.div(2);
+    const double = quantity.times(2);
     return {
       offerId: offer.offerId,
       total: toMoney(landedTotal(offer, purchase, quantity), purchase),

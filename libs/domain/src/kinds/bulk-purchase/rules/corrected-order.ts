@@ -58,7 +58,8 @@ function uncoveredCost(purchase: Purchase, { landedCost, shares }: NonNullable<P
 /** The total of the order is left out, since the member can see the proposal and must not learn what others take. */
 export function describeCommitment(purchase: Purchase, member: EnterpriseId): Values {
   const { commitments, confirmation } = purchase;
-  const [offer, quantity] = [awardedOffer(purchase), commitments.get(member)?.quantity];
+  const offer = awardedOffer(purchase);
+  const quantity = commitments.get(member)?.quantity;
   if (!offer || !confirmation) return { quantity: quantity ?? quantityOf(new Decimal(0), purchase.item.unit) };
   return {
     quantity,

@@ -13,7 +13,8 @@ export function supplierPack(purchase: Purchase): string | undefined {
 
 /** The smallest quantity that fills whole packages, both those that the terms name and those of the supplier. */
 export function packSizeOf(purchase: Purchase): string | undefined {
-  const [agreed, delivered] = [purchase.terms.packSize, supplierPack(purchase)];
+  const agreed = purchase.terms.packSize;
+  const delivered = supplierPack(purchase);
   if (agreed === undefined || delivered === undefined) return agreed ?? delivered;
   return new Decimal(agreed)
     .times(delivered)

@@ -43,8 +43,10 @@ describe('moving the deadline for bids', () => {
   });
 
   it('brings it forward with a second person, who has to approve while three days are left', () => {
-    const [prompt, slow] = [tendered(), tendered()];
-    const [approve, approveLate] = [proposed(prompt, 4), proposed(slow, 4)];
+    const prompt = tendered();
+    const slow = tendered();
+    const approve = proposed(prompt, 4);
+    const approveLate = proposed(slow, 4);
     expect(prompt.purchase.tender?.closesAt).toBe(daysAfter(morning, 7));
     slow.wait(2);
     expect([approve(), approveLate()]).toEqual([undefined, 'TOO_LITTLE_TIME_TO_BID']);

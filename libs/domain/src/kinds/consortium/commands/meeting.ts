@@ -41,7 +41,8 @@ const withExcesses = (consortium: Consortium, agenda: readonly Motion[]): Motion
 ];
 
 const hasAnAgenda: ConsortiumRule<Calling> = (consortium, { data }) => {
-  const [hasItems, isSecondCall] = [data.agenda !== undefined, data.secondCallOf !== undefined];
+  const hasItems = data.agenda !== undefined;
+  const isSecondCall = data.secondCallOf !== undefined;
   if (hasItems === isSecondCall) return refusal('NO_AGENDA');
   const agenda = wholeAgenda(consortium, data);
   if (agenda.length === 0) return refusal('NO_SECOND_CALL');

@@ -101,7 +101,8 @@ export const officerDismissedEvent = (
 
 /** The board has several members. Each other office has one holder, whom the next one replaces. */
 const electionEvents: Effect = (consortium, { decisionId, motion }) => {
-  const [personId, office] = [motion.personId!, motion.office!];
+  const personId = motion.personId!;
+  const office = motion.office!;
   const former = consortium.officers.filter(
     (one, id) => office !== 'BOARD' && one.office === office && id !== personId,
   );

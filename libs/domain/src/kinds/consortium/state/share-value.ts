@@ -59,7 +59,8 @@ export function largestPayout(consortium: Consortium): Money {
  */
 function newReserves(consortium: Consortium, assets: number, shares: number): number {
   const { accounts: lastAccounts, currency } = consortium;
-  const [reservedPart, limit] = [ruleOn(consortium, 'RESERVED_SURPLUS'), ruleOn(consortium, 'RESERVES_UP_TO')];
+  const reservedPart = ruleOn(consortium, 'RESERVED_SURPLUS');
+  const limit = ruleOn(consortium, 'RESERVES_UP_TO');
   const before = lastAccounts?.reserves.minor ?? 0;
   const issued = multiplyMoney(sharePrice(consortium), shares - (lastAccounts?.shares ?? 0));
   const earnings = assets - (lastAccounts?.netAssets.minor ?? 0) - issued.minor;

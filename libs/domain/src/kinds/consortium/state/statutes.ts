@@ -78,7 +78,8 @@ const limitedByMaximum: readonly RuleName[] = [
 const rulesWithAmounts: readonly RuleName[] = ['SHARE_PRICE', 'LEAST_CAPITAL', 'OFFICERS_UP_TO'];
 
 function isLooser(rule: Rule, lawRule: Rule, statutes: Priced): boolean {
-  const [[numerator, denominator], [lawNumerator, lawDenominator]] = [toFraction(rule), toFraction(lawRule)];
+  const [numerator, denominator] = toFraction(rule);
+  const [lawNumerator, lawDenominator] = toFraction(lawRule);
   // Two fractions are compared by multiplying each numerator with the other's denominator.
   const [inStatutes, bound] = rulesWithAmounts.includes(rule.rule)
     ? [inMajor(rule, statutes), inMajor(lawRule, statutes)]

@@ -70,7 +70,9 @@ function lineRefusal(
   linePath: string,
 ): Refusal | undefined {
   const { code, name, unit, step, priceAlone } = article;
-  const [wanted, accepted, stepSize] = [millionths(quantity), millionths(most), millionths(step)];
+  const wanted = millionths(quantity);
+  const accepted = millionths(most);
+  const stepSize = millionths(step);
   if (wanted % stepSize !== 0n || accepted % stepSize !== 0n) {
     const field = `${linePath}.${wanted % stepSize === 0n ? 'most' : 'quantity'}`;
     return refusal('NOT_WHOLE_STEPS', { code, name, step: { value: step, unit }, field });

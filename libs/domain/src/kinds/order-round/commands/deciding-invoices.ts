@@ -53,7 +53,8 @@ const isTheLastInvoice: OnInvoice = (round, { data }) => {
 
 /** Otherwise one person could hide a charge behind a discount, and then void the discount. */
 const isNotReliedOn: OnInvoice = (round, { data: { invoiceId } }, known) => {
-  const [articles, rest] = [articlesIn(round, known), withoutPaper(round, invoiceId)];
+  const articles = articlesIn(round, known);
+  const rest = withoutPaper(round, invoiceId);
   const later = takeRightWhile(round.invoices, ({ owed }) => owed.invoiceId !== invoiceId);
   const isReliedOn =
     later.some(({ owed, approval }) => !owed.credits && approval !== 'GIVEN') &&

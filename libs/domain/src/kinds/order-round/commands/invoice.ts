@@ -126,7 +126,8 @@ function readPaper(round: Round, articles: Articles, data: Input) {
   const credited = findCredited(round, data);
   const expected =
     senderOf(round, data) === round.supplierId ? expectedOfSupplier(round, articles, data) : nothingInvoiced;
-  const [before, after] = [credited ?? nothingInvoiced, restated(round, articles, credited ?? expected, data)];
+  const before = credited ?? nothingInvoiced;
+  const after = restated(round, articles, credited ?? expected, data);
   return { credited, before, after, gross: grossAmountOf(round, after) - grossAmountOf(round, before) };
 }
 
@@ -246,7 +247,8 @@ export const RecordRoundInvoice = roundCommand<Lookups, typeof invoice>({
     const round = withoutCorrected(present, data);
     const { counted, waiting } = findReplaced(present, data);
     const corrected = waiting ?? counted;
-    const [{ agreementId, terms, receipt, salesTax }, articles] = [round, articlesIn(round, known)];
+    const { agreementId, terms, receipt, salesTax } = round;
+    const articles = articlesIn(round, known);
     const amount = (minor: number) => money(minor, round.currency);
     const { credited, before, after, gross } = readPaper(round, articles, data);
     // The amounts of a credit note are negative.

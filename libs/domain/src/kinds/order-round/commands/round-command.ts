@@ -71,7 +71,9 @@ export function linesRefusal<Line extends { readonly article: string }>(
 ): Refusal | undefined {
   const seen = new Set<string>();
   return firstRefusalIn(lines, (line, index) => {
-    const [code, article, field] = [line.article, articles.get(line.article), `${list}.${index}`];
+    const code = line.article;
+    const article = articles.get(line.article);
+    const field = `${list}.${index}`;
     if (!article) return refusal('ARTICLE_NOT_LISTED', { code, field: `${field}.article` });
     if (seen.has(code)) return refusal('ARTICLE_REPEATED', { code, row: index + 1, field: `${field}.article` });
     seen.add(code);
@@ -114,7 +116,8 @@ export const roomRefusal = ({ baskets }: Round, entries: readonly OfMember[]): R
 
 /** The refusal if members take more than arrived. */
 export function overdrawnRefusal(round: Round, article: Article, taken: Decimal): Refusal | undefined {
-  const [{ code, name, unit }, received] = [article, receivedOf(round, article.code)];
+  const { code, name, unit } = article;
+  const received = receivedOf(round, article.code);
   if (taken.lte(mostToTake(article, received))) return undefined;
   const figures = { taken: { value: taken.toFixed(), unit }, received: { value: received, unit } };
   return refusal('MORE_THAN_RECEIVED', { code, name, ...figures });

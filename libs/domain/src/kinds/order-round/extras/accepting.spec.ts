@@ -11,7 +11,8 @@ import {
   treasurer,
 } from '../../../testing';
 
-const [ama, bekele] = [memberId(1), memberId(2)];
+const ama = memberId(1);
+const bekele = memberId(2);
 const cheese = article('CHEESE', '20', { unit: 'kg', unitDecimals: 3, step: '0.2', caseSize: '0.2' });
 
 function invoiced() {

@@ -2,7 +2,8 @@ import * as rounds from '..';
 import { answerTaking, article, billAccepting, delegateOf, etb, honey, lastExtraCode } from '../../../testing';
 import { memberId, price, RoundStory, takeExtra } from '../../../testing';
 
-const [ama, bekele] = [memberId(1), memberId(2)];
+const ama = memberId(1);
+const bekele = memberId(2);
 
 function received(slipFrom = 5) {
   const story = new RoundStory().agreed([article('RICE', '10')], { slipFrom: etb(slipFrom) }).opened();

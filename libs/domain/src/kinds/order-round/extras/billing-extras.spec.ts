@@ -2,7 +2,9 @@ import * as rounds from '..';
 import { article, billAccepting, coordinator, etb, honey, lastExtraCode, memberId } from '../../../testing';
 import { price, RoundStory, takeExtra, treasurer } from '../../../testing';
 
-const [ama, bekele, chala] = [memberId(1), memberId(2), memberId(3)];
+const ama = memberId(1);
+const bekele = memberId(2);
+const chala = memberId(3);
 const milk = article('MILK', '10', { priceAlone: price('15'), deposit: price('1') });
 const crate = { name: 'Crate', unit: 'crate', deposit: price('3') };
 
@@ -17,7 +19,8 @@ const sumsOf = ({ round }: RoundStory, member = ama) => round.bills.get(member)?
 
 describe('Goods from the shelf', () => {
   it('are billed with fee and tax, and change no freight and no saving', () => {
-    const [plain, story] = [received().billed(), received()];
+    const plain = received().billed();
+    const story = received();
     takeExtra(story, ama, honey);
     takeExtra(story, chala, { ...honey, quantity: '2' });
     story.invoice();

@@ -2,7 +2,8 @@ import * as rounds from '..';
 import { answerTaking, article, billAccepting, etb, honey, lastExtraCode, memberId } from '../../../testing';
 import { price, RoundStory, takeExtra, treasurer } from '../../../testing';
 
-const [ama, bekele] = [memberId(1), memberId(2)];
+const ama = memberId(1);
+const bekele = memberId(2);
 const milk = article('MILK', '10', { deposit: price('1'), taxRate: '0.07', aliases: ['4711'] });
 
 /** Ama orders five bottles, and seven arrive. The treasurer is an inspector too. */

@@ -1,7 +1,8 @@
 import * as rounds from '..';
 import { article, basketLines, billAccepting, honey, memberId, RoundStory, takeExtra } from '../../../testing';
 
-const [ama, bekele] = [memberId(1), memberId(2)];
+const ama = memberId(1);
+const bekele = memberId(2);
 
 const opened = () => new RoundStory().agreed([article('MILK', '10')]).opened();
 

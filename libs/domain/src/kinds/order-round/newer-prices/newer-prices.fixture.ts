@@ -3,7 +3,8 @@ import type { SupplyTerms } from '../agreement/events';
 import { AnswerNewPrices, TakeNewerPrices } from '../commands';
 import type { Article } from '../price-list/article';
 
-export const [ama, bekele] = [memberId(1), memberId(2)];
+export const ama = memberId(1);
+export const bekele = memberId(2);
 export const salt = article('SALT', '5');
 
 /** A round whose list changes. */

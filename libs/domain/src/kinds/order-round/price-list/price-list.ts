@@ -90,7 +90,9 @@ const hasValidArticles: Rule = ({ data: { articles } }, state, { association }) 
   if (codes.size + articles.length > articleLimits.inList)
     return refusal('PRICE_LIST_TOO_LONG', { most: articleLimits.inList });
   return firstRefusalIn(articles, (article, index) => {
-    const [{ code }, row, field] = [article, codes.size + 1, `articles.${index}`];
+    const { code } = article;
+    const row = codes.size + 1;
+    const field = `articles.${index}`;
     if (codes.has(code)) return refusal('ARTICLE_REPEATED', { code, row, field: `${field}.code` });
     codes.add(code);
     return articleRefusal(article, currency, row, field);

@@ -50,7 +50,8 @@ const dayOf = (at: Instant, timeZone: string) => localTime(at, timeZone).toPlain
 /** Weeks begin on Monday. */
 export function isSameWeek(one: Instant, other: Instant, timeZone: string): boolean {
   if (Math.abs(millisecondsBetween(one, other)) > days(8)) return false;
-  const [first, second] = [dayOf(one, timeZone), dayOf(other, timeZone)];
+  const first = dayOf(one, timeZone);
+  const second = dayOf(other, timeZone);
   return first.weekOfYear === second.weekOfYear;
 }
 

@@ -42,7 +42,8 @@ function allotSteps(round: Round, code: string, claims: readonly Claim[], steps:
 /** Shares what arrived, or the order until then. Each step of weighed goods gets its part of the weight. */
 function allot(round: Round, article: Article, claims: readonly Claim[]) {
   const { code, step, unitDecimals } = article;
-  const [ordered, received] = [orderedOf(round, code), receivedOf(round, code)];
+  const ordered = orderedOf(round, code);
+  const received = receivedOf(round, code);
   const steps = stepsIn(article, ordered, received);
   const allotted = allotSteps(round, code, claims, steps);
   if (allotted.length === 0) return [];

@@ -85,7 +85,8 @@ export const billDifferences = (round: Round, articles: Articles) =>
 
 /** What suppliers get, and the part of it that members don't pay. Tax that is paid back is on neither side. */
 export function borneIn(round: Round, articles: Articles, { goods, freight, other = 0, tax }: Sums) {
-  const [invoice, isTaxCost] = [awaitedInvoice(round, articles), round.salesTax === undefined];
+  const invoice = awaitedInvoice(round, articles);
+  const isTaxCost = round.salesTax === undefined;
   const supplierTotal = sumBy(round.invoices, ({ owed }) => owed.total.minor) + grossAmountOf(round, invoice);
   const awaited = isTaxCost ? grossAmountOf(round, invoice) : netAmountOf(invoice);
   const cost = isTaxCost ? supplierTotal - tax : netAmountOf(invoicedIn(round)) + awaited;
@@ -147,7 +148,8 @@ function isCreditByEmpties({ extras }: Round, { lines, total }: RoundData<'Round
 export function memberBillEvents(round: Round, articles: Articles): RoundEvent[] {
   const { roundId, currency } = round;
   const { billingId, dueAt, members, done, invoiceWeights } = round.billing!;
-  const [priceBasket, shareLines] = [basketPricer(round, articles), lineSharer(round, articles, invoiceWeights)];
+  const priceBasket = basketPricer(round, articles);
+  const shareLines = lineSharer(round, articles, invoiceWeights);
   const linesPerArticle = articles.some(({ deposit }) => deposit !== undefined) ? 2 : 1;
   const freeLines = invoicedIn(round).freeLines!.length;
   const mostLines = ({ enterpriseId: id }: Billed['members'][number]): number =>

@@ -15,7 +15,8 @@ export type BasketCorrection = Pick<Basket, 'enterpriseId' | 'lines'>;
 
 /** The articles of which the member wants or accepts another quantity than its basket says. */
 export function changedArticles({ baskets }: Round, { enterpriseId, lines }: BasketCorrection): string[] {
-  const [before, after] = [indexBy(baskets.get(enterpriseId)?.lines ?? [], 'article'), indexBy(lines, 'article')];
+  const before = indexBy(baskets.get(enterpriseId)?.lines ?? [], 'article');
+  const after = indexBy(lines, 'article');
   const wishIn = (basket: typeof before, code: string) => {
     const { quantity, most = quantity } = basket.get(code) ?? {};
     return `${quantity} ${most}`;
@@ -49,7 +50,8 @@ export function withCorrectedOrder(round: Round, { lines, goods, freight, total 
 
 /** Only the changed articles are ordered anew. A case that was rounded up still is, and goods that have arrived stay ordered. */
 export function followingOrder(round: Round, articles: Articles, correction: BasketCorrection): OrderFigures {
-  const [before, after] = [demandsIn(round), demandsIn(withCorrectedLines(round, correction))];
+  const before = demandsIn(round);
+  const after = demandsIn(withCorrectedLines(round, correction));
   const changed = new Set(changedArticles(round, correction));
   return orderWith(round, articles, after, (article) => {
     const ordered = new Decimal(orderedOf(round, article.code));

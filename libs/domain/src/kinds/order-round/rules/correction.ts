@@ -33,9 +33,11 @@ export const takenBack = (line: BilledLine): BilledLine => ({
 /** The lines of the document that leads from what was billed to what is right. Empty if nothing changed. */
 export function correctingLines(billed: readonly BilledLine[], right: readonly BilledLine[]): readonly BilledLine[] {
   if (billed.length === 0) return right;
-  const [before, after] = [byKey(billed), byKey(right)];
+  const before = byKey(billed);
+  const after = byKey(right);
   return uniq([...before.keys(), ...after.keys()]).flatMap((key) => {
-    const [billedLine, rightLine] = [before.get(key), after.get(key)];
+    const billedLine = before.get(key);
+    const rightLine = after.get(key);
     return billedLine && isSame(billedLine, rightLine) ? [] : compact([billedLine && takenBack(billedLine), rightLine]);
   });
 }

@@ -74,7 +74,8 @@ interface Circumstances {
 
 /** Why the last paper of the round needs a second person. */
 export function approvalGrounds(round: Round, articles: Articles, known: Circumstances): ApprovalGround[] {
-  const [{ recorder, tolerance, credited, exceedsCeiling }, paper] = [known, round.invoices.at(-1)!];
+  const { recorder, tolerance, credited, exceedsCeiling } = known;
+  const paper = round.invoices.at(-1)!;
   const earlier = indexBy(credited?.lines ?? [], 'article');
   const lineBefore = ({ article }: InvoicedLine) => earlier.get(article) ?? agreedLine(round, articles.get(article)!);
   const newFreeLines = paper.freeLines?.slice(credited?.freeLines?.length) ?? [];

@@ -65,7 +65,8 @@ function chargedWithoutGoods(round: Round): number {
 
 /** The agreed goods and freight that no invoice has charged yet. */
 export const uninvoiced = oncePerState((round: Round, articles: Articles): Invoiced => {
-  const [agreed, invoiced] = [agreedInvoice(round, articles), invoicedIn(round)];
+  const agreed = agreedInvoice(round, articles);
+  const invoiced = invoicedIn(round);
   const charged = groupBy(invoiced.lines, ({ article }) => article);
   const lines = agreed.lines.map((line) => ({
     ...line,
@@ -146,7 +147,8 @@ export const taxedLinesIn = ({ terms }: Round, invoice: Invoiced): number =>
 /** One line for each invoiced article. If several invoices charge it, it has their average price. */
 export function linesByArticle({ lines }: Invoiced): Map<string, InvoicedLine> {
   const merge = (all: readonly InvoicedLine[]): InvoicedLine => {
-    const [first, quantity] = [all[0]!, quantityIn(all)];
+    const first = all[0]!;
+    const quantity = quantityIn(all);
     if (all.length === 1) return first;
     const value = Decimal.sum(...all.map((line) => new Decimal(line.unitPrice.amount).times(line.quantity)));
     const amount = value.div(quantity).toDecimalPlaces(6).toFixed();
@@ -161,7 +163,8 @@ export const isHigher = (one: UnitPrice, other: UnitPrice): boolean => new Decim
 export function membersPrices(round: Round): (article: Article) => Omit<InvoicedLine, 'quantity'> {
   const invoiced = linesByArticle(invoicedIn(round));
   return (article) => {
-    const [line, listPrice] = [invoiced.get(article.code), listPriceOf(article)];
+    const line = invoiced.get(article.code);
+    const listPrice = listPriceOf(article);
     if (!line) return agreedLine(round, article);
     return isHigher(line.unitPrice, listPrice) ? { ...line, unitPrice: listPrice } : line;
   };

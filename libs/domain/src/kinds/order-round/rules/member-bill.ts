@@ -23,7 +23,8 @@ export function basketPricer(round: Round, articles: Articles): (basket: Basket)
     [...takenBy(round, basket)].flatMap(([code, quantity]) => {
       if (quantity === '0') return [];
       const article = articles.get(code)!;
-      const [{ name, unit }, { unitPrice, taxRate }] = [article, priceOf(article)];
+      const { name, unit } = article;
+      const { unitPrice, taxRate } = priceOf(article);
       const minor = minorAt(unitPrice, quantity);
       return { kind: 'GOODS', code, name, quantity, unit, unitPrice: unitPrice.amount, minor, taxRate };
     });
@@ -61,8 +62,10 @@ interface Parts {
 
 /** The member's whole invoice. Without goods, it has only the empties that the member returned. */
 export function billOf(round: Round, articles: Articles, basket: Basket, parts: Parts): Omit<MemberBill, 'billingId'> {
-  const [{ terms, salesTax }, { goodsLines, sharedLines }] = [round, parts];
-  const [goods, shared] = [sumMinor(goodsLines), sumMinor(sharedLines)];
+  const { terms, salesTax } = round;
+  const { goodsLines, sharedLines } = parts;
+  const goods = sumMinor(goodsLines);
+  const shared = sumMinor(sharedLines);
   const delivered = deliveredAmong(round, goodsLines);
   const freight = delivered.length > 0 ? parts.freight : 0;
   const feeOn = (minor: number) => roundedPart(Math.max(0, minor + freight + shared), round.fee).toNumber();
@@ -77,7 +80,8 @@ export function billOf(round: Round, articles: Articles, basket: Basket, parts: 
   const relief = reliefLines(round, articles, basket, charged);
   const shown = charged.filter(({ kind, code }) => kind !== 'GOODS' || !isDepositOnly(round, code));
   const lines = merged([...shown, ...relief, ...emptiesOf(round, articles, basket)]);
-  const [net, tax] = [sumMinor(lines), taxOnLines(lines)];
+  const net = sumMinor(lines);
+  const tax = taxOnLines(lines);
   const other = net - goods - freight - fee;
   const saving = computeSaving(
     round,

@@ -56,7 +56,8 @@ export function withMovedBasket(round: Round, move: MovedBetween, eventId?: Even
 
 /** For whoever confirms: the goods that the right member gets, and what was billed for them. */
 export function describeMovedBasket({ fromEnterpriseId: wrong }: MovedBetween, round: Round): Values {
-  const [basket, bill] = [round.baskets.get(wrong), round.bills.get(wrong)];
+  const basket = round.baskets.get(wrong);
+  const bill = round.bills.get(wrong);
   if (!basket) return {};
   const taken = [...takenBy(round, basket)].map(([article, quantity]) => ({ article, quantity }));
   return {

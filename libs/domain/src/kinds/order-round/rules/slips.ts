@@ -42,7 +42,8 @@ export function findLineToSign(
   member: EnterpriseId,
   lines: readonly ArticleQuantity[],
 ): ArticleQuantity | undefined {
-  const [accepted, unsignedOf] = [acceptedIn(round.baskets.get(member)), unsignedBy(round, member)];
+  const accepted = acceptedIn(round.baskets.get(member));
+  const unsignedOf = unsignedBy(round, member);
   const excessOf = ({ article: code, quantity }: ArticleQuantity): Decimal => {
     const heaviest = heaviestFor(articles.get(code)!, accepted.get(code) ?? '0');
     const allowed = Decimal.max(heaviest, plannedFor(round, member, code));

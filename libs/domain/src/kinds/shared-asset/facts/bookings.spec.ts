@@ -14,7 +14,8 @@ import {
 } from '../../../testing';
 import * as commands from '../commands';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 const hours = (value: string) => ({ value, unit: 'h' });
 const slot = (from: string, until: string) => ({ start: monday(from), end: monday(until) });
 

@@ -2,7 +2,9 @@ import type { EnterpriseId } from '@jointly/kernel';
 import { AssetStory, coordinator, delegateOf, etb, idIn, kg, memberId, monday } from '../../../testing';
 import * as commands from '../commands';
 
-const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const second = memberId(2);
+const third = memberId(3);
 
 describe('the facts of a joint run record', () => {
   const scheduled = (joined: readonly (readonly [EnterpriseId, number])[], more = {}) => {

@@ -5,7 +5,8 @@ import type { Asset, HireBaseline } from '../state/asset';
 
 /** The cost of one unit of use for somebody who owns such an asset alone, in major units with 6 decimals. */
 export function ownershipRate(cost: OwnershipCost): Decimal {
-  const [price, salvage] = [moneyToDecimal(cost.price), moneyToDecimal(cost.salvage)];
+  const price = moneyToDecimal(cost.price);
+  const salvage = moneyToDecimal(cost.salvage);
   const fixed = moneyToDecimal(cost.fixedPerYear);
   const wear = price.minus(salvage).div(cost.lifeYears);
   // The asset's average value is the mean of price and salvage value. The owner pays or loses interest on it.

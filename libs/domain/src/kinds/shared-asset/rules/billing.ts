@@ -165,7 +165,8 @@ function minutesInService(asset: Asset, booking: Booking, start: Instant): numbe
 /** The meter readings at the hand-over and the return, with later corrections. An excused use has no units. */
 function meterInterval({ readings }: Asset, { usage, excused }: Booking): { from: string; to: string } | undefined {
   const value = (id?: string): string | undefined => readings.findLast(({ readingId }) => readingId === id)?.value;
-  const [from, to] = [value(usage?.outReadingId), value(usage?.inReadingId)];
+  const from = value(usage?.outReadingId);
+  const to = value(usage?.inReadingId);
   return from === undefined || to === undefined ? undefined : { from, to: excused ? from : to };
 }
 

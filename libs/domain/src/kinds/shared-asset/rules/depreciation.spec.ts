@@ -50,7 +50,8 @@ describe('the value of a bought asset', () => {
   it('can be corrected after a wrong price, which needs approval again', () => {
     const story = new AssetStory();
     const corrected = { price: etb(100), salvage: etb(0), lifeYears: 10, supplierId };
-    const [dealer, year] = ['supplier_dealer', later(monday('08:00'), days(365))];
+    const dealer = 'supplier_dealer';
+    const year = later(monday('08:00'), days(365));
     story.pay(dealer, 600_000_00);
     story.at(year).does(RecordAcquisition, corrected);
     expect([story.owes(dealer), story.owes(supplierId)]).toEqual([0, 0]);

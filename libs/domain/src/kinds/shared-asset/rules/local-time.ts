@@ -49,7 +49,8 @@ export const periodEnd = (period: 'DAY' | 'MONTH', at: Instant, timeZone: string
 
 /** A time for messages: 2026-11-25 10:00–11:00, in the asset's time zone. */
 export function slotText({ start, end }: Slot, timeZone: string): string {
-  const [from, until] = [localTime(start, timeZone), localTime(end, timeZone)];
+  const from = localTime(start, timeZone);
+  const until = localTime(end, timeZone);
   const sameDay = from.toPlainDate().equals(until.toPlainDate());
   return `${momentText(from)}–${sameDay ? clockText(until) : momentText(until)}`;
 }

@@ -30,7 +30,8 @@ const fallingRefusal = ({ value, at }: MeterReading): Refusal => refusal('READIN
 /** The refusal if the corrected value is not between the previous reading and the next one. */
 export function correctionRefusal({ readings }: Metered, readingId: string, value: string): Refusal | undefined {
   const index = readings.findIndex((reading) => reading.readingId === readingId);
-  const [before, after] = [index > 0 ? readings.get(index - 1) : undefined, readings.get(index + 1)];
+  const before = index > 0 ? readings.get(index - 1) : undefined;
+  const after = readings.get(index + 1);
   if (before && isBelow(value, before.value)) return fallingRefusal(before);
   if (!after || !isBelow(after.value, value)) return undefined;
   return refusal('READING_ABOVE_NEXT', { value: after.value, at: after.at });

@@ -60,7 +60,8 @@ export function pastReadingsRefusal(asset: Asset, time: Slot, { firstReading, la
   if (unit === undefined) return refusal('NO_METER', { field: 'firstReading' });
   if (firstReading === undefined) return refusal('READING_NEEDED', { unit, field: 'firstReading' });
   if (lastReading === undefined) return refusal('READING_NEEDED', { unit, field: 'lastReading' });
-  const [first, last] = [new Decimal(firstReading), new Decimal(lastReading)];
+  const first = new Decimal(firstReading);
+  const last = new Decimal(lastReading);
   if (last.lt(first)) return refusal('READING_FALLS', { value: firstReading, at: time.start, field: 'lastReading' });
   const tariff = tariffAt(asset, time.start);
   const tooDear = tariff && unitsRefusal(tariff, quantityOf(last.minus(first), unit));

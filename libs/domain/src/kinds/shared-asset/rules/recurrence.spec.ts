@@ -37,7 +37,8 @@ describe('a series of bookings', () => {
     const lastAt = berlin(day, 70);
     const nights = occurrences({ start, end, lastAt, every: 'DAY' }, 'Europe/Berlin', most) as Slot[];
     expect(nights.map((night) => localTime(night.end, 'Europe/Berlin').hour)).toEqual([6, 6, 6]);
-    const [from, until] = [berlin(day, 0), berlin(day, 24)];
+    const from = berlin(day, 0);
+    const until = berlin(day, 24);
     const days = occurrences({ start: from, end: until, lastAt, every: 'DAY' }, 'Europe/Berlin', most) as Slot[];
     expect(days.slice(1).map(({ start: next }) => next)).toEqual(days.slice(0, -1).map((one) => one.end));
   });

@@ -19,7 +19,8 @@ const units = { DAY: 'days', WEEK: 'weeks', MONTH: 'months' } as const;
  */
 export function occurrences(series: Series, timeZone: string, maxSlots: number): readonly Slot[] | Refusal {
   const { start, end, every, interval = 1, lastAt } = series;
-  const [firstStart, firstEnd] = [localTime(start, timeZone), localTime(end, timeZone)];
+  const firstStart = localTime(start, timeZone);
+  const firstEnd = localTime(end, timeZone);
   const length = firstStart.toPlainDateTime().until(firstEnd.toPlainDateTime());
   const slots: Slot[] = [];
   for (let slotStart = start; slotStart <= lastAt;) {

@@ -142,7 +142,8 @@ export function costSharedEvents(
   const members = [...run.participants.keys()].sort();
   const shares = members.map((id) => ({ id, weight: costWeight(run, id) }));
   const splitAmongMembers = (amount: Money) => allocate(amount, shares, { action: assetId, line: runId });
-  const [parts, replacedParts] = [splitAmongMembers(cost), run.bill && splitAmongMembers(run.bill.cost)];
+  const parts = splitAmongMembers(cost);
+  const replacedParts = run.bill && splitAmongMembers(run.bill.cost);
   return members.map((enterpriseId): SharedAssetEvent => {
     const { quantity } = getOrThrow(run.participants, enterpriseId);
     const attendance = { quantity, at, attended: !absent.includes(enterpriseId), reference };

@@ -252,7 +252,8 @@ describe('a direct award', () => {
   it('with one approval refuses a commitment that alone exceeds the limit', () => {
     const rules = { directAwardLimit: { minor: 60_000_00, currency: 'ETB' }, awardApprovals: 2 };
     const story = new PurchaseStory({ rules }).award();
-    const [enterpriseId, maximumLandedUnitPrice] = [memberId(1), story.price('200')];
+    const enterpriseId = memberId(1);
+    const maximumLandedUnitPrice = story.price('200');
     const commits = (quantity: number) => {
       const commitment = { enterpriseId, quantity: story.kg(quantity), maximumLandedUnitPrice, termsVersion: 1 };
       return story.tries(commands.MakeCommitment, commitment, delegateOf(enterpriseId)).refusal?.code;

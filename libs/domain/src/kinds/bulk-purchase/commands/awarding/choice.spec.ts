@@ -49,7 +49,9 @@ describe('The choice of an offer', () => {
 describe('Withdrawing an award', () => {
   const awarded = () => {
     const story = priced();
-    const [best, late, next] = [offered(story, '600', 0), offered(story, '610', 0, 2), offered(story, '650', 0)];
+    const best = offered(story, '600', 0);
+    const late = offered(story, '610', 0, 2);
+    const next = offered(story, '650', 0);
     story.does(commands.AwardDirectly, { offerId: best });
     story.does(commands.ApproveAward, {}, committee);
     for (const member of [1, 2, 3]) story.commitmentOf(memberId(member), '200', member === 1 ? '620' : '700');

@@ -112,7 +112,8 @@ describe('correcting an offer', () => {
   });
 
   it('lets members withdraw while the award waits again', () => {
-    const [story, enterpriseId] = [new PurchaseStory().commit(), memberId(1)];
+    const story = new PurchaseStory().commit();
+    const enterpriseId = memberId(1);
     correct(story, '80');
     story.does(WithdrawFromPurchase, { enterpriseId, reason: 'Too late.' }, delegateOf(enterpriseId));
     expect(story.purchase.commitments.has(enterpriseId)).toBe(false);

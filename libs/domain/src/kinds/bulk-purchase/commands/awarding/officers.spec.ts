@@ -21,7 +21,8 @@ function declares(story: PurchaseStory, actor = coordinator): string {
 }
 
 describe('officers who also take part in the purchase as buyers', () => {
-  const [first, second] = [memberId(1), memberId(2)];
+  const first = memberId(1);
+  const second = memberId(2);
   const granted = (tell: (story: PurchaseStory) => PurchaseStory, role: Role) => {
     const story = tell(new PurchaseStory());
     story.grant(delegateOf(first), role);

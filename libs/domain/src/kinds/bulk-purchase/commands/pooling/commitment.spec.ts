@@ -4,7 +4,9 @@ import { delegateOf, memberId, PurchaseStory, testAssociation } from '../../../.
 import * as commands from '..';
 import { phaseOf } from '../../state/phase';
 
-const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const second = memberId(2);
+const third = memberId(3);
 
 function commits(story: PurchaseStory, change: JsonObject = {}) {
   const bid = { quantity: story.kg(100), maximumLandedUnitPrice: story.price('95'), termsVersion: 1 };

@@ -33,7 +33,8 @@ const mistyped = () => new PurchaseStory({ wants: ['100', '200', '400'] });
 
 describe('A commitment that is corrected', () => {
   it('gives the order and the bills that the right quantity would have given', () => {
-    const [story, right] = [mistyped().order(), new PurchaseStory({ wants: ['100', '200', '40'] }).charge()];
+    const story = mistyped().order();
+    const right = new PurchaseStory({ wants: ['100', '200', '40'] }).charge();
     corrects(story, 40);
     expect(story.purchase.confirmation).toMatchObject({ quantity: kg(340), landedCost: etb(32_300) });
     expect(bills(story.charge())).toEqual(bills(right));

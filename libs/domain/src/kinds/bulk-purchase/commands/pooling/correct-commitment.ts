@@ -38,7 +38,8 @@ const isNotHandedOut: CorrectionRule = ({ handOut, recordedHandOut }) => {
 
 /** The limits are those of a new commitment. */
 const isAnotherQuantity: CorrectionRule = (purchase, { data: { enterpriseId, quantity } }) => {
-  const [offer, commitment] = [awardedOffer(purchase), getOrThrow(purchase.commitments, enterpriseId)];
+  const offer = awardedOffer(purchase);
+  const commitment = getOrThrow(purchase.commitments, enterpriseId);
   if (!offer) return refusal('NOT_AWARDED');
   const wanted = quantityToDecimal(quantity);
   if (wanted.isZero())

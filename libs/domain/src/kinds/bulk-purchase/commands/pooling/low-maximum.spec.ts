@@ -1,7 +1,9 @@
 import { memberId, PurchaseStory } from '../../../../testing';
 import { commitmentCounts } from '../../rules/quote';
 
-const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const second = memberId(2);
+const third = memberId(3);
 
 describe('a commitment with a maximum below the present price', () => {
   const counts = ({ purchase }: PurchaseStory, banded = false) => commitmentCounts(purchase, first, { banded });

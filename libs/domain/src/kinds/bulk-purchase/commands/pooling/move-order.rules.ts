@@ -49,7 +49,8 @@ const isWithinOrder: MoveRule = (purchase, { data: { fromEnterpriseId, quantity 
 
 /** A member with a lower maximum would have been released from the order, unless the price has risen since. */
 const coversPrice: MoveRule = (purchase, { data: { fromEnterpriseId, maximumLandedUnitPrice: maximum } }) => {
-  const [field, order] = ['maximumLandedUnitPrice', findOrder(purchase, fromEnterpriseId)];
+  const field = 'maximumLandedUnitPrice';
+  const order = findOrder(purchase, fromEnterpriseId);
   if (!order) return maximum && inputRefusal(field, 'must be left out, since a demand binds nobody');
   if (!maximum) return inputRefusal(field, 'must be given for an order');
   const refused =

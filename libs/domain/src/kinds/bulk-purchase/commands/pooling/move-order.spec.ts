@@ -16,7 +16,9 @@ import {
 import { bulkPurchase } from '../../aggregate';
 import { ApproveHandOut, CorrectCommitment, MovePurchaseOrder, RecordHandOut } from '..';
 
-const [first, wrong, right] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const wrong = memberId(2);
+const right = memberId(3);
 const confirmPaper = getOrThrow(indexBy(bulkPurchase.commands, 'type'), 'ConfirmBulkPurchaseWord');
 const ofDemand = { fromEnterpriseId: wrong, enterpriseId: right, termsVersion: 1, evidence: paper };
 const ofOrder = { ...ofDemand, maximumLandedUnitPrice: price('99') };

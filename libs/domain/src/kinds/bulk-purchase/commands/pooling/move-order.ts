@@ -40,7 +40,8 @@ function lookUpAccount({ association, data }: Command<Confirmed>, purchase: Purc
 
 function endingEvents({ id, data }: Command<Confirmed>, purchase: Purchase): BulkPurchaseEvent[] {
   const { purchaseId, fromEnterpriseId: enterpriseId, consent } = data;
-  const [ofMember, split] = [{ purchaseId, enterpriseId, consent }, splitOrder(purchase, data)];
+  const ofMember = { purchaseId, enterpriseId, consent };
+  const split = splitOrder(purchase, data);
   const withdrawn = { ...ofMember, reason: 'It was entered for the wrong member.' };
   return [
     ...(findMovedDemand(purchase, data) ? [{ type: 'DemandWithdrawn' as const, data: withdrawn }] : []),

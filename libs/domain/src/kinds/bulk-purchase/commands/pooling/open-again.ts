@@ -77,7 +77,8 @@ export const OpenBulkPurchaseAgain = defineCommand<Again, BulkPurchaseState, Loo
     if (status !== 'ABSENT') return accept();
     const previous = requireExisting(known.previous.state);
     const { previousPurchaseId, title = previous.title } = data;
-    const [book, supplierId] = [bookOf(previousPurchaseId), awardedOffer(previous)?.supplierId];
+    const book = bookOf(previousPurchaseId);
+    const supplierId = awardedOffer(previous)?.supplierId;
     const opening = {
       clusterId: previous.clusterId,
       title,

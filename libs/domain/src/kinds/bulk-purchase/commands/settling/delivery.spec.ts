@@ -119,7 +119,8 @@ describe('a delivery for a bulk purchase', () => {
 
   it('is not complete while a part of it waits for inspection', () => {
     const story = new PurchaseStory().order();
-    const [small, large] = [recorded(story, '10'), recorded(story, '600')];
+    const small = recorded(story, '10');
+    const large = recorded(story, '600');
     inspects(story, large, '600');
     expect(phaseOf(story.state)).toBe('DELIVERING');
     inspects(story, small, '10');

@@ -14,7 +14,9 @@ import {
 import { bulkPurchase } from '../../aggregate';
 import { ApproveHandOut, CorrectCommitment, GiveLeftoverGoods, RecordHandOut } from '..';
 
-const [first, second, newcomer] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const second = memberId(2);
+const newcomer = memberId(3);
 const confirmPaper = getOrThrow(indexBy(bulkPurchase.commands, 'type'), 'ConfirmBulkPurchaseWord');
 const terms = { maximumLandedUnitPrice: price('99'), termsVersion: 1, evidence: paper };
 const given = { ...terms, enterpriseId: newcomer, quantity: kg(150) };
@@ -67,7 +69,8 @@ describe('Goods that are left over', () => {
 
   it('stay until a second person confirms, and are given only once', () => {
     const story = withLeftover();
-    const [one, other] = [proposes(story), proposes(story, { ...given, enterpriseId: second })];
+    const one = proposes(story);
+    const other = proposes(story, { ...given, enterpriseId: second });
     expect(story.tries(confirmPaper, one, coordinator).refusal?.code).toBe('SAME_PERSON');
     expect(debts(story)).toEqual([9_500, 0, 0]);
     story.does(confirmPaper, one, treasurer);

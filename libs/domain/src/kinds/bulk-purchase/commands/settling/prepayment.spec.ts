@@ -2,7 +2,9 @@ import { later, days, type Instant, type JsonObject } from '@jointly/kernel';
 import { delegateOf, inspector, memberId, morning, PurchaseStory, supplierId, treasurer } from '../../../../testing';
 import * as commands from '..';
 
-const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const second = memberId(2);
+const third = memberId(3);
 const payBy = later(morning, days(65));
 
 /**

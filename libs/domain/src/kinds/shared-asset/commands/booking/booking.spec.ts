@@ -15,7 +15,8 @@ import {
 } from '../../../../testing';
 import { ReleaseBooking, RequestBooking } from '..';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 const outsider = 'enterprise_outsider' as EnterpriseId;
 const hour = 3_600_000;
 

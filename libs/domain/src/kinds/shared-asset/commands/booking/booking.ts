@@ -122,7 +122,8 @@ export const RequestBooking = memberAssetCommand({
   decide: (command, asset, known) => {
     const { data, id, now } = command;
     const { assetId, enterpriseId } = data;
-    const [bookingId, slot] = [newBookingId(id), slotOf(data)];
+    const bookingId = newBookingId(id);
+    const slot = slotOf(data);
     if (joinsTheWaitlist(asset, command))
       return accept({ type: 'WaitlistJoined', data: bookingTerms(asset, data, slot, bookingId, known) });
     const [requested, ...confirmed] = newBooking(command, asset, { bookingId, slot }, known);

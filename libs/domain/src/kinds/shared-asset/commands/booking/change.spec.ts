@@ -49,7 +49,8 @@ describe('A booking that is shortened', () => {
 
   it('still needs approval if it came from the waitlist and was not approved yet', () => {
     const story = new AssetStory({ rules: { approval: 'REQUIRED' } });
-    const [from, until] = [wednesday('08:00'), wednesday('12:00')];
+    const from = wednesday('08:00');
+    const until = wednesday('12:00');
     const declined = story.book(1, from, until);
     const bookingId = story.book(2, from, until, { orWait: true });
     story.does(DeclineBooking, { ...story.naming(declined), reason: 'Not then.' }, custodian);

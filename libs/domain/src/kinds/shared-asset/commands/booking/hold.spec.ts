@@ -12,7 +12,8 @@ import {
 } from '../../../../testing';
 import { ApproveBooking, ConfirmBooking, DeclineBooking, ReleaseBooking, RequestBooking, ReportDowntime } from '..';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 const hour = 3_600_000;
 
 const codeFor = (story: AssetStory, start: Instant, end: Instant) =>

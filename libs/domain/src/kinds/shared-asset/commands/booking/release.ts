@@ -97,7 +97,8 @@ const isFreeToRelease = (asset: Asset, booking: Booking, now: Instant, kept?: Sl
 
 /** A tariff that is corrected gives no notice. */
 function isDearerThanBooked(asset: Asset, booking: Booking): boolean {
-  const [booked, present] = [booking.expectedCharge, expectedCharge(asset, booking, booking.member)];
+  const booked = booking.expectedCharge;
+  const present = expectedCharge(asset, booking, booking.member);
   const isCorrected = tariffAt(asset, booking.start)?.corrects !== undefined;
   return isCorrected && booked !== null && present !== null && present.minor > booked.minor;
 }

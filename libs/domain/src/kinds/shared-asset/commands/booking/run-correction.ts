@@ -36,7 +36,8 @@ export const CorrectCompletedRun = needsSecondPerson(
       const run = getOrThrow(asset.runs, runId);
       const { bill, completed } = run;
       if (!bill || !completed) return accept();
-      const [costId, absent] = [newCostId(id), [...(data.absent ?? [])].sort()];
+      const costId = newCostId(id);
+      const absent = [...(data.absent ?? [])].sort();
       const former = { costId: bill.costId, ...ifSet({ supplierId: bill.supplierId }) };
       const moved = supplierId !== bill.supplierId && {
         ...supplierDebt(command, known),

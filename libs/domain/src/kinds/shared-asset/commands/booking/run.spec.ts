@@ -22,7 +22,9 @@ import {
   ReportDowntime,
 } from '..';
 
-const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const second = memberId(2);
+const third = memberId(3);
 const etb = (minor: number) => ({ minor, currency: 'ETB' });
 const kg = (value: string) => ({ value, unit: 'kg' });
 

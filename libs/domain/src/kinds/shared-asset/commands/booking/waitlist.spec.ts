@@ -11,7 +11,9 @@ import {
 } from '../../../../testing';
 import { ApproveBooking, ConfirmBooking, DeclineBooking, ReleaseBooking, RequestBooking } from '..';
 
-const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+const first = memberId(1);
+const second = memberId(2);
+const third = memberId(3);
 
 const joins = (story: AssetStory, enterpriseId: EnterpriseId, start: Instant, end: Instant) =>
   story.tries(RequestBooking, { orWait: true, enterpriseId, start, end }, delegateOf(enterpriseId));
@@ -115,7 +117,8 @@ describe('the waitlist', () => {
   it('holds a freed slot for two members if their times do not overlap', () => {
     const story = new AssetStory();
     const booked = story.book(1, monday('12:00'), monday('14:00'));
-    const [early, late] = [waits(story, second, '12:00', '13:00'), waits(story, third, '13:00', '14:00')];
+    const early = waits(story, second, '12:00', '13:00');
+    const late = waits(story, third, '13:00', '14:00');
     releases(story, booked);
     expect([early, late].map((id) => story.booking(id)?.status)).toEqual(['HELD', 'HELD']);
   });
@@ -170,7 +173,8 @@ describe('the waitlist', () => {
   it('gets the remaining time of a no-show', () => {
     const story = new AssetStory();
     story.book(1, monday('12:00'), monday('15:00'));
-    const [sooner, after] = [waits(story, second, '12:00', '13:00'), waits(story, third, '13:00', '14:00')];
+    const sooner = waits(story, second, '12:00', '13:00');
+    const after = waits(story, third, '13:00', '14:00');
     story.at(monday('12:30'));
     expect(story.types()).toContain('BookingMissed');
     expect(story.booking(sooner)).toBeUndefined();

@@ -77,7 +77,8 @@ describe('the tariff of an asset', () => {
   it('that raises fees does not raise them for bookings that were confirmed before', () => {
     const story = new AssetStory().at(monday('09:00'));
     const on = (time: string) => later(monday(time), days(5));
-    const [before, given] = [story.book(1, on('10:00'), on('11:00')), story.book(1, on('12:00'), on('13:00'))];
+    const before = story.book(1, on('10:00'), on('11:00'));
+    const given = story.book(1, on('12:00'), on('13:00'));
     const fee = { minor: 900_00, currency: 'ETB' };
     const terms = { ...dear, noShowFee: fee, lateReleaseFee: fee, startsAt: later(monday('09:00'), days(2)) };
     expect(sets(story, terms).refusal).toBeUndefined();

@@ -169,7 +169,8 @@ describe('scheduled maintenance', () => {
       const { events } = schedules(story, monday(start), monday(end));
       return (events[0]!.data as { maintenanceId: string }).maintenanceId;
     };
-    const [cancelled, done] = [scheduled('12:00', '14:00'), scheduled('14:00', '16:00')];
+    const cancelled = scheduled('12:00', '14:00');
+    const done = scheduled('14:00', '16:00');
     story.does(CancelMaintenance, { maintenanceId: cancelled }, custodian);
     story.book(1, monday('12:00'), monday('14:00'));
     story.does(CompleteMaintenance, { maintenanceId: done }, custodian);

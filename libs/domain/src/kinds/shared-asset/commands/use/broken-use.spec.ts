@@ -95,7 +95,8 @@ describe.each([
 });
 
 describe('A custodian who reports a breakdown just before a booking of its own enterprise', () => {
-  const [enterpriseId, own] = [memberId(1), delegateOf(memberId(1))];
+  const enterpriseId = memberId(1);
+  const own = delegateOf(memberId(1));
 
   function reportedBy(...reporters: PersonId[]) {
     const story = new AssetStory().knows(own);

@@ -170,7 +170,8 @@ describe('for any readings and corrections,', () => {
         let shown = 100;
         for (const [index, [unseen, inUse]] of uses.entries()) {
           const bookingId = bookings[index]!;
-          const [out, back] = [shown + unseen, shown + unseen + inUse];
+          const out = shown + unseen;
+          const back = shown + unseen + inUse;
           story
             .at(hourOf(index))
             .does(RecordHandOver, { ...story.naming(bookingId), reading: String(out), ...good }, custodian);

@@ -1,16 +1,15 @@
 import { AssetStory, custodian, delegateOf, etb, memberId, monday, tomorrow } from '../../../../testing';
 import { EndDowntime, ReleaseBooking, ReportBreakdown, ReportDowntime } from '..';
 
-const [first, second] = [delegateOf(memberId(1)), delegateOf(memberId(2))];
+const first = delegateOf(memberId(1));
+const second = delegateOf(memberId(2));
 
 describe('The member after a late return', () => {
   /** The asset comes back 20 minutes late, before the next booking would be a no-show. */
   function lateReturn() {
     const story = new AssetStory();
-    const [early, next] = [
-      story.book(1, monday('10:00'), monday('12:00')),
-      story.book(2, monday('12:00'), monday('14:00')),
-    ];
+    const early = story.book(1, monday('10:00'), monday('12:00'));
+    const next = story.book(2, monday('12:00'), monday('14:00'));
     story.handsOver(early, monday('10:00')).takesBack(early, monday('12:20'));
     return { story, next };
   }

@@ -4,7 +4,8 @@ import { AssetStory, custodian, delegateAppointed, delegateOf, etb, idIn, januar
 import { memberId, monday, price, testAssociation, tomorrow, type AssetSetting } from '../../../../testing';
 import { DisputeUse, RecordPastUse, UpholdUse, WithdrawUse } from '..';
 
-const [first, second] = [memberId(1), memberId(2)];
+const first = memberId(1);
+const second = memberId(2);
 const entry = { enterpriseId: first, startsAt: tomorrow(8), endsAt: tomorrow(10) };
 const reason = 'It was entered twice.';
 
@@ -85,7 +86,8 @@ describe('A booked use that is entered again for the same member', () => {
   };
 
   it('keeps its booking, and has the record of a use that was right from the start', () => {
-    const [story, right] = [new AssetStory(), new AssetStory()];
+    const story = new AssetStory();
+    const right = new AssetStory();
     right.uses(1, tomorrow(8), tomorrow(10));
     const corrects = story.book(1, tomorrow(8), tomorrow(10));
     story.handsOver(corrects, tomorrow(8)).takesBack(corrects, tomorrow(11));

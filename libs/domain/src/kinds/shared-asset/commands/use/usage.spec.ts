@@ -77,7 +77,8 @@ describe('the hand-over of an asset', () => {
 
   it('is refused to the person who made the booking, even after their mandate has ended', () => {
     const { story, bookingId } = tenToTwelve();
-    const [enterpriseId, delegate] = [memberId(1), delegateOf(memberId(1))];
+    const enterpriseId = memberId(1);
+    const delegate = delegateOf(memberId(1));
     story.world.tell(enterpriseStream(testAssociation, enterpriseId), {
       type: 'MandateEnded',
       data: { enterpriseId, mandateId: `mandate_${delegate}` },
