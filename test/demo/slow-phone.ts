@@ -57,7 +57,7 @@ async function measure(browser: Browser, member: Page, name: string): Promise<vo
     await context.close();
   }
   for (const [visit, times] of Object.entries(waited)) {
-    const [seen, arrived] = [0, 1].map((which) => median(times.map((one) => one[which]!)));
+    const [seen, arrived] = [0, 1].map((which) => median(times.map((time) => time[which]!)));
     process.stdout.write(
       `${name}, ${visit}: ${seen} until it is in view, of which the page took ${arrived} to arrive\n`,
     );

@@ -71,7 +71,9 @@ describe.each([
       const cookies = [halfLink, entered].flatMap((page) => page.headers['set-cookie'] ?? []);
       expect(cookies.map((cookie) => cookie.split('=')[0])).toEqual(expect.arrayContaining(['half-1', 'session']));
       expect(cookies.filter((cookie) => !cookie.includes('; Secure'))).toEqual([]);
-      const home = await ask('/village', { headers: { cookie: cookies.map((one) => one.split(';')[0]).join('; ') } });
+      const home = await ask('/village', {
+        headers: { cookie: cookies.map((cooky) => cooky.split(';')[0]).join('; ') },
+      });
       expect([home.status, home.headers['strict-transport-security']]).toEqual([200, 'max-age=31536000']);
       expect(home.body).toContain('Presser');
     });

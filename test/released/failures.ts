@@ -115,7 +115,7 @@ export async function failuresIn(
     [...things].flatMap(([type, ids]) => {
       const id = ids[Math.floor((place * ids.length) / people.length)]!;
       const selections = everyField(schema, schema.getType(type)!, given, 1);
-      return selections.map((one) => `{ node(id: "${id}") { ... on ${type} { ${one} } } }`);
+      return selections.map((selection) => `{ node(id: "${id}") { ... on ${type} { ${selection} } } }`);
     });
   const failures = new Set<string>();
   for (const [place, client] of clients.entries())

@@ -22,7 +22,8 @@ export interface Report {
 const some = (...lines: readonly (string | false)[]): string[] => lines.filter((line) => line !== false);
 
 /** Every export begins with the log of the installation, which has nothing of the association. */
-const associationsIn = ({ verdict }: Result) => verdict.associations.filter((one) => one.association !== platform);
+const associationsIn = ({ verdict }: Result) =>
+  verdict.associations.filter((association) => association.association !== platform);
 
 export function reportOf(result: Result, t: Translate): Report {
   const wrong = wrongIn(result, t);

@@ -25,7 +25,7 @@ export const bank: ListKind<Meaning, Booking, Books, BankSummary> = {
   rowReader: bookingReader,
   check(lines) {
     const closings = uniqBy(lines, ({ table }) => table).map(({ value }) => value.closing);
-    return closings.every((one) => one !== undefined) ? pickClosingBalance(closings) : {};
+    return closings.every((closing) => closing !== undefined) ? pickClosingBalance(closings) : {};
   },
 };
 

@@ -66,7 +66,7 @@ describe('The savings of a period', () => {
       0,
       30,
     );
-    expect(savings.map((one) => [one.class, formatMoney(one.saving)])).toEqual([
+    expect(savings.map((saving) => [saving.class, formatMoney(saving.saving)])).toEqual([
       ['SOFT', '200.00'],
       ['HARD', '100.00'],
     ]);
@@ -86,7 +86,12 @@ describe('The participation of a period', () => {
 
   test('counts those who met an obligation in it, and lists the other members', () => {
     const { tookPart, inactive, months, funnel, declined } = resultsOf(story, 0, 90);
-    expect([tookPart.k, tookPart.n, funnel.invited, months.map((one) => one.tookPart)]).toEqual([1, 3, 3, [1, 1, 1]]);
+    expect([tookPart.k, tookPart.n, funnel.invited, months.map((month) => month.tookPart)]).toEqual([
+      1,
+      3,
+      3,
+      [1, 1, 1],
+    ]);
     expect(inactive).toMatchObject([
       { enterpriseId: 'chala', responded: 0 },
       { enterpriseId: 'dita', responded: 1 },

@@ -114,10 +114,10 @@ export function periodParticipation(
   const stepsByMember = indexBy(figure.members, 'enterpriseId');
   const monthOf = (at: Instant) => monthEnds.find((end) => at < end)!;
   const takingPart = groupBy(
-    actions.flatMap((one) => one.takingPart),
+    actions.flatMap((action) => action.takingPart),
     ({ metAt }) => monthOf(metAt),
   );
-  const commitments = actions.flatMap((one) => one.commitments);
+  const commitments = actions.flatMap((action) => action.commitments);
   const byMonth = groupBy(commitments, ({ at }) => monthOf(at));
   const participants = new Set<EnterpriseId>();
   const months = monthEnds.map((endsAt) => {

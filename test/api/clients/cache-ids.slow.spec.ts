@@ -19,6 +19,6 @@ it('The API gives equal items one id, and each member of each purchase its own i
   const purchases = [await opened('Linseed'), await opened('Linseed'), await opened('Sesame')];
   const items = purchases.map(({ item }) => item.id);
   expect(items.map((id) => items.indexOf(id))).toEqual([0, 0, 2]);
-  const participants = purchases.flatMap((one) => one.participants.nodes.map(({ id }: { id: string }) => id));
+  const participants = purchases.flatMap((purchase) => purchase.participants.nodes.map(({ id }: { id: string }) => id));
   expect(new Set(participants).size).toBe(6);
 }, 120_000);

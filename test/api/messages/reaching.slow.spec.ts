@@ -45,7 +45,7 @@ async function invite(title: string, day: string): Promise<void> {
   const { purchaseId } = await coordinator.does('openBulkPurchase', { ...opening(village), title }, 'purchaseId');
   await coordinator.does('inviteEnterprises', {
     purchaseId,
-    enterpriseIds: village.members.map((one) => one.enterpriseId),
+    enterpriseIds: village.members.map((member) => member.enterpriseId),
   });
   await moveClock(server, `2026-01-${day}T05:00:00.000Z`);
 }

@@ -81,7 +81,7 @@ test('Members get messages about a purchase and an order round', async () => {
         ({ purchaseId } = await coordinator.does('openBulkPurchase', opening(village, terms), 'purchaseId'));
         await coordinator.does('inviteEnterprises', {
           purchaseId,
-          enterpriseIds: village.members.map((one) => one.enterpriseId),
+          enterpriseIds: village.members.map((member) => member.enterpriseId),
         });
       };
       await overnight(

@@ -194,7 +194,10 @@ test('a group orders in December, corrects what went wrong, and goes on in Janua
     ({ purchaseId } = await coordinator.does('openBulkPurchase', cheese, 'purchaseId'));
     const buyers = [ama, bekele];
     const { supplierId } = village;
-    await coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds: buyers.map((one) => one.enterpriseId) });
+    await coordinator.does('inviteEnterprises', {
+      purchaseId,
+      enterpriseIds: buyers.map((buyer) => buyer.enterpriseId),
+    });
     const five = { purchaseId, quantity: kg(5), termsVersion: 1 };
     for (const { by, enterpriseId } of buyers) await by.does('registerDemand', { ...five, enterpriseId });
     await coordinator.does('closeDemand', { purchaseId });

@@ -32,7 +32,10 @@ const evidenceOf = (name: string) => ({
 async function declared(title: string, price: number) {
   const { by, members } = village;
   const { purchaseId } = await by.coordinator.does('openBulkPurchase', { ...opening(village), title }, 'purchaseId');
-  await by.coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds: members.map((one) => one.enterpriseId) });
+  await by.coordinator.does('inviteEnterprises', {
+    purchaseId,
+    enterpriseIds: members.map((member) => member.enterpriseId),
+  });
   for (const { by: own, enterpriseId } of members)
     await own.does('registerDemand', { purchaseId, termsVersion: 1, quantity: kg(500), enterpriseId });
   await by.coordinator.does('closeDemand', { purchaseId });

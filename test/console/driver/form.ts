@@ -12,7 +12,8 @@ function valuesOf(field: Element, pressed: Element | undefined): (string | File)
   if (!field.name || field.matches(':disabled')) return [];
   if (field.localName === 'button' || isSubmitButton(field)) return field === pressed ? [field.value] : [];
   if (field.type === 'checkbox' || field.type === 'radio') return field.checked ? [field.value] : [];
-  if (field.localName === 'select') return [...field.options].filter((one) => one.selected).map((one) => one.value);
+  if (field.localName === 'select')
+    return [...field.options].filter((option) => option.selected).map((option) => option.value);
   if (field.type !== 'file') return [field.value.replace(/\r?\n/g, '\r\n')];
   const files = chosenFiles.get(field) ?? [{ name: '', mimeType: 'application/octet-stream', buffer: '' }];
   return files.map(({ name, mimeType, buffer }) => new File([Buffer.from(buffer)], name, { type: mimeType }));

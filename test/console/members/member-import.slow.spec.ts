@@ -89,7 +89,7 @@ test('A coordinator imports a list of members', async () => {
     const [form] = root.querySelectorAll('form:has([value=registerEnterprises])');
     const { url, body } = submission(form!, undefined, coordinator.url());
     const answers = await Promise.all([1, 2].map(() => (coordinator as HttpPage).fetch(url, body)));
-    expect(answers.map((one) => one.url)).toEqual([progress, progress]);
+    expect(answers.map((answer) => answer.url)).toEqual([progress, progress]);
     for (const answer of answers) expect(await answer.text()).toMatch(/>\d+ of 230 members imported/);
 
     const added = coordinator.getByText('230 members added');

@@ -118,7 +118,7 @@ export async function reduces(
   { server, village, mediators }: Books,
   { id: lineId, party }: Pick<Item, 'id' | 'party'>,
 ) {
-  const { by, enterpriseId } = village.members.find((one) => one.enterpriseId === party!.id)!;
+  const { by, enterpriseId } = village.members.find((member) => member.enterpriseId === party!.id)!;
   const claim = { enterpriseId, lineId, reason: 'WRONG_FIGURE', statement: 'Too much.' };
   const { disputeId } = await by.say('openDispute', claim, 'disputeId');
   if (!disputeId) return false;

@@ -27,7 +27,8 @@ export class Closures {
     passed.inspected = code;
     const { objectId } = this.ask('Runtime.evaluate', { expression: 'inspected' }).result;
     const { internalProperties = [] } = this.ask('Runtime.getProperties', { objectId, ownProperties: true });
-    const internal = (name: string) => internalProperties.find((one) => one.name === name)?.value;
+    const internal = (name: string) =>
+      internalProperties.find((internalProperty) => internalProperty.name === name)?.value;
     if (!this.ownScripts.has(internal('[[FunctionLocation]]')?.value.scriptId ?? '')) return undefined;
     const functionDeclaration = 'function () { globalThis.inspected = this; }';
     this.ask('Runtime.callFunctionOn', { objectId: internal('[[Scopes]]')!.objectId, functionDeclaration });

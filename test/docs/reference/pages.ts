@@ -42,7 +42,7 @@ const page = (subject: string, operations: readonly Operation[]): string =>
     `# ${subject}`,
     'Part of the [API reference](README.md). [Errors](../errors.md#refusals) explains each refusal.',
     ...Object.entries(headings).flatMap(([root, heading]) => {
-      const entries = operations.filter((one) => one.root === root).map(entry);
+      const entries = operations.filter((operation) => operation.root === root).map(entry);
       return entries.length > 0 ? [`## ${heading}`, ...entries] : [];
     }),
   );

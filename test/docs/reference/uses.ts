@@ -79,4 +79,4 @@ function namesDeclaredIn(node: ts.Node): string[] {
 const namesIn = (name: ts.BindingName): string[] =>
   ts.isIdentifier(name)
     ? [name.text]
-    : [...name.elements].flatMap((one) => (ts.isBindingElement(one) ? namesIn(one.name) : []));
+    : [...name.elements].flatMap((element) => (ts.isBindingElement(element) ? namesIn(element.name) : []));

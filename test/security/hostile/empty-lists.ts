@@ -66,7 +66,7 @@ function selectAll({ type }: Field, depth = 1): string {
   const fields = depth > 0 && isObjectType(whole) ? Object.values(whole.getFields()) : [];
   const selected = fields
     .filter(({ args }) => !args.some(isGiven))
-    .map((one) => `${one.name} ${selectAll(one, depth - 1)}`);
+    .map((field) => `${field.name} ${selectAll(field, depth - 1)}`);
   return `{ __typename ${selected.join(' ')} }`;
 }
 

@@ -115,7 +115,10 @@ async function hideInActions(village: Village) {
   const former = members[3]!;
   const title = markers['a purchase that it left'];
   const { purchaseId } = await coordinator.does('openBulkPurchase', { ...opening(village), title }, 'purchaseId');
-  await coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds: members.map((one) => one.enterpriseId) });
+  await coordinator.does('inviteEnterprises', {
+    purchaseId,
+    enterpriseIds: members.map((member) => member.enterpriseId),
+  });
   const demand = { purchaseId, termsVersion: 1 };
   await owner.does('registerDemand', { ...demand, enterpriseId, quantity: kg(markers['a demand']) });
   await members[1]!.by.does('registerDemand', { ...demand, enterpriseId: members[1]!.enterpriseId, quantity: kg(100) });
@@ -165,7 +168,7 @@ async function hideInRegister(server: SpawnedServer, { by: { coordinator, treasu
   });
   await coordinator.does('recordTraining', {
     ...{ clusterId, topic: 'Storage', place: 'Store', heldAt: '2026-01-02T00:00:00Z' },
-    enterpriseIds: members.map((one) => one.enterpriseId),
+    enterpriseIds: members.map((member) => member.enterpriseId),
     evidence: await upload(server, 'coordinator', markers['the signed list of a training']),
   });
 }

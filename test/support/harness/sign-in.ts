@@ -21,7 +21,9 @@ export async function codesFor({ by }: Village, personIds: readonly string[]): P
 
 /** A link into the console for each of them. */
 export async function linksFor(server: SpawnedServer, village: Village, people: readonly Client[]): Promise<string[]> {
-  const ids = await Promise.all(people.map(async (one) => (await one.ask('{ me { person { id } } }')).me.person.id));
+  const ids = await Promise.all(
+    people.map(async (person) => (await person.ask('{ me { person { id } } }')).me.person.id),
+  );
   return (await codesFor(village, ids)).map((halves) => `${server.url}/enter/${halves.join('')}`);
 }
 

@@ -26,7 +26,10 @@ export async function cheeseDelivered(
     item: { name: 'Cheese', unit: 'kg', unitDecimals: 3 },
   };
   const { purchaseId } = await coordinator.does('openBulkPurchase', cheese, 'purchaseId');
-  await coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds: members.map((one) => one.enterpriseId) });
+  await coordinator.does('inviteEnterprises', {
+    purchaseId,
+    enterpriseIds: members.map((member) => member.enterpriseId),
+  });
   const five = { purchaseId, quantity: kg(5), termsVersion: 1 };
   for (const { by, enterpriseId } of members) await by.does('registerDemand', { ...five, enterpriseId });
   await coordinator.does('closeDemand', { purchaseId });

@@ -40,7 +40,7 @@ class Years {
     const { purchaseId } = await by.coordinator.does('openBulkPurchase', opened, 'purchaseId');
     await by.coordinator.does('inviteEnterprises', {
       purchaseId,
-      enterpriseIds: members.map((one) => one.enterpriseId),
+      enterpriseIds: members.map((member) => member.enterpriseId),
     });
     const five = { purchaseId, quantity: kg(5), termsVersion: 1 };
     for (const member of members)

@@ -86,7 +86,7 @@ describe('the conventions of the API', () => {
     const nodes = schema.getPossibleTypes(schema.getType('Node') as never).map(({ name }) => name);
     const actions = schema.getPossibleTypes(schema.getType('JointAction') as never).map(({ name }) => name);
     expect(nodes).toEqual(expect.arrayContaining([...actions, 'Booking', 'Enterprise', 'Proposal']));
-    for (const type of objects.filter((one) => isA(one, 'Node')))
+    for (const type of objects.filter((object) => isA(object, 'Node')))
       expect(String(type.getFields()['id']!.type)).toBe('ID!');
   });
 

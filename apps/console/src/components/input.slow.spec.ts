@@ -31,11 +31,11 @@ const identifiers = nodes.filter(ts.isIdentifier).filter(({ parent }) => !ts.isP
 
 function findUses(declaration: ts.VariableDeclaration | ts.FunctionDeclaration): ts.Node[] {
   const name = declaration.name?.getText();
-  return identifiers.filter((one) => one.text === name && findDeclaration(one) === declaration);
+  return identifiers.filter((identifier) => identifier.text === name && findDeclaration(identifier) === declaration);
 }
 
 const findAttribute = (element: ts.JsxOpeningLikeElement, name: string) =>
-  element.attributes.properties.filter(ts.isJsxAttribute).find((one) => one.name.getText() === name);
+  element.attributes.properties.filter(ts.isJsxAttribute).find((property) => property.name.getText() === name);
 
 const namedIn = (text = ''): Mutation[] => [...(text.match(/(?<=['"])\w+(?=['"])/g) ?? [])].filter(hasForm);
 

@@ -55,6 +55,6 @@ function orderingIn({ members }: OilCast, index: number) {
     .sort((one, other) => rank(one) - rank(other))
     .slice(0, packagingRounds[index]!.orders);
   return members.filter(
-    (one) => ordering.includes(others.indexOf(one)) || (one.name === defaulter && [1, 2, 4].includes(index)),
+    (member) => ordering.includes(others.indexOf(member)) || (member.name === defaulter && [1, 2, 4].includes(index)),
   );
 }

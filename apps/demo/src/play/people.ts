@@ -6,7 +6,7 @@ import { paper } from '../evidence';
 import type { ActorFactory, Cast, Member } from '../founding';
 import { auditor, leaver, network } from '../story/habits';
 
-const named = ({ members }: Cast, name: string): Member => members.find((one) => one.name === name)!;
+const named = ({ members }: Cast, name: string): Member => members.find((member) => member.name === name)!;
 
 export function planLeaving(cast: Cast, clock: ServerClock): void {
   const leaving = { enterpriseId: named(cast, leaver.name).enterpriseId, reason: leaver.reason };

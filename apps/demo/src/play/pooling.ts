@@ -62,7 +62,9 @@ function open(plan: PurchasePlan, { by, clusterId }: OilCast, clock: ServerClock
 }
 
 async function invite({ cast, clock, purchaseId }: PurchaseInPlay): Promise<void> {
-  const enterpriseIds = cast.members.filter((one) => isMember(one, clock)).map(({ enterpriseId }) => enterpriseId);
+  const enterpriseIds = cast.members
+    .filter((member) => isMember(member, clock))
+    .map(({ enterpriseId }) => enterpriseId);
   await cast.by.coordinator.do('inviteEnterprises', { purchaseId, enterpriseIds });
 }
 

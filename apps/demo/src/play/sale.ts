@@ -93,7 +93,7 @@ async function collect(play: SaleInPlay): Promise<Credits> {
       const ids = new Set(families.map(({ place }) => cast.members[place]!.enterpriseId));
       const deliveries = parts
         .filter(({ enterprise }) => ids.has(enterprise.id))
-        .flatMap((own) => own.deliveries.filter((one) => one.grade === grade))
+        .flatMap((own) => own.deliveries.filter((delivery) => delivery.grade === grade))
         .map(({ id: deliveryId }) => ({ deliveryId }));
       const lot = { saleId, reference: `${name}, ${grade}`, deliveries };
       const lotId = await inspector.create('sendSaleLot', lot, 'lotId');

@@ -45,7 +45,7 @@ export function waivedByRecord(): Invariant {
       waiver.formulaVersion !== reliability.formulaVersion
     )
       return [];
-    const account = recentRevisions.find((one) => one.revision === waiver.accountRevision);
+    const account = recentRevisions.find((recentRevision) => recentRevision.revision === waiver.accountRevision);
     const usedRules = rules.get(`${association} ${waiver.rulesVersion}`);
     if (!account || !usedRules) return ['its waiver relies on an account or on rules that were not in force'];
     return waiverFaults(event, waiver, account, usedRules);

@@ -122,10 +122,12 @@ function addUp(balances: Opening['balances']): boolean {
 const unreadable = (error: unknown): Remark => fault(`the opening values can’t be read: ${(error as Error).message}`);
 
 function differencesIn({ figures, currency }: RecomputedPeriod): Remark[] {
-  return figures.flatMap((one) => {
-    if (one.shown === null || one.shown === one.recomputed) return [];
-    const [shown, recomputed] = [one.shown, one.recomputed].map((value) => formatCompared(one, value, currency));
-    const name = one.of === null ? one.figure : `${one.figure} of ${one.of}`;
+  return figures.flatMap((figure) => {
+    if (figure.shown === null || figure.shown === figure.recomputed) return [];
+    const [shown, recomputed] = [figure.shown, figure.recomputed].map((value) =>
+      formatCompared(figure, value, currency),
+    );
+    const name = figure.of === null ? figure.figure : `${figure.figure} of ${figure.of}`;
     return fault(`the server showed ${shown} for the period’s figure “${name}”, but the events give ${recomputed}`);
   });
 }

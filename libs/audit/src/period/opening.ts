@@ -27,7 +27,7 @@ export interface Opening {
 export const stateForm = plainSnapshot<unknown>(1);
 
 export const openedStates = ({ streams }: Opening): StreamState[] =>
-  streams.map((one) => ({ ...one, state: stateForm.fromJson(one.state) }));
+  streams.map((stream) => ({ ...stream, state: stateForm.fromJson(stream.state) }));
 
 /** The categories of streams whose state the results follow from. */
 export const carriedCategories: ReadonlySet<string> = new Set(

@@ -33,10 +33,10 @@ const details = 'NtryDtls/TxDtls';
 
 function readEntry(entry: Element): BankRow[] {
   const payments = elementsAt(entry, details);
-  const sum = sumBy(payments, (one) => Number(readAmount(one)));
+  const sum = sumBy(payments, (payment) => Number(readAmount(payment)));
   // Payments booked together become a row each, but only if they add up to the booking.
   const isWhole = payments.length > 1 && Math.abs(sum - Number(textAt(entry, 'Amt'))) < 0.0005;
-  return isWhole ? payments.map((one) => toRow(entry, [one], one)) : [toRow(entry, payments, entry)];
+  return isWhole ? payments.map((payment) => toRow(entry, [payment], payment)) : [toRow(entry, payments, entry)];
 }
 
 const readAmount = (one: Element): string => textAt(one, 'Amt', 'AmtDtls/TxAmt/Amt');
@@ -67,10 +67,10 @@ const isCredit = (entry: Element): boolean => textAt(entry, 'CdtDbtInd') === 'CR
 function describeEntry(entry: Element, payments: readonly Element[]): string {
   // The standard's names for the debtor, who paid, and the creditor, who was paid.
   const otherParty = isCredit(entry) ? 'Dbtr' : 'Cdtr';
-  const texts = payments.flatMap((one) => [
-    textAt(one, `RltdPties/${otherParty}/Nm`, `RltdPties/${otherParty}/Pty/Nm`),
-    ...elementsAt(one, 'RmtInf/Ustrd').map(String),
-    ...elementsAt(one, 'RmtInf/Strd').map((structured) => textAt(structured, 'CdtrRefInf/Ref')),
+  const texts = payments.flatMap((payment) => [
+    textAt(payment, `RltdPties/${otherParty}/Nm`, `RltdPties/${otherParty}/Pty/Nm`),
+    ...elementsAt(payment, 'RmtInf/Ustrd').map(String),
+    ...elementsAt(payment, 'RmtInf/Strd').map((structured) => textAt(structured, 'CdtrRefInf/Ref')),
   ]);
   return [...texts, textAt(entry, 'AddtlNtryInf')].filter(Boolean).join(' ').replace(/\s+/g, ' ');
 }

@@ -56,7 +56,7 @@ function billMatcher(bills: readonly Bill[], open: OpenItems): (row: BankRow) =>
     const isSure = !another && Number(row.amount) <= open.leftOf(bill.id);
     // If the named bills are paid already, the row may be for another open item of these parties.
     const partyItems = open.of(partyIds, 'IN');
-    const unpaid = partyItems.filter(({ id }) => namedBills.some((one) => one.id === id));
+    const unpaid = partyItems.filter(({ id }) => namedBills.some((namedBill) => namedBill.id === id));
     const candidates = isSure || partyIds.length > 1 || unpaid.length < namedBills.length ? [] : [unpaid, partyItems];
     // `addingUpTo` returns the very list that it was given if all of its items add up to the row.
     const paidTogether = candidates.find((items) => open.addingUpTo(row, items) === items);

@@ -15,8 +15,8 @@ export function setWrittenSigns(payments: readonly Payment[], table: BankTable):
   if (table.columns.in ?? table.columns.out) return setSignsByColumn(payments);
   const readSide = sideReader(payments, table);
   const marks = payments.map(({ line, written }) => readSide(line.text('side')) ?? written.mark);
-  const plainOut = payments.filter((one, at) => !hasMinus(one) && marks[at] === 'OUT');
-  const isSigned = payments.filter((one, at) => hasMinus(one) && marks[at] !== 'IN').length > plainOut.length;
+  const plainOut = payments.filter((payment, at) => !hasMinus(payment) && marks[at] === 'OUT');
+  const isSigned = payments.filter((payment, at) => hasMinus(payment) && marks[at] !== 'IN').length > plainOut.length;
   for (const [at, payment] of payments.entries()) {
     const mark = marks[at] && signs[marks[at]];
     const bySign = hasMinus(payment) ? -1 : 1;

@@ -83,7 +83,7 @@ const mostStatuses = 6;
 /** Each unknown status is asked about once. A column with many different or long texts has no statuses. */
 function askAboutStatus({ table: { report }, place }: BankLine, text: string) {
   const code = `STATUS:${text}`;
-  const others = report.questions.filter((one) => one.code.startsWith('STATUS:') && one.code !== code);
+  const others = report.questions.filter((question) => question.code.startsWith('STATUS:') && question.code !== code);
   if (others.length >= mostStatuses || text.length > 60) return undefined;
   return report.ask(code, ['BOOKED', 'NOT_BOOKED'], { row: place, text });
 }

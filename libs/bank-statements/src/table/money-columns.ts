@@ -118,7 +118,7 @@ function withOpposite(sample: Sample, credit: number[], debit: number[], candida
 function guessAmount(sample: Sample, figures: readonly number[], headedBalance: readonly number[]): number[] {
   const balances = headedBalance.length > 0 ? headedBalance : figures;
   const fitting = figures.filter((column) =>
-    balances.some((one) => one !== column && isBalanceOf(sample, [column], one)),
+    balances.some((balance) => balance !== column && isBalanceOf(sample, [column], balance)),
   );
   const money = figures.filter((column) => hasMoney(sample, column));
   return [[...figures], fitting, money].find(({ length }) => length === 1) ?? [];

@@ -122,7 +122,7 @@ describe('One coordinator alone', () => {
       'CorrectionProposed',
       'CorrectionProposed',
     ]);
-    expect(answers.map((one) => codeOf(story.decides(one, treasurer)))).toEqual(answers.map(() => undefined));
+    expect(answers.map((answer) => codeOf(story.decides(answer, treasurer)))).toEqual(answers.map(() => undefined));
   });
 
   it('can’t retire a machine, or take an expelled firm back', () => {
@@ -130,7 +130,7 @@ describe('One coordinator alone', () => {
     story.decides(story.tries(EndMembership, { enterpriseId: other, reason: 'Expelled.' }), treasurer);
     const answers = [story.tries(AdmitMember, { enterpriseId: other }), story.tries(RetireAsset, { reason: 'Sold.' })];
     expect(answers.flatMap(typesOf)).toEqual(['ChangeProposed', 'ChangeProposed']);
-    expect(answers.map((one) => typesOf(story.decides(one, treasurer)).at(-1))).toEqual([
+    expect(answers.map((answer) => typesOf(story.decides(answer, treasurer)).at(-1))).toEqual([
       'MemberAdmitted',
       'AssetRetired',
     ]);

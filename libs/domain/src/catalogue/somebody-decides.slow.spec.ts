@@ -60,7 +60,7 @@ const outside = memberId(99);
 function findDeciders({ world, proposal, log, proposer, now }: Case, { roles, firms }: Board) {
   const isOfficer = officers.some(([person]) => person === proposer);
   const people = roles.map((_, at) => (at === 0 && isOfficer ? proposer : (`person_officer${at}` as PersonId)));
-  const told = (stream: StreamId, events: readonly DomainEvent[]) => events.map((one) => happened(stream, 0, one));
+  const told = (stream: StreamId, events: readonly DomainEvent[]) => events.map((event) => happened(stream, 0, event));
   const appointed = (person: PersonId, enterpriseId: EnterpriseId) =>
     told(enterpriseStream(testAssociation, enterpriseId), [delegateAppointed(person, { enterpriseId })]);
   // A proposed change is checked again with the rights of its proposer.

@@ -77,7 +77,7 @@ export function confirmationCommands<Action extends HasUnconfirmedCommands, E ex
       // The recorded command is decided now, so it needs the streams that it would look up itself.
       lookupsOf: (action, association, data) =>
         Object.fromEntries(
-          definitions.flatMap((one) => Object.entries(one.lookupsOf?.(action, association, data) ?? {})),
+          definitions.flatMap((definition) => Object.entries(definition.lookupsOf?.(action, association, data) ?? {})),
         ),
       rules: [isStillPossible],
       decide: (confirmation, action, known: MemberLookups) => {

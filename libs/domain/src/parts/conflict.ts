@@ -19,6 +19,6 @@ export const isStatedByAnother: ActionRule<WithConflicts, { readonly personId: s
   { conflicts },
   { actor, data },
 ) => {
-  const person = conflicts.find((one) => one === data.personId);
+  const person = conflicts.find((conflict) => conflict === data.personId);
   return secondPersonRefusal(actor, person ? { by: person } : noSuch('conflict of interest', 'personId'));
 };

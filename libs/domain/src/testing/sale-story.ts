@@ -139,7 +139,7 @@ export class SaleStory extends Story<'saleId'> {
 
   /** Sends deliveries to the buyer as a lot. Returns the lot's id. */
   sends(...deliveries: readonly (string | { readonly deliveryId: string; readonly quantity?: Quantity })[]): string {
-    const inLot = deliveries.map((one) => (typeof one === 'string' ? { deliveryId: one } : one));
+    const inLot = deliveries.map((delivery) => (typeof delivery === 'string' ? { deliveryId: delivery } : delivery));
     return idIn(this.does(sales.SendSaleLot, { reference: 'Waybill 17', deliveries: inLot }, inspector), 'lotId');
   }
 

@@ -7,9 +7,9 @@ import { type Involvement, type ParticipationState, dutiesOfTakingPart } from '.
  * Who fulfilled an obligation within a period, and when. An invitation, a promise, a withdrawal or a fee does not count.
  */
 export const takingPartIn = (involvements: readonly Involvement[], { from, until }: Period) =>
-  involvements.flatMap((one) =>
-    dutiesOfTakingPart(one).flatMap(({ metAt }) =>
-      metAt !== null && metAt >= from && metAt < until ? { enterprise: one.enterprise, metAt } : [],
+  involvements.flatMap((involvement) =>
+    dutiesOfTakingPart(involvement).flatMap(({ metAt }) =>
+      metAt !== null && metAt >= from && metAt < until ? { enterprise: involvement.enterprise, metAt } : [],
     ),
   );
 

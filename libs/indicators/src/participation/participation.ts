@@ -109,7 +109,7 @@ export function sumByMember(parts: readonly PartSteps[]): Map<EnterpriseId, Coun
 
 /** How often invitations were declined for each reason, in the order of the involvements. */
 export const declinesOf = (involvements: Iterable<Involvement>): Participation['declined'] => {
-  const reasons = groupBy(involvements, (one) => reasonOf(one) ?? '');
+  const reasons = groupBy(involvements, (involvement) => reasonOf(involvement) ?? '');
   return [...reasons].filter(([reason]) => reason !== '').map(([reason, { length: count }]) => ({ reason, count }));
 };
 

@@ -59,12 +59,14 @@ function figuresAhead(known: Observed, asOf: Instant, rules: ReliabilityRules): 
 }
 
 export function outlookOf(obligations: readonly Obligation[], asOf: Instant, rules: ReliabilityRules): Outlook {
-  const overdue = obligations.filter((one) => overdueOf(one, asOf) > 0);
-  const settled = obligations.map((one) => (overdueOf(one, asOf) > 0 ? asIfPaid(asOf, one) : one));
+  const overdue = obligations.filter((obligation) => overdueOf(obligation, asOf) > 0);
+  const settled = obligations.map((obligation) =>
+    overdueOf(obligation, asOf) > 0 ? asIfPaid(asOf, obligation) : obligation,
+  );
   const figures = figuresAhead(observe(settled, asOf), asOf, rules);
   const needed = figures.findIndex(isHighEnough);
   const minor = sumBy(overdue, (one) => overdueOf(one, asOf));
-  const hasWriteOff = obligations.some((one) => one.writtenOff && isUnpaid(one, asOf));
+  const hasWriteOff = obligations.some((obligation) => obligation.writtenOff && isUnpaid(obligation, asOf));
   return {
     overdueAmount: overdue[0] ? money(minor, overdue[0].value!.currency) : null,
     ifPaidNow: overdue[0] ? figures[0]! : null,

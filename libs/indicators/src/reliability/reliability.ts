@@ -110,7 +110,7 @@ export function reliabilityOf(
   const { kept, broken } = evidenceOf(months, Date.parse(asOf), rules.halfLifeDays);
   const expected = publishedFigure({ months, n }, Date.parse(asOf), rules);
   const quantile = (p: number) => expected && sixDigits(betaQuantile(p, kept + prior.kept, broken + prior.broken));
-  const unpaid = obligations.filter((one) => isUnpaid(one, asOf));
+  const unpaid = obligations.filter((obligation) => isUnpaid(obligation, asOf));
   const overdue = unpaid.filter((one) => overdueOf(one, asOf) > 0).length;
   return {
     enterpriseId: enterprise,

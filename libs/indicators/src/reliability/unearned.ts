@@ -31,12 +31,15 @@ function withEarnedShare(part: Discharge, earned: number): Discharge[] {
 export function withoutUnearned(obligations: readonly Obligation[], asOf: Instant): Obligation[] {
   const isNotPaid = (one: Obligation) =>
     isUnpaid(one, asOf) || observedParts(one, asOf).some((part) => isMissedPayment(one, part));
-  const unpaidBills = new Set(obligations.filter((one) => one.action.part && isNotPaid(one)).map(billKey));
-  return obligations.map((one) => {
-    if (one.unbilled && !one.billed) return { ...one, discharges: one.discharges.filter(({ paidAt }) => !paidAt) };
-    if (one.of === 'PAYMENT') return one;
-    const earned = unpaidBills.has(billKey(one)) ? 0 : billedShare(one);
-    if (earned === 1) return one;
-    return { ...one, discharges: one.discharges.flatMap((part) => withEarnedShare(part, earned)) };
+  const unpaidBills = new Set(
+    obligations.filter((obligation) => obligation.action.part && isNotPaid(obligation)).map(billKey),
+  );
+  return obligations.map((obligation) => {
+    if (obligation.unbilled && !obligation.billed)
+      return { ...obligation, discharges: obligation.discharges.filter(({ paidAt }) => !paidAt) };
+    if (obligation.of === 'PAYMENT') return obligation;
+    const earned = unpaidBills.has(billKey(obligation)) ? 0 : billedShare(obligation);
+    if (earned === 1) return obligation;
+    return { ...obligation, discharges: obligation.discharges.flatMap((part) => withEarnedShare(part, earned)) };
   });
 }

@@ -15,7 +15,12 @@ const logCopy = join('log-copy', 'log.db');
  * Everything in a data directory that follows from the log. The log is copied last and put in place first, so that
  * nothing is ever ahead of it. The name of a read model has its version, so that another version is not taken for it.
  */
-const databases = ['snapshots.db', 'processes.db', ...readModels.map((one) => projectionPath('read', one)), logCopy];
+const databases = [
+  'snapshots.db',
+  'processes.db',
+  ...readModels.map((readModel) => projectionPath('read', readModel)),
+  logCopy,
+];
 
 /** The bytes of a database that are compressed and encrypted at once. */
 const partBytes = 16 * 1_048_576;

@@ -112,7 +112,9 @@ const folds: FoldsInto<Tables, FundingEvent> = {
       // The part of a pledge or grant that was spent or lost is `borne` by its giver: here all of it. Separate events
       // follow for each party that gets a part of it back.
       return {
-        grants: grants.map((one) => (one.goesBack === 'NEVER' ? one : { ...one, borne: one.borne ?? one.amount })),
+        grants: grants.map((grant) =>
+          grant.goesBack === 'NEVER' ? grant : { ...grant, borne: grant.borne ?? grant.amount },
+        ),
         ...ending,
         closedAt: closedAt ?? event.occurredAt,
         pledges: withoutCall(pledges).map((pledge) =>

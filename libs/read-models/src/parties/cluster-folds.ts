@@ -128,13 +128,15 @@ export const clusterFolds: FoldsInto<
     TwinningResultRecorded: (event, { twins }) => {
       const { clusterId: _, twinId, resultId: id, ...result } = dataWithSealPlaces(event);
       return {
-        twins: twins.map((one) => (one.id === twinId ? { ...one, results: [...one.results, { id, ...result }] } : one)),
+        twins: twins.map((twin) =>
+          twin.id === twinId ? { ...twin, results: [...twin.results, { id, ...result }] } : twin,
+        ),
       };
     },
     TwinningRecordRemoved: ({ data }, { twins }) => {
       const stays = ({ id }: { readonly id: string }): boolean => id !== data.twinningId;
       return {
-        twins: twins.filter(stays).map((one) => ({ ...one, results: one.results.filter(stays) })),
+        twins: twins.filter(stays).map((twin) => ({ ...twin, results: twin.results.filter(stays) })),
       };
     },
     FirmTotalsPublished: ({ data }, { publishedYears }) => ({ publishedYears: [...publishedYears, data.year] }),

@@ -62,7 +62,7 @@ const contactFolds: FoldsInto<DirectoryTables, ContactEvent> = changeFolds(updat
   ContactRejected: ({ data }) => (data.contact === 'PHONE' ? { newPhone: null } : { newEmail: null }),
   ContactRemoved: ({ data }, { confirmedContacts }) => ({
     ...(data.contact === 'PHONE' ? { phone: null, newPhone: null } : { email: null, newEmail: null }),
-    confirmedContacts: confirmedContacts.filter((one) => one !== data.contact),
+    confirmedContacts: confirmedContacts.filter((confirmedContact) => confirmedContact !== data.contact),
   }),
 });
 

@@ -63,7 +63,9 @@ function putRequirements(
 ): void {
   const criteria = marks.get(markId)?.criteria ?? [];
   marks.update(markId, {
-    criteria: criteria.map((one) => (one.version === criteriaVersion ? { ...one, requirements } : one)),
+    criteria: criteria.map((criterion) =>
+      criterion.version === criteriaVersion ? { ...criterion, requirements } : criterion,
+    ),
   });
 }
 

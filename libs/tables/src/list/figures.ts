@@ -22,7 +22,7 @@ export function figureReader(cells: readonly Cell[], decimals: number, language:
   const mark = marks[report.answerTo('DECIMAL_MARK') ?? ''] ?? findDecimalMark(written, decimals);
   // A figure can be a part of a cell, such as a weight in a list whose prices have the other mark.
   const ambiguity = once((text: string) => {
-    const whole = cells.find((one) => typeof one === 'string' && one.includes(text)) ?? text;
+    const whole = cells.find((cell) => typeof cell === 'string' && cell.includes(text)) ?? text;
     return { text, cell: textIn(whole).slice(0, 80) };
   });
   return (cell: Cell): Figure | undefined => {

@@ -11,7 +11,7 @@ const isFigure = (cell: Cell): boolean => /^\P{L}?\s?[\d.,]+\s?\D{0,4}$/u.test(t
 
 /** Fills the rows below merged cells. A row without a used cell of its own only continues the one above. */
 export function fillMerged<Meaning extends string>(kind: Kind<Meaning>, table: ListTable<Meaning>, merged: Merged) {
-  const columnsFor = (meanings: readonly Meaning[] = []) => meanings.flatMap((one) => table.columns[one] ?? []);
+  const columnsFor = (meanings: readonly Meaning[] = []) => meanings.flatMap((meaning) => table.columns[meaning] ?? []);
   const used = usedIn(kind, table);
   const once = columnsFor(kind.countsOnce);
   const needed = columnsFor(kind.needs.flat());

@@ -69,7 +69,7 @@ export class Report {
 
   /** Asks whatever was answered before, since that did not settle it. */
   askAgain(code: string, options: readonly string[], values: Remark['values']): void {
-    if (!this.questions.some((one) => one.code === code))
+    if (!this.questions.some((question) => question.code === code))
       this.questions.push({ code, options, values, answer: undefined });
   }
 
@@ -85,8 +85,9 @@ export class Report {
     proposed?: Option,
   ) {
     const given = this.given(code) ?? proposed;
-    const answer = options.length > 0 ? options.find((one) => one === given) : (given as Option | undefined);
-    if (!this.questions.some((one) => one.code === code)) this.questions.push({ code, options, values, answer });
+    const answer = options.length > 0 ? options.find((option) => option === given) : (given as Option | undefined);
+    if (!this.questions.some((question) => question.code === code))
+      this.questions.push({ code, options, values, answer });
     return answer;
   }
 

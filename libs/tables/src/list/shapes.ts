@@ -38,6 +38,6 @@ export function shapesOf(lines: readonly { text(index: number): string }[], used
     const shapes = lines.map((_, at) => columns.map(({ patterns }) => patterns[at]).join('|'));
     const varied = maxBy(columns, ({ count }) => count);
     if (!varied || varied.count < 2 || new Set(shapes).size <= wantedShapes) return shapes;
-    columns = columns.map((one) => (one === varied ? { ...one, patterns: one.rough, count: 0 } : one));
+    columns = columns.map((column) => (column === varied ? { ...column, patterns: column.rough, count: 0 } : column));
   }
 }

@@ -103,10 +103,10 @@ it('A price list is read right, or a question or a problem names the place', () 
         const all = { ...trueAnswers, DECIMAL_MARK: given?.decimalMark === ',' ? 'COMMA' : 'DOT' };
         const answers = Object.entries(all).map(([question, answer]) => ({ question, answer }));
         // The person who names the columns says that one only counts the rows.
-        const columns = given?.columns.map((one) =>
-          one.meaning === 'code' && list.lines.some(({ cells }) => cells.includes('3'))
-            ? { ...one, meaning: 'number' }
-            : one,
+        const columns = given?.columns.map((column) =>
+          column.meaning === 'code' && list.lines.some(({ cells }) => cells.includes('3'))
+            ? { ...column, meaning: 'number' }
+            : column,
         );
         const {
           rows,

@@ -77,8 +77,9 @@ function hasClearPrices(table: PriceTable, { currency }: PriceListKnown, remarks
   else if (columns.price && columns.unitPrice) report.fail('SEVERAL_PRICES', { place, text: headings.join(', ') });
   else if (foreign && !hasRivals) report.fail('PRICES_IN_OTHER_CURRENCY', { place, text: foreign, currency });
   const text = remarks.find(
-    (one) =>
-      mentions(one, 'price') && namesOtherCurrency(one, currency, /\p{Sc}|(?<=\b(?:in|en|em|IN|EN) |\()[A-Z]{3}\b/gu),
+    (remark) =>
+      mentions(remark, 'price') &&
+      namesOtherCurrency(remark, currency, /\p{Sc}|(?<=\b(?:in|en|em|IN|EN) |\()[A-Z]{3}\b/gu),
   );
   if (text) report.require('CURRENCY', ['OWN'], { text: text.slice(0, 120), currency });
   return report.faults.length === faults;

@@ -40,7 +40,8 @@ export type PriceLine = ListLine<Meaning>;
 export const listPrices = ['unitPrice', 'price', 'grossPrice', 'casePrice'] as const;
 
 /** The first has the list price. */
-export const priceColumnsOf = ({ columns }: PriceTable): number[] => listPrices.flatMap((one) => columns[one] ?? []);
+export const priceColumnsOf = ({ columns }: PriceTable): number[] =>
+  listPrices.flatMap((listPrice) => columns[listPrice] ?? []);
 
 export const nameAt = ({ table }: PriceLine) => (table.columns.name ? 'name' : 'article');
 

@@ -15,7 +15,8 @@ const textsIn = (cells: readonly (Cell | undefined)[]): string[] =>
 
 /** The text of a row that has no price and only one text. */
 export function loneTextIn(line: PriceLine): string | undefined {
-  if (listPrices.some((one) => roughly(line.cell(one)) > 0 && !/^[-−]/.test(line.text(one)))) return undefined;
+  if (listPrices.some((listPrice) => roughly(line.cell(listPrice)) > 0 && !/^[-−]/.test(line.text(listPrice))))
+    return undefined;
   const used = Object.entries(line.table.columns).flatMap(([meaning, indexes = []]) =>
     /^(?:other|section|number)$/.test(meaning) ? [] : indexes,
   );
@@ -37,7 +38,7 @@ function isHeading(line: PriceLine, text: string, isPreview: boolean): boolean {
   return line.table.report.ask('NAME_ONLY', ['HEADING', 'ARTICLE'], values, proposed) === 'HEADING';
 }
 
-const hasFigure = (line: PriceLine): boolean => listPrices.some((one) => roughly(line.cell(one)) >= 0);
+const hasFigure = (line: PriceLine): boolean => listPrices.some((listPrice) => roughly(line.cell(listPrice)) >= 0);
 
 interface Heading {
   readonly row: number;

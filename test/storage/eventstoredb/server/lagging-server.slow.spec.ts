@@ -135,7 +135,7 @@ describe('A server whose read models lag', () => {
     const { coordinator } = village.by;
     const { consistencyToken } = await coordinator.does('registerSupplier', { name: `After ${reference}` });
     const waiting = await coordinator.ask('{ proposals { reference } }', {}, consistencyToken);
-    return waiting.proposals.filter((one: { reference: string }) => one.reference === reference).length;
+    return waiting.proposals.filter((proposal: { reference: string }) => proposal.reference === reference).length;
   }
 
   it('confirms a recorded payment with its token, and names the fields that it can’t read yet', async () => {

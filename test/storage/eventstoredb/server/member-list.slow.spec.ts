@@ -64,7 +64,7 @@ it('Two coordinators who import the same contact persons at the same time enter 
   const coordinators = [town.by.coordinator, await giveRole(server, town, 'second', { role: 'COORDINATOR' })];
   const members = mills(3);
   await town.by.coordinator.does('registerEnterprises', { members: members.map(({ name }) => ({ name })), evidence });
-  await Promise.all(coordinators.map((one) => one.does('registerEnterprises', { members, evidence })));
+  await Promise.all(coordinators.map((coordinator) => coordinator.does('registerEnterprises', { members, evidence })));
   expect((await town.by.treasurer.ask('{ proposals { id } }')).proposals).toHaveLength(3);
 });
 

@@ -182,7 +182,9 @@ export class Viewer {
 
   /** The association's coordinators and treasurers. */
   get bookkeepers(): PersonId[] {
-    return this.officers.filter((one) => holdsRole(this.state.grants, one, ['COORDINATOR', 'TREASURER'], this.now));
+    return this.officers.filter((officer) =>
+      holdsRole(this.state.grants, officer, ['COORDINATOR', 'TREASURER'], this.now),
+    );
   }
 
   /** Whether they may do the work of one of these roles here now, by a role or by an office in the consortium. */

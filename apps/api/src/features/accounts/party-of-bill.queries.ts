@@ -19,7 +19,8 @@ export const partyOfBill = defineQuery({
     const owner = await loadConsortium(book, models);
     const bookParties = [book, associationBook].map((id) => ({ kind: 'BOOK', id }));
     const isOwner = party.kind === 'MEMBER' && owner.status !== 'ABSENT' && owner.enterpriseId === party.id;
-    if (!isOwner && !bookParties.some((one) => one.kind === party.kind && one.id === party.id)) return party;
+    if (!isOwner && !bookParties.some((bookParty) => bookParty.kind === party.kind && bookParty.id === party.id))
+      return party;
     for (const candidate of [party, ...bookParties]) {
       const { state } = await models.load<AccountState>(accountStream(association, candidate.id, book));
       if (state.status !== 'ABSENT' && state.items.has(obligationId)) return candidate;

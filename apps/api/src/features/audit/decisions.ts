@@ -55,9 +55,9 @@ function stepsAround(own: FoundStep, steps: readonly FoundStep[]): FoundStep[] {
 /** Voiding what was approved is a decision of its own. It rejects nothing, although it would end a waiting proposal. */
 export function withoutLaterUndoing(steps: readonly Step[], sequence: number): Step[] {
   const isUndoing = ({ as, event }: Step, place: number) =>
-    as === 'REJECTS' && listRejected(event).every((id) => steps.slice(0, place).some((one) => completes(one, id)));
+    as === 'REJECTS' && listRejected(event).every((id) => steps.slice(0, place).some((step) => completes(step, id)));
   const undoing = steps.filter(isUndoing);
-  return undoing.some((one) => one.sequence === sequence) ? [] : steps.filter((one) => !undoing.includes(one));
+  return undoing.some((one) => one.sequence === sequence) ? [] : steps.filter((step) => !undoing.includes(step));
 }
 
 const listRejected = (event: RecordedEvent): string[] =>

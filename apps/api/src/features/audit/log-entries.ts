@@ -105,7 +105,7 @@ export async function logEntriesAt(
       papers: listPapers([event, ...proposals]),
       // An event that follows from a deadline names itself as its cause.
       causedBy:
-        causes.find((one) => one.id === event.metadata.causationId && one.sequence < sequence)?.sequence ?? null,
+        causes.find((cause) => cause.id === event.metadata.causationId && cause.sequence < sequence)?.sequence ?? null,
     });
   });
 }

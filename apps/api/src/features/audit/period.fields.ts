@@ -110,8 +110,8 @@ function showFigures(figures: readonly ComparedFigure[], currency: Currency, nam
       opening: opening === null ? null : money(opening, currency),
     };
   });
-  const counts = rows.flatMap((one) =>
-    isKeyOf(countNames, one.figure) ? { ...one, name: countNames[one.figure] } : [],
+  const counts = rows.flatMap((row) =>
+    isKeyOf(countNames, row.figure) ? { ...row, name: countNames[row.figure] } : [],
   );
   return { amounts, counts };
 }

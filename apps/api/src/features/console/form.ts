@@ -103,7 +103,7 @@ async function readValue(
   const files = [filled].flat();
   if (filled instanceof File && type.name === 'String')
     return Buffer.from(await filled.arrayBuffer()).toString('base64');
-  if (files.every((one) => one instanceof File)) return reading.keep(files);
+  if (files.every((file) => file instanceof File)) return reading.keep(files);
   if (!isInputObjectType(type)) return readScalar(type.name, filled as string | Tree, reading, place);
   const object = await readObject(type, filled as Tree, reading, place.path);
   return isRequiredInputField(field) || !isLeftEmpty(type, object) ? object : undefined;

@@ -101,7 +101,9 @@ function meetingFor(visibility: Visibility, document: MeetingDocument): MeetingD
 /** Until the votes are counted, each member sees only its own vote. */
 function withoutOpenVotes({ own = [] }: Visibility, item: MeetingDocument['items'][number]) {
   if (item.result) return item;
-  const ballots = item.ballots.map((one) => (own.includes(one.enterpriseId) ? one : { ...one, choice: null }));
+  const ballots = item.ballots.map((ballot) =>
+    own.includes(ballot.enterpriseId) ? ballot : { ...ballot, choice: null },
+  );
   return { ...item, ballots };
 }
 
@@ -168,7 +170,7 @@ export const delegates = defineField(consortiumShape, 'delegates', {
     const mandates = await flatMapAsync(holdings, ({ enterpriseId }) =>
       models.directory.mandatesOfEnterprise(enterpriseId),
     );
-    const people = mandates.flatMap((one) => (hasEnded(one, models.clock.now()) ? [] : one.personId));
+    const people = mandates.flatMap((mandate) => (hasEnded(mandate, models.clock.now()) ? [] : mandate.personId));
     return peopleShownTo(viewer, uniq(people), models);
   },
 });

@@ -36,7 +36,7 @@ export const findVotesToCast: FindTasks = async ({ own, models }) => {
   return meetings.flatMap(({ id: subjectId, consortiumId, endsAt: dueAt, byTellers, items }) =>
     (byTellers ? [] : own).flatMap((enterpriseId) => {
       const item = items.find(({ ballots }) =>
-        ballots.some((one) => one.enterpriseId === enterpriseId && one.choice === null && !one.proxyId),
+        ballots.some((ballot) => ballot.enterpriseId === enterpriseId && ballot.choice === null && !ballot.proxyId),
       );
       if (!item) return [];
       const input = { consortiumId, itemId: item.id, enterpriseId };

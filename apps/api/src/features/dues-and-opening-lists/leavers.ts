@@ -14,7 +14,7 @@ export async function findChargesAfterLeaving(models: ReadModels, memberId?: str
   const current = runs.filter(({ status, dues }) => status === 'APPROVED' && models.clock.now() < dues!.periodEndsAt);
   return flatMapAsync(current, async ({ id, dues, proposalId }) => {
     const gone = new Set<string | null>(
-      leavers.flatMap((one) => (one.memberships.at(-1)!.end! <= dues!.periodStartsAt ? one.id : [])),
+      leavers.flatMap((leaver) => (leaver.memberships.at(-1)!.end! <= dues!.periodStartsAt ? leaver.id : [])),
     );
     const lines = await models.batches.lines(id);
     return lines

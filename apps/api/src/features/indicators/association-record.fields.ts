@@ -42,8 +42,8 @@ async function findCases(period: Period, models: ReadModels): Promise<Observed[]
   const parties = uniq(items.map(({ partyId }) => partyId));
   const members = new Set<string>(idsOf(await models.directory.enterprisesById(parties)));
   return [
-    ...invoices.map((one) => ({ ...one, members: membersOf(one.actionId ?? '') })),
-    ...items.filter(({ partyId }) => members.has(partyId)).map((one) => ({ ...one, members: [one.partyId] })),
+    ...invoices.map((invoice) => ({ ...invoice, members: membersOf(invoice.actionId ?? '') })),
+    ...items.filter(({ partyId }) => members.has(partyId)).map((item) => ({ ...item, members: [item.partyId] })),
     ...(await associationRecord.orders(period)),
     ...(await associationRecord.betweenMembers(period)),
     ...(await associationRecord.answers(period)),

@@ -60,7 +60,7 @@ export const figuresByMonth = defineField('Query', 'figuresByMonth', {
       asOf,
       reliability: trend[month] ?? null,
       participation: visibleFigure(viewer, scope, { ...figures.participation, asOf, sequence }),
-      savings: figures.savings.map((one) => ({ ...one, asOf, sequence, formulaVersion })),
+      savings: figures.savings.map((saving) => ({ ...saving, asOf, sequence, formulaVersion })),
     }));
   },
 });

@@ -50,7 +50,8 @@ async function shownBaskets(loaded: LoadedRound, members: readonly EnterpriseId[
       paperWaits: withPaper.has(enterpriseId),
       ...ahead,
       number: (viewer.seesTotals && basket?.number) || null,
-      leftOutReason: (seesAccount && answers.find((one) => one.enterpriseId === enterpriseId)?.leftOutReason) || null,
+      leftOutReason:
+        (seesAccount && answers.find((answer) => answer.enterpriseId === enterpriseId)?.leftOutReason) || null,
       bill: bill ? shownSums(bill.sums, round.currency) : null,
     });
   });

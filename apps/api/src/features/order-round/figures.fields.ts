@@ -36,9 +36,10 @@ const figureShape = defineDocument('RoundFigure', 'A price or a difference that 
 /** Nobody has to accept ahead of the billing if one treasurer can accept all with it. */
 function acceptorsOf(all: readonly RoundFigure[], treasurers: readonly PersonId[], officers: readonly PersonId[]) {
   const isBlocked =
-    all.length > mostFiguresAtOnce || treasurers.every((one) => all.some((figure) => staysOpen(figure, one)));
+    all.length > mostFiguresAtOnce ||
+    treasurers.every((treasurer) => all.some((figure) => staysOpen(figure, treasurer)));
   const isNoObstacle = (figure: RoundFigure) =>
-    all.length <= mostFiguresAtOnce && treasurers.every((one) => !staysOpen(figure, one));
+    all.length <= mostFiguresAtOnce && treasurers.every((treasurer) => !staysOpen(figure, treasurer));
   return (figure: RoundFigure): PersonId[] =>
     isBlocked && !isNoObstacle(figure) ? officers.filter((person) => mayAccept(figure, person)) : [];
 }

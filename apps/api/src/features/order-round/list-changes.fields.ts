@@ -63,7 +63,7 @@ export const changeCountFields = Object.fromEntries(
 
 export const countChanges = (changes: readonly { readonly kind: ChangeKind }[]) =>
   Object.fromEntries(
-    changeKinds.map((kind) => [kind.toLowerCase(), changes.filter((one) => one.kind === kind).length]),
+    changeKinds.map((kind) => [kind.toLowerCase(), changes.filter((change) => change.kind === kind).length]),
   );
 
 /** How a list differs from the one that it replaces. Higher prices come first. */

@@ -101,7 +101,7 @@ export const findBasketsToFill: FindTasks = async ({ own, models }) => {
   const { entries } = await models.orderRounds.rounds(wholeList, { phase: 'OPEN' });
   const enterprises = entries.length > 0 ? await models.directory.enterprisesById(own) : [];
   return flatMapAsync(entries, async ({ id, clusterId, closesAt: dueAt }) => {
-    const asked = idsOf(enterprises.filter((one) => one.clusterId === clusterId));
+    const asked = idsOf(enterprises.filter((enterprise) => enterprise.clusterId === clusterId));
     const answers = await models.orderRounds.roundAnswers(id, asked);
     return askToAnswer(asked, answers, { definition: SetBasket, input: { roundId: id }, subjectId: id, dueAt });
   });

@@ -6,7 +6,7 @@ import { hasEnded } from './has-ended';
 /** The names of the people who represent each enterprise now. */
 export async function loadDelegateNames(models: ReadModels): Promise<ReadonlyMap<string, readonly (string | null)[]>> {
   const mandates = await models.directory.mandates();
-  const current = mandates.filter((one) => !hasEnded(one, models.clock.now()));
+  const current = mandates.filter((mandate) => !hasEnded(mandate, models.clock.now()));
   const persons = await models.directory.personsById(uniq(current.map(({ personId }) => personId)));
   const names = new Map(persons.map(({ id, name: sealedName }) => [id, models.name(sealedName)]));
   const found = new Map<string, (string | null)[]>();

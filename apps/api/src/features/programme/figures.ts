@@ -69,7 +69,10 @@ async function recordedFigures(
   const { directory, indicators, ties } = models;
   const { currency, timeZone } = (await directory.association())!;
   // Firms' reports count once their totals are published and their year is over.
-  const year = Math.max(0, ...cluster.publishedYears.filter((one) => !asOf || one < localTime(asOf, timeZone).year));
+  const year = Math.max(
+    0,
+    ...cluster.publishedYears.filter((publishedYear) => !asOf || publishedYear < localTime(asOf, timeZone).year),
+  );
   const totals = await sumFirmReports(cluster.id, year, models);
   const isKnown = (at: Instant | undefined) => at !== undefined && (!asOf || at <= asOf);
   const trainings = await directory.trainings(cluster.id);

@@ -34,10 +34,10 @@ function findReportsDue(viewer: Viewer, { id: subjectId, plans, figures }: Clust
   const due = (plan?.targets ?? []).flatMap(({ name, indicator, reporterId, every }) => {
     const isTheirs = reporterId ? reporterId === viewer.person : viewer.holds('COORDINATOR', 'CDA');
     const period = isTheirs && !indicator && every ? lastPeriod(plan!, monthsIn[every], now) : undefined;
-    if (!period || figures.some((one) => one.name === name && one.countedAt > period.from)) return [];
+    if (!period || figures.some((figure) => figure.name === name && figure.countedAt > period.from)) return [];
     // Somebody who was named after the period ended has the whole time too.
     const lastWithout = plans.findLastIndex(({ targets }) =>
-      targets.every((one) => one.name !== name || one.reporterId !== reporterId || one.every !== every),
+      targets.every((target) => target.name !== name || target.reporterId !== reporterId || target.every !== every),
     );
     return daysAfter(latest(period.until, plans[lastWithout + 1]!.adoptedAt), daysToReport);
   });

@@ -102,7 +102,7 @@ export async function membersOverTime(clusterId: string, moments: readonly Insta
   const { entries } = await models.directory.enterprises(wholeList, { clusterId });
   const all = await models.ties.all();
   const ids = new Set<string>(idsOf(entries));
-  const ofCluster = all.filter(({ parties }) => parties.some((one) => ids.has(one)));
+  const ofCluster = all.filter(({ parties }) => parties.some((party) => ids.has(party)));
   const unaided = await withoutAgents(ofCluster, models);
   const graph = new TieGraph([...ids]);
   const unaidedGraph = new TieGraph([...ids]);

@@ -104,11 +104,11 @@ async function keepDecidable(proposals: readonly ProposalDocument[], viewer: Vie
     (kind === 'WORD' && [enterpriseId, ...terms.map(({ value }) => value)].some((id) => officersFirms.has(id)));
   // This is cheap to check, and leaves few proposals of a member for the full rules.
   const possible = proposals.filter(
-    (one) =>
-      isInReach(one.subjectId) ||
-      !kindsFromLists.includes(one.kind) ||
-      own.includes(one.enterpriseId!) ||
-      mayNeedStandIn(one),
+    (proposal) =>
+      isInReach(proposal.subjectId) ||
+      !kindsFromLists.includes(proposal.kind) ||
+      own.includes(proposal.enterpriseId!) ||
+      mayNeedStandIn(proposal),
   );
   return filterAsync(await withOwnInvolvement(possible, viewer, models), (one) => mayDecide(viewer, one, models));
 }

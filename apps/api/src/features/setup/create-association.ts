@@ -28,9 +28,9 @@ export async function createAssociation(
   const { data, errors } = (await http.graphql(document, context, { input })) as Answer;
   const { created } = (data ?? {}) as { readonly created?: { readonly userErrors: readonly Refusal[] } | null };
   if (!created) throw tryAgain(errors?.[0]?.message ?? 'Nothing was recorded.');
-  const refused = created.userErrors.map((one) => ({
-    ...one,
-    path: one.path?.replace('officers.0.person', 'treasurer') ?? null,
+  const refused = created.userErrors.map((userError) => ({
+    ...userError,
+    path: userError.path?.replace('officers.0.person', 'treasurer') ?? null,
   }));
   return refused.length > 0 ? refused : (associationId as AssociationId);
 }

@@ -115,7 +115,9 @@ export const expiredSignInCodes = defineField('Query', 'expiredSignInCodes', {
     const withNewerCode = difference(sheets, expired).flatMap(({ personIds }) => personIds);
     const needNoCode = new Set([...(await loadSignedIn(sheets, models)), ...withNewerCode]);
     const mandates = await models.directory.mandates();
-    const delegates = new Set(mandates.flatMap((one) => (hasEnded(one, models.clock.now()) ? [] : [one.personId])));
+    const delegates = new Set(
+      mandates.flatMap((mandate) => (hasEnded(mandate, models.clock.now()) ? [] : [mandate.personId])),
+    );
     const personIds = uniq(expired.flatMap((sheet) => sheet.personIds)).filter(
       (id) => delegates.has(id) && !needNoCode.has(id),
     );

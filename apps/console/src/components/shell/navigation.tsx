@@ -11,7 +11,7 @@ export function Navigation() {
   // The path of a page is `/<association>/<page>/…`.
   const currentPage = address.pathname.split('/')[2] || 'home';
   const isCurrent = ({ page, also = [] }: Section) => page === currentPage || also.includes(currentPage);
-  const used = sections.filter((one) => !one.isUnused || isCurrent(one));
+  const used = sections.filter((section) => !section.isUnused || isCurrent(section));
   const inGroup = (name: Section['group']) => used.filter(({ group }) => group === name);
   const inBar = [...inGroup('start'), ...inGroup('actions').filter(({ isUnused }) => !isUnused)].slice(0, mostInBar);
   const link = (section: Section) => (
@@ -43,7 +43,7 @@ export function Navigation() {
         )}
         {group(inGroup('association'))}
         {group(
-          sections.filter((one) => !used.includes(one)),
+          sections.filter((section) => !used.includes(section)),
           'unused',
         )}
       </div>

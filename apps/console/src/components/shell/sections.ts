@@ -138,6 +138,6 @@ export async function sectionsFor(visit: MemberVisit, server: Server, pages: rea
 
 /** Whether the association has begun to use what this entry leads to. Until then, other pages don't speak of it. */
 export const uses = ({ sections }: MemberVisit, page: Section['page']): boolean =>
-  !sections?.find((one) => one.page === page)?.isUnused;
+  !sections?.find((section) => section.page === page)?.isUnused;
 
 export const hasLimitedPermit = ({ sections }: MemberVisit): boolean => Boolean(sections?.[0]?.limits);

@@ -99,7 +99,7 @@ function Account() {
 
 /** The person's office in the consortium that the page is about, or else the first of their roles. */
 function nameRole({ t, who, book }: MemberVisit): string | undefined {
-  const office = book?.officers.find((one) => isViewer(who, one))?.office;
+  const office = book?.officers.find((officer) => isViewer(who, officer))?.office;
   if (book && office)
     return t('book.officeIn', { office: t(`consortium.offices.${office as 'CHAIR'}`), name: book.title });
   const [role] = who.me?.roles ?? [];

@@ -85,7 +85,7 @@ export async function decideAsOfficer(visit: MemberVisit, id: string): Promise<P
   if (!data.consortium?.officers.some(({ person }) => isViewer(who, person))) return undefined;
   const limits = data.consortium.rules.filter(({ rule }) => rule === 'OFFICERS_UP_TO');
   const limitOf = (subject: string) =>
-    limits.find((one) => one.subject === subject) ?? limits.find((one) => !one.subject);
+    limits.find((limit) => limit.subject === subject) ?? limits.find((limit) => !limit.subject);
   const hasBudget = Boolean(data.consortium.spending?.budget);
   const motions = listMotions(visit, data).filter(
     ({ values: { subject } }) =>

@@ -22,7 +22,7 @@ export const spendingSubjects = ['SPEND', 'AWARD', 'INVEST', 'APPROVE_COSTS'] as
 type NamedRule = Pick<RuleFieldProps['rule'], 'rule' | 'subject'>;
 
 const findSpendingSubject = ({ rule, subject }: NamedRule) =>
-  spendingSubjects.find((one) => rule === 'OFFICERS_UP_TO' && one === subject);
+  spendingSubjects.find((spendingSubject) => rule === 'OFFICERS_UP_TO' && spendingSubject === subject);
 
 export function nameOfRule({ t }: Visit, one: NamedRule): string {
   const subject = findSpendingSubject(one);

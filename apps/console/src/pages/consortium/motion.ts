@@ -9,7 +9,7 @@ export function describeMotion(visit: Visit, { motion }: Pick<Item, 'motion'>): 
   const { subject, office, part, enterprise, person, supplier, asset, purchase, action, amount, rules } = motion;
   const { purpose, payee, endsAt } = motion;
   if (subject === 'RESOLUTION') return motion.text ?? '';
-  const changedRules = rules?.map((one) => `${one.clause}: ${ruleValue(visit, one)}`) ?? [];
+  const changedRules = rules?.map((rule) => `${rule.clause}: ${ruleValue(visit, rule)}`) ?? [];
   return t(`meeting.motions.${subject}`, {
     // Motions of earlier releases name no purpose, and no payee but a registered supplier.
     hasPayee: String(Boolean(supplier ?? payee)),

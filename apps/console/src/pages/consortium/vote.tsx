@@ -68,7 +68,7 @@ export function Proxies({ meeting, firm }: Omit<BallotProps, 'item'>) {
   return (
     <>
       {proxies
-        .filter((one) => one === ownProxy || one.proxy?.id === firm.id)
+        .filter((proxy) => proxy === ownProxy || proxy.proxy?.id === firm.id)
         .map(({ enterprise, proxy }) => (
           <Notice>
             {t('meeting.proxy.given', {

@@ -40,7 +40,7 @@ const fields = {
       ({ enterprise, status }) =>
         status === 'missing' &&
         !actsFor(visit, enterprise?.id) &&
-        !sale.proposals.some((one) => one.enterprise?.id === enterprise?.id),
+        !sale.proposals.some((proposal) => proposal.enterprise?.id === enterprise?.id),
     );
     const expected = Object.fromEntries(
       rows.map(({ enterprise, owed, delivered, status }) => [

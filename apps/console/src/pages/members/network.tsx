@@ -39,7 +39,7 @@ export async function network(visit: MemberVisit, id: string): Promise<PageConte
   const members = (await visit.query(document, { id })).network?.enterprises ?? [];
   const branches = all.filter(({ parent }) => parent?.id === id);
   const candidates = isCoordinator(visit) ? await membersByName(visit) : [];
-  const others = candidates.filter((one) => !members.some((member) => member.id === one.id));
+  const others = candidates.filter((candidate) => !members.some((member) => member.id === candidate.id));
   return withHeader(
     {
       back: [linkTo('members', 'networks'), t('people.networks.title')],
@@ -98,7 +98,7 @@ function Changes({ of, members, branches }: ChangesProps) {
   const { currency } = who.association!;
   const values = { networkId: of.id };
   const people = [
-    ...members.flatMap((one) => currentMandates(visit, one).map(({ person }) => person)),
+    ...members.flatMap((member) => currentMandates(visit, member).map(({ person }) => person)),
     ...branches.map(({ leader }) => leader),
   ];
   const named = compact(people).filter(({ name }) => name);

@@ -69,7 +69,7 @@ export async function loadBook(visit: MemberVisit, consortium: string | undefine
     currency: visit.who.association?.currency ?? '',
     categories: categories ?? [],
     nameCategory: (account: string) =>
-      categoryName(t, account, categories?.find((one) => one.account === account)?.name),
+      categoryName(t, account, categories?.find((category) => category.account === account)?.name),
     /** A consortium's book is kept by its elected officers. The association's help while it has no two, and at its end. */
     mayRecord:
       keepers.includes(visit.who.me?.person?.id) ||

@@ -26,7 +26,7 @@ export function RoundDecisions({ all }: { readonly all: readonly Proposal[] }) {
   const forOthers = all.filter((one) => !waitsForViewer(one));
   // The notice names the people for whom the first one waits.
   const names = format.either(forOthers[0]?.waitsFor.map(format.name) ?? []);
-  const count = (kind: Proposal['kind']) => forOthers.filter((one) => one.kind === kind).length;
+  const count = (kind: Proposal['kind']) => forOthers.filter((forOther) => forOther.kind === kind).length;
   const title = format.list(
     present([
       count('WORD') > 0 && t('round.paper.waiting', { count: count('WORD') }),

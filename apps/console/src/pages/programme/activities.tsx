@@ -20,7 +20,7 @@ interface ActivitiesProps {
 export function Activities({ clusterId, cluster, plan, actions, trainings }: ActivitiesProps) {
   const { t, format, linkTo } = useMemberVisit();
   const activities = plan?.activities ?? [];
-  const plannedActionIds = new Set(activities.flatMap((one) => one.actions.map(({ id }) => id)));
+  const plannedActionIds = new Set(activities.flatMap((activity) => activity.actions.map(({ id }) => id)));
   const row = ({ __typename, id, title, stage, result }: ActivitiesProps['actions'][number]) => (
     <Task title={title} href={linkTo(folders[__typename], id)} note={result}>
       <Badge>{t(`programme.actionStages.${stage}`)}</Badge>
@@ -32,7 +32,7 @@ export function Activities({ clusterId, cluster, plan, actions, trainings }: Act
       .map((training) => <TrainingRow clusterId={clusterId} training={training} />);
   const others = [
     ...actions.filter(({ id }) => !plannedActionIds.has(id)).map(row),
-    ...trainingRows((name) => !activities.some((one) => one.name === name)),
+    ...trainingRows((name) => !activities.some((activity) => activity.name === name)),
   ];
   return (
     <>
@@ -51,7 +51,7 @@ export function Activities({ clusterId, cluster, plan, actions, trainings }: Act
           // Members say whether they would take part only in the current plan, which is the last one.
           action={cluster && plan === cluster.plans.at(-1) && <Ready cluster={cluster} activity={activity.name} />}
         >
-          {actions.filter(({ id }) => activity.actions.some((one) => one.id === id)).map(row)}
+          {actions.filter(({ id }) => activity.actions.some((action) => action.id === id)).map(row)}
           {trainingRows((name) => name === activity.name)}
         </TaskCard>
       ))}

@@ -168,7 +168,7 @@ export async function firms(visit: MemberVisit, cluster: Chosen): Promise<PageCo
   } = (await visit.query(firmsDocument, { id: cluster.id, year })).cluster!;
   const values = { clusterId: cluster.id, year };
   const seesTotals = declined !== null;
-  const totals = firmTotals.find((one) => one.year === year);
+  const totals = firmTotals.find((firmTotal) => firmTotal.year === year);
   const members = !totals && isCoordinator(visit) ? await membersByName(visit, cluster.id) : undefined;
   const tabs = years.map((one) => ({
     href: withParameter(visit, 'year', String(one)),

@@ -50,7 +50,7 @@ export function GuestFields({ known, training }: Props) {
       <fieldset>
         <legend>{t('programme.training.guests')}</legend>
         {known.map(({ id }) => (
-          <Checkbox name="guestIds" value={id} checked={training?.guests?.some((one) => one.id === id) ?? false}>
+          <Checkbox name="guestIds" value={id} checked={training?.guests?.some((guest) => guest.id === id) ?? false}>
             {names[id]}
           </Checkbox>
         ))}

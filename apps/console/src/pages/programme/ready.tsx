@@ -18,7 +18,7 @@ export function Ready({ cluster: { id: clusterId, readiness }, activity }: Ready
     return found?.members ? (
       <Badge tone="good">{t('programme.readiness.count', { count: found.members })}</Badge>
     ) : null;
-  const isReady = found?.enterprises.some((one) => one?.id === firm.id);
+  const isReady = found?.enterprises.some((enterprise) => enterprise?.id === firm.id);
   return (
     <MutationForm
       mutation={isReady ? 'withdrawReadiness' : 'stateReadiness'}

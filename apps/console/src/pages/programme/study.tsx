@@ -28,7 +28,7 @@ export function Study({ cluster, isPlanner }: ClusterProps) {
   // Members that decline a purchase choose from the same reasons as the people who make a study.
   const reasons = Object.entries(getDeclineReasons(t)).flatMap(([reason, word]) => {
     const { count = 0 } = declined?.find((one) => one.reason === reason) ?? {};
-    const isFound = study?.hindrances.some((one) => one === reason);
+    const isFound = study?.hindrances.some((hindrance) => hindrance === reason);
     if (count > 0) return `${word} · ${t('programme.declined', { count })}`;
     return isFound ? word : [];
   });

@@ -73,7 +73,7 @@ export function TargetFields({ present, people }: TargetFieldsProps) {
   const { t } = visit;
   // A second target for a computed figure has a row like those that people count themselves.
   const hasField = (target: Target): boolean =>
-    indicators.some((one) => one === target.indicator) &&
+    indicators.some((indicator) => indicator === target.indicator) &&
     target === present.find(({ indicator }) => indicator === target.indicator);
   const ownTargets = withEmptyRows(
     present.filter((target) => !hasField(target)),

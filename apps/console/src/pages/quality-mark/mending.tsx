@@ -38,7 +38,8 @@ export function Criteria({ mark, waiting }: OfMark & { readonly waiting: Waiting
         <Input name="years" label={t('qualityMark.create.years')} inputMode="numeric" value={latest.years} />
         <EarlierPaper of={latest.evidence} label={t('qualityMark.create.paper')} />
       </FoldedForm>
-      {maySend(mark, 'editMarkRequirements') && mark.criteria.map((one) => <EditWording mark={mark} criteria={one} />)}
+      {maySend(mark, 'editMarkRequirements') &&
+        mark.criteria.map((criterion) => <EditWording mark={mark} criteria={criterion} />)}
     </Card>
   );
 }

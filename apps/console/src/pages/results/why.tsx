@@ -108,7 +108,7 @@ type Purchase = ResultField<typeof document, 'bulkPurchase'>;
 
 /** One line for each kind of cost. What was charged by a wrong invoice and taken back adds up to nothing. */
 function listCosts({ t, format }: Visit, { part }: Purchase, cost: Money): [label: string, amount: string][] {
-  const lines = part?.allocations.flatMap((one) => one.lines) ?? [];
+  const lines = part?.allocations.flatMap((allocation) => allocation.lines) ?? [];
   const sums = [...groupBy(lines, ({ kind }) => t(`saving.costKinds.${kind}`))].map(
     ([label, ofKind]) => [label, sumValues(ofKind.map(({ amount }) => amount)) as Money] as const,
   );

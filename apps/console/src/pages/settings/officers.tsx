@@ -121,8 +121,8 @@ function Roles({ association }: Data) {
           value: ({ role, clusters, actions }) =>
             joinWithCommas(
               t(`code.role.${role}`),
-              ...clusters.map((one) => one?.name),
-              ...actions.map((one) => one?.title),
+              ...clusters.map((cluster) => cluster?.name),
+              ...actions.map((action) => action?.title),
             ),
           note: ({ awaits }) => awaits && <Badge tone="wait">{t('people.awaitingApproval')}</Badge>,
         },

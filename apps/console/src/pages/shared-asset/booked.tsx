@@ -78,7 +78,7 @@ export function Booked({ asset, bookings }: AssetProps & Listed) {
           tone: (one) => (one.status === 'CONFIRMED' || one.status === 'IN_USE' ? 'good' : 'wait'),
           place: 'key',
         },
-        cost: rows.some((one) => one.expectedCharge) && {
+        cost: rows.some((row) => row.expectedCharge) && {
           label: t('funding.cost'),
           value: 'expectedCharge',
         },

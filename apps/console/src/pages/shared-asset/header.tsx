@@ -53,7 +53,7 @@ export function Header({ asset }: AssetProps) {
     label: t(`equipment.tabs.${name}`),
   });
   const isOfficer = isStaff(visit);
-  const looksAfterIt = isOfficer || custodians.some((one) => isViewer(who, one));
+  const looksAfterIt = isOfficer || custodians.some((custodian) => isViewer(who, custodian));
   const isSetUp = !isBeingSetUp(asset) && !isCalledOff(asset);
   const callOff: Some<RowForm> = [
     maySend(asset, 'callOffAsset') && {

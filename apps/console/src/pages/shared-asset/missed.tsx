@@ -9,7 +9,7 @@ import { canSayWhen, ExchangeInputs } from './exchanges';
 import { useAssetVisit } from './asset-visit';
 
 export const isKeeper = (visit: MemberVisit, { custodians }: Asset): boolean =>
-  isCoordinator(visit) || custodians.some((one) => isViewer(visit.who, one));
+  isCoordinator(visit) || custodians.some((custodian) => isViewer(visit.who, custodian));
 
 /** Custodians and coordinators decide on a booking, unless they act for its member. */
 export const decidesOn = (visit: MemberVisit, asset: Asset, { enterprise }: Pick<Booking, 'enterprise'>): boolean =>

@@ -83,7 +83,7 @@ function readCorrection(form: FormData, { format }: MemberVisit) {
   };
   const member = read('member');
   const prices = { member, nonMember: read('nonMember', member), minimumCharge: read('minimumCharge', '0') };
-  const basis = bases.find((one) => one === readText(form, 'basis'));
+  const basis = bases.find((base) => base === readText(form, 'basis'));
   const isClear = Object.values(prices).every((price) => /^\d{1,9}(\.\d{1,6})?$/.test(price));
   return basis && isClear ? { ...prices, basis } : undefined;
 }
@@ -113,7 +113,9 @@ async function loadBillDifferences(form: FormData, visit: MemberVisit) {
 export const askAboutNewPrices: Ask = async (form, visit) => {
   const doubts = await askAboutTariff(form, visit);
   // A field has room for one question.
-  const figures = (await showCorrection(form, visit)).filter(({ path }) => !doubts.some((one) => one.path === path));
+  const figures = (await showCorrection(form, visit)).filter(
+    ({ path }) => !doubts.some((doubt) => doubt.path === path),
+  );
   const bills = await loadBillDifferences(form, visit);
   if (!bills) return [...doubts, ...figures];
   const { answer, differences } = bills;

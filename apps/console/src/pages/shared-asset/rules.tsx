@@ -49,7 +49,7 @@ export function RulesFields({ rules }: { readonly rules: Rules }) {
   const { t, format } = useVisit();
   const hours = uniq([2, 4, 8, 24, 72, 168, rules.maximumMinutes / 60]).sort((one, other) => one - other);
   const days = weekdays.flatMap((weekday, place) => {
-    const openings = rules.openingHours.filter((one) => one.weekday === weekday);
+    const openings = rules.openingHours.filter((openingHour) => openingHour.weekday === weekday);
     return (openings.length > 0 ? openings : [undefined]).map((opening) => ({ weekday, place, opening }));
   });
   return (

@@ -113,13 +113,13 @@ function withEntryName({ t }: Visit, changes: readonly Change[]): readonly Chang
   const parts = ['kind', 'direction', 'through'].map((name) => changes.find(({ field }) => field === name));
   const [kind] = parts;
   const nameOf = (side: 'before' | 'after'): Value[] => {
-    const text = t.optional(`change.entry.${parts.map((one) => one?.[side][0]?.text).join('_')}`);
+    const text = t.optional(`change.entry.${parts.map((part) => part?.[side][0]?.text).join('_')}`);
     const value = kind?.[side][0];
     return value && text ? [{ ...value, field: 'entry', type: 'TEXT', text }] : [];
   };
   if (!kind || nameOf('after').length === 0) return changes;
   const name: Change = { ...kind, field: 'entry', before: nameOf('before'), after: nameOf('after') };
-  return [name, ...changes.filter((one) => !parts.includes(one))];
+  return [name, ...changes.filter((change) => !parts.includes(change))];
 }
 
 /** A time reads "From" and then "Until", with nothing between them. */
@@ -128,7 +128,7 @@ function withTimeInOrder(changes: readonly Change[]): readonly Change[] {
   if (!start || !end) return changes;
   const asStart = <One extends { readonly field: string }>(one: One): One => ({ ...one, field: 'start' });
   const from = { ...asStart(start), before: start.before.map(asStart), after: start.after.map(asStart) };
-  return changes.flatMap((one) => (one === start ? [from, end] : one === end ? [] : one));
+  return changes.flatMap((change) => (change === start ? [from, end] : change === end ? [] : change));
 }
 
 /** The address and the hash of a paper tell a reader nothing. Its page links to the paper. */

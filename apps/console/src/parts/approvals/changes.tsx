@@ -47,7 +47,7 @@ export function Changes({ of, stated = [] }: ChangesProps) {
       ))}
       {warned.length > 0 && <Checks of={warned.flatMap((one) => listWarnings(visit, one))} />}
       {facts.length > 0 && (
-        <Facts of={facts.map((one) => [getLabel(visit, one), oldAndNew(visit, one, oldLabel(one))])} />
+        <Facts of={facts.map((fact) => [getLabel(visit, fact), oldAndNew(visit, fact, oldLabel(fact))])} />
       )}
       {fields.map((rows) => isList(rows) && <Rows rows={rows} earlier={oldLabel(rows[0]!)} />)}
     </>
@@ -138,7 +138,7 @@ function findComparison(visit: Visit, changes: readonly Change[]) {
     const shows = [agreed, invoiced, difference];
     return { shows, before: labelled(agreed), after: labelled(invoiced), difference: labelled(difference) };
   }
-  const replaced = changes.filter((one) => isReplaced(visit, one));
+  const replaced = changes.filter((change) => isReplaced(visit, change));
   const [only] = replaced;
   if (agreed || !only || replaced.length > 1 || only.after.length !== 1 || !only.after[0]!.money) return undefined;
   return { shows: replaced, ...describeSides(visit, only) };

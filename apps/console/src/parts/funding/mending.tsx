@@ -91,7 +91,9 @@ export const lateGrantForm = (visit: MemberVisit, action: Funded, suppliers: rea
     note: visit.t('funding.follows.lateGrant'),
     values: { actionId: action.id },
     submit: visit.t('common.sendForApproval'),
-    fields: <GrantFields action={action} suppliers={suppliers.map((one) => ({ ...one, status: 'ACTIVE' }))} />,
+    fields: (
+      <GrantFields action={action} suppliers={suppliers.map((supplier) => ({ ...supplier, status: 'ACTIVE' }))} />
+    ),
   };
 
 export function grantForms(visit: MemberVisit, action: Funded, funding: Funding, grant: Grant): Some<RowForm> {

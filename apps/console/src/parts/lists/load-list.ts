@@ -79,7 +79,7 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
   // An answer that the person has emptied does not come back from an earlier list.
   const remembered = ((await query(rememberedDocument, key)).rememberedListChoices ?? []).map((earlier) => ({
     ...earlier,
-    answers: earlier.answers.filter((one) => isLasting(one) && given[`answer.${one.question}`] !== ''),
+    answers: earlier.answers.filter((answer) => isLasting(answer) && given[`answer.${answer.question}`] !== ''),
   }));
   const list = { content: content.text ?? Buffer.from(content.file, 'base64'), known, remembered };
   const readWith = (some: Said) => readList(kind, { ...list, choices: toChoices(some, kind.meanings) });

@@ -29,7 +29,7 @@ const questionAbout = ({ questions }: Props['of'], meaning: string) =>
 function slotsOf(list: Props['of']): Slot[] {
   const { meanings, several = [] } = list.kind;
   return meanings.flatMap((meaning) => {
-    const used = questionAbout(list, meaning) ? [] : list.columns.filter((one) => one.meaning === meaning);
+    const used = questionAbout(list, meaning) ? [] : list.columns.filter((column) => column.meaning === meaning);
     const columns = used.length === 0 || several.includes(meaning) ? [...used, undefined] : used;
     return columns.map((column, index) => ({ meaning, index, column }));
   });

@@ -39,9 +39,9 @@ export function proposedAfterMove(
   const earlier = readField(form, 'said');
   const chosen = new Map(Object.entries(chosenInForm(form, several)));
   const taken = new Set(columns.map(({ heading }) => chosen.get(heading)));
-  const proposed = columns.map((one) => ({
-    ...one,
-    meaning: chosen.get(one.heading) ?? (taken.has(one.meaning) ? 'none' : one.meaning),
+  const proposed = columns.map((column) => ({
+    ...column,
+    meaning: chosen.get(column.heading) ?? (taken.has(column.meaning) ? 'none' : column.meaning),
   }));
   const constants = saidOf({ ...earlier, ...changes }, 'answer.ALL:')
     .filter(([meaning]) => !proposed.some((one) => one.meaning === meaning))

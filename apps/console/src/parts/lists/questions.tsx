@@ -35,7 +35,9 @@ function QuestionField({
 }: Question & { readonly row: ListRow<unknown> | undefined }) {
   const { t } = useVisit();
   const [kind = '', subject = ''] = code.split(':');
-  const labels = options.map((one) => [one, t.optional(`list.answers.${kind}.${one}`, values) ?? one] as const);
+  const labels = options.map(
+    (option) => [option, t.optional(`list.answers.${kind}.${option}`, values) ?? option] as const,
+  );
   return (
     <ListField
       name={`answer.${code}`}

@@ -20,7 +20,7 @@ interface RateProps extends ExchangeProps {
 export function Exchange({ of, named, stated }: RateProps) {
   return (
     <>
-      <Currencies all={[of, ...foreignCurrencies.filter((one) => one !== of)]} named={named} />
+      <Currencies all={[of, ...foreignCurrencies.filter((foreignCurrency) => foreignCurrency !== of)]} named={named} />
       {named !== of && <Rate of={of} named={named} stated={stated} required />}
     </>
   );

@@ -75,7 +75,9 @@ export async function loadPeople(visit: MemberVisit): Promise<Named[]> {
     officers.push(...(association?.roles.map(({ person }) => person) ?? []));
     return enterprises;
   });
-  const delegates = firms.flatMap(({ mandates }) => mandates.filter((one) => !one.endedAt).map(({ person }) => person));
+  const delegates = firms.flatMap(({ mandates }) =>
+    mandates.filter((mandate) => !mandate.endedAt).map(({ person }) => person),
+  );
   const { format } = visit;
   return [officers, delegates].flatMap((all) =>
     compact(all).sort((a, b) => format.compare(format.name(a), format.name(b))),

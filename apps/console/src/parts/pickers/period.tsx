@@ -31,7 +31,7 @@ function typedPeriod(visit: MemberVisit, usual: UsualDays) {
 /** The first moment of the period and the first one after it; null for a day that is missing or can't be read. */
 export function readPeriod(visit: MemberVisit, usual: UsualDays = {}) {
   const [start = null, end = null] = typedPeriod(visit, usual).moments.map(
-    (one) => (typeof one === 'string' && one) || null,
+    (moment) => (typeof moment === 'string' && moment) || null,
   );
   return { start, end };
 }

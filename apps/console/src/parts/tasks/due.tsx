@@ -25,7 +25,7 @@ export const dueFields = graphql(`
 type WithDueSteps = ResultOf<typeof dueFields>;
 
 const listOwn = ({ who }: MemberVisit, { dueSteps }: WithDueSteps) =>
-  dueSteps.filter(({ persons }) => persons.some((one) => isViewer(who, one)));
+  dueSteps.filter(({ persons }) => persons.some((person) => isViewer(who, person)));
 
 /** The due steps that the viewer can take and that have a form among `fields`, the most urgent first. */
 export const ownSteps = <Step extends string>(visit: MemberVisit, of: WithDueSteps, fields: Record<Step, unknown>) =>

@@ -92,7 +92,7 @@ describe('Income or an expense in any category', () => {
     expect(refusalOf(story, { account: insurance.account })).toBe('NOT_FOUND');
     story.does(SetCategory, insurance, treasurer);
     const twins = [{ account: 'expense:cover', name: 'insurance' }, { account: 'expense:cover' }];
-    expect(twins.map((one) => story.tries(SetCategory, one, treasurer).refusal?.code)).toEqual([
+    expect(twins.map((twin) => story.tries(SetCategory, twin, treasurer).refusal?.code)).toEqual([
       'CATEGORY_EXISTS',
       'INVALID_INPUT',
     ]);

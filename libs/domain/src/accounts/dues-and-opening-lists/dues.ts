@@ -66,7 +66,9 @@ export const hasValidPeriod: BatchRule<Period & Pick<DuesTerms, 'dueAt'>> = ({ d
 const hasValidAmounts: BatchRule<DuesTerms> = ({ data }, _state, { association }) => {
   const amounts = [...data.rates.map(({ amount }) => amount), ...(data.joiningFee ? [data.joiningFee] : [])];
   // An amount of zero exempts members, and still has to be in the book's currency.
-  return amounts.map((one) => entryAmountRefusal(association.state, { ...one, minor: one.minor || 1 })).find(Boolean);
+  return amounts
+    .map((amount) => entryAmountRefusal(association.state, { ...amount, minor: amount.minor || 1 }))
+    .find(Boolean);
 };
 
 const hasCharges: BatchRule<Run> = ({ data }, state) => {

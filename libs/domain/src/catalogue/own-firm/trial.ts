@@ -35,7 +35,9 @@ const billingAggregates = indexBy(
 );
 
 export const billingCommands = indexBy(
-  [...billingAggregates.values()].flatMap(({ commands }) => commands.flatMap((one) => [one, ...(one.steps ?? [])])),
+  [...billingAggregates.values()].flatMap(({ commands }) =>
+    commands.flatMap((command) => [command, ...(command.steps ?? [])]),
+  ),
   'type',
 );
 

@@ -209,7 +209,9 @@ function deliveryObligation(
   const obligation = `${saleId}_${enterprise}`;
   const owing = { counterparty, dueAt, graceDays: 0, value };
   const due = saleFact(sale, { fact: 'obligationDue', obligation, of: 'QUANTITY', enterprise, ...owing });
-  const inTime = [...deliveries.values()].filter((one) => one.enterpriseId === enterprise && one.weighedAt <= dueAt);
+  const inTime = [...deliveries.values()].filter(
+    (delivery) => delivery.enterpriseId === enterprise && delivery.weighedAt <= dueAt,
+  );
   const isNeutral = isReleased(sale, enterprise) || (quantity.value === '0' && inTime.length === 0);
   if (!ended && !isNeutral) return [due];
   const outcome = isNeutral ? neutral : quantityOutcome(quantityOf(totalOf(inTime), item.unit), quantity);

@@ -97,7 +97,7 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
           'grades',
           'priceAlone',
           'advance',
-          ...sharingTerms.filter((one) => one in said),
+          ...sharingTerms.filter((sharingTerm) => sharingTerm in said),
         ]),
         unitDecimals: sale.item.unitDecimals,
         advances: findCorrectedAdvances(said as CorrectedTerms, sale)?.before,

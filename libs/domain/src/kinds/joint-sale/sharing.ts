@@ -107,7 +107,7 @@ interface MemberPart {
 function partsOf(sale: Sale): ReadonlyMap<EnterpriseId, MemberPart> {
   const { deliveries, currency, terms } = sale;
   const byMember = (measure: (one: Delivery) => Decimal): Parts =>
-    sumByMember([...deliveries.values()].map((one) => [one.enterpriseId, measure(one)]));
+    sumByMember([...deliveries.values()].map((delivery) => [delivery.enterpriseId, measure(delivery)]));
   const handedOver = byMember(({ quantity }) => quantityToDecimal(quantity));
   const alone = byMember((one) => new Decimal(worthOf(sale, [one], gatePricesAt(sale, one.weighedAt)).minor));
   const allProceeds = shareProceeds(sale);

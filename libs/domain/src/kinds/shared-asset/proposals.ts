@@ -203,7 +203,7 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
         enterpriseId: bookingWithReading(asset, readingId as string)?.enterpriseId,
       }),
       before: ({ readingId }, { readings }) => ({
-        reading: readings.find((one) => one.readingId === readingId)?.value,
+        reading: readings.find((reading) => reading.readingId === readingId)?.value,
       }),
     },
     ConfirmBooking: {

@@ -6,7 +6,7 @@ import type { ActiveAssociation } from './state';
 
 /** The rules that differ from those of the version before, with their former values. */
 export function compareWithFormerRules(rules: AssociationRules, { formerRules }: ActiveAssociation) {
-  const earlier = formerRules.find((one) => one.rules.version === rules.version - 1)!.rules;
+  const earlier = formerRules.find((formerRule) => formerRule.rules.version === rules.version - 1)!.rules;
   const former = statedRulesOf(earlier);
   const latter = statedRulesOf(rules);
   return { rules: pick(latter, changedRules(latter, former)), former };

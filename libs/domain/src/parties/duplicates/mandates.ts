@@ -40,7 +40,7 @@ export const MoveMandate = enterpriseSystemCommand({
     if (enterprise.status !== 'REGISTERED' || join?.terms.joinId !== joinId) return accept();
     // A duplicate enterprise has the mandates itself. Those of a duplicate person are in this enterprise.
     const [source, holder] = 'mandates' in state ? [state, personId] : [enterprise, duplicateId];
-    const held = [...source.mandates.values()].filter((one) => one.personId === holder && !one.isElected);
+    const held = [...source.mandates.values()].filter((mandate) => mandate.personId === holder && !mandate.isElected);
     // A duplicate person's mandates end here. Those of a duplicate enterprise were ended by `ConfirmJoin`.
     const ended = (source === enterprise ? held : [])
       .filter(({ endedAt }) => !endedAt)

@@ -244,7 +244,9 @@ const isSettledEverywhere: ErasureRule = ({ data }, { status }, known) => {
   const accounts = booksToCheck(data).map((book) => known[`account ${book}`]!.state as AccountState);
   if (!accounts.every(isSettled)) return refusal('ACCOUNT_OPEN');
   const consortia = (data.books ?? []).map((book) => known[book]!.state as BookOwnerState);
-  const holdsShares = consortia.some((one) => one.status !== 'ABSENT' && one.shares.has(data.id as EnterpriseId));
+  const holdsShares = consortia.some(
+    (consortium) => consortium.status !== 'ABSENT' && consortium.shares.has(data.id as EnterpriseId),
+  );
   return holdsShares ? refusal('HOLDS_SHARES') : undefined;
 };
 

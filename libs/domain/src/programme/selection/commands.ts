@@ -87,7 +87,7 @@ export const MarkCandidate = programmeCommand({
     ({ data: { clusterId, marks } }, { criteria, candidates }) => {
       if (marks.some(({ criterion }) => !criteria.some(({ name }) => name === criterion)))
         return noSuch('criterion', 'marks');
-      const others = candidates.filter((one) => one.clusterId !== clusterId);
+      const others = candidates.filter((candidate) => candidate.clusterId !== clusterId);
       if (others.length >= maxClusters) return refusal('TOO_MANY_CANDIDATES', { most: maxClusters });
       return repeatedNameRefusal(
         marks.map(({ criterion }) => criterion),

@@ -74,7 +74,9 @@ async function readBook(reader: AccountReader, book: string | null, found: reado
 function countIn(period: ReviewPeriod, outflow: Outflow, closedBy: number) {
   const { start, end } = boundsOf(period);
   const { amount, moneyOut, givenUp, datedAt, reversals } = outflow;
-  const counted = reversals.filter((one) => (moneyOut > 0 ? one.sequence < closedBy : one.datedAt < end));
+  const counted = reversals.filter((reversal) =>
+    moneyOut > 0 ? reversal.sequence < closedBy : reversal.datedAt < end,
+  );
   const left = amount.minor - sumBy(counted, ({ minor }) => minor);
   const count = (figure: number) => (start <= datedAt && datedAt < end ? Math.min(figure, left) : 0);
   return { ...outflow, moneyOut: count(moneyOut), givenUp: count(givenUp), isReversed: left <= 0 };

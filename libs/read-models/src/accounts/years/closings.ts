@@ -71,7 +71,9 @@ export const yearFolds: FoldsInto<AccountTables, YearEvent> = {
   YearReopened: (event, tables) => {
     changeYears(event, tables, (known) => {
       const last = standingClosings(known).at(-1);
-      const closings = known.closings.map((one) => (one === last ? { ...one, reopenedAt: event.recordedAt } : one));
+      const closings = known.closings.map((closing) =>
+        closing === last ? { ...closing, reopenedAt: event.recordedAt } : closing,
+      );
       return { closings, waiting: null };
     });
     returnLatePostings(event, tables);

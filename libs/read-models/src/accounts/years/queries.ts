@@ -229,7 +229,9 @@ export class YearQueries {
 
 /** The balances of every closing in every book, in the order of the log. `verify` derives them again. */
 export async function readClosedBalances(reader: Reader<typeof accounts>) {
-  const all = (await reader.find('years')).flatMap(({ book, closings }) => closings.map((one) => ({ book, ...one })));
+  const all = (await reader.find('years')).flatMap(({ book, closings }) =>
+    closings.map((closing) => ({ book, ...closing })),
+  );
   return Promise.all(
     sortBy(all, ['sequence']).map(async ({ book, endsAt, sequence }) => {
       const balances = await new YearQueries(reader, book).posted({ until: endsAt, sequence });

@@ -95,7 +95,10 @@ describe('A payment of December that is confirmed after the year was closed', ()
       const queries = accounts.yearsOfBook();
       const { closings } = await queries.years();
       return Promise.all(
-        closings.map(async (one) => [one.number, (await queries.posted(cutsOfClosing(one).closing)).get('bank')]),
+        closings.map(async (closing) => [
+          closing.number,
+          (await queries.posted(cutsOfClosing(closing).closing)).get('bank'),
+        ]),
       );
     });
     expect(statements).toEqual([

@@ -111,7 +111,11 @@ function toAward(
   const found = {
     CORRECTED_OFFER: hasRivals &&
       wrongOffers.length > 0 && { steps: [...wrongOffers, ...offers], ...describeCorrection(wrongOffers, offers) },
-    SINGLE_OFFER: offers.every((one) => one.supplierId === supplierId) && { steps: offers, supplierId, amount: value },
+    SINGLE_OFFER: offers.every((offer) => offer.supplierId === supplierId) && {
+      steps: offers,
+      supplierId,
+      amount: value,
+    },
     NOT_CHEAPEST: !isBestOffer(state, offerId) &&
       extra.minor > 0 && { steps: compared, supplierId, reason, amount: extra },
     IDENTICAL_PRICES: equal !== undefined && { steps: equal, count: equal.length, price: equal[0]!.unitPrice },

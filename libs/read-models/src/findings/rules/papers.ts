@@ -11,7 +11,7 @@ function conflict(one: PaperUse, other: PaperUse): boolean {
 }
 
 export const conflictingUses = ({ uses }: Paper): PaperUse[] =>
-  uses.filter((one) => uses.some((other) => conflict(one, other)));
+  uses.filter((use) => uses.some((other) => conflict(use, other)));
 
 export const paperReused: Rule = ({ paper: papers = [] }) =>
   papers.flatMap((paper) => {

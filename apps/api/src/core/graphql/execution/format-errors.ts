@@ -62,7 +62,7 @@ function describeErrors(result: Failed, context: MercuriusContext): Formatted {
   if (!data) nulledBy.set(context, faults.at(-1)!.fault);
   for (const { fault } of faults) faultHeaders(fault, reply);
   const withheld = data ? faults.filter(({ fault }) => isWithheld(fault)) : [];
-  const failed = faults.filter((one) => !withheld.includes(one));
+  const failed = faults.filter((fault) => !withheld.includes(fault));
   const errors = failed.map(({ error, fault }) =>
     located(error, errorBody(afterRecording(fault, asRequest(context)), reply.request)),
   );

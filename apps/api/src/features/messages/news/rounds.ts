@@ -59,7 +59,7 @@ export const newsOfRoundDeadlines: FindNews = async (enterpriseId, models) =>
 
 export const newsOfRounds: FindNews = async (member, models) => {
   const rounds = await findRoundsOf(member, models);
-  const recent = rounds.filter((one) => isRecent(one.receivedAt ?? one.orderedAt, models));
+  const recent = rounds.filter((round) => isRecent(round.receivedAt ?? round.orderedAt, models));
   return flatMapAsync(recent, (round) => newsFor(member, round, models));
 };
 
@@ -95,7 +95,7 @@ async function newsFor(
       became: 'ARRIVED',
       at,
       place: (await describeOwnPlace(enterpriseId, listed, models)) ?? null,
-      cuts: lines.filter((one) => one.isReweighed),
+      cuts: lines.filter((line) => line.isReweighed),
     });
   if (cuts.length > 0) found.push({ ...about, became: 'CUT', version, cuts });
   return found;

@@ -97,7 +97,7 @@ export const changes = defineField('Query', 'memberListChanges', {
   async answer(viewer, args, models) {
     if (!viewer.holds('COORDINATOR')) throw forbidden('Only coordinators can import a list of members.');
     const ask: Ask = (query, asked) => query.answer(viewer, asked, models);
-    const list = await tidied({ members: args.members.map((one) => domainData(listedSchema, one)) }, ask);
+    const list = await tidied({ members: args.members.map((member) => domainData(listedSchema, member)) }, ask);
     const members = list['members'] as unknown as Listed[];
     const { plans } = await ask(planned, { members, request: 'preview' });
     return members.map((row, index) => ({ ...shown(plans[index]!, row), ...aboutOfficer(plans[index]!, row) }));

@@ -9,7 +9,7 @@ import { mayPassOnGoods } from './move';
 
 /** The accepted goods that are no member's share. Undefined if there are none, or the viewer doesn't see every share. */
 function findLeftover({ acceptedQuantity, committed, participants }: StaffPurchase) {
-  const shares = participants.filter(isBound).flatMap((one) => one.acceptedQuantity?.value ?? []);
+  const shares = participants.filter(isBound).flatMap((participant) => participant.acceptedQuantity?.value ?? []);
   if (!acceptedQuantity || !committed || shares.length !== committed.members) return undefined;
   const accepted = new Decimal(acceptedQuantity.value);
   const all = accepted.minus(Decimal.sum(0, ...shares));
@@ -44,7 +44,9 @@ function listReceivers({ who }: MemberVisit, { purchase, members }: StaffData) {
 function OrderedGoods({ purchase }: OfPurchase) {
   const { t, format, linkTo } = useMemberVisit();
   const tookLess = purchase.participants.filter(
-    (one) => isBound(one) && Number(one.acceptedQuantity?.value) < Number(one.commitment?.quantity.value),
+    (participant) =>
+      isBound(participant) &&
+      Number(participant.acceptedQuantity?.value) < Number(participant.commitment?.quantity.value),
   );
   return tookLess.map(({ enterprise, isHandedOut }) =>
     enterprise && isHandedOut ? (

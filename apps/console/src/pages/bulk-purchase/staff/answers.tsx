@@ -66,8 +66,15 @@ const getQuantity = (one: Participant) =>
 function buildRows(purchase: StaffPurchase) {
   const isOrdered = ['ORDERED', 'DELIVERING', 'SETTLING', 'CLOSED'].includes(purchase.phase);
   return purchase.participants
-    .filter((one) => !isOrdered || isBound(one) || one.isTakenOut || hasBill(one.allocations))
-    .map((one) => ({ ...one, status: getStatus(one, purchase), quantity: getQuantity(one), due: dueFrom(one) }))
+    .filter(
+      (participant) => !isOrdered || isBound(participant) || participant.isTakenOut || hasBill(participant.allocations),
+    )
+    .map((participant) => ({
+      ...participant,
+      status: getStatus(participant, purchase),
+      quantity: getQuantity(participant),
+      due: dueFrom(participant),
+    }))
     .sort(
       (a, b) =>
         statuses.indexOf(a.status) - statuses.indexOf(b.status) ||

@@ -107,7 +107,8 @@ function offerRows(
   compared: StaffPurchase['offerComparison'],
 ): Row[] {
   const { offers, award, phase } = purchase;
-  const cheapest = (compared?.offers.length ?? 0) > 1 ? compared!.offers.find((one) => one.canBeOrdered) : undefined;
+  const cheapest =
+    (compared?.offers.length ?? 0) > 1 ? compared!.offers.find((offer) => offer.canBeOrdered) : undefined;
   const correctableIds = offers.filter((offer) => mayCorrectOffer(purchase, offer)).map(({ id }) => id);
   const badgeOf = (id: string): Row['badge'] => {
     if (id !== award?.offerId) return id === cheapest?.offerId ? [t('purchase.offers.lowest'), 'good'] : undefined;

@@ -94,7 +94,7 @@ function shortText(line: Line, meaning: Meaning, most = 200): string {
 /** If the list has no column for enterprises, an artisan's own name is the name of the enterprise. */
 function readNames(line: Line) {
   const { columns } = line.table;
-  const nameColumn = nameMeanings.find((one) => columns[one])!;
+  const nameColumn = nameMeanings.find((nameMeaning) => columns[nameMeaning])!;
   const wholeName = `${shortText(line, 'givenName')} ${shortText(line, 'surname')}`.trim();
   const person = shortText(line, 'person') || wholeName || (columns.enterprise ? shortText(line, 'name') : '');
   const name = (columns.enterprise ?? columns.name) ? shortText(line, nameColumn) : wholeName || person;

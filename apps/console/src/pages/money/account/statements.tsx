@@ -67,8 +67,8 @@ export async function statements(visit: MemberVisit): Promise<PageContent> {
     <>
       <PeriodForm />
       {sheets.length === 0 && <EmptyState title={t('table.empty')} />}
-      {sheets.map((one, place) => (
-        <StatementSheet of={one} issuer={issuer} isLater={place > 0} />
+      {sheets.map((sheet, place) => (
+        <StatementSheet of={sheet} issuer={issuer} isLater={place > 0} />
       ))}
     </>,
   );

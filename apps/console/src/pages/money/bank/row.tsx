@@ -104,7 +104,7 @@ function Party({ book, row }: { readonly book: Book; readonly row: Row }) {
             {categories.map(([value, label]) => (
               <option
                 value={value}
-                selected={value !== '' && chosen.includes(value) && !options.some((one) => one.value === value)}
+                selected={value !== '' && chosen.includes(value) && !options.some((option) => option.value === value)}
               >
                 {label}
               </option>

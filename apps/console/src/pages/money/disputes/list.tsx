@@ -73,7 +73,7 @@ export async function disputes(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
   const actions = await loadAll(async (after) => (await visit.query(document, { after })).jointActions);
   const all = actions
-    .flatMap((action): Listed[] => action.disputes.map((one) => ({ ...one, title: action.title })))
+    .flatMap((action): Listed[] => action.disputes.map((dispute) => ({ ...dispute, title: action.title })))
     .concat(await loadBatchDisputes(visit))
     .sort((a, b) => (a.openedAt < b.openedAt ? 1 : -1));
   const title = t('dispute.list.title');

@@ -33,8 +33,8 @@ async function loadParties(visit: MemberVisit): Promise<Party[]> {
   const members = await loadAll(async (after) => (await visit.query(membersDocument, { after })).enterprises);
   const suppliers = await loadSuppliers(visit);
   const all = [
-    ...members.map((one) => ({ ...one, kind: 'MEMBER' as const })),
-    ...suppliers.map((one) => ({ ...one, kind: 'SUPPLIER' as const })),
+    ...members.map((member) => ({ ...member, kind: 'MEMBER' as const })),
+    ...suppliers.map((supplier) => ({ ...supplier, kind: 'SUPPLIER' as const })),
   ];
   return all.flatMap(({ name, ...party }) => (name ? [{ ...party, name }] : []));
 }

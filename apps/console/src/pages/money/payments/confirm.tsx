@@ -109,9 +109,9 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
   const proposals = (await visit.query(document)).proposals ?? [];
   const payments = proposals.filter(({ kind }) => kind === 'PAYMENT');
   // The total is compared with the bank statement, so it has only new payments. A correction moves no money.
-  const paid = payments.filter((one) => movesMoney(one) && !one.doubts?.replaces);
+  const paid = payments.filter((payment) => movesMoney(payment) && !payment.doubts?.replaces);
   const total = sumValues(paid.map(signedAmount)) as Money | undefined;
-  const standsIn = !keepsBooks(visit) && !payments.some((one) => hasField(one, 'book'));
+  const standsIn = !keepsBooks(visit) && !payments.some((payment) => hasField(payment, 'book'));
   const title = t('money.confirm.title');
   return withHeader(
     {
@@ -239,12 +239,12 @@ function Owed({ one }: { readonly one: Payment }) {
 function Reject({ payments }: { readonly payments: readonly Payment[] }) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const options = payments.map((one) => {
-    const amount = one.amount && format.exact(one.amount);
-    const day = format.shortDay(one.paidAt ?? one.proposedAt);
+  const options = payments.map((payment) => {
+    const amount = payment.amount && format.exact(payment.amount);
+    const day = format.shortDay(payment.paidAt ?? payment.proposedAt);
     return {
-      id: one.id,
-      name: joinWithCommas(getPartyName(visit, one), describeKind(visit, one), amount, day, one.reference),
+      id: payment.id,
+      name: joinWithCommas(getPartyName(visit, payment), describeKind(visit, payment), amount, day, payment.reference),
     };
   });
   return (

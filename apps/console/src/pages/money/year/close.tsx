@@ -175,7 +175,7 @@ async function loadProposalCard(visit: MemberVisit, book: Book, id: string) {
   const { t } = visit;
   const { node, proposals } = await visit.query(waitingDocument, { id });
   if (node?.__typename !== 'Proposal') return null;
-  if (proposals?.some((one) => one.id === node.id)) return <ApprovalCard proposal={node} />;
+  if (proposals?.some((proposal) => proposal.id === node.id)) return <ApprovalCard proposal={node} />;
   return (
     <Card
       title={t('year.close.waiting')}

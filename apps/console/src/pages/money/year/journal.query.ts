@@ -113,7 +113,7 @@ export const getAccountNames = (
   book: Book,
   { account, group, party, action }: AccountAmount,
 ) => ({
-  name: book.categories.find((one) => one.account === account)?.name ?? groupName(t, group),
+  name: book.categories.find((category) => category.account === account)?.name ?? groupName(t, group),
   of: party ? format.name(party) : (action?.title ?? ''),
 });
 

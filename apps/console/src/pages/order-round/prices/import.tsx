@@ -86,7 +86,7 @@ function articleColumns({ t, format }: MemberVisit, currency: string): TableColu
       label: t('round.article'),
       value: ({ value }) => value.name,
       note: ({ value }) =>
-        joinWithDots(value.aliases?.find((one) => /^\d+$/.test(one)) ?? findOwnCode(value), value.section),
+        joinWithDots(value.aliases?.find((aliase) => /^\d+$/.test(aliase)) ?? findOwnCode(value), value.section),
     },
     unit: {
       label: t('round.import.oneUnit'),

@@ -134,7 +134,7 @@ function Grid({ round: { id, version }, members, articles }: GridProps) {
       }}
       columns={{
         member: { label: t('common.member'), value: 'name' },
-        ...Object.fromEntries(articles.map((one, place) => [`article${place}`, column(one, place)])),
+        ...Object.fromEntries(articles.map((article, place) => [`article${place}`, column(article, place)])),
       }}
       buttons={
         <>
@@ -151,7 +151,7 @@ function ListToSign({ round, members, articles }: GridProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const headings = [
-    ...articles.map((one) => `${one.name}, ${format.exact(getListPrice(one))} / ${one.unit}`),
+    ...articles.map((article) => `${article.name}, ${format.exact(getListPrice(article))} / ${article.unit}`),
     t('round.signature'),
   ];
   const blanks = Object.fromEntries(headings.map((label, place) => [`blank${place}`, { label }]));

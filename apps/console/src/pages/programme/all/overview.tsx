@@ -126,7 +126,7 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
           title={strategy?.title ?? t('programme.all.strategy')}
           note={strategy ? t('programme.deadline', { day: format.lastDay(strategy.endsAt) }) : t('programme.all.about')}
         >
-          {strategy && <Facts of={strategy.targets.map((one) => [one.name, progress(visit, one)])} />}
+          {strategy && <Facts of={strategy.targets.map((target) => [target.name, progress(visit, target)])} />}
           {mayPlan(visit) && <StrategyForm strategy={strategy} clusters={all} />}
         </Card>
       )}

@@ -86,11 +86,11 @@ function Ranking(selection: Selection) {
   const sheet = () => ({
     name: t('programme.selection.ranking'),
     head: listHeadings(t, 'selection').toSpliced(1, 0, ...byCriterion.map(([, { label }]) => label)),
-    rows: selection.candidates.map((one) => [
-      nameOf(one),
-      ...byCriterion.map(([, { value }]) => value(one)),
-      format.number(one.score),
-      decisionOn(one),
+    rows: selection.candidates.map((candidate) => [
+      nameOf(candidate),
+      ...byCriterion.map(([, { value }]) => value(candidate)),
+      format.number(candidate.score),
+      decisionOn(candidate),
     ]),
   });
   return (
@@ -213,7 +213,7 @@ function Decision(selection: Selection) {
           <CheckboxList
             name="clusterIds"
             label={t('programme.selection.chosen')}
-            options={candidates.map((one) => one.cluster!)}
+            options={candidates.map((candidate) => candidate.cluster!)}
             ticked={decision?.clusters}
           />
           <Input name="reason" size={32} label={t('common.reason')} hint={t('programme.selection.reasonHint')} />

@@ -64,7 +64,7 @@ export function sharingAgainEvents(
 }
 
 const shownMembers = (purchase: Purchase, members: Taken): EnterpriseId[] =>
-  uniq([...members.map((one) => one.enterpriseId), ...membersChangedBy(purchase, byMember(members))]).sort();
+  uniq([...members.map((member) => member.enterpriseId), ...membersChangedBy(purchase, byMember(members))]).sort();
 
 /** For whoever approves: the new quantities, how each bill changes without tax, and what the association bears. */
 export function handOutEffects({ members }: { readonly members: Taken }, purchase: Purchase): Values {

@@ -48,7 +48,8 @@ const hasAnAgenda: ConsortiumRule<Calling> = (consortium, { data }) => {
   if (agenda.length === 0) return refusal('NO_SECOND_CALL');
   if (withExcesses(consortium, agenda).length === 0) return refusal(isSecondCall ? 'NO_SECOND_CALL' : 'NO_AGENDA');
   // Otherwise the same payment could pass at two meetings.
-  const isCalledAgain = isSecondCall && consortium.meetings.some((one) => one.secondCallOf === data.secondCallOf);
+  const isCalledAgain =
+    isSecondCall && consortium.meetings.some((meeting) => meeting.secondCallOf === data.secondCallOf);
   return isCalledAgain ? refusal('SECOND_CALL_ALREADY') : undefined;
 };
 

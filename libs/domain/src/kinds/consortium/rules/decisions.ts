@@ -104,7 +104,7 @@ const electionEvents: Effect = (consortium, { decisionId, motion }) => {
   const personId = motion.personId!;
   const office = motion.office!;
   const former = consortium.officers.filter(
-    (one, id) => office !== 'BOARD' && one.office === office && id !== personId,
+    (officer, id) => office !== 'BOARD' && officer.office === office && id !== personId,
   );
   return [
     ...[...former.keys()].map((id) => officerDismissedEvent(consortium, id)),

@@ -189,7 +189,7 @@ export function freeSeats(
   // Each other office has one holder, whom the next election replaces.
   if (office !== 'BOARD') return 1;
   const seats = ruleOn(consortium, 'BOARD_SEATS');
-  const seatsTaken = consortium.officers.count((one, id) => one.office === office && !candidates.has(id));
+  const seatsTaken = consortium.officers.count((officer, id) => officer.office === office && !candidates.has(id));
   return seats ? ruleValue(seats) - seatsTaken : Infinity;
 }
 

@@ -99,7 +99,8 @@ function redoBillsAndAdvances(sale: Sale, command: Command<unknown>, known: Asso
   const recorders = [proposed.proposedBy, command.actor].filter(
     (actor) => !mayRecordResults({ ...command, actor }, sale, known),
   );
-  const mayBeBilled = ({ sentBy: by }: Lot) => recorders.some((one) => !secondPersonRefusal(one, { by, delegates }));
+  const mayBeBilled = ({ sentBy: by }: Lot) =>
+    recorders.some((recorder) => !secondPersonRefusal(recorder, { by, delegates }));
   const bills = listBillsAfter(sale, proposed).filter(({ lot }) => mayBeBilled(lot));
   const billing = { saleId, id, dueAt: daysAfter(now, getRules(known.association).paymentDueDays) };
   return [

@@ -41,7 +41,8 @@ function findOwnFirms(round: Round, figure: RoundFigure, { association }: Comman
   const streams = figure.takers.map(({ enterpriseId: id }) => [id, enterpriseStream(association, id)] as const);
   const firms = lookUpFurther<EnterpriseState>(known, Object.fromEntries(streams));
   const officers = [extra.recordedBy, ...figure.recorders];
-  const isOwn = (firm: EnterpriseState = { status: 'ABSENT' }) => officers.some((one) => everMandated(firm, one));
+  const isOwn = (firm: EnterpriseState = { status: 'ABSENT' }) =>
+    officers.some((officer) => everMandated(firm, officer));
   return [...new Map(streams).keys()].filter((id) => isOwn(firms[id]?.state)).slice(0, 20);
 }
 

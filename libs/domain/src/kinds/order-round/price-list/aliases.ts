@@ -5,7 +5,9 @@ import type { Articles } from './price-list';
 
 /** An alias that is the code of another article does not count. */
 const codesByAlias = oncePerState((articles: Articles) => {
-  const pairs = [...articles.values()].flatMap(({ code, aliases = [] }) => aliases.map((one) => [one, code] as const));
+  const pairs = [...articles.values()].flatMap(({ code, aliases = [] }) =>
+    aliases.map((aliase) => [aliase, code] as const),
+  );
   return new Map(pairs.filter(([alias]) => !articles.has(alias)));
 });
 

@@ -18,7 +18,10 @@ const inBerlin = (moment: unknown) =>
 class BerlinWorld extends World {
   override tell(...[stream, ...events]: Parameters<World['tell']>): void {
     const isFounding = ({ type }: { readonly type: string }) => type === 'AssociationFounded';
-    super.tell(stream, ...events.map((one) => (isFounding(one) ? { ...one, data: { ...one.data, timeZone } } : one)));
+    super.tell(
+      stream,
+      ...events.map((event) => (isFounding(event) ? { ...event, data: { ...event.data, timeZone } } : event)),
+    );
   }
 }
 
@@ -76,8 +79,10 @@ describe('Rounds that repeat', () => {
     story.repeats({ deliveryAt: at('2026-10-19 08:00') });
     story.runsUntil('2027-04-02 00:00');
     expect(story.deadlines).toHaveLength(26);
-    expect(new Set(story.deadlines.map((one) => one.slice(6)))).toEqual(new Set(['18:00']));
-    expect(new Set(story.openings.map((one) => inBerlin(one['deliveryAt']).slice(6)))).toEqual(new Set(['08:00']));
+    expect(new Set(story.deadlines.map((deadline) => deadline.slice(6)))).toEqual(new Set(['18:00']));
+    expect(new Set(story.openings.map((opening) => inBerlin(opening['deliveryAt']).slice(6)))).toEqual(
+      new Set(['08:00']),
+    );
     expect(story.deadlines.slice(-3)).toEqual(['03-25 18:00', '04-01 18:00', '04-08 18:00']);
     expect(story.world.startOver()).toEqual([]);
   });

@@ -36,7 +36,7 @@ export const exceedsAgreed = (round: Round, articles: Articles, tolerance: strin
 /** Whether the round has at most one invoice, which is its supplier's and has no free lines. */
 export function hasPlainInvoice(round: Round): boolean {
   const papers = [...standingPapers(round).values()];
-  return papers.length < 2 && papers.every((one) => !one.freeLines && one.owed.supplierId === round.supplierId);
+  return papers.length < 2 && papers.every((paper) => !paper.freeLines && paper.owed.supplierId === round.supplierId);
 }
 
 /** What the round's own articles on invoices add to its order. Those that replace ordered goods add nothing. */

@@ -195,7 +195,7 @@ const comparedQuantity = ({ per }: HireBaseline, asset: Asset, booking: Booking)
 const verifiedBaseline = ({ baselines }: Asset, basis: HireBasis, at: Instant): HireBaseline | undefined =>
   baselines
     .valueSeq()
-    .filter((one) => one.basis === basis && one.verifiedAt !== undefined && one.verifiedAt <= at)
+    .filter((baseline) => baseline.basis === basis && baseline.verifiedAt !== undefined && baseline.verifiedAt <= at)
     .maxBy(({ verifiedAt }) => verifiedAt);
 
 /** The refusal if the use would cost more than the largest amount. Only a wrong reading can lead to this. */

@@ -71,7 +71,9 @@ export function graceTerms({ rules, bookings }: Asset, enterpriseId: EnterpriseI
   const graceEndsAt = later(now, minutes(graceMinutes));
   if (later(slot.start, -minutes(rules.cutOffHours * 60)) >= graceEndsAt) return {};
   const wasTakenBack = (one: Booking) => one.status === 'RELEASED' && isInGrace(one, one.closedAt ?? now);
-  const hadGrace = bookings.some((one) => one.enterpriseId === enterpriseId && wasTakenBack(one) && overlap(one, slot));
+  const hadGrace = bookings.some(
+    (booking) => booking.enterpriseId === enterpriseId && wasTakenBack(booking) && overlap(booking, slot),
+  );
   return hadGrace ? {} : { graceEndsAt };
 }
 

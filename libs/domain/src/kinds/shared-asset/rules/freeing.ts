@@ -36,7 +36,9 @@ export function displaceBookings(
   cause: DisplacementCause,
   causeId?: string,
 ): SharedAssetEvent[] {
-  const bookings = sortByStart(asset.bookings.valueSeq().filter((one) => isUpcoming(one) && overlap(one, slot)));
+  const bookings = sortByStart(
+    asset.bookings.valueSeq().filter((booking) => isUpcoming(booking) && overlap(booking, slot)),
+  );
   const runs = sortByStart(
     asset.runs.valueSeq().filter((run) => isUnderway(run) && overlap(run, slot) && run.start >= now),
   );

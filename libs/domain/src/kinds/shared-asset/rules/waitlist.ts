@@ -29,8 +29,10 @@ export const waitingRefusal = (asset: Asset, { data, now }: WaitlistRequest): Re
 /** An enterprise can't wait twice for the same time, or for a time that it has booked. */
 function overlapRefusal({ bookings }: Asset, data: WaitlistRequest['data']): Refusal | undefined {
   const overlapping = bookings.find(
-    (one) =>
-      one.enterpriseId === data.enterpriseId && overlap(one, data) && (isUpcoming(one) || one.status === 'WAITLISTED'),
+    (booking) =>
+      booking.enterpriseId === data.enterpriseId &&
+      overlap(booking, data) &&
+      (isUpcoming(booking) || booking.status === 'WAITLISTED'),
   );
   if (!overlapping) return undefined;
   return overlapping.status === 'WAITLISTED' ? refusal('ALREADY_WAITING') : refusal('ALREADY_BOOKED');

@@ -164,7 +164,7 @@ function overlapping(asset: Asset): [Slot, Slot][] {
   const own = bookings.map(blockOf).filter((block) => block !== undefined);
   const others = blocksOf(asset).filter(({ of }) => of !== 'BOOKING');
   const together = own.flatMap((one, index) => own.slice(index + 1).map((other): [Slot, Slot] => [one, other]));
-  const apart = bookings.filter(isUpcoming).flatMap((one) => others.map((other): [Slot, Slot] => [one, other]));
+  const apart = bookings.filter(isUpcoming).flatMap((booking) => others.map((other): [Slot, Slot] => [booking, other]));
   return [...together, ...apart].filter(([one, other]) => overlap(one, other));
 }
 

@@ -71,6 +71,6 @@ export const awardFolds: FoldTable<BulkPurchaseState, EventOf<typeof awardEvents
   }),
   ConflictOfInterestEnded: (purchase, { data: { personId } }) => ({
     ...purchase,
-    conflicts: purchase.conflicts.filter((one) => one !== personId),
+    conflicts: purchase.conflicts.filter((conflict) => conflict !== personId),
   }),
 };

@@ -60,7 +60,7 @@ export const ReleaseBooking = memberAssetCommand({
 const thisAndLaterBookings = ({ bookings }: Asset, { seriesId, start }: Booking): Booking[] =>
   bookings
     .valueSeq()
-    .filter((one) => one.seriesId === seriesId && isUpcoming(one) && one.start >= start)
+    .filter((booking) => booking.seriesId === seriesId && isUpcoming(booking) && booking.start >= start)
     .sortBy((one) => one.start)
     .toArray();
 

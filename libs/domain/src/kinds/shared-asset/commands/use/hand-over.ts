@@ -79,7 +79,9 @@ export function otherDelegates(
   { enterpriseId, mandates }: RegisteredEnterprise,
   now: Instant,
 ): PersonId[] {
-  const acting = [...mandates.values()].filter((one) => isMandateInForce(one, now)).map(({ personId }) => personId);
+  const acting = [...mandates.values()]
+    .filter((mandate) => isMandateInForce(mandate, now))
+    .map(({ personId }) => personId);
   return uniq(acting)
     .filter((person) => !delegates.get(enterpriseId)?.has(person))
     .sort();
