@@ -4,3 +4,4 @@ export * from './values/json';
 export * from './events/leaf';
 export * from './named-error';
 export * from './values/login-in-address';
+export * from './values/or-throw';
