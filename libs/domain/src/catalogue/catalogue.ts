@@ -30,7 +30,7 @@ import { person } from '../parties/person/commands';
 import { platformAggregate } from '../parties/platform/commands';
 import { platformEvents } from '../parties/platform/state';
 import { PoolProgressTold } from '../parts/progress';
-import { restores } from '../invoices/restores';
+import { restores } from '../parts/restores';
 import * as associationEvents from '../parties/association/events';
 import * as contactEvents from '../parties/contact/events';
 import * as enterpriseEvents from '../parties/enterprise/events';

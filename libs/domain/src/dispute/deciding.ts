@@ -22,7 +22,7 @@ import { noSuch } from '../framework/refusals';
 import { enterpriseIdSchema, idSchema, optionalFlag, reasonSchema, type FieldValues } from '../framework/schemas';
 import { accountStream } from '../framework/streams';
 import { everMandated } from '../parties/enterprise/state';
-import { moneyRefusal } from '../parts/amounts';
+import { moneyRefusal } from '../joint-action/amounts';
 import { DisputeOpened, outcomeFields } from './events';
 import { isSameDispute, memberField, disputeCommand, disputeApproval, type DisputeRule } from './opening';
 import { refusal } from './refusals';

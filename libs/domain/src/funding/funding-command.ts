@@ -1,7 +1,7 @@
 // Defines the commands on a funding: `fundingCommand` for officers and the system, `memberFundingCommand` for members.
 import type { Money } from '@jointly/kernel';
 import { commandsOn, type ActionRule } from '../joint-action/commands-on';
-import { moneyRefusal } from '../parts/amounts';
+import { moneyRefusal } from '../joint-action/amounts';
 import { fundingStream } from '../framework/streams';
 import type { FundingEvent } from './events';
 import { refusal } from './refusals';

@@ -5,7 +5,7 @@ import { requiresMembership, type MemberLookups } from '../authority';
 import type { ByEnterprise } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
 import { amountSchema } from '../framework/schemas';
-import { notInOwnMatter } from '../parts/another-person';
+import { notInOwnMatter } from '../joint-action/another-person';
 import { memberFundingCommand, isAnAmount, leaverFundingCommand, type FundRule } from './funding-command';
 import { finalRefusal, pledgeCorrectionEvents } from './recalculation';
 import { refusal } from './refusals';

@@ -15,7 +15,7 @@ import { InvoiceDecision, invoiceRefusals, ReplaceMemberInvoice } from './correc
 import { grossAmountsOf } from './decision-lines';
 import { DecisionInvoiced, InvoicesNumbered, MemberInvoiceReplaced, type InvoiceBookEvent } from './events';
 import { NumberInvoices, type InvoiceNumbers } from './numbers';
-import { restores } from './restores';
+import { restores } from '../parts/restores';
 
 export const invoiceNumbers: Aggregate<InvoiceNumbers, InvoiceBookEvent> = {
   category: 'invoiceNumbers',

@@ -5,7 +5,7 @@ import { bookOf } from '../framework/streams';
 import { systemOnly } from '../framework/system-only';
 import type { GrossAmounts } from './decision-lines';
 import { billingFields, type InvoicesNumberedEvent, type InvoiceBookEvent } from './events';
-import type { Restores } from './restores';
+import type { Restores } from '../parts/restores';
 import { commandsIn } from '../framework/commands-in';
 import type { FieldValues } from '../framework/schemas';
 

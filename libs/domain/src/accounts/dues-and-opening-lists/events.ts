@@ -21,7 +21,7 @@ import {
   objectSchema,
   reasonSchema,
 } from '../../framework/schemas';
-import { editedRowsAbout } from '../../lists/edited-rows';
+import { editedRowsAbout } from '../../parts/edited-rows';
 import { evidenceAbout } from '../../parts/evidence';
 import { categoryAccountSchema } from '../chart';
 import { partySchema, ofAccount } from '../events';

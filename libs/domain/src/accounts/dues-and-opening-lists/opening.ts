@@ -17,7 +17,7 @@ import { firstRefusalIn } from '../../framework/first-refusal';
 import { bookOfCommand } from '../../framework/lookups';
 import { absoluteAmount } from '../../framework/proposals';
 import { instantSchema, nonEmptyListSchema, objectSchema } from '../../framework/schemas';
-import { editedRowsSchema } from '../../lists/edited-rows';
+import { editedRowsSchema } from '../../parts/edited-rows';
 import type { AssociationState } from '../../parties/association/state';
 import { evidenceSchema } from '../../parts/evidence';
 import { isMoneyAccount } from '../chart';

@@ -2,7 +2,7 @@ import { partition, sum } from 'es-toolkit';
 import { ifSet, money, subtractMoney, type Money } from '@jointly/kernel';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
 import { associationBook } from '../../framework/streams';
-import { editedRowsShown } from '../../lists/edited-rows';
+import { editedRowsShown } from '../../parts/edited-rows';
 import { categoryCodeField } from '../years/categories';
 import type { BatchEvent, BatchLine, BatchPostings, DuesTerms } from './events';
 import { findSimilarRuns, type Batches } from './state';

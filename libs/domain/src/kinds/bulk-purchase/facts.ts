@@ -3,7 +3,7 @@ import { prepaymentPrefix } from '../../accounts/rules/waiver';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { withoutFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
 import { amountAt } from '../../framework/price';
-import { baselineClass } from '../../parts/baseline';
+import { baselineClass } from '../../joint-action/baseline';
 import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
 import { memberCostWith, memberCostOf } from './state/evolve/settlement';
 import type { Commitment, Purchase } from './state/purchase';

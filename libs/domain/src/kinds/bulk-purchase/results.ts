@@ -12,7 +12,7 @@ import {
 import type { ResultTable } from '../../framework/fact-table';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { amountAt } from '../../framework/price';
-import { baselineClass } from '../../parts/baseline';
+import { baselineClass } from '../../joint-action/baseline';
 import type { BulkPurchaseEvent } from './events';
 import { memberCostOf } from './state/evolve/settlement';
 import type { Purchase } from './state/purchase';

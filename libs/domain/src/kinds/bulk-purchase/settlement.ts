@@ -15,7 +15,7 @@ import { wholeBillId } from '../../accounts/state/item-ids';
 import type { ByEnterprise } from '../../framework/lookups';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import { associationBook } from '../../framework/streams';
-import { postOwnShare } from '../../parts/own-share';
+import { postOwnShare } from '../../accounts/settlement/own-share';
 import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
 
 /**

@@ -28,9 +28,9 @@ import { noSuch } from '../../framework/refusals';
 import { idSchema, reasonSchema, objectSchema } from '../../framework/schemas';
 import { campaignStream, newOwnedIdOf, sharedAssetStream } from '../../framework/streams';
 import { commandsOn, type ActionRule } from '../../joint-action/commands-on';
-import { moneyRefusal } from '../../parts/amounts';
+import { moneyRefusal } from '../../joint-action/amounts';
 import { evidenceSchema } from '../../parts/evidence';
-import { higherCostsRefusal } from '../../parts/higher-costs';
+import { higherCostsRefusal } from '../../joint-action/higher-costs';
 import {
   budgetFields,
   campaignFields,

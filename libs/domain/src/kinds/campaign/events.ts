@@ -27,7 +27,7 @@ import {
   textSchema,
   titleSchema,
 } from '../../framework/schemas';
-import { correctsField } from '../../parts/cost';
+import { correctsField } from '../../joint-action/cost';
 
 const ofCampaign = { campaignId: idSchema };
 

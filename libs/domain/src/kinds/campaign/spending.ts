@@ -6,7 +6,7 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import { noSuch } from '../../framework/refusals';
 import { objectionSchema } from '../../framework/schemas';
 import type { FundingLookups } from '../../funding/state';
-import { areValidAmounts } from '../../parts/amounts';
+import { areValidAmounts } from '../../joint-action/amounts';
 import {
   correctedCostStands,
   correctsField,
@@ -16,16 +16,16 @@ import {
   isApprovedCost,
   isProposedByAnother,
   voidedFor,
-} from '../../parts/cost';
+} from '../../joint-action/cost';
 import {
   supplierDebt,
   creditorFields,
   supplierIsKnown,
   withCreditor,
   type CreditorLookups,
-} from '../../parts/creditor';
+} from '../../joint-action/creditor';
 import { evidenceSchema } from '../../parts/evidence';
-import { higherCostsRefusal } from '../../parts/higher-costs';
+import { higherCostsRefusal } from '../../joint-action/higher-costs';
 import { campaignCommand, type CampaignRule } from './budget';
 import { campaignCostFields, type CampaignData, type CampaignEvent } from './events';
 import { refusal } from './refusals';

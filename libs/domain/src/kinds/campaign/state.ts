@@ -12,7 +12,7 @@ import {
 import { withDelegate, type Delegates } from '../../authority/delegates';
 import { evolveByType, unchanged } from '../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../framework/get-or-throw';
-import type { JudgedCost } from '../../parts/cost';
+import type { JudgedCost } from '../../joint-action/cost';
 import type { BudgetLine, CampaignEvent, CampaignData } from './events';
 import { withCorrectedCluster, withCorrectedTitle } from '../../parts/title';
 import { withRenamedLines } from './renamed-lines';

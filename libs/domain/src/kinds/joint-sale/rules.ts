@@ -15,7 +15,7 @@ import {
 import { firstRefusalIn } from '../../framework/first-refusal';
 import type { ByEnterprise } from '../../framework/lookups';
 import type { ActionRule } from '../../joint-action/commands-on';
-import { moneyRefusal } from '../../parts/amounts';
+import { moneyRefusal } from '../../joint-action/amounts';
 import { toBookCurrency } from '../../parts/exchange';
 import type { PriceList, Promised } from './events';
 import { refusal } from './refusals';

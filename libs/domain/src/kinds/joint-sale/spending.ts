@@ -1,7 +1,7 @@
 // What a sale can cost the owner of its book, beside the proceeds that it passes on.
 import { sumBy } from 'es-toolkit';
 import type { AssociationLookups } from '../../authority';
-import { higherCostsRefusal } from '../../parts/higher-costs';
+import { higherCostsRefusal } from '../../joint-action/higher-costs';
 import type { Sale } from './state';
 
 /** Advances that members may keep are the owner's loss if the buyer pays less. */

@@ -2,7 +2,7 @@
 import { money, type EnterpriseId, type NewFact } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { withoutFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
-import { baselineClass } from '../../parts/baseline';
+import { baselineClass } from '../../joint-action/baseline';
 import type { AgreementEvent } from './agreement/events';
 import { versionIdOf, type AgreementState } from './agreement/state';
 import type { RoundData, RoundEvent } from './events';

@@ -2,7 +2,7 @@
 import { sumMinor, type ResultFact } from '@jointly/kernel';
 import type { ResultTable } from '../../framework/fact-table';
 import { getOrThrow } from '../../framework/get-or-throw';
-import { baselineClass } from '../../parts/baseline';
+import { baselineClass } from '../../joint-action/baseline';
 import type { RoundEvent } from './events';
 import { isDepositOnly } from './extras/articles';
 import { takenBy } from './rules/quantities';

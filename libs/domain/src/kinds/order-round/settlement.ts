@@ -10,7 +10,7 @@ import {
   supplierParty,
 } from '../../accounts/settlement/postings';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
-import { postOwnShare } from '../../parts/own-share';
+import { postOwnShare } from '../../accounts/settlement/own-share';
 import type { RoundEvent } from './events';
 import type { Owed } from './events/billing';
 

@@ -19,7 +19,7 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import { withEnterprise, type ByEnterprise } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { enterpriseIdSchema, idSchema, reasonSchema } from '../../framework/schemas';
-import { notInOwnMatter } from '../../parts/another-person';
+import { notInOwnMatter } from '../../joint-action/another-person';
 import { evidenceSchema } from '../../parts/evidence';
 import { memberMarkCommand, markCommand, markApproval, type MarkRule } from './applying';
 import { auditFields, type MarkDecision, type MarkSubject, type QualityMarkEvent } from './events';

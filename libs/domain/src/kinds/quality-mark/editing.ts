@@ -5,7 +5,7 @@ import { isNotClusterAgent, needsSecondPerson, requiresRole } from '../../author
 import { withEnterprise } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { enterpriseIdSchema, instantSchema } from '../../framework/schemas';
-import { notInOwnMatter } from '../../parts/another-person';
+import { notInOwnMatter } from '../../joint-action/another-person';
 import { markCommand, type MarkRule } from './applying';
 import { criteriaFields, licenceFields } from './events';
 import { refusal } from './refusals';

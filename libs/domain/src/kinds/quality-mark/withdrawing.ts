@@ -4,7 +4,7 @@ import { accept, described, firstRefusal } from '@jointly/kernel';
 import { needsSecondPerson } from '../../authority';
 import { withEnterprise, type ByEnterprise } from '../../framework/lookups';
 import { enterpriseIdSchema, reasonSchema } from '../../framework/schemas';
-import { notInOwnMatter } from '../../parts/another-person';
+import { notInOwnMatter } from '../../joint-action/another-person';
 import { evidenceSchema } from '../../parts/evidence';
 import { markCommand, type MarkRule } from './applying';
 import { certifiers } from './editing';

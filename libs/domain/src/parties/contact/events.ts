@@ -1,7 +1,7 @@
 // The events of a person's telephone number and e-mail address.
 import { defineEvent, optional, personal, described, enumSchema, type EventOf } from '@jointly/kernel';
 import { recordedEmailSchema, idSchema, personIdSchema, phoneSchema } from '../../framework/schemas';
-import { listedAsAbout } from '../../lists/edited-rows';
+import { listedAsAbout } from '../../parts/edited-rows';
 
 export const contactSchema = enumSchema('Contact', 'A way to reach a person.', {
   PHONE: 'The telephone number.',

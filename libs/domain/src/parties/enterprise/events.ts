@@ -13,7 +13,7 @@ import {
   reasonSchema,
   objectSchema,
 } from '../../framework/schemas';
-import { listedAsAbout } from '../../lists/edited-rows';
+import { listedAsAbout } from '../../parts/edited-rows';
 import type { JoinEvent } from '../duplicates/events';
 import type { EntryEvent } from '../entry/events';
 import { type CorrectionEvent } from '../entry/corrections';

@@ -30,7 +30,7 @@ import { requireExisting } from '../../framework/existing';
 import { withPerson } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
 import { enterpriseIdSchema, idSchema, instantSchema, personIdSchema, type FieldValues } from '../../framework/schemas';
-import { listedAsSchema } from '../../lists/edited-rows';
+import { listedAsSchema } from '../../parts/edited-rows';
 import { evidenceSchema } from '../../parts/evidence';
 import { duplicateRefusal, personIsNoDuplicate } from '../duplicates/is-duplicate';
 import { isMandateInForce, type EnterpriseState, everMandated } from './state';

@@ -37,7 +37,7 @@ import {
   associationBook,
   platformStream,
 } from '../../framework/streams';
-import { listedAsSchema } from '../../lists/edited-rows';
+import { listedAsSchema } from '../../parts/edited-rows';
 import { isInForce } from '../association/roles';
 import { isMember, type EnterpriseState } from '../enterprise/state';
 import type { IdentityState } from '../identity/state';

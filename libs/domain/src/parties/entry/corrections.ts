@@ -20,7 +20,7 @@ import {
   recordedEmailSchema,
   textSchema,
 } from '../../framework/schemas';
-import { listedAsAbout } from '../../lists/edited-rows';
+import { listedAsAbout } from '../../parts/edited-rows';
 
 const detailSchema = enumSchema('CorrectedDetail', 'What a correction changes.', {
   NAME: 'The name of a person, an enterprise or a supplier.',

@@ -33,7 +33,7 @@ import { refusal, noSuch } from '../../framework/refusals';
 import { idSchema, nameSchema, personIdSchema, objectSchema, type FieldValues } from '../../framework/schemas';
 import { networkStream, personStream } from '../../framework/streams';
 import { commandsOn, type ActionRule } from '../../joint-action/commands-on';
-import { moneyRefusal } from '../../parts/amounts';
+import { moneyRefusal } from '../../joint-action/amounts';
 import { evidenceSchema } from '../../parts/evidence';
 import { branchFollowedEvents, confirmedLeader, FollowBranch, waitingElection } from './branches';
 import { isLastToConfirm, listsRejectedEvent, parentIdField, waitingEnterprises } from './signed-lists';

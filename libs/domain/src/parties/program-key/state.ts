@@ -9,7 +9,7 @@ import {
   type PersonId,
   type RecordedEvent,
 } from '@jointly/kernel';
-import type { Restores } from '../../invoices/restores';
+import type { Restores } from '../../parts/restores';
 import { keepsBooksSince } from '../association/leaving-office';
 import type { AssociationState } from '../association/state';
 import { ProgramKeyProposed, type KeyEvent } from './events';

@@ -1,7 +1,7 @@
 // Records who sits in the bodies of a cluster, and what they decided.
 import { accept, newIdOf, described, recordAs } from '@jointly/kernel';
 import { evidenceSchema } from '../../parts/evidence';
-import { isPast } from '../../parts/baseline';
+import { isPast } from '../../joint-action/baseline';
 import { idSchema, reasonSchema } from '../../framework/schemas';
 import { minutesFields, seatFields } from './events';
 import { clusterCommand, correctionReason, correctsField, correctsRecorded, isRecorded } from '../commands';

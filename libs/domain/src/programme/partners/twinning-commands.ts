@@ -2,7 +2,7 @@
 import { accept, described, newIdOf, optional, recordAs } from '@jointly/kernel';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, reasonSchema } from '../../framework/schemas';
-import { isPast } from '../../parts/baseline';
+import { isPast } from '../../joint-action/baseline';
 import { evidenceSchema } from '../../parts/evidence';
 import { clusterCommand, correctionReason, correctsField, correctsRecorded } from '../commands';
 import { plannersOnly } from '../plan/commands';

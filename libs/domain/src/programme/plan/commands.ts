@@ -2,7 +2,7 @@
 import { accept, newIdOf, optional, described, recordAs, type PersonId, type Policy } from '@jointly/kernel';
 import { requiresRole, type AssociationLookups } from '../../authority';
 import { evidenceSchema } from '../../parts/evidence';
-import { isPast } from '../../parts/baseline';
+import { isPast } from '../../joint-action/baseline';
 import { idSchema, instantSchema, reasonSchema } from '../../framework/schemas';
 import { clusterCommand, correctionReason, correctsField, correctsRecorded, isRecorded } from '../commands';
 import { naming, type PeopleLookups } from '../people';

@@ -1,7 +1,7 @@
 // Records who came to the trainings and visits of a cluster.
 import { newIdOf, optional, described, recordAs, recordWithId, type PersonId } from '@jointly/kernel';
 import { evidenceSchema } from '../../parts/evidence';
-import { isPast } from '../../parts/baseline';
+import { isPast } from '../../joint-action/baseline';
 import { idSchema, reasonSchema } from '../../framework/schemas';
 import { clusterCommand, isRecorded } from '../commands';
 import { plannersOnly } from '../plan/commands';

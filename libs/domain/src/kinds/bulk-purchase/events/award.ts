@@ -15,7 +15,7 @@ import {
   reasonSchema,
   optionalFlag,
 } from '../../../framework/schemas';
-import { baselineBasisSchema } from '../../../parts/baseline';
+import { baselineBasisSchema } from '../../../joint-action/baseline';
 import { paymentTimeSchema, scheduleSchema } from '../../../parts/tiers';
 import { memberPriceSchema, offerChargeSchema, termsVersionSchema } from './schemas';
 

@@ -1,7 +1,7 @@
 // These limits ensure that every later decision, deadline and translation of events into facts can compute with exact
 // numbers.
 import { Decimal, money, sumDecimalsBy, type Money, type Refusal } from '@jointly/kernel';
-import { inMinor } from '../../../parts/amounts';
+import { inMinor } from '../../../joint-action/amounts';
 import { highestPrice } from './pricing';
 import { refusal } from '../refusals';
 import type { Baseline, Purchase } from '../state/purchase';

@@ -1,6 +1,6 @@
 // When a supplier's invoice has to be paid, if it names no date itself.
 import { daysAfter, latest, type Instant } from '@jointly/kernel';
-import { dueByTerms } from '../../../parts/supplier-invoice';
+import { dueByTerms } from '../../../accounts/rules/supplier-invoice';
 import type { Offer, Purchase } from '../state/purchase';
 import { awardedOffer } from './pool';
 

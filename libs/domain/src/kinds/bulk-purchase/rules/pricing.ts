@@ -1,6 +1,6 @@
 import { sortBy } from 'es-toolkit';
 import { Decimal, quantityToDecimal, sumDecimalsBy, type EnterpriseId, type Quantity } from '@jointly/kernel';
-import { inMinor } from '../../../parts/amounts';
+import { inMinor } from '../../../joint-action/amounts';
 import { roundedPart } from '../../../parts/tax';
 import { pricePerUnit, priceTimes, type UnitPrice } from '../../../framework/price';
 import { unitPriceAt, type Tier } from '../../../parts/tiers';

@@ -1,6 +1,6 @@
 // What a member would pay alone, by each verified baseline.
 import { quantityToDecimal, type EnterpriseId, type Quantity } from '@jointly/kernel';
-import { baselineClass, type BaselineBasis } from '../../../parts/baseline';
+import { baselineClass, type BaselineBasis } from '../../../joint-action/baseline';
 import type { UnitPrice } from '../../../framework/price';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { unitPriceAt } from '../../../parts/tiers';

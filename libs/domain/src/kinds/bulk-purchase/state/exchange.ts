@@ -1,6 +1,6 @@
 // Converts offers in another currency into the purchase's currency.
 import { Decimal, money, moneyToDecimal, type Currency, type Money } from '@jointly/kernel';
-import { inMinor } from '../../../parts/amounts';
+import { inMinor } from '../../../joint-action/amounts';
 import type { Offer, Purchase } from './purchase';
 
 export type Priced = Pick<Offer, 'tiers' | 'charges' | 'exchange'>;

@@ -6,7 +6,7 @@ import type { UnconfirmedCommands } from '../../../authority/unconfirmed-command
 import type { Progress } from '../../../parts/progress';
 import type { UnitPrice } from '../../../framework/price';
 import type { Tender } from '../tender/tender';
-import type { BaselineBasis } from '../../../parts/baseline';
+import type { BaselineBasis } from '../../../joint-action/baseline';
 import type { Tier } from '../../../parts/tiers';
 import type { FrozenBaseline, InvoiceLine, MemberPrice } from '../events/schemas';
 import type { demandFields, offerFields, RecordedBulkPurchaseEvent } from '../events';

@@ -19,7 +19,7 @@ import { noSuch } from '../../../framework/refusals';
 import { idSchema, listSchema, objectionSchema, reasonSchema, objectSchema } from '../../../framework/schemas';
 import { supplierStream } from '../../../framework/streams';
 import type { SupplierState } from '../../../parties/supplier/state';
-import { hasNoConflict } from '../../../parts/conflict';
+import { hasNoConflict } from '../../../joint-action/conflict';
 import { evidenceSchema } from '../../../parts/evidence';
 import { baselineIsVerified, correctionRefusal, demandIsClosed, nothingAwarded } from '../commands/awarding/award';
 import { purchaseCommand, purchaseApproval } from '../commands/purchase-command';

@@ -3,7 +3,7 @@ import { intersection } from 'es-toolkit';
 import { accept, daysAfter, described, inputRefusal, type Command, type Instant } from '@jointly/kernel';
 import { requiresRole } from '../../../authority';
 import { needsSecondPerson } from '../../../authority/second-person';
-import { hasNoConflict } from '../../../parts/conflict';
+import { hasNoConflict } from '../../../joint-action/conflict';
 import { purchaseCommand } from '../commands/purchase-command';
 import { refusal } from '../refusals';
 import type { Purchase } from '../state/purchase';

@@ -3,7 +3,7 @@ import { sumBy } from 'es-toolkit';
 import { accept, described, money, newId, partId, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { ByEnterprise } from '../../../framework/lookups';
-import { notInOwnMatter } from '../../../parts/another-person';
+import { notInOwnMatter } from '../../../joint-action/another-person';
 import { signedFields, type ConsortiumEvent } from '../events';
 import { refusal } from '../refusals';
 import { sharesIssuedEvent } from '../rules/decisions';

@@ -20,7 +20,7 @@ import { isNotClusterAgent } from '../../../authority';
 import { needsSecondPerson } from '../../../authority/second-person';
 import type { ByEnterprise } from '../../../framework/lookups';
 import { evidenceSchema } from '../../../parts/evidence';
-import { moneyRefusal } from '../../../parts/amounts';
+import { moneyRefusal } from '../../../joint-action/amounts';
 import { amountSchema, countSchema, idSchema } from '../../../framework/schemas';
 import { systemOnly } from '../../../framework/system-only';
 import { guaranteeFields, type ConsortiumEvent } from '../events';

@@ -3,7 +3,7 @@ import { inputRefusal, money, type Instant, type Refusal } from '@jointly/kernel
 import { leftOfBudget } from '../../../book-owner/budget';
 import type { Subject } from '../../../book-owner/schemas';
 import { amountIn, ruleOn } from '../../../book-owner/statutes';
-import { moneyRefusal } from '../../../parts/amounts';
+import { moneyRefusal } from '../../../joint-action/amounts';
 import type { Motion } from '../events/meeting';
 import { refusal } from '../refusals';
 import type { Consortium } from '../state/consortium';

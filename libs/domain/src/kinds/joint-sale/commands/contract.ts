@@ -21,7 +21,7 @@ import { secondPersonRefusal } from '../../../framework/approval';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, reasonSchema } from '../../../framework/schemas';
-import { amountRefusal } from '../../../parts/amounts';
+import { amountRefusal } from '../../../joint-action/amounts';
 import { correctAdvances, correctedAdvancesRefusal } from '../advances';
 import { billAgain } from '../bills';
 import { listBillsAfter, withCorrectedContract } from '../corrected-contract';

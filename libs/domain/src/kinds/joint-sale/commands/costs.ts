@@ -13,8 +13,8 @@ import {
 import { mayKeepBooks, type AssociationLookups } from '../../../authority';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema } from '../../../framework/schemas';
-import { areValidAmounts } from '../../../parts/amounts';
-import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../parts/creditor';
+import { areValidAmounts } from '../../../joint-action/amounts';
+import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../joint-action/creditor';
 import { evidenceSchema } from '../../../parts/evidence';
 import { saleCostFields, type JointSaleEvent } from '../events';
 import type { SaleRule } from '../rules';

@@ -22,13 +22,13 @@ import {
   type MemberLookups,
   type OnBehalf,
 } from '../../../authority';
-import { notInOwnMatter } from '../../../parts/another-person';
+import { notInOwnMatter } from '../../../joint-action/another-person';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema } from '../../../framework/schemas';
-import { amountRefusal, inMinor } from '../../../parts/amounts';
+import { amountRefusal, inMinor } from '../../../joint-action/amounts';
 import { enterpriseStream } from '../../../framework/streams';
 import { everMandated, type EnterpriseState } from '../../../parties/enterprise/state';
-import { isPast } from '../../../parts/baseline';
+import { isPast } from '../../../joint-action/baseline';
 import { quantityRefusal, largeQuantityRefusal } from '../../../parts/item';
 import { advanceFor, contractPrice } from '../advances';
 import { findLotOf, lotsAfterCorrection } from '../corrected-lots';

@@ -1,6 +1,6 @@
 // A member is excused from its promise.
 import { described, recordAs } from '@jointly/kernel';
-import { notInOwnMatter } from '../../../parts/another-person';
+import { notInOwnMatter } from '../../../joint-action/another-person';
 import { SalePromiseExcused } from '../events';
 import { isContracted, isNotShared } from '../rules';
 import { memberSaleCommand } from './sale-command';

@@ -15,7 +15,7 @@ import { noSuch } from '../../../framework/refusals';
 import { idSchema } from '../../../framework/schemas';
 import { bookOf, ownAccountStream } from '../../../framework/streams';
 import { systemOnly } from '../../../framework/system-only';
-import { isNoDelegate } from '../../../parts/another-person';
+import { isNoDelegate } from '../../../joint-action/another-person';
 import type { JointSaleEvent } from '../events';
 import { isComplete } from '../phase';
 import { refusal } from '../refusals';

@@ -14,8 +14,8 @@ import {
 import { requireExisting } from '../../../framework/existing';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { noSuch } from '../../../framework/refusals';
-import { notInOwnMatter } from '../../../parts/another-person';
-import { inMinor, moneyRefusal } from '../../../parts/amounts';
+import { notInOwnMatter } from '../../../joint-action/another-person';
+import { inMinor, moneyRefusal } from '../../../joint-action/amounts';
 import { quantityRefusal, largeQuantityRefusal } from '../../../parts/item';
 import { reasonSchema, objectSchema } from '../../../framework/schemas';
 import { jointSaleStream, newOwnedIdOf } from '../../../framework/streams';

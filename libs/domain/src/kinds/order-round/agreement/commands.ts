@@ -7,7 +7,7 @@ import { idSchema, personIdSchema, reasonSchema } from '../../../framework/schem
 import { orderRoundStream } from '../../../framework/streams';
 import { systemOnly } from '../../../framework/system-only';
 import type { ActionRule } from '../../../joint-action/commands-on';
-import { hasNoConflict, isStatedByAnother, officersWhoChoose } from '../../../parts/conflict';
+import { hasNoConflict, isStatedByAnother, officersWhoChoose } from '../../../joint-action/conflict';
 import { refusal } from '../refusals';
 import { RepeatRounds, RestoreRoundDate, SkipRoundDate, StopRepeatingRounds } from '../repeating/commands';
 import { acceptWithDueRound, rhythmDeadlines, roundDueBy } from '../repeating/deadlines';

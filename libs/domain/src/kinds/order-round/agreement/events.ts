@@ -15,7 +15,7 @@ import {
   shareSchema,
   supplierIdSchema,
 } from '../../../framework/schemas';
-import { baselineBasisSchema } from '../../../parts/baseline';
+import { baselineBasisSchema } from '../../../joint-action/baseline';
 import { evidenceAbout } from '../../../parts/evidence';
 import { paymentTimeSchema } from '../../../parts/tiers';
 import { articleCodeSchema } from '../price-list/article';

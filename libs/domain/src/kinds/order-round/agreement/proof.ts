@@ -1,7 +1,7 @@
 // Decides which prices alone of a new version are proven, by its own evidence or by that of an earlier version.
 import { daysAfter, Decimal, type AssociationId, type Instant, type StreamId, type StreamState } from '@jointly/kernel';
 import { priceListStream } from '../../../framework/streams';
-import { oldestDays } from '../../../parts/baseline';
+import { oldestDays } from '../../../joint-action/baseline';
 import type { Article } from '../price-list/article';
 import { articlesOf, type PriceListLookups, type PriceListState } from '../price-list/price-list';
 import { mostUnproven, type SupplyTerms } from './events';

@@ -4,7 +4,7 @@ import { sumBy } from 'es-toolkit';
 import { daysAfter, ifSet, partId, type Instant, type PersonId, type StreamState } from '@jointly/kernel';
 import { evolveByType } from '../../../framework/fold-table';
 import { bookOf, ownedId } from '../../../framework/streams';
-import type { BaselineBasis } from '../../../parts/baseline';
+import type { BaselineBasis } from '../../../joint-action/baseline';
 import { rhythmFolds, withResumedRhythm } from '../repeating/evolve';
 import type { Rhythm } from '../repeating/rhythm';
 import type { AgreementEvent, PriceProof, SupplyTerms } from './events';

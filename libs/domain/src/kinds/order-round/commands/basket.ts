@@ -12,7 +12,7 @@ import {
 } from '@jointly/kernel';
 import { waiverFields, withAccount } from '../../../accounts/member-record/allowance';
 import { consentOf, isWithinMandate, requiresMembership, type MemberLookups, type OnBehalf } from '../../../authority';
-import { notInOwnMatter } from '../../../parts/another-person';
+import { notInOwnMatter } from '../../../joint-action/another-person';
 import { largeQuantityRefusal } from '../../../parts/item';
 import { versionNumberSchema } from '../agreement/events';
 import type { RoundData, RoundEvent } from '../events';

@@ -5,7 +5,7 @@ import { requireExisting } from '../../../framework/existing';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { supplyAgreementStream } from '../../../framework/streams';
-import { notInOwnMatter } from '../../../parts/another-person';
+import { notInOwnMatter } from '../../../joint-action/another-person';
 import { firstThatFit } from '../../../parts/appends';
 import type { AgreementLookups } from '../agreement/state';
 import type { RoundEvent } from '../events';

@@ -36,9 +36,9 @@ import {
   type FieldValues,
 } from '../../../framework/schemas';
 import { accountStream, bookOf, supplierStream, supplyAgreementStream } from '../../../framework/streams';
-import { amountRefusal, moneyRefusal } from '../../../parts/amounts';
+import { amountRefusal, moneyRefusal } from '../../../joint-action/amounts';
 import { evidenceSchema } from '../../../parts/evidence';
-import { dueByTerms, usedNumberRefusal } from '../../../parts/supplier-invoice';
+import { dueByTerms, usedNumberRefusal } from '../../../accounts/rules/supplier-invoice';
 import { orderedInLastYear, type AgreementLookups } from '../agreement/state';
 import { freeLineSchema, type Owed } from '../events/billing';
 import { articleCodeSchema, partRefusal } from '../price-list/article';

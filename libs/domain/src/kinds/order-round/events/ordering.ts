@@ -19,7 +19,7 @@ import {
 } from '../../../framework/schemas';
 import { waiverField } from '../../../accounts/rules/waiver';
 import { frozenDisclosure } from '../../../parties/association/rules';
-import { baselineBasisSchema } from '../../../parts/baseline';
+import { baselineBasisSchema } from '../../../joint-action/baseline';
 import { consentSchema } from '../../../parts/evidence';
 import { unitPriceSchema } from '../../../framework/price';
 import { supplyTermsSchema, unprovenField, versionNumberSchema } from '../agreement/events';

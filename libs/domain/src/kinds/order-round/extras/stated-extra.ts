@@ -4,7 +4,7 @@ import { isEqual, pick } from 'es-toolkit';
 import { Decimal, ifSet, inputRefusal, optional, quantityValueSchema, type Refusal } from '@jointly/kernel';
 import { unitPriceSchema } from '../../../framework/price';
 import { enterpriseIdSchema, shareSchema, textSchema, type FieldValues } from '../../../framework/schemas';
-import { moneyRefusal } from '../../../parts/amounts';
+import { moneyRefusal } from '../../../joint-action/amounts';
 import { evidenceSchema } from '../../../parts/evidence';
 import { extraFields, type Extra } from '../events/extras';
 import { articleCodeSchema } from '../price-list/article';

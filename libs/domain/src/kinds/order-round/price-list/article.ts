@@ -13,7 +13,7 @@ import {
 } from '@jointly/kernel';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { listSchema, nonEmptyListSchema, objectSchema, shareSchema, textSchema } from '../../../framework/schemas';
-import { amountRefusal } from '../../../parts/amounts';
+import { amountRefusal } from '../../../joint-action/amounts';
 import { itemSchema, largeQuantityRefusal } from '../../../parts/item';
 import { unitPriceSchema, type UnitPrice } from '../../../framework/price';
 import { tierSchema } from '../../../parts/tiers';

@@ -26,7 +26,7 @@ import { bookField, bookOfCommand, withSupplier } from '../../../framework/looku
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, nonEmptyListSchema, objectSchema, supplierIdSchema } from '../../../framework/schemas';
 import { bookOf, newOwnedIdOf, priceListStream } from '../../../framework/streams';
-import { editedRowsSchema } from '../../../lists/edited-rows';
+import { editedRowsSchema } from '../../../parts/edited-rows';
 import { evidenceAbout, evidenceSchema } from '../../../parts/evidence';
 import { refusal } from '../refusals';
 import { articleRefusal, articleSchema, trimArticle, type Article } from './article';

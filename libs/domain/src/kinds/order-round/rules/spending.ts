@@ -1,6 +1,6 @@
 // What a round costs the owner of its book.
 import type { AssociationLookups } from '../../../authority';
-import { higherCostsRefusal } from '../../../parts/higher-costs';
+import { higherCostsRefusal } from '../../../joint-action/higher-costs';
 import { articlesIn } from '../extras/articles';
 import type { Articles, PriceListLookups } from '../price-list/price-list';
 import type { Round } from '../state';

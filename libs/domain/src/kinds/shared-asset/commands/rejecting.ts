@@ -3,7 +3,7 @@ import { described, recordAs } from '@jointly/kernel';
 import { coordinatorsAndTreasurers, mayKeepBooks, requiresRole } from '../../../authority';
 import { waitingProposal } from '../../../framework/approval';
 import { idSchema } from '../../../framework/schemas';
-import { isNoDelegate } from '../../../parts/another-person';
+import { isNoDelegate } from '../../../joint-action/another-person';
 import type { Asset } from '../state/asset';
 import { assetCommand } from './asset-command';
 

@@ -13,7 +13,7 @@ import {
 } from '../../../framework/schemas';
 import { shareCountSchema } from './schemas';
 import { costCategorySchema } from './enums';
-import { correctsField } from '../../../parts/cost';
+import { correctsField } from '../../../joint-action/cost';
 
 const shares = described(shareCountSchema, 'The number of shares.');
 

@@ -3,7 +3,7 @@ import type { AssociationId, Command, EnterpriseId, PersonId, Refusal, StreamSta
 import { noSuch } from '../../../framework/refusals';
 import { hasRoleOrOffice, placeOf, type AssociationLookups, type OnBehalf } from '../../../authority';
 import type { ActionRule } from '../../../joint-action/commands-on';
-import { notInOwnMatter } from '../../../parts/another-person';
+import { notInOwnMatter } from '../../../joint-action/another-person';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { refusal } from '../refusals';
 import type { Asset, Booking, SharedAssetState } from '../state/asset';

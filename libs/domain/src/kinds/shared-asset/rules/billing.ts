@@ -21,7 +21,7 @@ import type { Asset, Booking, HireBaseline } from '../state/asset';
 import type { FeeCause } from '../events/enums';
 import { hours, minutesBetween, oneBooking, priceQuantity } from './tariffs';
 import type { HireBasis } from '../events/enums';
-import { amountRefusal } from '../../../parts/amounts';
+import { amountRefusal } from '../../../joint-action/amounts';
 import { bookingIds } from '../state/bookings';
 import { minutesDown } from '../state/downtimes';
 import { feesByCause, tariffAt } from '../state/tariffs';

@@ -1,6 +1,6 @@
 // A meter only rises. These rules check new and corrected readings by that.
 import { Decimal, type Refusal } from '@jointly/kernel';
-import { isNotBefore } from '../../../parts/in-order';
+import { isNotBefore } from '../../../joint-action/in-order';
 import { refusal } from '../refusals';
 import type { AssetRule } from './asset';
 import type { Asset, MeterReading } from '../state/asset';

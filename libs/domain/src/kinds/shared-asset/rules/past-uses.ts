@@ -1,7 +1,7 @@
 // Whether a use that is entered later fits what is on record, and how a wrong one is withdrawn.
 import { Decimal, earliest, ifSet, quantityOf, type Quantity, type Instant, type Refusal } from '@jointly/kernel';
 import { exactAmount } from '../../../framework/price';
-import { amountRefusal } from '../../../parts/amounts';
+import { amountRefusal } from '../../../joint-action/amounts';
 import type { SharedAssetEvent } from '../events';
 import type { Slot } from '../events/schemas';
 import { refusal } from '../refusals';

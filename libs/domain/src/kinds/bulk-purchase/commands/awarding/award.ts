@@ -12,7 +12,7 @@ import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { noSuch } from '../../../../framework/refusals';
 import { idSchema, reasonSchema, type FieldValues } from '../../../../framework/schemas';
-import { hasNoConflict } from '../../../../parts/conflict';
+import { hasNoConflict } from '../../../../joint-action/conflict';
 import { quantityRefusal } from '../../../../parts/item';
 import { offerFields } from '../../events';
 import type { OfferCharge } from '../../events/schemas';

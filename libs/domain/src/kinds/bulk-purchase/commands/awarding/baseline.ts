@@ -30,7 +30,7 @@ import {
 import { memberPriceSchema } from '../../events/schemas';
 import type { Baseline, Purchase } from '../../state/purchase';
 import { purchaseCommand } from '../purchase-command';
-import { isDeclaredByAnother, isQuotedAlready, newBaselineId, oldestDays } from '../../../../parts/baseline';
+import { isDeclaredByAnother, isQuotedAlready, newBaselineId, oldestDays } from '../../../../joint-action/baseline';
 import { noSuch } from '../../../../framework/refusals';
 
 const declaration = {

@@ -1,7 +1,7 @@
 // Officers with an interest in a supplier do not take part in the award.
 import { accept, described, recordAs } from '@jointly/kernel';
 import { personIdSchema, reasonSchema } from '../../../../framework/schemas';
-import { isStatedByAnother, officersWhoChoose } from '../../../../parts/conflict';
+import { isStatedByAnother, officersWhoChoose } from '../../../../joint-action/conflict';
 import { purchaseCommand } from '../purchase-command';
 
 export const StateConflictOfInterest = purchaseCommand({

@@ -12,7 +12,7 @@ import {
 import { spendingRefusal } from '../../../../book-owner/spending';
 import { withSupplier } from '../../../../framework/lookups';
 import { idSchema } from '../../../../framework/schemas';
-import { hasNoConflict } from '../../../../parts/conflict';
+import { hasNoConflict } from '../../../../joint-action/conflict';
 import { evidenceSchema } from '../../../../parts/evidence';
 import { offerFields, type BulkPurchaseEvent } from '../../events';
 import { isBestOffer } from '../../rules/compare-offers';

@@ -7,7 +7,7 @@ import type { BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';
 import { compareOffers } from '../../rules/compare-offers';
 import { awardedOffer } from '../../rules/pool';
-import { hasNoConflict } from '../../../../parts/conflict';
+import { hasNoConflict } from '../../../../joint-action/conflict';
 import { type PurchaseRule } from '../../rules/purchase';
 import { awardProposedEvent, awardValue } from './award';
 import { purchaseCommand } from '../purchase-command';

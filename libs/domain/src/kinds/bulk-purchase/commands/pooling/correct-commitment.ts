@@ -4,7 +4,7 @@ import type { MemberLookups } from '../../../../authority';
 import { spendingRefusal } from '../../../../book-owner/spending';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { exactAmount } from '../../../../framework/price';
-import { notInOwnMatter } from '../../../../parts/another-person';
+import { notInOwnMatter } from '../../../../joint-action/another-person';
 import type { Consent } from '../../../../parts/evidence';
 import { quantityRefusal } from '../../../../parts/item';
 import type { BulkPurchaseEvent } from '../../events';

@@ -16,7 +16,7 @@ import { noSuch } from '../../../../framework/refusals';
 import { idSchema, nameSchema } from '../../../../framework/schemas';
 import { maxMembersPerAppend, appendCount } from '../../../../parts/appends';
 import { evidenceSchema } from '../../../../parts/evidence';
-import { isNotBefore } from '../../../../parts/in-order';
+import { isNotBefore } from '../../../../joint-action/in-order';
 import { quantityRefusal } from '../../../../parts/item';
 import { type BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';

@@ -34,9 +34,9 @@ import {
   type FieldValues,
 } from '../../../../framework/schemas';
 import { accountStream, associationBook } from '../../../../framework/streams';
-import { moneyRefusal } from '../../../../parts/amounts';
+import { moneyRefusal } from '../../../../joint-action/amounts';
 import { evidenceSchema } from '../../../../parts/evidence';
-import { usedNumberRefusal } from '../../../../parts/supplier-invoice';
+import { usedNumberRefusal } from '../../../../accounts/rules/supplier-invoice';
 import { newInvoiceLineSchema } from '../../events/schemas';
 import { refusal } from '../../refusals';
 import { amountRefusal } from '../../rules/bounds';

@@ -2,7 +2,7 @@
 import { accept, described, quantityOf, quantitySchema } from '@jointly/kernel';
 import { requiresMembership, type MemberLookups } from '../../../../authority';
 import { amountRoundedDown, exactAmount, unitPriceSchema } from '../../../../framework/price';
-import { notInOwnMatter } from '../../../../parts/another-person';
+import { notInOwnMatter } from '../../../../joint-action/another-person';
 import { commitmentFields, type BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';
 import { amountRefusal, mostMembers } from '../../rules/bounds';

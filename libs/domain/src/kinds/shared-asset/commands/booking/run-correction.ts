@@ -4,7 +4,7 @@ import { accept, ifSet } from '@jointly/kernel';
 import { coordinatorsAndTreasurers, needsSecondPerson } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { FieldValues } from '../../../../framework/schemas';
-import { creditorFields, supplierDebt, supplierIsKnown, withCreditor } from '../../../../parts/creditor';
+import { creditorFields, supplierDebt, supplierIsKnown, withCreditor } from '../../../../joint-action/creditor';
 import type { SharedAssetEvent } from '../../events';
 import { refusal } from '../../refusals';
 import { costSharedEvents, onRun, runExists } from '../../rules/runs';

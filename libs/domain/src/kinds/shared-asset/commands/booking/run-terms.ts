@@ -2,7 +2,7 @@
 import { recordAs } from '@jointly/kernel';
 import { requiresRole } from '../../../../authority';
 import type { FieldValues } from '../../../../framework/schemas';
-import { areValidAmounts } from '../../../../parts/amounts';
+import { areValidAmounts } from '../../../../joint-action/amounts';
 import { runFigures } from '../../events';
 import { refusal } from '../../refusals';
 import { capacityRefusal, joiningIsOpen, onRun, runExists, runIsUnderway } from '../../rules/runs';

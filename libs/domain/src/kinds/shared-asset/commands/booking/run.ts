@@ -6,9 +6,9 @@ import { requiresRole, getRules, coordinatorsAndTreasurers, type AssociationLook
 import { secondPersonRefusal } from '../../../../framework/approval';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { amountSchema, enterpriseIdSchema, idSchema, type FieldValues } from '../../../../framework/schemas';
-import { areValidAmounts } from '../../../../parts/amounts';
-import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../../parts/creditor';
-import { isNotBefore } from '../../../../parts/in-order';
+import { areValidAmounts } from '../../../../joint-action/amounts';
+import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../../joint-action/creditor';
+import { isNotBefore } from '../../../../joint-action/in-order';
 import { runTerms, type SharedAssetEvent } from '../../events';
 import { refusal } from '../../refusals';
 import { isCommissioned, type AssetRule } from '../../rules/asset';

@@ -12,7 +12,7 @@ import { isInService, type AssetRule } from '../../rules/asset';
 import { tariffTermsSchema, type TariffTerms } from '../../events/schemas';
 import { isDearer, tariffNoticePeriod } from '../../rules/tariffs';
 import { assetCommand } from '../asset-command';
-import { areValidAmounts } from '../../../../parts/amounts';
+import { areValidAmounts } from '../../../../joint-action/amounts';
 import { currentUse, isUpcoming } from '../../state/bookings';
 import { tariffAt } from '../../state/tariffs';
 import { type Asset } from '../../state/asset';

@@ -4,7 +4,7 @@ import { accept, newIdOf, optional, type Money, ifSet } from '@jointly/kernel';
 import { mayKeepBooks, getRules, undoneByTwo, type AssociationLookups } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { objectionSchema } from '../../../../framework/schemas';
-import { moneyRefusal } from '../../../../parts/amounts';
+import { moneyRefusal } from '../../../../joint-action/amounts';
 import {
   costStands,
   isApprovedCost,
@@ -14,8 +14,8 @@ import {
   correctsField,
   findReplacedCosts,
   voidedFor,
-} from '../../../../parts/cost';
-import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../../parts/creditor';
+} from '../../../../joint-action/cost';
+import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../../joint-action/creditor';
 import { evidenceSchema } from '../../../../parts/evidence';
 import { AssetCostRecorded, type RecordedSharedAssetEvent, type SharedAssetEvent } from '../../events';
 import { refusal } from '../../refusals';

@@ -11,7 +11,7 @@ import {
 } from '@jointly/kernel';
 import { instantSchema, reasonSchema, nameSchema } from '../../../../framework/schemas';
 import type { SharedAssetEvent } from '../../events';
-import { isNotBefore } from '../../../../parts/in-order';
+import { isNotBefore } from '../../../../joint-action/in-order';
 import { displaceBookings, withPromotions, stateAfter } from '../../rules/freeing';
 import { refusal } from '../../refusals';
 import {

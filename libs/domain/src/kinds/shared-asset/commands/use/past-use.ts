@@ -10,7 +10,7 @@ import { noSuch } from '../../../../framework/refusals';
 import { enterpriseIdSchema, idSchema, instantSchema, reasonSchema } from '../../../../framework/schemas';
 import type { FieldValues } from '../../../../framework/schemas';
 import { enterpriseStream } from '../../../../framework/streams';
-import { isPast } from '../../../../parts/baseline';
+import { isPast } from '../../../../joint-action/baseline';
 import { everMandated, isMember, type EnterpriseState } from '../../../../parties/enterprise/state';
 import type { SharedAssetEvent } from '../../events';
 import { bookingIdFields, readingSchema } from '../../events/schemas';

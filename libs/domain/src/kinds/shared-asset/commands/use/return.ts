@@ -6,7 +6,7 @@ import { billEvents, useRefusal } from '../../rules/billing';
 import type { RecordedSharedAssetEvent } from '../../events';
 import { stateAfter, withPromotions } from '../../rules/freeing';
 import { fitsTheMeter } from '../../rules/meter';
-import { isNotBefore } from '../../../../parts/in-order';
+import { isNotBefore } from '../../../../joint-action/in-order';
 import { refusal } from '../../refusals';
 import { decidesForOthers, onBooking, type AssetRule } from '../../rules/asset';
 import type { Slot } from '../../events/schemas';

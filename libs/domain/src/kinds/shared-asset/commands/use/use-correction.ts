@@ -1,8 +1,8 @@
 // Corrects when an asset was handed over and returned, also after the use was billed.
 import { accept, earliest, type Instant, type Money } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
-import { notInOwnMatter } from '../../../../parts/another-person';
-import { isPast } from '../../../../parts/baseline';
+import { notInOwnMatter } from '../../../../joint-action/another-person';
+import { isPast } from '../../../../joint-action/baseline';
 import { timesOfUse, type RecordedSharedAssetEvent, type SharedAssetEvent } from '../../events';
 import { bookingIdField, type Slot } from '../../events/schemas';
 import { refusal } from '../../refusals';

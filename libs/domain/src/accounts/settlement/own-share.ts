@@ -1,8 +1,8 @@
 // The association's own part in a purchase: what it bears, the tax that it owes, and its fee.
 import { subtractMoney, type Money } from '@jointly/kernel';
-import type { Action } from '../accounts/events';
-import { postTransfer } from '../accounts/settlement/postings';
-import type { Reaction } from '../framework/process-manager';
+import type { Action } from '../events';
+import { postTransfer } from './postings';
+import type { Reaction } from '../../framework/process-manager';
 
 interface OwnShare {
   readonly borne: Money;

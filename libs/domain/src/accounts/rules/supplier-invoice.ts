@@ -1,9 +1,9 @@
 // What holds for a supplier's invoice in every kind of purchase.
 import { daysAfter, type Instant, type Refusal } from '@jointly/kernel';
-import { hasDocument } from '../accounts/state/balances';
-import type { AccountLookups } from '../authority';
-import { refusal } from '../framework/refusals';
-import type { PaymentTime } from './tiers';
+import { hasDocument } from '../state/balances';
+import type { AccountLookups } from '../../authority';
+import { refusal } from '../../framework/refusals';
+import type { PaymentTime } from '../../parts/tiers';
 
 /**
  * A supplier uses each invoice number once, over all purchases. The number of a voided invoice can be used again.
