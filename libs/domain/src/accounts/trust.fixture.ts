@@ -2,7 +2,7 @@
 import { noteObligation, reliabilityOf, reliabilityRules, type ObligationFact } from '@jointly/indicators';
 import { daysAfter } from '@jointly/kernel';
 import { accountStream, associationStream } from '../framework/streams';
-import type { ActiveAssociation } from '../parties/association/state';
+import type { ActiveAssociation } from '../party-states/association/state';
 import { memberId, testAssociation, type World } from '../testing';
 import { computePaymentReliability } from './member-record/payment-record';
 

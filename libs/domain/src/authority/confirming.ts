@@ -3,9 +3,9 @@
 import type { Command, PersonId, Policy } from '@jointly/kernel';
 import type { ByEnterprise } from '../framework/lookups';
 import { refusal } from '../framework/refusals';
-import { holdsRole, type Place, type Role } from '../parties/association/roles';
-import { grantsIn, type AssociationState } from '../parties/association/state';
-import { actsFor, everMandated, isMember, type EnterpriseState } from '../parties/enterprise/state';
+import { holdsRole, type Place, type Role } from '../party-states/association/roles';
+import { grantsIn, type AssociationState } from '../party-states/association/state';
+import { actsFor, everMandated, isMember, type EnterpriseState } from '../party-states/enterprise/state';
 import {
   hasThisLogin,
   type AssociationLookups,

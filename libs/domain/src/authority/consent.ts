@@ -1,11 +1,11 @@
 // Who may decide for a member: a delegate, or a coordinator who has the decision on paper.
 import { NamedError, type Command, type Decimal, type Policy } from '@jointly/kernel';
-import { holdsRole, type Role } from '../parties/association/roles';
-import { everMandated, mandateFor } from '../parties/enterprise/state';
+import { holdsRole, type Role } from '../party-states/association/roles';
+import { everMandated, mandateFor } from '../party-states/enterprise/state';
 import type { Consent, Evidence } from '../parts/evidence';
 import { requireExisting } from '../framework/existing';
 import { refusal, noSuch } from '../framework/refusals';
-import type { MandateScope } from '../parties/enterprise/events';
+import type { MandateScope } from '../party-states/enterprise/events';
 import { enterpriseRefusal, type EnterpriseLookups, type MemberLookups } from './parties';
 import { hasOfficeFor, isClusterAgent, placeOf, roleRefusal } from './roles';
 import { consentIn, type UnconfirmedCommand } from './unconfirmed-commands';

@@ -11,8 +11,8 @@ import {
   tariffAt,
 } from '../kinds/shared-asset';
 import { ConfirmRole, GrantRole, RevokeRole } from '../parties/association/officers';
-import { holdsRole, type Role } from '../parties/association/roles';
-import type { ActiveAssociation } from '../parties/association/state';
+import { holdsRole, type Role } from '../party-states/association/roles';
+import type { ActiveAssociation } from '../party-states/association/state';
 import { AdmitMember, EndMembership } from '../parties/enterprise/commands';
 import { AppointDelegate, ConfirmMandate } from '../parties/enterprise/mandates';
 import { CorrectEntry } from '../parties/entry/commands';

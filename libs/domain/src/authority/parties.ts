@@ -5,11 +5,11 @@ import type { BookOwnerState } from '../book-owner/state';
 import { requireExisting } from '../framework/existing';
 import { refusal, noSuch } from '../framework/refusals';
 import { keyedHashSchema } from '../framework/schemas';
-import type { AssociationRules } from '../parties/association/rules';
-import type { AssociationState } from '../parties/association/state';
-import { isMember, type EnterpriseState } from '../parties/enterprise/state';
-import type { PersonState } from '../parties/person/state';
-import type { SupplierState } from '../parties/supplier/state';
+import type { AssociationRules } from '../party-states/association/rules';
+import type { AssociationState } from '../party-states/association/state';
+import { isMember, type EnterpriseState } from '../party-states/enterprise/state';
+import type { PersonState } from '../party-states/person/state';
+import type { SupplierState } from '../party-states/supplier/state';
 import type { ClusterState } from '../programme/state';
 
 /** The account of the party that the command is about. */

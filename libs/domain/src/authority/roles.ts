@@ -1,8 +1,15 @@
 // Rules about the roles of the association's officers, and about the offices of consortia that replace them.
 import { systemActor, type Command, type StreamState, type PersonId, type Refusal } from '@jointly/kernel';
-import { checkingRoles, doesWorkOf, holdsRole, isVacant, type Place, type Role } from '../parties/association/roles';
-import { grantsIn, type AssociationState } from '../parties/association/state';
-import type { PlatformState } from '../parties/platform/state';
+import {
+  checkingRoles,
+  doesWorkOf,
+  holdsRole,
+  isVacant,
+  type Place,
+  type Role,
+} from '../party-states/association/roles';
+import { grantsIn, type AssociationState } from '../party-states/association/state';
+import type { PlatformState } from '../party-states/platform/state';
 import { refusal, noSuch } from '../framework/refusals';
 import type { BookOwnerState, Officer } from '../book-owner/state';
 import type { Office } from '../book-owner/schemas';

@@ -22,7 +22,7 @@ import { withAssociation, withEnterprise } from '../framework/lookups';
 import { changeFields, findSubjectOfText, type HasChanges } from '../framework/proposed-changes';
 import { noSuch, refusal } from '../framework/refusals';
 import { reasonSchema } from '../framework/schemas';
-import { everMandated } from '../parties/enterprise/state';
+import { everMandated } from '../party-states/enterprise/state';
 import type { AssociationLookups, MemberLookups } from './parties';
 import { isBookkeeper } from './roles';
 

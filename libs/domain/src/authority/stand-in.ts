@@ -16,8 +16,8 @@ import {
 import { requireExisting } from '../framework/existing';
 import { enterpriseIdSchema, objectSchema } from '../framework/schemas';
 import { associationStream, enterpriseStream } from '../framework/streams';
-import { isInForce } from '../parties/association/roles';
-import { everMandated, type EnterpriseState } from '../parties/enterprise/state';
+import { isInForce } from '../party-states/association/roles';
+import { everMandated, type EnterpriseState } from '../party-states/enterprise/state';
 import { isDelegateOfAnother } from './confirming';
 import type { AssociationLookups, EnterpriseLookups } from './parties';
 import { isBookkeeper, type Governance } from './roles';

@@ -1,7 +1,7 @@
 // Whoever entered a proposal can withdraw it, by the command with which others reject it. That takes neither the role
 // of a second person nor their impartiality, since a proposal has no effect yet.
 import { systemActor, type AnyCommandDefinition, type Command, type PersonId, type Refusal } from '@jointly/kernel';
-import { actsFor } from '../parties/enterprise/state';
+import { actsFor } from '../party-states/enterprise/state';
 import type { AssociationLookups, EnterpriseLookups } from './parties';
 import { isBookkeeper } from './roles';
 import { listOfficers, refusalsForInterest } from './stand-in';

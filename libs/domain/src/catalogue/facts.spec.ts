@@ -1,8 +1,8 @@
 import { inputRefusals, LogRestored, type DomainEvent, type RecordedEvent } from '@jointly/kernel';
-import type { EnterpriseEvent } from '../parties/enterprise/events';
+import type { EnterpriseEvent } from '../party-states/enterprise/events';
 import { allAggregates, allCommands, allEvents } from './catalogue';
 import { factsOf, factTable, UntranslatedEvent } from './facts';
-import { evolveEnterprise, noEnterprise } from '../parties/enterprise/state';
+import { evolveEnterprise, noEnterprise } from '../party-states/enterprise/state';
 import { enterpriseStream } from '../framework/streams';
 import { enterpriseRegistered, happened, memberAdmitted, press, testAssociation } from '../testing';
 

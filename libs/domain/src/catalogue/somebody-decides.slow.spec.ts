@@ -4,7 +4,7 @@ import { memoize, uniq } from 'es-toolkit';
 import type { DomainEvent, EnterpriseId, PersonId, StreamId } from '@jointly/kernel';
 import { lookUp } from '../framework/proposals';
 import { associationStream, enterpriseStream } from '../framework/streams';
-import type { Role } from '../parties/association/roles';
+import type { Role } from '../party-states/association/roles';
 import {
   approvalsIn,
   decidingCommand,

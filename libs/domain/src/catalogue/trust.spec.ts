@@ -7,7 +7,7 @@ import { computeAccountFigures } from '../accounts/lender-record/figures';
 import { computePaymentReliability } from '../accounts/member-record/payment-record';
 import { accountStream } from '../framework/streams';
 import { CompleteRun, CorrectRunCost, JoinRun, ScheduleRun } from '../kinds/shared-asset';
-import { defaultRules } from '../parties/association/rules';
+import { defaultRules } from '../party-states/association/rules';
 import {
   AssetStory,
   bills,

@@ -21,7 +21,7 @@ import { bookOfCommand, withEnterprise } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
 import { enterpriseIdSchema, idSchema, optionalFlag, reasonSchema, type FieldValues } from '../framework/schemas';
 import { accountStream } from '../framework/streams';
-import { everMandated } from '../parties/enterprise/state';
+import { everMandated } from '../party-states/enterprise/state';
 import { moneyRefusal } from '../joint-action/amounts';
 import { DisputeOpened, outcomeFields } from './events';
 import { isSameDispute, memberField, disputeCommand, disputeApproval, type DisputeRule } from './opening';

@@ -30,7 +30,7 @@ import {
 } from '../framework/schemas';
 import { accountStream, bookOf, disputeIdOf, disputeStream } from '../framework/streams';
 import { commandsOn, type ActionRule } from '../joint-action/commands-on';
-import { mandateScopeSchema, type MandateScope } from '../parties/enterprise/events';
+import { mandateScopeSchema, type MandateScope } from '../party-states/enterprise/events';
 import { evidenceSchema } from '../parts/evidence';
 import { disputeReasonSchema, disputeSideSchema, DisputeOpened, type DisputeEvent } from './events';
 import { refusal } from './refusals';

@@ -14,7 +14,7 @@ import { requiresMembership, type MemberLookups } from '../authority';
 import { noSuch } from '../framework/refusals';
 import { amountSchema, idSchema } from '../framework/schemas';
 import { enterpriseStream } from '../framework/streams';
-import { everMandated, type EnterpriseState } from '../parties/enterprise/state';
+import { everMandated, type EnterpriseState } from '../party-states/enterprise/state';
 import { areValidAmounts } from '../joint-action/amounts';
 import { notInOwnMatter } from '../joint-action/another-person';
 import { memberFundingCommand, type FundRule } from './funding-command';

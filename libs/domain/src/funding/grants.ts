@@ -33,7 +33,7 @@ import { withAssociation } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
 import { amountSchema, idSchema, nameSchema, reasonSchema, type FieldValues } from '../framework/schemas';
 import { bookOf, enterpriseStream, ownAccountStream, supplierStream } from '../framework/streams';
-import { mandateFor, type EnterpriseState } from '../parties/enterprise/state';
+import { mandateFor, type EnterpriseState } from '../party-states/enterprise/state';
 import { evidenceSchema } from '../parts/evidence';
 import { grantFields, type FundingEvent } from './events';
 import { isAnAmount, fundingCommand, type FundRule } from './funding-command';

@@ -21,7 +21,7 @@ import {
 } from '../authority';
 import { bookField, bookOfCommand, withAssociation, withEnterprise } from '../framework/lookups';
 import { enterpriseIdSchema, idSchema, nameSchema, objectSchema, textSchema } from '../framework/schemas';
-import { actsFor } from '../parties/enterprise/state';
+import { actsFor } from '../party-states/enterprise/state';
 
 const category = 'billingDetails';
 

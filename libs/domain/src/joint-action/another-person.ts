@@ -3,7 +3,7 @@ import type { MemberLookups } from '../authority';
 import { isDelegate, type Delegates } from '../authority/delegates';
 import { refusal } from '../framework/refusals';
 import type { ActionRule } from '../joint-action/commands-on';
-import { everMandated } from '../parties/enterprise/state';
+import { everMandated } from '../party-states/enterprise/state';
 
 /**
  * A person who ever acted for the enterprise can't check or decide anything about it, such as its report of sales. So

@@ -1,7 +1,7 @@
 // What a member's command says about the mandate that it needs.
 import type { Decimal } from '@jointly/kernel';
-import type { Role } from '../parties/association/roles';
-import type { MandateScope } from '../parties/enterprise/events';
+import type { Role } from '../party-states/association/roles';
+import type { MandateScope } from '../party-states/enterprise/events';
 
 export interface ByMandate<Action, Data> {
   readonly mandate: MandateScope;

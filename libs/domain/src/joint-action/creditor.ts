@@ -5,8 +5,8 @@ import { withAssociation } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
 import { idSchema, instantSchema } from '../framework/schemas';
 import { associationStream, supplierStream } from '../framework/streams';
-import type { AssociationState } from '../parties/association/state';
-import type { SupplierState } from '../parties/supplier/state';
+import type { AssociationState } from '../party-states/association/state';
+import type { SupplierState } from '../party-states/supplier/state';
 
 /** The supplier to whom a cost is owed, and when it is due. */
 export const creditorFields = {

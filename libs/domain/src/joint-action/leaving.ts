@@ -3,7 +3,7 @@
 import type { CommandId, DomainEvent, EnterpriseId, Instant, CommandDescription } from '@jointly/kernel';
 import type { MemberLookups } from '../authority';
 import { rejectPapersOfLeaver, type UnconfirmedCommand, type PaperEvent } from '../authority/unconfirmed-commands';
-import { isMember } from '../parties/enterprise/state';
+import { isMember } from '../party-states/enterprise/state';
 
 /** A former member, and the command that ends its part. */
 export interface Leaver {

@@ -17,7 +17,7 @@ import { consentIn } from '../authority/unconfirmed-commands';
 import { refusal } from '../framework/refusals';
 import { enterpriseIdSchema, type FieldValues } from '../framework/schemas';
 import { enterpriseStream } from '../framework/streams';
-import { everMandated, type EnterpriseState } from '../parties/enterprise/state';
+import { everMandated, type EnterpriseState } from '../party-states/enterprise/state';
 import { evidenceSchema, type Consent } from '../parts/evidence';
 
 export const moveFields = {

@@ -4,15 +4,15 @@ import type { Instant } from '@jointly/kernel';
 import type { PaperEvent } from '../authority/unconfirmed-commands';
 import { presentContacts, EntryDetail, type ChangesByEvent, type Values } from '../framework/changes';
 import type { Cluster, ClusterEvent } from '../programme/state';
-import { isInForce } from './association/roles';
-import { statedRulesOf } from './association/rules';
-import type { ActiveAssociation } from './association/state';
-import { fieldOfDetail, asNamedId } from './entry/corrections';
+import { isInForce } from '../party-states/association/roles';
+import { statedRulesOf } from '../party-states/association/rules';
+import type { ActiveAssociation } from '../party-states/association/state';
+import { fieldOfDetail, asNamedId } from '../party-states/entry/corrections';
 import type { Network } from './network/state';
-import type { AssociationEvent } from './association/events';
-import type { EnterpriseEvent } from './enterprise/events';
+import type { AssociationEvent } from '../party-states/association/events';
+import type { EnterpriseEvent } from '../party-states/enterprise/events';
 import type { NetworkEvent } from './network/events';
-import type { PersonEvent } from './person/events';
+import type { PersonEvent } from '../party-states/person/events';
 import { type ChangeEvent } from '../framework/proposed-changes';
 
 /** The present values of the fields that a proposal has. */

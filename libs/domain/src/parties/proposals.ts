@@ -13,13 +13,13 @@ import { toTerms, type ProposalsOf } from '../framework/proposals';
 import { actionOfEdit } from './entry/binding-texts';
 import { partyChanges } from './changes';
 import type { ClusterEvent } from '../programme/state';
-import { contactIn, type Contact } from './contact/state';
+import { contactIn, type Contact } from '../party-states/contact/state';
 import { joinProposalId } from './duplicates/kind';
-import { correctedDetails, asNamedId } from './entry/corrections';
-import type { AssociationEvent } from './association/events';
-import type { EnterpriseEvent } from './enterprise/events';
+import { correctedDetails, asNamedId } from '../party-states/entry/corrections';
+import type { AssociationEvent } from '../party-states/association/events';
+import type { EnterpriseEvent } from '../party-states/enterprise/events';
 import type { NetworkEvent } from './network/events';
-import type { PersonEvent } from './person/events';
+import type { PersonEvent } from '../party-states/person/events';
 import { type ChangeEvent } from '../framework/proposed-changes';
 import { pick } from 'es-toolkit';
 

@@ -4,7 +4,7 @@ import type { AssociationLookups } from '../authority';
 import { withAssociation } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
 import { personStream } from '../framework/streams';
-import type { PersonState } from '../parties/person/state';
+import type { PersonState } from '../party-states/person/state';
 
 export type PeopleLookups = AssociationLookups & Readonly<Record<string, StreamState>>;
 

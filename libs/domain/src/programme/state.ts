@@ -2,7 +2,7 @@
 import { Set } from 'immutable';
 import type { EventOf, PersonId } from '@jointly/kernel';
 import { evolveByType, unchanged } from '../framework/fold-table';
-import type { TitleEvent } from '../parties/entry/events';
+import type { TitleEvent } from '../party-states/entry/events';
 import { collectEvents } from '../framework/collect';
 import * as bodyEvents from './bodies/events';
 import { FirmTotalsPublished } from './firm-reports/events';

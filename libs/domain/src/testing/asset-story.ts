@@ -10,7 +10,7 @@ import {
   type PersonId,
   type StreamId,
 } from '@jointly/kernel';
-import type { RuleSettings } from '../parties/association/rules';
+import type { RuleSettings } from '../party-states/association/rules';
 import { CloseFunding, OpenFunding, Pledge, RecordGrant, type FundingHistory, type Funding } from '../funding';
 import * as assets from '../kinds/shared-asset';
 import type { AccessRules, Asset, Booking, Opening, Owner, TariffTerms } from '../kinds/shared-asset';
@@ -18,7 +18,7 @@ import { fundingStream, personStream, sharedAssetStream, sharingOutStream, suppl
 import { delegateOf, etb, memberId, price, treasurer } from './cast';
 import { oilCluster, paper, personRegistered, supplierRegistered } from './parties';
 import { Story } from './story';
-import type { PersonState } from '../parties/person/state';
+import type { PersonState } from '../party-states/person/state';
 import type { Pool } from '../sharing-out/state';
 import { coordinator, idIn, testAssociation, unkeyedHash, type Answer, type World } from './world';
 

@@ -1,5 +1,5 @@
 import { money, type EnterpriseId, type Money, type PersonId, type Quantity } from '@jointly/kernel';
-import type { Role } from '../parties/association/roles';
+import type { Role } from '../party-states/association/roles';
 import { coordinator } from './world';
 
 // The people in test stories beside the coordinator.

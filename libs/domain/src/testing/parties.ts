@@ -7,9 +7,9 @@ import {
   type JsonObject,
   type PersonId,
 } from '@jointly/kernel';
-import type { Role } from '../parties/association/roles';
-import { foundingRules, type RuleSettings } from '../parties/association/rules';
-import type { MandateScope } from '../parties/enterprise/events';
+import type { Role } from '../party-states/association/roles';
+import { foundingRules, type RuleSettings } from '../party-states/association/rules';
+import type { MandateScope } from '../party-states/enterprise/events';
 import { coordinator, morning } from './world';
 
 // The association, people and enterprises of the tests, as events.

@@ -26,8 +26,8 @@ import {
 } from '../accounts';
 import { openItems } from '../accounts/state/balances';
 import type { Item, Match } from '../accounts/state/account';
-import type { RuleSettings } from '../parties/association/rules';
-import type { Role } from '../parties/association/roles';
+import type { RuleSettings } from '../party-states/association/rules';
+import type { Role } from '../party-states/association/roles';
 import {
   accountStream,
   associationStream,

@@ -24,9 +24,9 @@ import {
   sharingOutStream,
   supplierStream,
 } from '../../framework/streams';
-import type { AssociationState } from '../../parties/association/state';
-import { everMandated, type EnterpriseState } from '../../parties/enterprise/state';
-import type { SupplierState } from '../../parties/supplier/state';
+import type { AssociationState } from '../../party-states/association/state';
+import { everMandated, type EnterpriseState } from '../../party-states/enterprise/state';
+import type { SupplierState } from '../../party-states/supplier/state';
 import type { SharingOutState } from '../../sharing-out/state';
 import type { AccountEvent, Party, WholeAction } from '../events';
 import { findItem, type AccountState, type Whose } from '../state/account';

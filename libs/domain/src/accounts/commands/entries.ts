@@ -4,7 +4,7 @@ import type { AssociationLookups } from '../../authority';
 import { requireExisting } from '../../framework/existing';
 import { refusal } from '../../framework/refusals';
 import { reasonSchema } from '../../framework/schemas';
-import type { AssociationState } from '../../parties/association/state';
+import type { AssociationState } from '../../party-states/association/state';
 import type { Party, WholeAction } from '../events/schemas';
 
 export interface OnItem {

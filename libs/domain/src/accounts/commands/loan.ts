@@ -3,7 +3,7 @@ import { allocate, Decimal, inputRefusal, money, optional, type Instant } from '
 import { requireExisting } from '../../framework/existing';
 import { refusal } from '../../framework/refusals';
 import { instantSchema, integerBetween } from '../../framework/schemas';
-import type { AssociationState } from '../../parties/association/state';
+import type { AssociationState } from '../../party-states/association/state';
 import { calendarLater } from '../../parts/time-zone';
 import type { NewItem } from '../events';
 import { newDebt } from '../rules/obligation';

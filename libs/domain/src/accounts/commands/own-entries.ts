@@ -34,7 +34,7 @@ import {
   type FieldValues,
 } from '../../framework/schemas';
 import { accountStream, supplierStream } from '../../framework/streams';
-import type { SupplierState } from '../../parties/supplier/state';
+import type { SupplierState } from '../../party-states/supplier/state';
 import { evidenceSchema } from '../../parts/evidence';
 import {
   categoryAccountSchema,

@@ -3,7 +3,7 @@ import { omit } from 'es-toolkit';
 import { accept, money, ifSet, type Cause, type Instant, type Money } from '@jointly/kernel';
 import { getRules, type AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
-import type { AssociationRules } from '../../parties/association/rules';
+import type { AssociationRules } from '../../party-states/association/rules';
 import type { AccountEvent } from '../events';
 import { itemsOfDebt, redateReplacement } from '../rules/billing-again';
 import { adjustReductions, nextItemId, reduceEarlierItems } from '../rules/correcting-postings';

@@ -17,7 +17,7 @@ import { bookField, bookOfCommand, withAssociation } from '../../framework/looku
 import { noSuch } from '../../framework/refusals';
 import { idSchema, objectSchema } from '../../framework/schemas';
 import { associationBook, enterpriseStream, ownedId } from '../../framework/streams';
-import { everMandated, type EnterpriseState } from '../../parties/enterprise/state';
+import { everMandated, type EnterpriseState } from '../../party-states/enterprise/state';
 import type { BatchEvent, BatchLine } from './events';
 import { refusal } from './refusals';
 import { batchStream, type Batch, type Batches } from './state';

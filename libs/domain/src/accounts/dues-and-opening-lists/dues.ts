@@ -3,7 +3,7 @@ import { Type, type Static } from '@sinclair/typebox';
 import { omit } from 'es-toolkit';
 import { accept, described, inputRefusal, later, latest, type Instant, type Money } from '@jointly/kernel';
 import { idSchema, instantSchema, objectSchema } from '../../framework/schemas';
-import { enterpriseKindSchema, enterpriseSizeSchema } from '../../parties/enterprise/events';
+import { enterpriseKindSchema, enterpriseSizeSchema } from '../../party-states/enterprise/events';
 import { entryAmountRefusal } from '../commands/entries';
 import { memberParty } from '../settlement/postings';
 import { batchCommand, newBatch, type BatchRule } from './batch-command';

@@ -25,7 +25,7 @@ import { editedRowsAbout } from '../../parts/edited-rows';
 import { evidenceAbout } from '../../parts/evidence';
 import { categoryAccountSchema } from '../chart';
 import { partySchema, ofAccount } from '../events';
-import { enterpriseKindSchema, enterpriseSizeSchema } from '../../parties/enterprise/events';
+import { enterpriseKindSchema, enterpriseSizeSchema } from '../../party-states/enterprise/events';
 
 /** It limits the work of one approval, and the size of its event. */
 export const mostBatchLines = 3_000;

@@ -18,7 +18,7 @@ import { bookOfCommand } from '../../framework/lookups';
 import { absoluteAmount } from '../../framework/proposals';
 import { instantSchema, nonEmptyListSchema, objectSchema } from '../../framework/schemas';
 import { editedRowsSchema } from '../../parts/edited-rows';
-import type { AssociationState } from '../../parties/association/state';
+import type { AssociationState } from '../../party-states/association/state';
 import { evidenceSchema } from '../../parts/evidence';
 import { isMoneyAccount } from '../chart';
 import { paidPartySchema } from '../commands/account-command';

@@ -15,7 +15,7 @@ import {
 } from '@jointly/kernel';
 import { getRules, type AssociationLookups } from '../../authority';
 import { accountStream, bookOf } from '../../framework/streams';
-import type { AssociationRules } from '../../parties/association/rules';
+import type { AssociationRules } from '../../party-states/association/rules';
 import type { Action } from '../events';
 import { isUnbilled, paidOnTime } from '../facts';
 import { isPrepayment, type Waiver } from '../rules/waiver';

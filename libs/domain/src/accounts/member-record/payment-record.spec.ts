@@ -1,6 +1,6 @@
 import { days, later, type PersonId } from '@jointly/kernel';
 import { accountStream, associationStream } from '../../framework/streams';
-import type { ActiveAssociation } from '../../parties/association/state';
+import type { ActiveAssociation } from '../../party-states/association/state';
 import {
   bills,
   delegateOf,

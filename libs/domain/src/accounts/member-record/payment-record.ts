@@ -3,7 +3,7 @@ import { noteObligation, reliabilityOf, reliabilityRules } from '@jointly/indica
 import type { Obligation, Obligations, Reliability } from '@jointly/indicators';
 import type { EnterpriseId, Instant } from '@jointly/kernel';
 import { associationBook } from '../../framework/streams';
-import type { AssociationRules } from '../../parties/association/rules';
+import type { AssociationRules } from '../../party-states/association/rules';
 import { factsAboutItem } from '../facts';
 import { isExcused } from '../state/continued-bills';
 import { allItems } from '../state/items';

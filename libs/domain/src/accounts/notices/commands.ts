@@ -15,7 +15,7 @@ import {
   type FieldValues,
 } from '../../framework/schemas';
 import { enterpriseStream } from '../../framework/streams';
-import { actsFor } from '../../parties/enterprise/state';
+import { actsFor } from '../../party-states/enterprise/state';
 import { evidenceSchema } from '../../parts/evidence';
 import {
   accountCommand,

@@ -9,7 +9,7 @@ import {
   positiveIntegerSchema,
   type FieldValues,
 } from '../../framework/schemas';
-import type { AssociationRules } from '../../parties/association/rules';
+import type { AssociationRules } from '../../party-states/association/rules';
 import { isJointAction } from '../chart';
 import type { NewItem } from '../events';
 import { ledgerAccountSchema, mostFormerDocuments, type Party, type Action } from '../events/schemas';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { days, later, money, parseStreamId, systemActor, type RecordedEvent } from '@jointly/kernel';
 import { allValues, PackedMap, unpackedOf } from '../../framework/packed-map';
-import { defaultRules } from '../../parties/association/rules';
+import { defaultRules } from '../../party-states/association/rules';
 import { etb, idIn, memberId, morning, Story, World, type Answer } from '../../testing';
 import { account, PostObligation } from '..';
 import { computeWaiver } from '../member-record/allowance';

@@ -10,7 +10,7 @@ import {
   type EventOf,
 } from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../parts/evidence';
-import type { ActionEditEvent } from '../../parties/entry/events';
+import type { ActionEditEvent } from '../../party-states/entry/events';
 import {
   amountSchema,
   clusterIdSchema,

@@ -1,5 +1,5 @@
 import { days, later } from '@jointly/kernel';
-import { mandateFor, type RegisteredEnterprise } from '../../parties/enterprise/state';
+import { mandateFor, type RegisteredEnterprise } from '../../party-states/enterprise/state';
 import { enterpriseStream } from '../../framework/streams';
 import { ConsortiumStory, coordinator, etb, memberId, officer, rulesWith, theCompany, treasurer } from '../../testing';
 import { MakeOfficerDecision, type Motion } from '.';

@@ -1,7 +1,7 @@
 // Events about a mark for members' products, and about the licences to use it.
 import { Type, type Static } from '@sinclair/typebox';
 import { defineEvent, optional, personal, described, enumSchema, type EventOf } from '@jointly/kernel';
-import type { TitleEvent } from '../../parties/entry/events';
+import type { TitleEvent } from '../../party-states/entry/events';
 import { consentSchema, evidenceAbout } from '../../parts/evidence';
 import {
   enterpriseIdSchema,

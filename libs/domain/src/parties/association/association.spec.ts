@@ -16,8 +16,8 @@ import {
 import { CreateAssociation } from './commands';
 import { ChangeRules } from './rule-changes';
 import { GrantRole, RevokeRole } from './officers';
-import { foundingRules } from './rules';
-import { roleSchema, type Role } from './roles';
+import { foundingRules } from '../../party-states/association/rules';
+import { roleSchema, type Role } from '../../party-states/association/roles';
 
 const tomorrow = later(anHourLater, days(1));
 

@@ -24,15 +24,15 @@ import {
 } from '../../framework/schemas';
 import { personStream, platformStream } from '../../framework/streams';
 import { timeZoneRefusal } from '../../parts/time-zone';
-import type { PersonState } from '../person/state';
+import type { PersonState } from '../../party-states/person/state';
 import { ChangeLanguage, localeRefusal } from './language';
 import { ConfirmRole, GrantRole, RevokeRole } from './officers';
 import { ConfirmPaymentAccount, ProposePaymentAccount, RejectPaymentAccount } from './payment-account';
-import { roleField } from './roles';
+import { roleField } from '../../party-states/association/roles';
 import { ChangeRules, ConfirmRules, RejectRules } from './rule-changes';
-import { foundingRules, foreignAmount, someRulesSchema } from './rules';
-import { evolveAssociation, type AssociationState } from './state';
-import { localeSchema, type AssociationEvent } from './events';
+import { foundingRules, foreignAmount, someRulesSchema } from '../../party-states/association/rules';
+import { evolveAssociation, type AssociationState } from '../../party-states/association/state';
+import { localeSchema, type AssociationEvent } from '../../party-states/association/events';
 import { associationCommand } from './define';
 
 const createAssociationFields = {

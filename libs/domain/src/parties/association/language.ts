@@ -3,7 +3,7 @@ import { described, recordAs, type Refusal } from '@jointly/kernel';
 import { refusal } from '../../framework/refusals';
 import { byCoordinator } from './officers';
 import { associationCommand } from './define';
-import { localeSchema } from './events';
+import { localeSchema } from '../../party-states/association/events';
 
 export function localeRefusal(locale: string): Refusal | undefined {
   try {

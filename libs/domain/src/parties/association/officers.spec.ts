@@ -20,8 +20,8 @@ import {
 import { ChangeRules } from './rule-changes';
 import { ConfirmRole, GrantRole, RevokeRole } from './officers';
 
-import { holdsRole } from './roles';
-import type { ActiveAssociation } from './state';
+import { holdsRole } from '../../party-states/association/roles';
+import type { ActiveAssociation } from '../../party-states/association/state';
 
 const tomorrow = later(anHourLater, days(1));
 

@@ -30,9 +30,9 @@ import {
   waitingGrant,
   roleField,
   type RoleGrant,
-} from './roles';
-import type { AssociationState } from './state';
-import { onlyProposed } from './events';
+} from '../../party-states/association/roles';
+import type { AssociationState } from '../../party-states/association/state';
+import { onlyProposed } from '../../party-states/association/events';
 import { associationCommand } from './define';
 
 export const byCoordinator: Policy<unknown, AssociationState, unknown> = (command, association) =>

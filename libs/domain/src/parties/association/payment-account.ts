@@ -5,8 +5,8 @@ import { roleRefusal } from '../../authority';
 import { requireExisting } from '../../framework/existing';
 import { noSuch } from '../../framework/refusals';
 import { idSchema } from '../../framework/schemas';
-import type { AssociationState } from './state';
-import { paymentAccountFields } from './events';
+import type { AssociationState } from '../../party-states/association/state';
+import { paymentAccountFields } from '../../party-states/association/events';
 import { associationCommand, associationApproval } from './define';
 
 /** The id of the account that this command proposes. */

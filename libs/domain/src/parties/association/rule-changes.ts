@@ -9,10 +9,17 @@ import { noSuch } from '../../framework/refusals';
 import { idSchema, type FieldValues } from '../../framework/schemas';
 import { associationStream } from '../../framework/streams';
 import { byCoordinator, lookUpMember } from './officers';
-import { isInForce, isLimited, type Role } from './roles';
-import { foreignAmount, someRulesSchema, statedRulesOf, withRules, type SomeRules, type StatedRules } from './rules';
-import type { ActiveAssociation, AssociationState } from './state';
-import type { AssociationEvent } from './events';
+import { isInForce, isLimited, type Role } from '../../party-states/association/roles';
+import {
+  foreignAmount,
+  someRulesSchema,
+  statedRulesOf,
+  withRules,
+  type SomeRules,
+  type StatedRules,
+} from '../../party-states/association/rules';
+import type { ActiveAssociation, AssociationState } from '../../party-states/association/state';
+import type { AssociationEvent } from '../../party-states/association/events';
 
 type RuleName = keyof StatedRules;
 type MayChange<Name extends RuleName> = (to: Required<StatedRules>[Name], from: StatedRules[Name]) => boolean;

@@ -1,8 +1,8 @@
 // Finds which rules an event changed, for histories. The event itself has only the new rules.
 import { pick } from 'es-toolkit';
 import { changedRules } from './rule-changes';
-import { statedRulesOf, type AssociationRules } from './rules';
-import type { ActiveAssociation } from './state';
+import { statedRulesOf, type AssociationRules } from '../../party-states/association/rules';
+import type { ActiveAssociation } from '../../party-states/association/state';
 
 /** The rules that differ from those of the version before, with their former values. */
 export function compareWithFormerRules(rules: AssociationRules, { formerRules }: ActiveAssociation) {

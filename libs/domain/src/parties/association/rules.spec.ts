@@ -17,9 +17,9 @@ import {
   treasurer,
 } from '../../testing';
 import { RevokeRole } from './officers';
-import { foundingRules, statedRulesOf, type SomeRules } from './rules';
+import { foundingRules, statedRulesOf, type SomeRules } from '../../party-states/association/rules';
 import { ChangeRules, ConfirmRules, RejectRules } from './rule-changes';
-import type { ActiveAssociation } from './state';
+import type { ActiveAssociation } from '../../party-states/association/state';
 
 const rulesIn = ({ world }: Story) =>
   statedRulesOf(world.state<ActiveAssociation>(associationStream(testAssociation)).rules);

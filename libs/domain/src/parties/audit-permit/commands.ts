@@ -6,9 +6,9 @@ import { withAssociation } from '../../framework/lookups';
 import { refusal } from '../../framework/refusals';
 import { objectSchema } from '../../framework/schemas';
 import { auditPermitStream } from '../../framework/streams';
-import { permitOf } from '../association/roles';
+import { permitOf } from '../../party-states/association/roles';
 import { lookFields, type AuditPermitEvent, type AuditPermitState } from './state';
-import { grantsIn } from '../association/state';
+import { grantsIn } from '../../party-states/association/state';
 import { unchanged } from '../../framework/fold-table';
 
 const input = objectSchema(lookFields);

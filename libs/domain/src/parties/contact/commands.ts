@@ -3,9 +3,9 @@ import { accept, newIdOf, described, recordAs, type Policy } from '@jointly/kern
 import { requiresOffice, type AssociationLookups } from '../../authority';
 import { noSuch, refusal } from '../../framework/refusals';
 import { idSchema, personIdSchema, type FieldValues } from '../../framework/schemas';
-import type { PersonState } from '../person/state';
-import type { Contact } from './state';
-import { contactSchema } from './events';
+import type { PersonState } from '../../party-states/person/state';
+import type { Contact } from '../../party-states/contact/state';
+import { contactSchema } from '../../party-states/contact/events';
 import { personCommand, personApproval } from '../person/define';
 
 /** The id of a new telephone number or e-mail address, from the id of the command that proposes it. */

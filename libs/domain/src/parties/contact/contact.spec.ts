@@ -2,12 +2,12 @@ import { systemActor, type PersonId } from '@jointly/kernel';
 import { personStream } from '../../framework/streams';
 import { AssetStory, coordinator, idIn, testAssociation, stranger, treasurer } from '../../testing';
 import { CorrectEntry } from '../entry/commands';
-import { isContactConfirmed, type PersonState } from '../person/state';
+import { isContactConfirmed, type PersonState } from '../../party-states/person/state';
 import { SignIn } from '../identity/commands';
 import { RegisterPerson, SignOutEverywhere } from '../person/commands';
 import { SendSignInCode } from '../sign-in/commands';
 import { ConfirmContact, ConfirmFirstContacts, RejectContact } from './commands';
-import type { Contact } from './state';
+import type { Contact } from '../../party-states/contact/state';
 
 describe('a telephone number for sign-in codes', () => {
   const enters = () => {

@@ -4,10 +4,10 @@ import { accept, defineCommand, optional, ifSet, type CommandId, type PersonId }
 import { personIsKnown, type PersonLookups } from '../../authority';
 import { emailSchema, listSchema, objectSchema, phoneSchema } from '../../framework/schemas';
 import { personStream } from '../../framework/streams';
-import type { PersonState } from '../person/state';
-import type { PersonEvent } from '../person/events';
+import type { PersonState } from '../../party-states/person/state';
+import type { PersonEvent } from '../../party-states/person/events';
 import { newContactId } from './commands';
-import { contactSchema, type ContactEvent } from './events';
+import { contactSchema, type ContactEvent } from '../../party-states/contact/events';
 import { lookUpActor } from '../../framework/lookups';
 
 const input = objectSchema({

@@ -19,15 +19,15 @@ import { allValues } from '../../framework/packed-map';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, listSchema } from '../../framework/schemas';
 import { accountStream } from '../../framework/streams';
-import { everMandated, isMember, type EnterpriseState } from '../enterprise/state';
+import { everMandated, isMember, type EnterpriseState } from '../../party-states/enterprise/state';
 import { partyStream } from '../entry/commands';
-import type { PersonState } from '../person/state';
-import type { EnterpriseEvent } from '../enterprise/events';
-import { duplicateIdSchema, joinFields, type Join, type JoinEvent } from './events';
+import type { PersonState } from '../../party-states/person/state';
+import type { EnterpriseEvent } from '../../party-states/enterprise/events';
+import { duplicateIdSchema, joinFields, type Join, type JoinEvent } from '../../party-states/duplicates/events';
 import { refusal } from './refusals';
-import type { MayBeDuplicate } from './state';
+import type { MayBeDuplicate } from '../../party-states/duplicates/state';
 import { commandsIn } from '../../framework/commands-in';
-import { grantsIn } from '../association/state';
+import { grantsIn } from '../../party-states/association/state';
 
 type Entry = PersonState | EnterpriseState;
 type Lookups = AssociationLookups & {

@@ -11,7 +11,7 @@ import {
   treasurer,
 } from '../../testing';
 import { AdmitMember, EndMembership } from '../enterprise/commands';
-import { actsFor, isMember, type EnterpriseState } from '../enterprise/state';
+import { actsFor, isMember, type EnterpriseState } from '../../party-states/enterprise/state';
 import { ConfirmJoin, JoinEntries, RejectJoin, SeparateEntries } from './commands';
 
 const originalId = memberId(1);

@@ -1,17 +1,17 @@
 // Which events give an entry a history, so that it can't be joined to another one.
-import { correctionEvents } from '../entry/corrections';
-import { entryEvents } from '../entry/events';
-import { legalIdentityEvents } from '../legal-identity/state';
-import * as enterpriseEvents from '../enterprise/events';
-import { PlotLocated } from '../enterprise/events';
-import * as contactEvents from '../contact/events';
+import { correctionEvents } from '../../party-states/entry/corrections';
+import { entryEvents } from '../../party-states/entry/events';
+import { legalIdentityEvents } from '../../party-states/legal-identity/state';
+import * as enterpriseEvents from '../../party-states/enterprise/events';
+import { PlotLocated } from '../../party-states/enterprise/events';
+import * as contactEvents from '../../party-states/contact/events';
 import * as identityEvents from '../identity/events';
-import * as lostPhoneEvents from '../lost-phone/events';
+import * as lostPhoneEvents from '../../party-states/lost-phone/events';
 import * as messageEvents from '../messages/events';
-import * as personEvents from '../person/events';
+import * as personEvents from '../../party-states/person/events';
 import * as signInEvents from '../sign-in/events';
 import { collectEvents } from '../../framework/collect';
-import * as joinEvents from './events';
+import * as joinEvents from '../../party-states/duplicates/events';
 
 const aboutTheEntry = collectEvents(
   enterpriseEvents,

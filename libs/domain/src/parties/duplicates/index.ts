@@ -1,4 +1,4 @@
 export * from './commands';
-export type { JoinEvent } from './events';
+export type { JoinEvent } from '../../party-states/duplicates/events';
 export { isHistory } from './history';
 export { refusal as joinRefusal } from './refusals';

@@ -1,6 +1,6 @@
 import type { Policy, Refusal, StreamState } from '@jointly/kernel';
 import { refusal } from './refusals';
-import type { MayBeDuplicate } from './state';
+import type { MayBeDuplicate } from '../../party-states/duplicates/state';
 
 /** A duplicate is in no list, so it must not become a member, a delegate or an officer, or get codes. */
 export const duplicateRefusal = ({ join }: MayBeDuplicate & { readonly status: string }): Refusal | undefined =>

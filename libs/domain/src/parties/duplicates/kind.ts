@@ -1,8 +1,8 @@
 // What the catalogue needs to know about joining entries. Its events are in the streams of enterprises and people.
 import type { Kind } from '../../framework/kind';
 import type { ProposalsOf } from '../../framework/proposals';
-import * as joinEvents from './events';
-import type { JoinEvent } from './events';
+import * as joinEvents from '../../party-states/duplicates/events';
+import type { JoinEvent } from '../../party-states/duplicates/events';
 import { joinProcess } from './mandates';
 import { joinRefusals } from './refusals';
 

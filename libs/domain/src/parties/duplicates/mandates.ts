@@ -2,11 +2,11 @@
 import { accept, ifSet, partId, type Instant, type PersonId, type StreamState } from '@jointly/kernel';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import { enterpriseIdSchema, idSchema, instantSchema, personIdSchema } from '../../framework/schemas';
-import { everMandated, type EnterpriseState, type Mandate } from '../enterprise/state';
+import { everMandated, type EnterpriseState, type Mandate } from '../../party-states/enterprise/state';
 import { partyStream } from '../entry/commands';
-import type { PersonState } from '../person/state';
-import type { EnterpriseEvent } from '../enterprise/events';
-import type { Join, JoinEvent } from './events';
+import type { PersonState } from '../../party-states/person/state';
+import type { EnterpriseEvent } from '../../party-states/enterprise/events';
+import type { Join, JoinEvent } from '../../party-states/duplicates/events';
 import { enterpriseSystemCommand } from '../enterprise/define';
 
 type Lookups = { readonly duplicate: StreamState<EnterpriseState | PersonState> };

@@ -3,7 +3,7 @@ import { enterpriseStream } from '../../framework/streams';
 import { delegateAppointed, idIn, memberId, Story, testAssociation, treasurer } from '../../testing';
 import { GrantRole } from '../association/officers';
 import { ConfirmFirstContacts } from '../contact/commands';
-import { actsFor, type EnterpriseState } from '../enterprise/state';
+import { actsFor, type EnterpriseState } from '../../party-states/enterprise/state';
 import { CorrectEntry } from '../entry/commands';
 import { ConfirmLogin, RegisterPerson } from '../person/commands';
 import { SendSignInCode } from '../sign-in/commands';

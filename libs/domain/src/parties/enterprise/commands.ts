@@ -20,18 +20,18 @@ import {
 } from '../../framework/schemas';
 import { legalIdentityStream } from '../../framework/streams';
 import { MoveMandate } from '../duplicates/mandates';
-import type { LegalIdentityState } from '../legal-identity/state';
+import type { LegalIdentityState } from '../../party-states/legal-identity/state';
 import { GiveMandate, TakeMandateBack } from './elected';
 import { AppointDelegate, ConfirmMandate, EndMandate, isRegistered } from './mandates';
 import { LocatePlot } from './plots';
-import { evolveEnterprise, isMember, noEnterprise, type EnterpriseState } from './state';
+import { evolveEnterprise, isMember, noEnterprise, type EnterpriseState } from '../../party-states/enterprise/state';
 import {
   enterpriseKindSchema,
   enterpriseSizeSchema,
   memberNumberSchema,
   type EnterpriseEvent,
   type EnterpriseKind,
-} from './events';
+} from '../../party-states/enterprise/events';
 import { enterpriseCommand } from './define';
 import { withCluster } from '../../framework/lookups';
 

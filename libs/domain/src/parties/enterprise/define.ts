@@ -5,8 +5,8 @@ import { commandsIn } from '../../framework/commands-in';
 import { withAssociation } from '../../framework/lookups';
 import { enterpriseStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
-import type { EnterpriseEvent } from './events';
-import type { EnterpriseState } from './state';
+import type { EnterpriseEvent } from '../../party-states/enterprise/events';
+import type { EnterpriseState } from '../../party-states/enterprise/state';
 
 type Named = { readonly enterpriseId: EnterpriseId };
 

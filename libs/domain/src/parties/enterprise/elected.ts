@@ -1,7 +1,7 @@
 // Mandates of people who were elected to act for an enterprise: by its network, or by the meeting of a consortium.
 import { accept } from '@jointly/kernel';
 import { enterpriseIdSchema, idSchema } from '../../framework/schemas';
-import { mandateFields } from './events';
+import { mandateFields } from '../../party-states/enterprise/events';
 import { enterpriseSystemCommand } from './define';
 
 /** Repeating this changes nothing, and a mandate that was withdrawn stays withdrawn. */

@@ -20,7 +20,7 @@ import {
 import { EraseEntry } from '../entry/commands';
 import { AdmitMember, EndMembership, RegisterEnterprise } from './commands';
 import { AppointDelegate, EndMandate } from './mandates';
-import { actsFor, everMandated, type EnterpriseState } from './state';
+import { actsFor, everMandated, type EnterpriseState } from '../../party-states/enterprise/state';
 
 const association = associationWith();
 const leaving = { enterpriseId: press, reason: 'Closed its doors.' };

@@ -1,10 +1,10 @@
 import type { EnterpriseId, NewFact } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { noFacts, withoutFacts, type FactTable } from '../../framework/fact-table';
-import { forJoinEvents } from '../duplicates/state';
-import type { EnterpriseState } from './state';
-import type { EnterpriseEvent } from './events';
-import { correctionFolds } from '../entry/corrections';
+import { forJoinEvents } from '../../party-states/duplicates/state';
+import type { EnterpriseState } from '../../party-states/enterprise/state';
+import type { EnterpriseEvent } from '../../party-states/enterprise/events';
+import { correctionFolds } from '../../party-states/entry/corrections';
 import { mapValues } from 'es-toolkit';
 
 /** Who was a member, and when. Participation is measured against the members. */

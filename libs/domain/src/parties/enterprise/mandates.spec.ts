@@ -18,7 +18,7 @@ import {
 } from '../../testing';
 
 import { AppointDelegate, ConfirmMandate, EndMandate } from './mandates';
-import { actsFor } from './state';
+import { actsFor } from '../../party-states/enterprise/state';
 
 const association = associationWith();
 

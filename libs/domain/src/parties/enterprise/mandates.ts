@@ -33,8 +33,8 @@ import { enterpriseIdSchema, idSchema, instantSchema, personIdSchema, type Field
 import { listedAsSchema } from '../../parts/edited-rows';
 import { evidenceSchema } from '../../parts/evidence';
 import { duplicateRefusal, personIsNoDuplicate } from '../duplicates/is-duplicate';
-import { isMandateInForce, type EnterpriseState, everMandated } from './state';
-import { mandateScopesSchema, type EnterpriseEvent } from './events';
+import { isMandateInForce, type EnterpriseState, everMandated } from '../../party-states/enterprise/state';
+import { mandateScopesSchema, type EnterpriseEvent } from '../../party-states/enterprise/events';
 import { enterpriseCommand } from './define';
 
 /** The enterprise must exist and not be erased. */

@@ -5,7 +5,7 @@ import { requireExisting } from '../../framework/existing';
 import { refusal } from '../../framework/refusals';
 import { enterpriseIdSchema, plotSchema, textSchema, type FieldValues } from '../../framework/schemas';
 import { isRegistered } from './mandates';
-import { actsFor, type EnterpriseState } from './state';
+import { actsFor, type EnterpriseState } from '../../party-states/enterprise/state';
 import { enterpriseCommand } from './define';
 
 const degreesSchema = textSchema(40);

@@ -14,8 +14,8 @@ import { withCluster } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, objectSchema } from '../../framework/schemas';
 import { campaignStream } from '../../framework/streams';
-import type { Role } from '../association/roles';
-import type { ClusterCorrected } from './events';
+import type { Role } from '../../party-states/association/roles';
+import type { ClusterCorrected } from '../../party-states/entry/events';
 import { titledStream, type EntryCommand } from './texts';
 
 const input = objectSchema({

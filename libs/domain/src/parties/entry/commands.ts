@@ -38,20 +38,20 @@ import {
   platformStream,
 } from '../../framework/streams';
 import { listedAsSchema } from '../../parts/edited-rows';
-import { isInForce } from '../association/roles';
-import { isMember, type EnterpriseState } from '../enterprise/state';
+import { isInForce } from '../../party-states/association/roles';
+import { isMember, type EnterpriseState } from '../../party-states/enterprise/state';
 import type { IdentityState } from '../identity/state';
-import { personDetails } from '../person/details';
-import type { PersonState } from '../person/state';
-import type { SupplierState } from '../supplier/state';
-import { contactSchema, type ContactEvent } from '../contact/events';
+import { personDetails } from '../../party-states/person/details';
+import type { PersonState } from '../../party-states/person/state';
+import type { SupplierState } from '../../party-states/supplier/state';
+import { contactSchema, type ContactEvent } from '../../party-states/contact/events';
 import { editsBindingText, withFundingOfCampaign } from './binding-texts';
-import { proposedCorrections, type CorrectionEvent } from './corrections';
-import { erasureReasonSchema, type EntryEvent, type TitleEvent } from './events';
+import { proposedCorrections, type CorrectionEvent } from '../../party-states/entry/corrections';
+import { erasureReasonSchema, type EntryEvent, type TitleEvent } from '../../party-states/entry/events';
 import { editsCalledQuestion, mayApproveEdit, questionIsOpen, withPresentQuestion } from './questions';
 import { numberFields, numberIsFree, proposedNumber, withReservation, type NumberLookups } from './registration-number';
 import { proposedContacts, removedContacts } from '../contact/own';
-import { grantsIn } from '../association/state';
+import { grantsIn } from '../../party-states/association/state';
 import { stakeholderSchema } from '../../programme/bodies/events';
 import {
   changesBindingQuality,

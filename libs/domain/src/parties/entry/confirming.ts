@@ -5,7 +5,7 @@ import { commandsIn } from '../../framework/commands-in';
 import { withAssociation } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { partyStream } from './commands';
-import { correctionFields, type CorrectionEvent, type HasCorrections } from './corrections';
+import { correctionFields, type CorrectionEvent, type HasCorrections } from '../../party-states/entry/corrections';
 
 const { approval } = commandsIn<HasCorrections, CorrectionEvent, AssociationLookups, { readonly subjectId: string }>({
   stream: ({ association, data }) => partyStream({ association, data: { id: data.subjectId } }),

@@ -4,10 +4,10 @@ import { enterpriseStream, legalIdentityStream } from '../../framework/streams';
 import { coordinator, delegateOf, idIn, memberId, PurchaseStory, testAssociation, treasurer } from '../../testing';
 import { ConfirmJoin, JoinEntries } from '../duplicates/commands';
 import { ReclassifyEnterprise } from '../enterprise/commands';
-import type { RegisteredEnterprise } from '../enterprise/state';
+import type { RegisteredEnterprise } from '../../party-states/enterprise/state';
 import { ReserveLegalIdentity } from '../legal-identity/commands';
-import { hasReservedNumber } from '../legal-identity/owning';
-import type { LegalIdentityState } from '../legal-identity/state';
+import { hasReservedNumber } from '../../party-states/legal-identity/owning';
+import type { LegalIdentityState } from '../../party-states/legal-identity/state';
 import { CorrectEntry } from './commands';
 import { ConfirmCorrection, RejectCorrection } from './confirming';
 

@@ -3,10 +3,10 @@ import { newIdOf, optional, type Command, type Policy, type StreamState } from '
 import { refusal } from '../../framework/refusals';
 import { keyedHashSchema, textSchema, type FieldValues } from '../../framework/schemas';
 import { legalIdentityStream } from '../../framework/streams';
-import type { EnterpriseState } from '../enterprise/state';
-import { hasReservedNumber, isKeptByAnother } from '../legal-identity/owning';
-import type { LegalIdentityState } from '../legal-identity/state';
-import type { CorrectionEvent } from './corrections';
+import type { EnterpriseState } from '../../party-states/enterprise/state';
+import { hasReservedNumber, isKeptByAnother } from '../../party-states/legal-identity/owning';
+import type { LegalIdentityState } from '../../party-states/legal-identity/state';
+import type { CorrectionEvent } from '../../party-states/entry/corrections';
 
 export const numberFields = {
   registrationNumber: optional(

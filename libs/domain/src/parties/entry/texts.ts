@@ -14,7 +14,7 @@ import {
 } from '../../framework/schemas';
 import { associationStream } from '../../framework/streams';
 import type { Item } from '../../parts/item';
-import type { EditedText, TitleEvent } from './events';
+import type { EditedText, TitleEvent } from '../../party-states/entry/events';
 
 export type EntryCommand = Pick<Command<{ readonly id: string }>, 'association' | 'data'>;
 

@@ -18,7 +18,7 @@ import { idSchema, keyedHashSchema, personIdSchema, objectSchema } from '../../f
 import { defineProcessManager } from '../../framework/process-manager';
 import { identityStream, personStream, signInStream } from '../../framework/streams';
 import { hasValidCodes, isStillTheirs, sheetAfterLoss, type SignInSheet, type SignInState } from '../sign-in/state';
-import type { LoginConfirmed } from '../person/events';
+import type { LoginConfirmed } from '../../party-states/person/events';
 import { evolveIdentity, unlinked, type IdentityState } from './state';
 import type { IdentityEvent } from './events';
 

@@ -5,8 +5,8 @@ import { requiresRole, type AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
 import { enterpriseIdSchema, keyedHashSchema, objectSchema } from '../../framework/schemas';
 import { legalIdentityStream } from '../../framework/streams';
-import { isKeptByAnother } from './owning';
-import type { LegalIdentityEvent, LegalIdentityState } from './state';
+import { isKeptByAnother } from '../../party-states/legal-identity/owning';
+import type { LegalIdentityEvent, LegalIdentityState } from '../../party-states/legal-identity/state';
 
 const input = objectSchema({
   legalIdentity: described(keyedHashSchema, 'The keyed hash of the registration number.'),

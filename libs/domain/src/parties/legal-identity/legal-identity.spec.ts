@@ -1,7 +1,7 @@
 import type { EnterpriseId } from '@jointly/kernel';
 import { given, press, associationWith, stranger } from '../../testing';
 import { ReserveLegalIdentity } from './commands';
-import type { LegalIdentityState } from './state';
+import type { LegalIdentityState } from '../../party-states/legal-identity/state';
 
 const reservation = { legalIdentity: 'r'.repeat(43), enterpriseId: press };
 const known = { association: associationWith() };

@@ -6,12 +6,12 @@ import { secondPersonRefusal } from '../../framework/approval';
 import { noSuch, refusal } from '../../framework/refusals';
 import { enterpriseIdSchema, idSchema, personIdSchema, type FieldValues } from '../../framework/schemas';
 import { associationStream } from '../../framework/streams';
-import { noEnterprise } from '../enterprise/state';
+import { noEnterprise } from '../../party-states/enterprise/state';
 import { signedOutEverywhere } from '../person/sessions';
-import type { PersonState } from '../person/state';
+import type { PersonState } from '../../party-states/person/state';
 import { mayApproveSheets } from '../sign-in/commands';
-import type { PersonEvent } from '../person/events';
-import { lostPhoneStatus } from './state';
+import type { PersonEvent } from '../../party-states/person/events';
+import { lostPhoneStatus } from '../../party-states/lost-phone/state';
 import { personCommand } from '../person/define';
 import { lookUpMember } from '../association/officers';
 

@@ -9,7 +9,7 @@ import {
   optionalFlag,
   personIdSchema,
 } from '../../framework/schemas';
-import { contactSchema } from '../contact/events';
+import { contactSchema } from '../../party-states/contact/events';
 
 /** The most tasks that one message can be about. */
 export const mostInMessage = 100;

@@ -1,7 +1,7 @@
 // The messages that a person got, and how the person wants to get them.
 import { days, ifSet, later, millisecondsBetween, type Instant } from '@jointly/kernel';
 import { evolveByType } from '../../framework/fold-table';
-import type { Contact } from '../contact/state';
+import type { Contact } from '../../party-states/contact/state';
 import { messageChoice, type MessageEvent } from './events';
 import type { FieldValues } from '../../framework/schemas';
 

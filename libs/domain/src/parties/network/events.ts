@@ -13,8 +13,8 @@ import {
   optionalFlag,
   personIdSchema,
 } from '../../framework/schemas';
-import type { TitleEvent } from '../entry/events';
-import { mandateScopesSchema } from '../enterprise/events';
+import type { TitleEvent } from '../../party-states/entry/events';
+import { mandateScopesSchema } from '../../party-states/enterprise/events';
 
 /** The most enterprises that one leader can act for, since a change of the leader lists all of them in one event. */
 export const maxEnterprisesOfLeader = 500;

@@ -21,7 +21,7 @@ import {
   Story,
   treasurer,
 } from '../../testing';
-import { mandateFor, type RegisteredEnterprise } from '../enterprise/state';
+import { mandateFor, type RegisteredEnterprise } from '../../party-states/enterprise/state';
 import { ConfirmNetwork, DismissLeader, ElectLeader, FormNetwork, JoinNetwork, LeaveNetwork, type Network } from '.';
 
 const leader = 'person_leader' as PersonId;

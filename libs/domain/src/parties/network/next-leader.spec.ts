@@ -11,7 +11,7 @@ import {
   testAssociation,
   treasurer,
 } from '../../testing';
-import { actsFor } from '../enterprise/state';
+import { actsFor } from '../../party-states/enterprise/state';
 import { ConfirmNetwork, DismissLeader, ElectLeader, FormNetwork, JoinNetwork } from '.';
 
 const [present, next, local] = ['person_present', 'person_next', 'person_local'] as PersonId[];

@@ -12,7 +12,7 @@ import {
   Story,
   testAssociation,
 } from '../../testing';
-import { actsFor, type EnterpriseState } from '../enterprise/state';
+import { actsFor, type EnterpriseState } from '../../party-states/enterprise/state';
 import { ConfirmNetwork, ElectLeader, FormNetwork, JoinNetwork, LeaveNetwork } from '.';
 
 it('Two people who both recorded members of a network on paper confirm each other’s lists', () => {

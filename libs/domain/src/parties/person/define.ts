@@ -4,8 +4,8 @@ import type { AssociationLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { withAssociation } from '../../framework/lookups';
 import { personStream } from '../../framework/streams';
-import type { PersonEvent } from './events';
-import type { PersonState } from './state';
+import type { PersonEvent } from '../../party-states/person/events';
+import type { PersonState } from '../../party-states/person/state';
 import { systemOnly } from '../../framework/system-only';
 
 type Named = { readonly personId: PersonId };

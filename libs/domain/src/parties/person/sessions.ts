@@ -3,9 +3,9 @@ import type { Static } from '@sinclair/typebox';
 import { accept, defineCommand, described, type PersonId } from '@jointly/kernel';
 import { idSchema, objectSchema, personIdSchema } from '../../framework/schemas';
 import { personStream } from '../../framework/streams';
-import { ownProposalsRejected } from '../contact/state';
-import type { PersonState } from './state';
-import type { PersonEvent } from './events';
+import { ownProposalsRejected } from '../../party-states/contact/state';
+import type { PersonState } from '../../party-states/person/state';
+import type { PersonEvent } from '../../party-states/person/events';
 import { personSystemCommand } from './define';
 
 /** The events that end all sessions of a person, and reject the contacts that were entered in them. */

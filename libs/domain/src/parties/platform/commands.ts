@@ -5,7 +5,7 @@ import { lookUpPerson } from '../../framework/lookups';
 import { operatorRefusal, personIsKnown, type PersonLookups } from '../../authority';
 import { personIdSchema, objectSchema } from '../../framework/schemas';
 import { platformStream } from '../../framework/streams';
-import type { PlatformEvent, PlatformState } from './state';
+import type { PlatformEvent, PlatformState } from '../../party-states/platform/state';
 
 const input = objectSchema({ personId: personIdSchema });
 

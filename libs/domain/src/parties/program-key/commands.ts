@@ -16,7 +16,7 @@ import { commandsIn } from '../../framework/commands-in';
 import { noSuch, refusalsWith } from '../../framework/refusals';
 import { associationStream } from '../../framework/streams';
 import type { Restores } from '../../parts/restores';
-import { bookkeepingRoles } from '../association/leaving-office';
+import { bookkeepingRoles } from '../../party-states/association/leaving-office';
 import { hasKeyEnded, keyStatusOf, programKeysStream, type KeysState } from './state';
 import { keyFields, programKeyId, secretHash, type KeyEvent } from './events';
 

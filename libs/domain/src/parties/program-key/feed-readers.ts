@@ -18,8 +18,8 @@ import { requireExisting } from '../../framework/existing';
 import { withAssociation } from '../../framework/lookups';
 import { refusal } from '../../framework/refusals';
 import { idSchema, objectSchema } from '../../framework/schemas';
-import { permitOf } from '../association/roles';
-import { grantsIn } from '../association/state';
+import { permitOf } from '../../party-states/association/roles';
+import { grantsIn } from '../../party-states/association/state';
 
 export const feedReaderStream = (association: AssociationId, readerId: string) =>
   streamId('feedReader', association, readerId);

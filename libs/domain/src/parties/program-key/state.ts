@@ -10,8 +10,8 @@ import {
   type RecordedEvent,
 } from '@jointly/kernel';
 import type { Restores } from '../../parts/restores';
-import { keepsBooksSince } from '../association/leaving-office';
-import type { AssociationState } from '../association/state';
+import { keepsBooksSince } from '../../party-states/association/leaving-office';
+import type { AssociationState } from '../../party-states/association/state';
 import { ProgramKeyProposed, type KeyEvent } from './events';
 
 export const programKeysStream = (association: AssociationId) => streamId('programKeys', association, 'main');

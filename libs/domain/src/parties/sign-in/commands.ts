@@ -22,10 +22,10 @@ import { refusal, noSuch } from '../../framework/refusals';
 import { idSchema, instantSchema, personIdSchema, objectSchema, type FieldValues } from '../../framework/schemas';
 import { signInStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
-import type { Role } from '../association/roles';
+import type { Role } from '../../party-states/association/roles';
 import { personIsNoDuplicate } from '../duplicates/is-duplicate';
-import { isContactConfirmed } from '../person/state';
-import { contactSchema } from '../contact/events';
+import { isContactConfirmed } from '../../party-states/person/state';
+import { contactSchema } from '../../party-states/contact/events';
 import { evolveSignIns, hasValidCodes, isStillTheirs, type SignInState } from './state';
 import { mostOnSheet, SignInCodeFailed, type SignInEvent } from './events';
 

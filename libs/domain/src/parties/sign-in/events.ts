@@ -2,7 +2,7 @@
 import { Type } from '@sinclair/typebox';
 import { defineEvent, optional, type EventOf } from '@jointly/kernel';
 import { idSchema, instantSchema, nonEmptyListSchema, personIdSchema } from '../../framework/schemas';
-import { contactSchema } from '../contact/events';
+import { contactSchema } from '../../party-states/contact/events';
 
 /** The largest number of people on one sheet. */
 export const mostOnSheet = 200;

@@ -1,9 +1,9 @@
 // The one-time codes with which people sign in. The log has the sheets that they are on, and never a code itself.
 import { ifSet, type EventOf, type Instant, type PersonId } from '@jointly/kernel';
 import { evolveByType } from '../../framework/fold-table';
-import type { Contact } from '../contact/state';
-import { codePeriodAfter } from '../lost-phone/state';
-import type { PersonState } from '../person/state';
+import type { Contact } from '../../party-states/contact/state';
+import { codePeriodAfter } from '../../party-states/lost-phone/state';
+import type { PersonState } from '../../party-states/person/state';
 import type { OwnSignInCodeGiven, SignInCodeFailed, SignInEvent } from './events';
 
 export interface SignInSheet {

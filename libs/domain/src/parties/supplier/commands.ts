@@ -14,7 +14,7 @@ import {
 } from '../../framework/schemas';
 import { supplierStream } from '../../framework/streams';
 import { stakeholderSchema } from '../../programme/bodies/events';
-import { evolveSupplier, type SupplierEvent, type SupplierState } from './state';
+import { evolveSupplier, type SupplierEvent, type SupplierState } from '../../party-states/supplier/state';
 
 const registerSupplierInput = objectSchema({
   name: described(nameSchema, 'Its name. Stored encrypted.'),

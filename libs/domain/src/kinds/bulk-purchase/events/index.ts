@@ -1,5 +1,5 @@
 import type { EventOf, RecordedEventOfType } from '@jointly/kernel';
-import type { ActionEditEvent } from '../../../parties/entry/events';
+import type { ActionEditEvent } from '../../../party-states/entry/events';
 import type { PoolProgressTold } from '../../../parts/progress';
 import * as handOutEvents from '../hand-out/events';
 import * as tenderEvents from '../tender/events';

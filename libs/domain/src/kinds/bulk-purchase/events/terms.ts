@@ -1,6 +1,6 @@
 // The events that open a purchase and change its terms.
 import { defineEvent, optional } from '@jointly/kernel';
-import { frozenDisclosure, frozenFee } from '../../../parties/association/rules';
+import { frozenDisclosure, frozenFee } from '../../../party-states/association/rules';
 import { currencySchema, idSchema, nameSchema, optionalFlag, instantSchema } from '../../../framework/schemas';
 import { itemSchema } from '../../../parts/item';
 import { termsSchema, termsVersionSchema } from './schemas';

@@ -4,7 +4,7 @@ import { uniq } from 'es-toolkit';
 import { Decimal, quantityOf, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
 import type { Values } from '../../../framework/changes';
 import { getOrThrow } from '../../../framework/get-or-throw';
-import type { AssociationRules } from '../../../parties/association/rules';
+import type { AssociationRules } from '../../../party-states/association/rules';
 import type { BulkPurchaseEvent } from '../events';
 import { allocateInvoices, invoicesToShareAgain, unallocatedInvoices } from '../rules/allocation';
 import { costAllocationEvents, mostLines } from '../rules/share-costs';

@@ -1,7 +1,7 @@
 // Decides which invoices can be shared now, and makes the events that share them.
 import { daysAfter, money, sumMoney, ifSet, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
-import type { AssociationRules } from '../../../parties/association/rules';
+import type { AssociationRules } from '../../../party-states/association/rules';
 import { maxMembersPerAppend, appendCount } from '../../../parts/appends';
 import type { BulkPurchaseEvent } from '../events';
 import type { Purchase } from '../state/purchase';

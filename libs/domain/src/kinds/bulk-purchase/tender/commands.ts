@@ -18,7 +18,7 @@ import { withAssociation } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, listSchema, objectionSchema, reasonSchema, objectSchema } from '../../../framework/schemas';
 import { supplierStream } from '../../../framework/streams';
-import type { SupplierState } from '../../../parties/supplier/state';
+import type { SupplierState } from '../../../party-states/supplier/state';
 import { hasNoConflict } from '../../../joint-action/conflict';
 import { evidenceSchema } from '../../../parts/evidence';
 import { baselineIsVerified, correctionRefusal, demandIsClosed, nothingAwarded } from '../commands/awarding/award';

@@ -2,7 +2,7 @@
 import { accept, newId, described, type StreamState } from '@jointly/kernel';
 import { isNotClusterAgent } from '../../../authority';
 import { withAssociation } from '../../../framework/lookups';
-import { everMandated, type EnterpriseState } from '../../../parties/enterprise/state';
+import { everMandated, type EnterpriseState } from '../../../party-states/enterprise/state';
 import { enterpriseStream } from '../../../framework/streams';
 import { motionSchema, type Motion } from '../events';
 import { refusal } from '../refusals';

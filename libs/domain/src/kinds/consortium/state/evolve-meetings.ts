@@ -3,7 +3,7 @@ import { Map, OrderedMap } from 'immutable';
 import { ifSet, type EnterpriseId, type EventOf, type RecordedEventOfType } from '@jointly/kernel';
 import { unchanged } from '../../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../../framework/get-or-throw';
-import type { TextEdited } from '../../../parties/entry/events';
+import type { TextEdited } from '../../../party-states/entry/events';
 import type { Consortium, Item, ListedItem, Meeting } from './consortium';
 import { withExcessesOnAgenda } from './excesses';
 

@@ -27,7 +27,7 @@ import { noSuch } from '../../../framework/refusals';
 import { idSchema } from '../../../framework/schemas';
 import { amountRefusal, inMinor } from '../../../joint-action/amounts';
 import { enterpriseStream } from '../../../framework/streams';
-import { everMandated, type EnterpriseState } from '../../../parties/enterprise/state';
+import { everMandated, type EnterpriseState } from '../../../party-states/enterprise/state';
 import { isPast } from '../../../joint-action/baseline';
 import { quantityRefusal, largeQuantityRefusal } from '../../../parts/item';
 import { advanceFor, contractPrice } from '../advances';

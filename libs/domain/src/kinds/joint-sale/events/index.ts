@@ -1,5 +1,5 @@
 import type { DataOfType, EventOf } from '@jointly/kernel';
-import type { ActionEditEvent } from '../../../parties/entry/events';
+import type { ActionEditEvent } from '../../../party-states/entry/events';
 import type { PoolProgressTold } from '../../../parts/progress';
 import { collectEvents } from '../../../framework/collect';
 import * as contractEvents from './contract';

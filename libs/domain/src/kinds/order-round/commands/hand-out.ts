@@ -6,7 +6,7 @@ import { requiresRole } from '../../../authority';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { enterpriseIdSchema, nonEmptyListSchema, objectSchema } from '../../../framework/schemas';
 import { enterpriseStream } from '../../../framework/streams';
-import { isMember, type EnterpriseState } from '../../../parties/enterprise/state';
+import { isMember, type EnterpriseState } from '../../../party-states/enterprise/state';
 import { evidenceSchema } from '../../../parts/evidence';
 import { largeQuantityRefusal } from '../../../parts/item';
 import { articleQuantitySchema, type ArticleQuantity } from '../events/billing';

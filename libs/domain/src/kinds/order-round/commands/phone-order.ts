@@ -13,7 +13,7 @@ import {
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { enterpriseIdSchema, idSchema, personIdSchema } from '../../../framework/schemas';
 import { systemOnly } from '../../../framework/system-only';
-import { actsFor } from '../../../parties/enterprise/state';
+import { actsFor } from '../../../party-states/enterprise/state';
 import type { RoundData, RoundEvent } from '../events';
 import { articlesOf } from '../price-list/price-list';
 import { refusal } from '../refusals';

@@ -18,7 +18,7 @@ import {
   shareSchema,
 } from '../../../framework/schemas';
 import { waiverField } from '../../../accounts/rules/waiver';
-import { frozenDisclosure } from '../../../parties/association/rules';
+import { frozenDisclosure } from '../../../party-states/association/rules';
 import { baselineBasisSchema } from '../../../joint-action/baseline';
 import { consentSchema } from '../../../parts/evidence';
 import { unitPriceSchema } from '../../../framework/price';

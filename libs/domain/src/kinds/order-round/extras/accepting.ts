@@ -4,7 +4,7 @@ import { isNotClusterAgent, requiresRole } from '../../../authority';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { idSchema, nonEmptyListSchema } from '../../../framework/schemas';
 import { enterpriseStream } from '../../../framework/streams';
-import { everMandated, type EnterpriseState } from '../../../parties/enterprise/state';
+import { everMandated, type EnterpriseState } from '../../../party-states/enterprise/state';
 import { isNotBusy, isReceived, roundCommand, type RoundLookups, type RoundRule } from '../commands/round-command';
 import type { RoundEvent } from '../events';
 import { refusal } from '../refusals';

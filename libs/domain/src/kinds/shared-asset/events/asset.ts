@@ -2,7 +2,7 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { defineEvent, moneySchema, optional, partId, personal, described } from '@jointly/kernel';
 import { evidenceAbout } from '../../../parts/evidence';
-import { frozenDisclosure } from '../../../parties/association/rules';
+import { frozenDisclosure } from '../../../party-states/association/rules';
 import { unitPriceSchema } from '../../../framework/price';
 import {
   actionFields,

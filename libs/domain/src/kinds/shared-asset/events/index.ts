@@ -1,5 +1,5 @@
 import type { EventOf, RecordedEventOfType } from '@jointly/kernel';
-import type { ActionEditEvent } from '../../../parties/entry/events';
+import type { ActionEditEvent } from '../../../party-states/entry/events';
 import { collectEvents } from '../../../framework/collect';
 import * as assetEvents from './asset';
 import * as bookingEvents from './booking';

@@ -9,7 +9,7 @@ import { refusal } from '../refusals';
 import type { Asset, Booking, SharedAssetState } from '../state/asset';
 import { isCorrectable } from '../state/old-bookings';
 import { enterpriseStream } from '../../../framework/streams';
-import { everMandated, type EnterpriseState } from '../../../parties/enterprise/state';
+import { everMandated, type EnterpriseState } from '../../../party-states/enterprise/state';
 import type { ByEnterprise } from '../../../framework/lookups';
 
 /** A rule about the asset itself. */

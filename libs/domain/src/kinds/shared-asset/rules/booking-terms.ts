@@ -1,7 +1,7 @@
 // What is fixed for a booking when it is requested: prices, deadlines and quotas.
 import { earliest, ifSet, later, type Command, type EnterpriseId, type Instant, type Refusal } from '@jointly/kernel';
 import { enterpriseRefusal, getRules, type MemberLookups } from '../../../authority';
-import { isMember } from '../../../parties/enterprise/state';
+import { isMember } from '../../../party-states/enterprise/state';
 import type { Consent } from '../../../parts/evidence';
 import type { Slot } from '../events/schemas';
 import { refusal } from '../refusals';

@@ -1,5 +1,5 @@
 import type { PersonId } from '@jointly/kernel';
-import type { Role } from '../../../../parties/association/roles';
+import type { Role } from '../../../../party-states/association/roles';
 import { enterpriseStream } from '../../../../framework/streams';
 import {
   coordinator,

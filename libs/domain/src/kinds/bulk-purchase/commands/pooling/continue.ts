@@ -2,7 +2,7 @@
 import { accept } from '@jointly/kernel';
 import type { AssociationLookups } from '../../../../authority';
 import { requireExisting } from '../../../../framework/existing';
-import { rulesAt } from '../../../../parties/association/state';
+import { rulesAt } from '../../../../party-states/association/state';
 import { systemOnly } from '../../../../framework/system-only';
 import { sharingAgainEvents } from '../../hand-out/rules';
 import { closingEvents } from '../../rules/closing';

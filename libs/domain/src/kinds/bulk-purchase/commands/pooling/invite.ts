@@ -5,7 +5,7 @@ import { requiresRole, type AssociationLookups } from '../../../../authority';
 import { withAssociation, type ByEnterprise } from '../../../../framework/lookups';
 import { enterpriseIdSchema } from '../../../../framework/schemas';
 import { enterpriseStream } from '../../../../framework/streams';
-import { isMember, type EnterpriseState } from '../../../../parties/enterprise/state';
+import { isMember, type EnterpriseState } from '../../../../party-states/enterprise/state';
 import { declineReasonSchema } from '../../../../parts/decline-reason';
 import type { BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';

@@ -56,7 +56,7 @@ import { withTotal, grossOfAll, netOfAll, allowedRounding } from '../../rules/ta
 import { outputTax } from '../../../../parts/tax';
 import type { Purchase } from '../../state/purchase';
 import { purchaseCommand } from '../purchase-command';
-import { type AssociationRules } from '../../../../parties/association/rules';
+import { type AssociationRules } from '../../../../party-states/association/rules';
 import { type BulkPurchaseEvent } from '../../events';
 import { withInvoice } from '../../state/evolve/settlement';
 import { findReplacedInvoices, findWaitingCorrection, isWaiting, tookTwoPeople } from '../../rules/waiting-invoices';

@@ -11,7 +11,7 @@ import { bookingIdFields } from '../../events/schemas';
 import { assetCommand } from '../asset-command';
 import { billEvents } from '../../rules/billing';
 import { listOfficers, needsSecondPerson } from '../../../../authority';
-import { everMandated } from '../../../../parties/enterprise/state';
+import { everMandated } from '../../../../party-states/enterprise/state';
 
 /** A no-show or a late release, which set `blamedBy`, can be excused once. So can a time that was billed as booked. */
 const isToBeExcused = onBooking(({ blamedBy, excused, usage }) => {

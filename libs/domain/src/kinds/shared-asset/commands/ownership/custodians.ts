@@ -1,7 +1,7 @@
 // Checks the people who are named as custodians of an asset.
 import type { AssociationId, StreamState, PersonId, Policy, StreamId } from '@jointly/kernel';
 import { noSuch } from '../../../../framework/refusals';
-import type { PersonState } from '../../../../parties/person/state';
+import type { PersonState } from '../../../../party-states/person/state';
 import { personStream } from '../../../../framework/streams';
 
 interface Named {

@@ -9,8 +9,8 @@ import {
   type AssociationLookups,
   type ClusterLookups,
 } from '../../../../authority';
-import type { AssociationState } from '../../../../parties/association/state';
-import type { EnterpriseState } from '../../../../parties/enterprise/state';
+import type { AssociationState } from '../../../../party-states/association/state';
+import type { EnterpriseState } from '../../../../party-states/enterprise/state';
 import { requireExisting } from '../../../../framework/existing';
 import { bookField, withCluster } from '../../../../framework/lookups';
 import { objectSchema } from '../../../../framework/schemas';

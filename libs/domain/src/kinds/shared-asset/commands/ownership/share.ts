@@ -11,7 +11,7 @@ import { withEnterprise, type ByEnterprise } from '../../../../framework/lookups
 import { enterpriseStream, fundingStream } from '../../../../framework/streams';
 import { contributionRefusal, unpaidRefusal } from '../../../../funding/holds';
 import type { FundingLookups } from '../../../../funding/state';
-import type { EnterpriseState } from '../../../../parties/enterprise/state';
+import type { EnterpriseState } from '../../../../party-states/enterprise/state';
 import { ShareIssued, ShareTransferred } from '../../events';
 import { refusal } from '../../refusals';
 import type { AssetRule } from '../../rules/asset';

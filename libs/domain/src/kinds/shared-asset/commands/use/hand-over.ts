@@ -3,7 +3,7 @@ import { uniq } from 'es-toolkit';
 import { accept, newIdOf, optional, type Instant, type PersonId } from '@jointly/kernel';
 import { enterpriseRefusal, type MemberLookups } from '../../../../authority';
 import { requireExisting } from '../../../../framework/existing';
-import { isMandateInForce, type RegisteredEnterprise } from '../../../../parties/enterprise/state';
+import { isMandateInForce, type RegisteredEnterprise } from '../../../../party-states/enterprise/state';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { withEnterprise } from '../../../../framework/lookups';
 import { reasonSchema } from '../../../../framework/schemas';

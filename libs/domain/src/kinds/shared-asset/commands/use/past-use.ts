@@ -11,7 +11,7 @@ import { enterpriseIdSchema, idSchema, instantSchema, reasonSchema } from '../..
 import type { FieldValues } from '../../../../framework/schemas';
 import { enterpriseStream } from '../../../../framework/streams';
 import { isPast } from '../../../../joint-action/baseline';
-import { everMandated, isMember, type EnterpriseState } from '../../../../parties/enterprise/state';
+import { everMandated, isMember, type EnterpriseState } from '../../../../party-states/enterprise/state';
 import type { SharedAssetEvent } from '../../events';
 import { bookingIdFields, readingSchema } from '../../events/schemas';
 import { refusal } from '../../refusals';
