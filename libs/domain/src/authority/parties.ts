@@ -1,7 +1,6 @@
 // Rules that the people and firms of a command exist and are active, and the streams that such rules look up.
 import { described, type StreamState, type Policy, type Refusal } from '@jointly/kernel';
-import type { AccountState } from '../accounts/state/account';
-import type { BookOwnerState } from '../book-owner/state';
+import type { OwnerLookups } from '../book-owner/state';
 import { requireExisting } from '../framework/existing';
 import { refusal, noSuch } from '../framework/refusals';
 import { keyedHashSchema } from '../framework/schemas';
@@ -10,16 +9,8 @@ import type { AssociationState } from '../party-states/association/state';
 import { isMember, type EnterpriseState } from '../party-states/enterprise/state';
 import type { PersonState } from '../party-states/person/state';
 import type { SupplierState } from '../party-states/supplier/state';
-import type { ClusterState } from '../programme/state';
 
-/** The account of the party that the command is about. */
-export type AccountLookups = { readonly account: StreamState<AccountState> };
-/** `owner` is the consortium that owns the book. It is absent for the association's own book. */
-export type AssociationLookups = {
-  readonly association: StreamState<AssociationState>;
-  readonly owner?: StreamState<BookOwnerState>;
-};
-export type ClusterLookups = { readonly cluster: StreamState<ClusterState> };
+export type AssociationLookups = OwnerLookups & { readonly association: StreamState<AssociationState> };
 export type EnterpriseLookups = { readonly enterprise: StreamState<EnterpriseState> };
 /** What is needed to check who may act for an enterprise. */
 export type MemberLookups = AssociationLookups & EnterpriseLookups;
@@ -38,9 +29,6 @@ export function enterpriseRefusal({ status }: EnterpriseState): Refusal | undefi
   return status === 'REGISTERED' ? undefined : refusal('ENTERPRISE_ERASED');
 }
 
-export const clusterExists: PolicyOn<ClusterLookups> = (_command, _state, { cluster }) =>
-  cluster.state.status === 'ABSENT' ? noSuch('cluster', 'clusterId') : undefined;
-
 /** The owner of the book, if it is a consortium, can act from its registration until its members decide to end it. */
 export const bookOwnerCanAct: PolicyOn<AssociationLookups> = (_command, _state, { owner }) => {
   if (owner?.state.status === 'DISSOLVING' || owner?.state.status === 'DISSOLVED') return refusal('CONSORTIUM_OVER');
@@ -50,7 +38,7 @@ export const bookOwnerCanAct: PolicyOn<AssociationLookups> = (_command, _state, 
 };
 
 /** Whether the enterprise is the consortium that owns the book. Acting for it is no conflict of interest there. */
-export const ownsBook = ({ owner }: Pick<AssociationLookups, 'owner'>, enterpriseId: string): boolean =>
+export const ownsBook = ({ owner }: OwnerLookups, enterpriseId: string): boolean =>
   owner !== undefined && owner.state.status !== 'ABSENT' && owner.state.enterpriseId === enterpriseId;
 
 /** The enterprise must be a member now. */

@@ -1,11 +1,10 @@
 // Limits what the officers of a consortium can spend without a decision of its members.
 import { money, type Money } from '@jointly/kernel';
-import type { AssociationLookups } from '../authority';
 import { requireExisting } from '../framework/existing';
 import { refusal } from '../framework/refusals';
 import { coveredByBudgets, leftOfBudget } from './budget';
 import type { Subject } from './schemas';
-import type { BookOwner } from './state';
+import type { BookOwner, OwnerLookups } from './state';
 import { amountIn, ruleOn } from './statutes';
 
 interface Spending {
@@ -19,7 +18,7 @@ interface Spending {
  * The refusal if the owner of the book may not spend this. Everything that makes a consortium owe or pay money uses this
  * rule. Associations have no such limit.
  */
-export function spendingRefusal({ owner }: Pick<AssociationLookups, 'owner'>, { on, total }: Spending) {
+export function spendingRefusal({ owner }: OwnerLookups, { on, total }: Spending) {
   if (!owner) return undefined;
   const allowed = mostToSpend(requireExisting(owner.state), on);
   return total.minor <= allowed.minor ? undefined : refusal('NOT_APPROVED_BY_OWNER', { approved: allowed });

@@ -1,6 +1,6 @@
 // A registered consortium owns a book. Commands in that book, of any kind, know this much of the consortium's state.
 import type { Map, OrderedMap, Set } from 'immutable';
-import type { Currency, EnterpriseId, Instant, Money, PersonId } from '@jointly/kernel';
+import type { Currency, EnterpriseId, Instant, Money, PersonId, StreamState } from '@jointly/kernel';
 import type { ForeignCurrency } from '../parts/exchange';
 import type { Office, Rule } from './schemas';
 import type { Absent } from '../framework/existing';
@@ -52,3 +52,6 @@ export interface BookOwner extends Statutes {
 }
 
 export type BookOwnerState = Absent | BookOwner;
+
+/** `owner` is the consortium that owns the book. It is absent for the association's own book. */
+export type OwnerLookups = { readonly owner?: StreamState<BookOwnerState> };

@@ -15,7 +15,8 @@ import {
 import { findItem } from '../accounts/state/account';
 import { isOnHold } from '../accounts/state/continued-bills';
 import { signedAmountLeft } from '../accounts/state/items';
-import { requiresMandate, requiresRole, type MemberLookups, type OnBehalf, type AccountLookups } from '../authority';
+import { requiresMandate, requiresRole, type MemberLookups, type OnBehalf } from '../authority';
+import type { AccountLookups } from '../accounts/lookups';
 import { requireExisting } from '../framework/existing';
 import { enterpriseOfCommand, withEnterprise } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';

@@ -18,6 +18,7 @@ export * from './partners/duty-commands';
 export * from './partners/duty-events';
 export * from './firm-reports/events';
 export * from './firm-reports/commands';
+export * from './lookups';
 export * from './plan/events';
 export * from './plan/commands';
 export * from './plan/readiness';

@@ -1,7 +1,7 @@
 // What holds for a supplier's invoice in every kind of purchase.
 import { daysAfter, type Instant, type Refusal } from '@jointly/kernel';
 import { hasDocument } from '../state/balances';
-import type { AccountLookups } from '../../authority';
+import type { AccountLookups } from '../lookups';
 import { refusal } from '../../framework/refusals';
 import type { PaymentTime } from '../../parts/tiers';
 

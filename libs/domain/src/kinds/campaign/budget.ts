@@ -14,13 +14,12 @@ import {
 } from '@jointly/kernel';
 import {
   bookOwnerCanAct,
-  clusterExists,
   isNotClusterAgent,
   requiresRole,
   coordinatorsAndTreasurers,
   type AssociationLookups,
-  type ClusterLookups,
 } from '../../authority';
+import { clusterExists, type ClusterLookups } from '../../programme/lookups';
 import { requireExisting } from '../../framework/existing';
 import { firstRefusalIn } from '../../framework/first-refusal';
 import { bookField, withAssociation, withCluster } from '../../framework/lookups';

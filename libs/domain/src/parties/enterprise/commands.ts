@@ -1,13 +1,7 @@
 // Enters enterprises, admits them as members, and ends memberships.
 import { accept, optional, described, recordAs, type Aggregate, type StreamState, type Policy } from '@jointly/kernel';
-import {
-  clusterExists,
-  requiresRole,
-  roleRefusal,
-  type AssociationLookups,
-  type ClusterLookups,
-  needsSecondPerson,
-} from '../../authority';
+import { requiresRole, roleRefusal, type AssociationLookups, needsSecondPerson } from '../../authority';
+import { clusterExists, type ClusterLookups } from '../../programme/lookups';
 import { requireExisting } from '../../framework/existing';
 import { refusal } from '../../framework/refusals';
 import {

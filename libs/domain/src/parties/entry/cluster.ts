@@ -1,15 +1,8 @@
 // Moves a joint action of any kind to the right cluster.
 import type { Static } from '@sinclair/typebox';
 import { accept, defineCommand, described, type EventOf, type Policy, type StreamId } from '@jointly/kernel';
-import {
-  clusterExists,
-  hasRoleOrOffice,
-  needsSecondPerson,
-  placeOf,
-  roleRefusal,
-  type AssociationLookups,
-  type ClusterLookups,
-} from '../../authority';
+import { hasRoleOrOffice, needsSecondPerson, placeOf, roleRefusal, type AssociationLookups } from '../../authority';
+import { clusterExists, type ClusterLookups } from '../../programme/lookups';
 import { withCluster } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, objectSchema } from '../../framework/schemas';

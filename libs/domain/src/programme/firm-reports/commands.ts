@@ -11,14 +11,13 @@ import {
   type Refusal,
 } from '@jointly/kernel';
 import {
-  clusterExists,
   consentOf,
   requiresMandate,
   requiresMembership,
   type AssociationLookups,
-  type ClusterLookups,
   type MemberLookups,
 } from '../../authority';
+import { clusterExists, type ClusterLookups } from '../lookups';
 import { requireExisting } from '../../framework/existing';
 import { enterpriseOfCommand, withCluster, withEnterprise } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';

@@ -15,16 +15,15 @@ import {
   type Policy,
 } from '@jointly/kernel';
 import {
-  clusterExists,
   enterpriseRefusal,
   isNotClusterAgent,
   requiresMembership,
   requiresRole,
   coordinatorsOnly,
   type AssociationLookups,
-  type ClusterLookups,
   type MemberLookups,
 } from '../../../authority';
+import { clusterExists, type ClusterLookups } from '../../../programme/lookups';
 import { requireExisting } from '../../../framework/existing';
 import { withAssociation, withEnterprise, withCluster, type ByEnterprise } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';

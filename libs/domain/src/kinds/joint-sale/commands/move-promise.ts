@@ -1,6 +1,7 @@
 // Moves a promise that was entered for the wrong member, with its deliveries, advances and part of the proceeds.
 import { accept, ifSet, type Command } from '@jointly/kernel';
-import type { AccountLookups, MemberLookups } from '../../../authority';
+import type { MemberLookups } from '../../../authority';
+import type { AccountLookups } from '../../../accounts/lookups';
 import { withEnterprise } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
 import { bookOf, ownAccountStream } from '../../../framework/streams';

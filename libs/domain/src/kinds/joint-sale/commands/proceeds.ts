@@ -8,7 +8,8 @@ import {
   type CausingAccountLookups,
 } from '../../../accounts/commands/causing-account';
 import { freeReserve } from '../../../accounts/state/balances';
-import { requiresRole, mayKeepBooks, getRules, type AccountLookups, type AssociationLookups } from '../../../authority';
+import { requiresRole, mayKeepBooks, getRules, type AssociationLookups } from '../../../authority';
+import type { AccountLookups } from '../../../accounts/lookups';
 import { secondPersonRefusal } from '../../../framework/approval';
 import { withAssociation } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';

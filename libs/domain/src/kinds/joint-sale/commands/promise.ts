@@ -4,13 +4,12 @@ import { accept, Decimal, defineCommand, money, described, recordAs, type Enterp
 import { bookField, withCluster } from '../../../framework/lookups';
 import {
   bookOwnerCanAct,
-  clusterExists,
   requiresMembership,
   requiresRole,
   undoneByTwo,
   type AssociationLookups,
-  type ClusterLookups,
 } from '../../../authority';
+import { clusterExists, type ClusterLookups } from '../../../programme/lookups';
 import { requireExisting } from '../../../framework/existing';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { noSuch } from '../../../framework/refusals';

@@ -2,7 +2,8 @@
 import { Type } from '@sinclair/typebox';
 import { accept, daysAfter, newIdOf, optional } from '@jointly/kernel';
 import { freeReserve } from '../../../accounts/state/balances';
-import { isNotClusterAgent, requiresRole, getRules, type AccountLookups } from '../../../authority';
+import { isNotClusterAgent, requiresRole, getRules } from '../../../authority';
+import type { AccountLookups } from '../../../accounts/lookups';
 import { idSchema, listSchema } from '../../../framework/schemas';
 import { bookOf, ownAccountStream } from '../../../framework/streams';
 import { acceptanceEvents, acceptsAllFigures, mostFiguresAtOnce } from '../extras/accepting';

@@ -13,14 +13,8 @@ import {
   refuse,
   type Instant,
 } from '@jointly/kernel';
-import {
-  isNotClusterAgent,
-  requiresRole,
-  getRules,
-  supplierIsActive,
-  type AccountLookups,
-  type SupplierLookups,
-} from '../../../authority';
+import { isNotClusterAgent, requiresRole, getRules, supplierIsActive, type SupplierLookups } from '../../../authority';
+import type { AccountLookups } from '../../../accounts/lookups';
 import { requireExisting } from '../../../framework/existing';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { unitPriceSchema } from '../../../framework/price';

@@ -13,13 +13,8 @@ import {
   type Refusal,
   type StreamState,
 } from '@jointly/kernel';
-import {
-  bookOwnerCanAct,
-  clusterExists,
-  requiresRole,
-  type AssociationLookups,
-  type ClusterLookups,
-} from '../../../authority';
+import { bookOwnerCanAct, requiresRole, type AssociationLookups } from '../../../authority';
+import { clusterExists, type ClusterLookups } from '../../../programme/lookups';
 import { requireExisting } from '../../../framework/existing';
 import { withCluster } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';

@@ -9,13 +9,8 @@ import {
   type Instant,
   type Refusal,
 } from '@jointly/kernel';
-import {
-  clusterExists,
-  bookOwnerCanAct,
-  requiresRole,
-  type AssociationLookups,
-  type ClusterLookups,
-} from '../../../../authority';
+import { bookOwnerCanAct, requiresRole, type AssociationLookups } from '../../../../authority';
+import { clusterExists, type ClusterLookups } from '../../../../programme/lookups';
 import { requireExisting } from '../../../../framework/existing';
 import { bookField, withCluster } from '../../../../framework/lookups';
 import { actionFields, objectSchema } from '../../../../framework/schemas';

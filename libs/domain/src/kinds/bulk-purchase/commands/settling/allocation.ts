@@ -2,7 +2,8 @@
 import { Type } from '@sinclair/typebox';
 import { accept, money, newIdOf, optional } from '@jointly/kernel';
 import { freeReserve } from '../../../../accounts/state/balances';
-import { getRules, mayKeepBooks, type AccountLookups, type AssociationLookups } from '../../../../authority';
+import { getRules, mayKeepBooks, type AssociationLookups } from '../../../../authority';
+import type { AccountLookups } from '../../../../accounts/lookups';
 import { secondPersonRefusal } from '../../../../framework/approval';
 import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { getOrThrow } from '../../../../framework/get-or-throw';

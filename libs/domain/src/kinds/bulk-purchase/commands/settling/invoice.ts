@@ -17,11 +17,11 @@ import {
   isNotClusterAgent,
   requiresRole,
   getRules,
-  type AccountLookups,
   type AssociationLookups,
   type SupplierLookups,
   type PolicyOn,
 } from '../../../../authority';
+import type { AccountLookups } from '../../../../accounts/lookups';
 import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { bookOfCommand, withSupplier } from '../../../../framework/lookups';
 import { noSuch } from '../../../../framework/refusals';

@@ -1,14 +1,8 @@
 // Registers an asset to be shared, with its owner and its rules.
 import type { Static } from '@sinclair/typebox';
 import { accept, defineCommand, inputRefusal, optional, type StreamState, type Policy } from '@jointly/kernel';
-import {
-  clusterExists,
-  enterpriseRefusal,
-  bookOwnerCanAct,
-  requiresRole,
-  type AssociationLookups,
-  type ClusterLookups,
-} from '../../../../authority';
+import { enterpriseRefusal, bookOwnerCanAct, requiresRole, type AssociationLookups } from '../../../../authority';
+import { clusterExists, type ClusterLookups } from '../../../../programme/lookups';
 import type { AssociationState } from '../../../../party-states/association/state';
 import type { EnterpriseState } from '../../../../party-states/enterprise/state';
 import { requireExisting } from '../../../../framework/existing';
