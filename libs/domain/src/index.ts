@@ -83,6 +83,7 @@ export * from './parties/sign-in/commands';
 export * from './parties/sign-in/events';
 export * from './parties/sign-in/state';
 export { baselineBasisSchema, newBaselineId } from './joint-action/baseline';
+export * from './parts/stakeholder';
 export * from './parts/tiers';
 export { calendarLater, localTime } from './parts/time-zone';
 export { itemSchema } from './parts/item';

@@ -52,7 +52,7 @@ import { editsCalledQuestion, mayApproveEdit, questionIsOpen, withPresentQuestio
 import { numberFields, numberIsFree, proposedNumber, withReservation, type NumberLookups } from './registration-number';
 import { proposedContacts, removedContacts } from '../contact/own';
 import { grantsIn } from '../../party-states/association/state';
-import { stakeholderSchema } from '../../programme/bodies/events';
+import { stakeholderSchema } from '../../parts/stakeholder';
 import {
   changesBindingQuality,
   hasTheseTexts,

@@ -13,7 +13,7 @@ import {
   supplierIdSchema,
 } from '../../framework/schemas';
 import { supplierStream } from '../../framework/streams';
-import { stakeholderSchema } from '../../programme/bodies/events';
+import { stakeholderSchema } from '../../parts/stakeholder';
 import { evolveSupplier, type SupplierEvent, type SupplierState } from '../../party-states/supplier/state';
 
 const registerSupplierInput = objectSchema({

@@ -9,7 +9,7 @@ import {
   phoneSchema,
   textSchema,
 } from '../../framework/schemas';
-import { stakeholderSchema } from '../../programme/bodies/events';
+import { stakeholderSchema } from '../../parts/stakeholder';
 import { sealedPersonDetails } from '../person/details';
 
 /** A code instead of free text, which could contain personal data again. */

@@ -3,7 +3,7 @@ import { Type } from '@sinclair/typebox';
 import { defineEvent, optional, personal, type EventOf } from '@jointly/kernel';
 import { evolveByType, unchanged } from '../../framework/fold-table';
 import { recordedEmailSchema, idSchema, nameSchema, phoneSchema, reasonSchema } from '../../framework/schemas';
-import { stakeholderSchema } from '../../programme/bodies/events';
+import { stakeholderSchema } from '../../parts/stakeholder';
 import { correctionFolds, type CorrectionEvent, type HasCorrections } from '../entry/corrections';
 import type { EntryEvent } from '../entry/events';
 import type { Absent } from '../../framework/existing';

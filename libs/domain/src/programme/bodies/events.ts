@@ -2,6 +2,7 @@
 import { Type, type TSchema } from '@sinclair/typebox';
 import { defineEvent, named, optional, personal, described, enumSchema } from '@jointly/kernel';
 import { evidenceAbout } from '../../parts/evidence';
+import { stakeholderSchema } from '../../parts/stakeholder';
 import {
   idSchema,
   instantSchema,
@@ -14,15 +15,6 @@ import {
 const clusterBodySchema = enumSchema('ClusterBody', 'A body that guides a cluster.', {
   COMMISSION: 'People from the cluster, who agree on its plan and on joint actions.',
   STEERING_COMMITTEE: 'Institutions that support it, who decide on its direction.',
-});
-
-export const stakeholderSchema = enumSchema('Stakeholder', 'A kind of organisation with an interest in a cluster.', {
-  ENTERPRISES: 'Enterprises of the cluster and their associations.',
-  AUTHORITIES: 'Ministries, municipalities and public agencies.',
-  SERVICES: 'Chambers, consultants and other support.',
-  FINANCE: 'Banks and funds.',
-  EDUCATION: 'Universities and schools.',
-  DONORS: 'Those who pay for the programme.',
 });
 
 const whichBody = described(clusterBodySchema, 'Which of the cluster’s governing groups it concerns.');
