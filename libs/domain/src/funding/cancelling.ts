@@ -19,8 +19,7 @@ import { noSuch } from '../framework/refusals';
 import { amountSchema, idSchema, reasonSchema } from '../framework/schemas';
 import { sharedAssetStream, sharingOutStream } from '../framework/streams';
 import { systemOnly } from '../framework/system-only';
-import { unsharedSurplus } from '../sharing-out/rules';
-import type { SharingOutState } from '../sharing-out/state';
+import { unsharedSurplus, type PoolTotalsState } from '../accounts/pool';
 import { returnEvents } from './closing-events';
 import type { FundingEvent, RecordedFundingEvent } from './events';
 import { isForUpkeep, paidForAsset, upkeepSince, type FundedAsset } from './funded-asset';
@@ -51,7 +50,7 @@ const canBeCancelled: FundRule<NamesFunding> = (fund, { data }) => {
 
 /** `pool` has all income and costs of the joint action. */
 type PoolLookups = AssociationLookups & {
-  readonly pool: StreamState<SharingOutState>;
+  readonly pool: StreamState<PoolTotalsState>;
   readonly asset: StreamState<FundedAsset>;
 };
 

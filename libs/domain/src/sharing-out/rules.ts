@@ -1,5 +1,5 @@
 // Calculates the surplus of a joint action, and each party's part of it.
-import { sumBy, sum, uniq } from 'es-toolkit';
+import { sum, uniq } from 'es-toolkit';
 import {
   allocate,
   Decimal,
@@ -14,9 +14,9 @@ import {
   type Instant,
   type Money,
 } from '@jointly/kernel';
-import type { TakingKind } from '../accounts/events';
+import { sumTakings, unsharedSurplus, type PoolTaking } from '../accounts/pool';
 import type { Part, SharingMethod } from './events';
-import { takingsSinceDistribution, type Pool, type Taking, type Distribution } from './state';
+import { takingsSinceDistribution, type Pool, type Distribution } from './state';
 
 type Figures = Omit<Distribution, 'action' | 'distributionId' | 'proposedBy' | 'undoes'>;
 
@@ -28,18 +28,6 @@ export interface Circumstances {
   readonly covered: number;
   readonly now: Instant;
 }
-
-/** What the joint action has received of these kinds, in minor units. Costs are negative. */
-const sumTakings = (takings: Iterable<Taking>, kinds: readonly TakingKind[]): number =>
-  sumBy([...takings], ({ of, minor }) => (kinds.includes(of) ? minor : 0));
-
-/**
- * What the joint action has earned in total and not shared yet. Negative if it made a loss.
- * @param covered the part of the losses that the funders bore
- * @param costs `cost` counts costs as soon as they are owed, and `spent` only once they are paid or written off
- */
-export const unsharedSurplus = (pool: Pool, covered: number, costs: 'cost' | 'spent' = 'cost'): number =>
-  sumTakings(pool.takings.values(), ['use', 'income', costs]) + covered - pool.distributed;
 
 /**
  * How the money is shared, in the agreed order: earlier losses, reserves, interest on capital, and the rest. The parts
@@ -126,7 +114,7 @@ function computeInterest(pool: Pool, now: Instant, available: number): Parts {
 }
 
 /** The weights by which the rest is shared, as agreed. Members without weight are left out. */
-function agreedWeights(method: SharingMethod, takings: readonly Taking[], shares: Circumstances['shares']): Parts {
+function agreedWeights(method: SharingMethod, takings: readonly PoolTaking[], shares: Circumstances['shares']): Parts {
   const users = takings.filter(({ of, party, minor }) => of === 'use' && party.kind === 'MEMBER' && minor > 0);
   switch (method) {
     case 'USE':

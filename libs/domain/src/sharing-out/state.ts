@@ -3,18 +3,12 @@ import { Map } from 'immutable';
 import { omit } from 'es-toolkit';
 import type { Currency, EnterpriseId, Instant } from '@jointly/kernel';
 import type { Party, TakingKind } from '../accounts/events';
+import type { PoolTaking, PoolTotals } from '../accounts/pool';
 import { evolveByType, unchanged } from '../framework/fold-table';
 import type { SharingOutEvent, RecordedSharingOutEvent, SharingTerms } from './events';
 import type { Absent } from '../framework/existing';
 
 export type Distribution = RecordedSharingOutEvent<'DistributionProposed'>['data'];
-
-/** What a party has paid in total for one kind of item, in minor units. Negative if it is owed. */
-export interface Taking {
-  readonly of: TakingKind;
-  readonly party: Party;
-  readonly minor: number;
-}
 
 export const takingKey = (kind: TakingKind, party: Party): string => `${kind} ${party.id}`;
 
@@ -26,22 +20,15 @@ interface Closing {
 }
 
 /** All income and costs of one joint action, and how its surplus was shared. */
-export interface Pool {
-  readonly status: 'OPEN';
+export interface Pool extends PoolTotals {
   readonly action: Distribution['action'];
   readonly currency?: Currency;
   readonly terms: SharingTerms;
   /** New terms that were agreed after money came in. They apply after the next distribution. */
   readonly next?: SharingTerms;
-  /** What each party has paid, by `takingKey`. */
-  readonly takings: Map<string, Taking>;
   /** The history of each member's paid capital, the latest last. */
   readonly capital: Map<EnterpriseId, readonly { readonly at: Instant; readonly minor: number }[]>;
   readonly closed: Closing;
-  /** The sum of all distributions in minor units. */
-  readonly distributed: number;
-  /** Set after the joint action has ended, when advances are no longer tied to it. */
-  readonly isOver?: true;
   /** The amount in each reserve, in minor units. The free reserve has an empty name. */
   readonly putAside: Map<string, number>;
   readonly proposed?: { readonly distribution: Distribution; readonly closing: Closing };
@@ -70,7 +57,7 @@ const openPool = (state: SharingOutState, action: Pool['action']): Pool =>
       };
 
 /** The takings without what the last distribution counted. */
-export const takingsSinceDistribution = ({ takings, closed }: Pool): Taking[] =>
+export const takingsSinceDistribution = ({ takings, closed }: Pool): PoolTaking[] =>
   [...takings].map(([key, taking]) => ({ ...taking, minor: taking.minor - closed.counted.get(key, 0) }));
 
 /** Whether money came in since the last distribution. */

@@ -27,8 +27,8 @@ import {
 import type { AssociationState } from '../../party-states/association/state';
 import { everMandated, type EnterpriseState } from '../../party-states/enterprise/state';
 import type { SupplierState } from '../../party-states/supplier/state';
-import type { SharingOutState } from '../../sharing-out/state';
 import type { AccountEvent, Party, WholeAction } from '../events';
+import type { PoolTotalsState } from '../pool';
 import { findItem, type AccountState, type Whose } from '../state/account';
 import type { PaymentInput, OnItem } from './entries';
 
@@ -38,7 +38,7 @@ export type PartyLookups = AssociationLookups & {
   /** The joint action for which the payment is an advance, or the consortium that pays it as a loan. */
   readonly advanced?: StreamState<{ readonly status: string }>;
   /** All income and costs of that joint action. */
-  readonly pool?: StreamState<SharingOutState>;
+  readonly pool?: StreamState<PoolTotalsState>;
   /** For a correction that moves a payment: the party for which it was entered, and its account. */
   readonly formerParty?: StreamState<EnterpriseState | SupplierState | AssociationState>;
   readonly formerAccount?: StreamState<AccountState>;

@@ -1,14 +1,14 @@
 // The system tells an account what a member's allowance depends on, and what no posting shows.
 import { accept, money, streamId, type EnterpriseId, type StreamState } from '@jointly/kernel';
 import { sharingOutStream } from '../../framework/streams';
-import type { SharingOutState } from '../../sharing-out/state';
 import type { AccountEvent, Action } from '../events';
+import type { PoolTotalsState } from '../pool';
 import type { OpenAccount } from '../state/account';
 import type { Waivers } from '../rules/waiver';
 import { systemCommand } from './system-command';
 
 /** The pool is the surplus of the joint action. Its state also says whether the joint action is over. */
-export type PoolLookups = { readonly pool: StreamState<SharingOutState> };
+export type PoolLookups = { readonly pool: StreamState<PoolTotalsState> };
 
 export const isOver = ({ pool }: PoolLookups): boolean => pool.state.status === 'OPEN' && pool.state.isOver === true;
 

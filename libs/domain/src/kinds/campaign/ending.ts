@@ -16,8 +16,7 @@ import { coordinatorsAndTreasurers, needsSecondPerson, type AssociationLookups }
 import { openOrRaisedFundings, maxContributions, totalCalled } from '../../funding/rules';
 import type { FundingLookups } from '../../funding/state';
 import { enterpriseIdSchema, reasonSchema } from '../../framework/schemas';
-import { unsharedSurplus } from '../../sharing-out/rules';
-import type { SharingOutState } from '../../sharing-out/state';
+import { unsharedSurplus, type PoolTotalsState } from '../../accounts/pool';
 import { sharingOutStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
 import { campaignCommand, type CampaignRule } from './budget';
@@ -27,7 +26,7 @@ import { computeSavings, endedAgainEvent, totalSpent, withCampaignFunding } from
 import type { CampaignState } from './state';
 import { findOpenFunding } from '../../funding/holds';
 
-type MoneyLookups = AssociationLookups & FundingLookups & { readonly pool: StreamState<SharingOutState> };
+type MoneyLookups = AssociationLookups & FundingLookups & { readonly pool: StreamState<PoolTotalsState> };
 
 const nothingWaits: CampaignRule = ({ costs }) =>
   costs.some(({ awaitsApproval, voided }) => awaitsApproval === true && !voided) ? refusal('COSTS_PENDING') : undefined;
