@@ -89,8 +89,25 @@ const floorRules = floors.slice(0, -1).map((floor, index) => ({
   to: { path: floors.slice(index + 1).map((higher) => `^libs/domain/src/$1/${higher}`) },
 }));
 
+/** The folders that the kinds share, lowest first. None imports a later one, and a new folder needs a place here. */
+const sharedFolders = `parts party-states book-owner authority lists joint-action programme
+  accounts parties invoices dispute funding sharing-out`.split(/\s+/);
+
+const domainFolders = ['framework', ...sharedFolders, 'kinds', 'catalogue', 'testing'];
+const unlistedFolder = `^libs/domain/src/(?!(?:${domainFolders.join('|')})/)[^/]+/`;
+
+const sharedFolderRules = sharedFolders.slice(0, -1).map((folder, index) => ({
+  name: `no-higher-folder-than-${folder}`,
+  severity: 'error',
+  from: { path: `^libs/domain/src/${folder}/`, pathNot: tests },
+  to: { path: sharedFolders.slice(index + 1).map((higher) => `^libs/domain/src/${higher}/`) },
+}));
+
 /** The floors of the domain, lowest first: the framework, what kinds share, the kinds, the catalogue of them all. */
 const domainRules = [
+  ...sharedFolderRules,
+  { name: 'no-import-by-an-unlisted-folder', severity: 'error', from: { path: unlistedFolder }, to: {} },
+  { name: 'no-import-of-an-unlisted-folder', severity: 'error', from: {}, to: { path: unlistedFolder } },
   {
     name: 'framework-knows-itself',
     severity: 'error',
