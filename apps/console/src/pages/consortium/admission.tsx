@@ -7,25 +7,28 @@ interface AdmissionProps {
   readonly signature: Founding['signatures'][number];
 }
 
-const findMeeting = ({ of, signature }: AdmissionProps) =>
-  of.latestMeetings.nodes.find(
-    ({ isCancelled, items }) =>
-      !isCancelled &&
-      items.some(
-        ({ motion: { subject, enterprise }, result }) =>
-          !result && (subject === 'ADMIT' || subject === 'TRANSFER') && enterprise?.id === signature.enterprise?.id,
-      ),
-  );
+type AgendaItem = Founding['latestMeetings']['nodes'][number]['items'][number];
 
-/** What a signature after the founding waits for. */
-export function Admission({ of, signature }: AdmissionProps) {
+/** Finds the meeting that has the signer's admission on its agenda, and has not decided on it yet. */
+function findAdmissionMeeting({ of: consortium, signature }: AdmissionProps) {
+  const isPendingAdmission = ({ motion, result }: AgendaItem): boolean => {
+    const isAdmission = motion.subject === 'ADMIT' || motion.subject === 'TRANSFER';
+    return !result && isAdmission && motion.enterprise?.id === signature.enterprise?.id;
+  };
+  return consortium.latestMeetings.nodes.find(
+    ({ isCancelled, items }) => !isCancelled && items.some(isPendingAdmission),
+  );
+}
+
+/** An enterprise that signs the statutes after the founding has to be admitted. This says what it still waits for. */
+export function Admission({ of: consortium, signature }: AdmissionProps) {
   const { t, linkTo } = useMemberVisit();
-  if (of.phase === 'FOUNDED') return <>{t('consortium.join.afterRegistration')}</>;
+  if (consortium.phase === 'FOUNDED') return <>{t('consortium.join.afterRegistration')}</>;
   if (signature.seller && !signature.isAgreed) return <>{t('consortium.join.waitsForSeller')}</>;
-  const meeting = findMeeting({ of, signature });
+  const meeting = findAdmissionMeeting({ of: consortium, signature });
   if (meeting)
     return <a href={linkTo('meetings', meeting.id)}>{t('consortium.join.onAgenda', { title: meeting.title })}</a>;
-  if (!maySend(of, 'callMeeting')) return <>{t('consortium.join.waits')}</>;
+  if (!maySend(consortium, 'callMeeting')) return <>{t('consortium.join.waits')}</>;
   const query = new URLSearchParams({ admit: signature.enterprise?.id ?? '' }).toString();
-  return <a href={`${linkTo('consortia', of.id, 'call')}?${query}`}>{t('consortium.join.putOnAgenda')}</a>;
+  return <a href={`${linkTo('consortia', consortium.id, 'call')}?${query}`}>{t('consortium.join.putOnAgenda')}</a>;
 }

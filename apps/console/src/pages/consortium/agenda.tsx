@@ -1,47 +1,62 @@
-// The agenda of a new meeting, or further items for one. `splitIntoRequests` makes it from the rows named `each.agenda.…` that are chosen.
+// The fields for the agenda of a new meeting, or for further items of one. Every possible item is a numbered row of the
+// form: first the motions, then each delegate for each office, then the free items. `splitIntoRequests` builds the
+// agenda from the rows that are chosen.
 import { Card, Checkbox, CheckboxWithFields, Hidden, Input, Notice, showsNextRow, Stack } from '../../components';
 import { useVisit } from '../../visit';
-import type { MeetingCallData } from './call.query';
+import { requireConsortium, type MeetingCallData } from './call.query';
 import { MotionField, listMotions } from './motion-fields';
 import type { Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 
 export const offices = ['CHAIR', 'MANAGER', 'TREASURER', 'BOARD'] as const;
-const freeItems = 10;
+const freeItemCount = 10;
 
-const rowAt = (place: number): string => `each.agenda.${place}.`;
+const rowPrefix = (index: number): string => `each.agenda.${index}.`;
 
-/** A free item is chosen by writing it. Its field `ifFilled` has the choice. */
+/**
+ * A free item has no checkbox, and counts as chosen once its text is filled in. Its hidden field `ifFilled` holds the
+ * value that a checkbox would have sent.
+ */
 export const chooseWrittenItems: Check = (form) => {
   for (const [name, choice] of [...form]) {
+    // For example, the field `each.agenda.7.ifFilled` belongs to the row `each.agenda.7.`.
     const row = /^(.*)ifFilled$/.exec(name)?.[1];
     if (row && readText(form, `${row}text`).trim()) form.set(row, choice);
   }
   return form;
 };
 
+interface AgendaProps {
+  readonly of: MeetingCallData;
+  /** Whether the meeting was called already, so that the form only adds items. */
+  readonly isCalled?: boolean;
+}
+
 /** Elections come after the other decisions, so that a seat that a dismissal frees can be filled. */
-export function Agenda({ of, isCalled }: { readonly of: MeetingCallData; readonly isCalled?: boolean }) {
+export function Agenda({ of: data, isCalled }: AgendaProps) {
   const visit = useVisit();
   const { t, format } = visit;
-  const motions = listMotions(visit, of);
-  const delegates = of.consortium!.delegates.toSorted((one, other) => format.compare(one.name ?? '', other.name ?? ''));
-  const excess = !isCalled && of.consortium?.spending?.waitingExcess;
-  const admitted = visit.address.searchParams.get('admit');
-  const afterElections = motions.length + offices.length * delegates.length;
+  const motions = listMotions(visit, data);
+  const consortium = requireConsortium(data);
+  const delegates = consortium.delegates.toSorted((left, right) => format.compare(left.name ?? '', right.name ?? ''));
+  // Spending above the officers' limit is put on the agenda of a new meeting automatically.
+  const excess = !isCalled && consortium.spending?.waitingExcess;
+  const idToAdmit = visit.address.searchParams.get('admit');
+  const firstFreeItemRow = motions.length + offices.length * delegates.length;
   return (
     <>
       <Hidden values={{ isOneRequest: 'true' }} />
       <Card title={t('meeting.call.agenda')} note={t('meeting.call.agendaHelp')}>
         <div>
-          {motions.map(({ label, values, fields }, place) => (
+          {motions.map(({ label, values, fields }, index) => (
             <CheckboxWithFields
-              name={rowAt(place)}
+              name={rowPrefix(index)}
               value={new URLSearchParams(values).toString()}
               label={label}
-              checked={values['enterpriseId'] === admitted}
+              checked={values['enterpriseId'] === idToAdmit}
             >
-              {fields.length > 0 && fields.map((field) => <MotionField field={field} row={rowAt(place)} of={of} />)}
+              {fields.length > 0 &&
+                fields.map((field) => <MotionField field={field} row={rowPrefix(index)} of={data} />)}
             </CheckboxWithFields>
           ))}
         </div>
@@ -49,18 +64,18 @@ export function Agenda({ of, isCalled }: { readonly of: MeetingCallData; readonl
       </Card>
       <Card title={t('meeting.call.elections')} note={t('meeting.call.electionsHelp')}>
         <Stack isTight>
-          {offices.map((office, place) => (
-            <Candidates office={office} people={delegates} firstRow={motions.length + place * delegates.length} />
+          {offices.map((office, index) => (
+            <Candidates office={office} people={delegates} firstRow={motions.length + index * delegates.length} />
           ))}
         </Stack>
       </Card>
       <Card title={t('meeting.call.freeItems')} note={t('meeting.call.freeItemsHelp')}>
-        {Array.from({ length: freeItems }, (_, place) => (
+        {Array.from({ length: freeItemCount }, (_, index) => (
           <fieldset>
-            <Hidden values={{ [`${rowAt(afterElections + place)}ifFilled`]: 'subject=RESOLUTION' }} />
+            <Hidden values={{ [`${rowPrefix(firstFreeItemRow + index)}ifFilled`]: 'subject=RESOLUTION' }} />
             <Input
-              name={`${rowAt(afterElections + place)}text`}
-              label={t('meeting.call.freeItem', { number: place + 1 })}
+              name={`${rowPrefix(firstFreeItemRow + index)}text`}
+              label={t('meeting.call.freeItem', { number: index + 1 })}
               placeholder={showsNextRow}
             />
           </fieldset>
@@ -80,11 +95,11 @@ interface CandidatesProps {
 function Candidates({ office, people, firstRow }: CandidatesProps) {
   const { t, format, refused } = useVisit();
   return (
-    <details open={people.some((_, place) => refused?.form.has(rowAt(firstRow + place)))}>
+    <details open={people.some((_, index) => refused?.form.has(rowPrefix(firstRow + index)))}>
       <summary>{t('meeting.call.candidates', { office: t(`consortium.offices.${office}`) })}</summary>
-      {people.map(({ id, name }, place) => (
+      {people.map(({ id, name }, index) => (
         <Checkbox
-          name={rowAt(firstRow + place)}
+          name={rowPrefix(firstRow + index)}
           value={new URLSearchParams({ subject: 'ELECT', office, personId: id }).toString()}
         >
           {format.name(name)}

@@ -43,20 +43,21 @@ export const booksFields = graphql(
 );
 
 /** What a consortium owns and owes today, as its members see it. */
-export function Books({ of }: { readonly of: ResultOf<typeof booksFields> }) {
+export function Books({ of: books }: { readonly of: ResultOf<typeof booksFields> }) {
   const { t, format } = useVisit();
   const rows = (['assets', 'liabilities'] as const).flatMap((side) =>
-    of[side].rows.map(({ group, action, amount }) => {
+    books[side].rows.map(({ group, action, amount }) => {
       const name = action?.title ?? t.optional(`year.${side}.${group}`) ?? t.optional(`year.groups.${group}`);
-      return [name, `${side === 'assets' ? '' : '−'}${format.money(amount)}`] as const;
+      const sign = side === 'assets' ? '' : '−';
+      return [name, `${sign}${format.money(amount)}`] as const;
     }),
   );
   return (
     <Facts
       of={[
         ...rows,
-        [t('consortium.books.netAssets'), <b>{format.money(of.netAssets)}</b>],
-        [t('consortium.books.surplus'), of.surplus],
+        [t('consortium.books.netAssets'), <b>{format.money(books.netAssets)}</b>],
+        [t('consortium.books.surplus'), books.surplus],
       ]}
     />
   );

@@ -1,11 +1,12 @@
-// The joint actions in a consortium's book, and the links with which its officers start one.
+// A consortium's business: the joint actions that are recorded in its own book and not in the association's, and the
+// links with which its officers start one.
 import { graphql } from '../../api/graphql';
 import { Badge, EmptyState, LinkButton, Row, Task, TaskCard } from '../../components';
 import { mayStartIn, starts } from '../../parts/joint-actions/books';
 import { folders } from '../../parts/joint-actions/folders';
 import type { MemberVisit } from '../../visit';
 
-/** The consortium is in its own book, so the list has one more. */
+/** The page shows 50 joint actions. The query asks for 51, because the consortium itself is listed in its book too. */
 const document = graphql(`
   query BusinessOfConsortium($id: ID!) {
     consortium(id: $id) {

@@ -1,3 +1,4 @@
+import { orThrow } from '@jointly/kernel';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 
@@ -121,3 +122,6 @@ export const callDocument = graphql(`
 `);
 
 export type MeetingCallData = ResultOf<typeof callDocument>;
+
+/** The fields of motions are shown only for a consortium that was found. */
+export const requireConsortium = ({ consortium }: MeetingCallData) => orThrow(consortium, 'the consortium');

@@ -1,3 +1,4 @@
+import { mapKeys } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { Card, FoldedForm, Form, Input, Row, Stack } from '../../components';
 import type { PageContent } from '../../frame';
@@ -43,26 +44,26 @@ export async function callMeeting(visit: MemberVisit, id: string): Promise<PageC
 type Rules = readonly { readonly rule: string; readonly value: string }[];
 type Statutes = { readonly title: string; readonly rules: Rules; readonly law: Rules };
 
-/** The law applies where the statutes have no rule. */
+/** How many days in advance a meeting has to be called. The law applies where the statutes have no rule. */
 export const noticeDays = ({ rules, law }: Omit<Statutes, 'title'>): number =>
   Number([...rules, ...law].find(({ rule }) => rule === 'NOTICE_DAYS')?.value) || 0;
 
 /** The fields of a meeting without its agenda. They propose the first day that the notice period allows. */
-export function MeetingTimes({ of, byTellers }: { readonly of: Statutes; readonly byTellers?: boolean }) {
+export function MeetingTimes({ of: consortium, byTellers }: { readonly of: Statutes; readonly byTellers?: boolean }) {
   const { t, format } = useVisit();
-  const days = noticeDays(of);
-  const day = format.fieldInDays(days + 1);
+  const days = noticeDays(consortium);
+  const earliestDay = format.fieldInDays(days + 1);
   return (
     <>
       <Input
         name="title"
         label={t('meeting.call.name')}
         hint={t('meeting.call.notice', { days })}
-        value={t('meeting.call.usualName', { title: of.title })}
+        value={t('meeting.call.usualName', { title: consortium.title })}
       />
       <Row>
-        <Input name="startsAt" label={t('meeting.call.begins')} text={`${day}T10:00`} />
-        <Input name="endsAt" label={t('meeting.call.ends')} text={`${day}T18:00`} />
+        <Input name="startsAt" label={t('meeting.call.begins')} text={`${earliestDay}T10:00`} />
+        <Input name="endsAt" label={t('meeting.call.ends')} text={`${earliestDay}T18:00`} />
       </Row>
       <Input
         name="byTellers"
@@ -78,20 +79,21 @@ export function MeetingTimes({ of, byTellers }: { readonly of: Statutes; readonl
 /** The subjects of motions that the statutes can leave to officers. */
 const delegableSubjects = ['ADMIT', 'TRANSFER', 'SPEND', 'CALL_CAPITAL', 'INVEST', 'AWARD', 'BORROW', 'GUARANTEE'];
 
-/** An officer decides what the statutes leave to officers. */
+/** The page on which an officer decides alone what the statutes leave to officers. */
 export async function decideAsOfficer(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, linkTo, who } = visit;
   const data = await visit.query(callDocument, { id, supplier: searchedSupplier(visit) });
   if (!data.consortium?.officers.some(({ person }) => isViewer(who, person))) return undefined;
   const limits = data.consortium.rules.filter(({ rule }) => rule === 'OFFICERS_UP_TO');
-  const limitOf = (subject: string) =>
+  // A limit without a subject applies to every subject that has no limit of its own.
+  const findLimit = (subject: string) =>
     limits.find((limit) => limit.subject === subject) ?? limits.find((limit) => !limit.subject);
   const hasBudget = Boolean(data.consortium.spending?.budget);
-  const motions = listMotions(visit, data).filter(
-    ({ values: { subject } }) =>
-      (delegableSubjects.includes(subject) && Number(limitOf(subject)?.value) > 0) ||
-      (subject === 'SPEND' && hasBudget),
-  );
+  const mayDecide = (subject: string): boolean => {
+    if (subject === 'SPEND' && hasBudget) return true;
+    return delegableSubjects.includes(subject) && Number(findLimit(subject)?.value) > 0;
+  };
+  const motions = listMotions(visit, data).filter(({ values }) => mayDecide(values.subject));
   const title = t('consortium.decide.title');
   const back = linkTo('consortia', id);
   return withHeader(
@@ -107,7 +109,7 @@ export async function decideAsOfficer(visit: MemberVisit, id: string): Promise<P
             submit={t('consortium.decide.submit')}
             values={{
               consortiumId: id,
-              ...Object.fromEntries(Object.entries(values).map(([name, value]) => [`motion.${name}`, value])),
+              ...mapKeys(values, (_, name) => `motion.${name}`),
             }}
           >
             {fields.map((field) => (

@@ -1,4 +1,4 @@
-// Mends the agenda of a meeting that has not begun.
+// The forms that add, correct and withdraw items on the agenda of a meeting that has not begun.
 import { maySend } from '../../api/mutations';
 import { FoldedForm, Form, Notice } from '../../components';
 import type { PageContent } from '../../frame';
@@ -14,13 +14,14 @@ import type { Item, Meeting } from './query';
 export const mayCallMeetings = ({ consortium }: Meeting): boolean =>
   consortium !== null && maySend(consortium, 'callMeeting');
 
-/** An item has ballots from the beginning of its meeting on. */
-export const mayChangeAgenda = (meeting: Meeting): boolean =>
-  mayCallMeetings(meeting) &&
-  !meeting.isCancelled &&
-  !meeting.items.some(({ standing, result, ballots }) => standing ?? result ?? ballots.length > 0);
+/** Once its meeting has begun, an item has a current count (`standing`), a result or ballots. */
+const hasVotingBegun = ({ standing, result, ballots }: Item): boolean =>
+  Boolean(standing ?? result) || ballots.length > 0;
 
-/** What motions can name. */
+export const mayChangeAgenda = (meeting: Meeting): boolean =>
+  mayCallMeetings(meeting) && !meeting.isCancelled && !meeting.items.some(hasVotingBegun);
+
+/** Loads the members, suppliers, assets and joint actions that a motion can name. */
 export const loadChoices = (visit: MemberVisit, { consortium }: Meeting): Promise<MeetingCallData> =>
   visit.query(callDocument, { id: consortium?.id ?? '', supplier: searchedSupplier(visit) });
 
@@ -29,7 +30,10 @@ export function AgendaRules({ meeting: { consortium, startsAt, isSecondCall } }:
   const { t, format } = useVisit();
   if (isSecondCall) return <small>{t('meeting.change.atSecondCall')}</small>;
   const days = consortium ? noticeDays(consortium) : 0;
-  const isLate = format.timeField(startsAt) < `${format.fieldInDays(days)}${format.timeField(format.now).slice(10)}`;
+  // Local times such as `2026-02-20T11:00` can be compared as texts.
+  const timeOfDay = format.timeField(format.now).slice('YYYY-MM-DD'.length);
+  const endOfNoticePeriod = `${format.fieldInDays(days)}${timeOfDay}`;
+  const isLate = format.timeField(startsAt) < endOfNoticePeriod;
   if (isLate) return <Notice tone="wait">{t('meeting.change.tooLate', { days })}</Notice>;
   return <small>{t('meeting.change.inTime', { days })}</small>;
 }
@@ -40,7 +44,10 @@ interface MendItemProps {
   readonly choices: MeetingCallData;
 }
 
-/** A resolution has "Edit" for its question, and a dissolution has nothing to correct. */
+/**
+ * The forms that correct and withdraw an item. A resolution is corrected with `EditQuestion` instead, and a motion to
+ * dissolve has nothing to correct.
+ */
 export function MendItem({ meeting, item: { id: itemId, motion }, choices }: MendItemProps) {
   const { t } = useVisit();
   if (motion.subject === 'APPROVE_EXCESS') return null;

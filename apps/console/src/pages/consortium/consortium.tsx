@@ -43,81 +43,87 @@ import { Shares, ShareTransfers } from './shares';
 import { Excesses, Spending } from './spending';
 
 /** `/consortia/…`: the meetings, shares, officers and money of a consortium, or the form to propose one. */
-export const consortium = route({ '': consortiumList, new: proposeConsortium }, oneConsortium);
+export const consortium = route({ '': consortiumList, new: proposeConsortium }, consortiumPage);
 
-async function oneConsortium(visit: MemberVisit, id: string, part?: string): Promise<PageContent | undefined> {
+async function consortiumPage(visit: MemberVisit, id: string, part?: string): Promise<PageContent | undefined> {
   const { t, firm } = visit;
   if (part === 'decide') return decideAsOfficer(visit, id);
-  if (part !== undefined) return part === 'call' ? callMeeting(visit, id) : undefined;
-  const { consortium: found, proposals } = await visit.query(consortiumDocument, { id, firm: firm?.id ?? null });
-  if (!found) return undefined;
+  if (part === 'call') return callMeeting(visit, id);
+  if (part !== undefined) return undefined;
+  const { consortium: shownConsortium, proposals } = await visit.query(consortiumDocument, {
+    id,
+    firm: firm?.id ?? null,
+  });
+  if (!shownConsortium) return undefined;
   const body = (
     <>
-      <Header of={found} />
-      <FoundingStages of={found} />
-      <Figures of={found} />
+      <Header of={shownConsortium} />
+      <FoundingStages of={shownConsortium} />
+      <Figures of={shownConsortium} />
       {/* The count of a vote is confirmed on the page of its meeting. */}
       <ProposalsToDecide all={proposalsAbout(id, proposals).filter(({ kind }) => kind !== 'VOTE_COUNT')} />
-      <RejectedPapers of={found} />
+      <RejectedPapers of={shownConsortium} />
       <Columns>
         <Stack>
           <FoundingSteps
-            of={found}
-            members={await signersFor(visit, found)}
-            holdsShares={ownShares(visit, found) !== undefined}
+            of={shownConsortium}
+            members={await signersFor(visit, shownConsortium)}
+            holdsShares={findOwnShares(visit, shownConsortium) !== undefined}
           />
-          {firm && isOpen(found) && <Contribution firm={firm} action={found} />}
-          {isOpen(found) && <Raised action={found} />}
-          {found.fundings.some(({ grants }) => grants.length > 0) && (
-            <Contributors action={found} options={await loadAdvancers(visit)} />
+          {firm && isOpen(shownConsortium) && <Contribution firm={firm} action={shownConsortium} />}
+          {isOpen(shownConsortium) && <Raised action={shownConsortium} />}
+          {shownConsortium.fundings.some(({ grants }) => grants.length > 0) && (
+            <Contributors action={shownConsortium} options={await loadAdvancers(visit)} />
           )}
-          {firm && (await ownCapital(visit, firm, found))}
-          <ChangedBills of={await loadBillChanges(visit, found.id, firm?.id)} />
-          <ShareTransfers of={found} />
-          <Results of={found.years ?? []} />
-          {found.spending && <Excesses of={found.spending} />}
+          {firm && (await ownCapital(visit, firm, shownConsortium))}
+          <ChangedBills of={await loadBillChanges(visit, shownConsortium.id, firm?.id)} />
+          <ShareTransfers of={shownConsortium} />
+          <Results of={shownConsortium.years ?? []} />
+          {shownConsortium.spending && <Excesses of={shownConsortium.spending} />}
           {await businessOf(visit, id)}
-          <Meetings of={found} />
-          <Officers of={found} />
-          <OfficerDecisions of={found} />
-          <Shares of={found} />
+          <Meetings of={shownConsortium} />
+          <Officers of={shownConsortium} />
+          <OfficerDecisions of={shownConsortium} />
+          <Shares of={shownConsortium} />
           {/* Those who call meetings also record guaranteed debts. */}
           <Guarantees
             consortiumId={id}
-            guarantees={[...found.guarantees, ...found.repaidGuarantees]}
-            mayRecord={maySend(found, 'callMeeting')}
+            guarantees={[...shownConsortium.guarantees, ...shownConsortium.repaidGuarantees]}
+            mayRecord={maySend(shownConsortium, 'callMeeting')}
           />
         </Stack>
         <Stack>
-          {found.spending && <Spending of={found.spending} />}
-          {found.books && (
+          {shownConsortium.spending && <Spending of={shownConsortium.spending} />}
+          {shownConsortium.books && (
             <Card title={t('consortium.books.title')}>
-              <Books of={found.books} />
+              <Books of={shownConsortium.books} />
             </Card>
           )}
-          <Statutes of={found} laws={await loadLaws(visit, found)} />
-          <Registration of={found} />
-          <CallOff of={found} />
-          <Leave of={found} />
+          <Statutes of={shownConsortium} laws={await loadLaws(visit, shownConsortium)} />
+          <Registration of={shownConsortium} />
+          <CallOff of={shownConsortium} />
+          <Leave of={shownConsortium} />
         </Stack>
       </Columns>
     </>
   );
-  return { title: found.title, body };
+  return { title: shownConsortium.title, body };
 }
 
-interface Parts {
+interface SectionProps {
   readonly of: Consortium;
 }
 
-const ownShares = ({ firm }: MemberVisit, of: Consortium) =>
+/** How many shares the viewer's firm holds. It is undefined if the firm is no shareholder. */
+const findOwnShares = ({ firm }: MemberVisit, of: Consortium) =>
   firm && of.capTable.find(({ enterprise }) => enterprise?.id === firm.id)?.shares;
 
-function Header({ of }: Parts) {
+function Header({ of }: SectionProps) {
   const visit = useMemberVisit();
   const { t, linkTo, who } = visit;
   const { id, title, phase, officers, rules } = of;
   const office = officers.find(({ person }) => isViewer(who, person))?.office;
+  // Officers see the books, except for ordinary members of the board. So do those who keep the association's books.
   const seesBooks = of.shares > 0 && (office ? office !== 'BOARD' : keepsBooks(visit));
   const hasLimit = rules.some(({ rule, value }) => rule === 'OFFICERS_UP_TO' && Number(value) > 0);
   const mayDecide = office && (hasLimit || Boolean(of.spending?.budget));
@@ -143,18 +149,18 @@ function Header({ of }: Parts) {
   );
 }
 
-function Figures({ of }: Parts) {
+function Figures({ of }: SectionProps) {
   const visit = useMemberVisit();
   const { t, format, firm } = visit;
   const { capTable, shares, accounts } = of;
-  const own = ownShares(visit, of);
+  const sharesOfFirm = findOwnShares(visit, of);
   if (capTable.length === 0) return null;
   return (
     <Stats>
-      {own && firm ? (
+      {sharesOfFirm && firm ? (
         <Stat
           label={t('consortium.shares.heldBy', { firm: firm.name })}
-          value={own}
+          value={sharesOfFirm}
           unit={t('consortium.shares.ofTotal', { all: format.number(shares) })}
         />
       ) : (
@@ -166,7 +172,7 @@ function Figures({ of }: Parts) {
   );
 }
 
-function Meetings({ of }: Parts) {
+function Meetings({ of }: SectionProps) {
   const { t, format, linkTo } = useMemberVisit();
   return (
     <TaskCard
@@ -183,7 +189,7 @@ function Meetings({ of }: Parts) {
   );
 }
 
-function Officers({ of: { officers } }: Parts) {
+function Officers({ of: { officers } }: SectionProps) {
   const { t, format } = useVisit();
   return officers.length === 0 ? null : (
     <Card title={t('consortium.officers')}>
@@ -192,16 +198,16 @@ function Officers({ of: { officers } }: Parts) {
   );
 }
 
-function Leave({ of }: Parts) {
+/** The form with which a shareholder gives notice, or withdraws the notice that it has given. */
+function Leave({ of }: SectionProps) {
   const visit = useMemberVisit();
   const { t, firm } = visit;
-  if (!firm || !ownShares(visit, of)) return null;
+  if (!firm || !findOwnShares(visit, of)) return null;
   const values = { consortiumId: of.id, enterpriseId: firm.id };
-  if (
-    of.viewerActions.some(
-      ({ command, refusal }) => command === 'leaveConsortium' && refusal?.code === 'LEAVING_ALREADY',
-    )
-  )
+  const hasGivenNotice = of.viewerActions.some(
+    ({ command, refusal }) => command === 'leaveConsortium' && refusal?.code === 'LEAVING_ALREADY',
+  );
+  if (hasGivenNotice)
     return (
       <Card title={t('consortium.leave.title')} note={t('consortium.leave.given', { firm: firm.name })}>
         <Form

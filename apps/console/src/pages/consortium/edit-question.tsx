@@ -2,9 +2,13 @@ import { FoldedForm, Input } from '../../components';
 import { useVisit } from '../../visit';
 import type { Item, Meeting } from './query';
 
-/** Only a resolution has a question in the caller's own words. Tellers may count as soon as the meeting begins. */
-export const hasOpenQuestion = ({ byTellers }: Meeting, { motion, result, ballots }: Item): boolean =>
-  motion.subject === 'RESOLUTION' && !result && !ballots.some(({ hasVoted }) => hasVoted || byTellers);
+/** Whether the question of an item can still be edited. Only a resolution has a question in the caller's own words. */
+export function hasOpenQuestion({ byTellers }: Meeting, { motion, result, ballots }: Item): boolean {
+  if (motion.subject !== 'RESOLUTION' || result) return false;
+  // Ballots exist once the meeting has begun. From then on, tellers may have counted votes in the room.
+  const mayHaveVotes = byTellers ? ballots.length > 0 : ballots.some(({ hasVoted }) => hasVoted);
+  return !mayHaveVotes;
+}
 
 export function EditQuestion({ meeting, item }: { readonly meeting: Meeting; readonly item: Item }) {
   const { t } = useVisit();

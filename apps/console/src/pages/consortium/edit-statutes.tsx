@@ -6,17 +6,22 @@ import type { Founding } from './founding.query';
 
 interface RuleFieldProps {
   readonly rule: Pick<Founding['rules'][number], 'rule' | 'value' | 'clause'> & { readonly subject?: string | null };
+  /** The index of the rule among the form's rules. */
   readonly place: number;
   readonly currency: string;
 }
 
+/** The rules whose value is an amount of money. */
 export const amountRules: readonly RuleFieldProps['rule']['rule'][] = [
   'SHARE_PRICE',
   'LEAST_CAPITAL',
   'OFFICERS_UP_TO',
 ];
 
-/** The subjects of the limit that the founding form proposes. They give officers no other right than to spend. */
+/**
+ * The rule `OFFICERS_UP_TO` says up to which amount officers decide a subject without a meeting. The founding form
+ * proposes it only for these subjects, which are all ways to spend money.
+ */
 export const spendingSubjects = ['SPEND', 'AWARD', 'INVEST', 'APPROVE_COSTS'] as const;
 
 type NamedRule = Pick<RuleFieldProps['rule'], 'rule' | 'subject'>;
@@ -24,9 +29,9 @@ type NamedRule = Pick<RuleFieldProps['rule'], 'rule' | 'subject'>;
 const findSpendingSubject = ({ rule, subject }: NamedRule) =>
   spendingSubjects.find((spendingSubject) => rule === 'OFFICERS_UP_TO' && spendingSubject === subject);
 
-export function nameOfRule({ t }: Visit, one: NamedRule): string {
-  const subject = findSpendingSubject(one);
-  return subject ? t(`consortium.statutes.spending.${subject}`) : t(`consortium.statutes.rules.${one.rule}`);
+export function nameOfRule({ t }: Visit, namedRule: NamedRule): string {
+  const subject = findSpendingSubject(namedRule);
+  return subject ? t(`consortium.statutes.spending.${subject}`) : t(`consortium.statutes.rules.${namedRule.rule}`);
 }
 
 export function RuleField({ rule: { rule, subject, value, clause }, place, currency }: RuleFieldProps) {
@@ -62,9 +67,9 @@ export interface StatutesProps {
   readonly laws: readonly Named[];
 }
 
-export function EditStatutes({ of, laws }: StatutesProps) {
+export function EditStatutes({ of: consortium, laws }: StatutesProps) {
   const { t } = useVisit();
-  const { id: consortiumId, statutesVersion, rules, exchange, currency, signatures } = of;
+  const { id: consortiumId, statutesVersion, rules, exchange, currency, signatures } = consortium;
   return (
     <FoldedForm
       title={t('mend.edit')}

@@ -1,5 +1,6 @@
-// The fields of a motion that is on an agenda already, filled in: to correct it, or to put it to a new vote.
-import { uniqBy } from 'es-toolkit';
+// The fields of a motion that is already on an agenda, filled in with its values. They serve to correct the motion, or
+// to put it to a new vote.
+import { compact, uniqBy } from 'es-toolkit';
 import { Hidden, Input } from '../../components';
 import type { GivenFigure } from '../../components/expected';
 import type { Named } from '../../parts/pickers/parties';
@@ -20,30 +21,35 @@ interface FilledProps {
 }
 
 /** What the motion names stays a choice, even if the usual list no longer has it. */
-const including = (named: Named | null | undefined, others: readonly (Named | null)[] = []): Named[] =>
-  uniqBy(
-    [named, ...others].flatMap((one) => one ?? []),
-    ({ id }) => id,
-  );
+const withCurrentChoice = (current: Named | null | undefined, usualChoices: readonly (Named | null)[] = []): Named[] =>
+  uniqBy(compact([current, ...usualChoices]), ({ id }) => id);
 
-function namedIn({ enterprise, supplier, asset, purchase, action }: Motion): Partial<Record<FieldName, Named | null>> {
-  const byTitle = (thing: Motion['action']) => thing && { id: thing.id, name: thing.title };
+/** Collects the parties and joint actions that a motion names, by the form field in which each is chosen. */
+function collectReferences({
+  enterprise,
+  supplier,
+  asset,
+  purchase,
+  action,
+}: Motion): Partial<Record<FieldName, Named | null>> {
+  const byTitle = (titled: Motion['action']) => titled && { id: titled.id, name: titled.title };
   const spentOn = { assetId: byTitle(asset), purchaseId: byTitle(purchase), actionId: byTitle(action) };
   return { enterpriseId: enterprise, supplierId: supplier, ...spentOn };
 }
 
-function valuesOf(motion: Motion, row: string): Map<string, GivenFigure> {
+function collectFieldValues(motion: Motion, row: string): Map<string, GivenFigure> {
   const { amount, part, purpose, payee, dueAt, closesAt, endsAt } = motion;
-  const ids = Object.entries(namedIn(motion)).map(([field, named]) => [field, named?.id] as const);
+  const ids = Object.entries(collectReferences(motion)).map(([field, named]) => [field, named?.id] as const);
   const values = [...Object.entries({ amount, part, purpose, payee, dueAt, closesAt, endsAt }), ...ids];
   return new Map(values.map(([field, value]) => [`${row}${field}`, value]));
 }
 
+/** The motion's values are passed down as a draft, in which each input finds its value by its name. */
 export function FilledMotion(props: FilledProps) {
   const visit = useVisit();
   const { motion, row } = props;
   return (
-    <VisitContext.Provider value={{ ...visit, draft: { mutation: '', values: valuesOf(motion, row) } }}>
+    <VisitContext.Provider value={{ ...visit, draft: { mutation: '', values: collectFieldValues(motion, row) } }}>
       <Hidden values={{ [`${row}subject`]: motion.subject }} />
       <FieldsOfSubject {...props} />
     </VisitContext.Provider>
@@ -52,7 +58,7 @@ export function FilledMotion(props: FilledProps) {
 
 function FieldsOfSubject(props: FilledProps) {
   const { t } = useVisit();
-  const { motion, row, of } = props;
+  const { motion, row, of: data } = props;
   switch (motion.subject) {
     case 'RESOLUTION':
       return <Input name={`${row}text`} label={t('edit.labels.QUESTION')} value={motion.text} required />;
@@ -66,37 +72,40 @@ function FieldsOfSubject(props: FilledProps) {
       return <ChangedRules {...props} />;
     case 'APPROVE_ACCOUNTS':
     case 'APPROVE_EXCESS':
-      return <MotionField field="amount" row={row} of={of} />;
+      return <MotionField field="amount" row={row} of={data} />;
     default:
       return <UsualFields {...props} fields={fieldsOf[motion.subject]} />;
   }
 }
 
-function UsualFields({ motion, row, of, fields }: FilledProps & { readonly fields: readonly FieldName[] }) {
-  const choicesFor = (field: FieldName) => including(namedIn(motion)[field], listChoices(of)[field]);
-  // A bill that is due at once stays so.
+function UsualFields({ motion, row, of: data, fields }: FilledProps & { readonly fields: readonly FieldName[] }) {
+  const choicesFor = (field: FieldName) => {
+    const idField = field === 'payee' ? 'supplierId' : field;
+    return withCurrentChoice(collectReferences(motion)[idField], listChoices(data)[idField]);
+  };
+  // A bill without a due date is due at once. It gets no field for the date, so that this stays so.
   return fields
     .filter((field) => field !== 'billDueAt' || motion.dueAt)
-    .map((field) => (
-      <MotionField field={field} row={row} of={of} choices={choicesFor(field === 'payee' ? 'supplierId' : field)} />
-    ));
+    .map((field) => <MotionField field={field} row={row} of={data} choices={choicesFor(field)} />);
 }
 
-function Signer({ motion, row, of }: FilledProps) {
+function Signer({ motion, row, of: data }: FilledProps) {
   const { t } = useVisit();
-  const signers = (of.consortium?.signatures ?? [])
+  // A signer with a `seller` takes over that member's shares. The others ask to be admitted with new shares.
+  const signers = (data.consortium?.signatures ?? [])
     .filter(({ seller }) => Boolean(seller) === (motion.subject === 'TRANSFER'))
     .map(({ enterprise }) => enterprise);
-  const options = including(motion.enterprise, signers);
+  const options = withCurrentChoice(motion.enterprise, signers);
   return <Input name={`${row}enterpriseId`} label={t('meeting.call.about.enterpriseId')} options={options} />;
 }
 
 function Person({ motion: { person, office }, row, of: { consortium } }: FilledProps) {
   const { t } = useVisit();
+  // An election names an office, and chooses among the delegates. A dismissal chooses among the officers.
   const people = office ? consortium?.delegates : consortium?.officers.map((officer) => officer.person);
   return (
     <>
-      <Input name={`${row}personId`} options={including(person, people)} value={person?.id} />
+      <Input name={`${row}personId`} options={withCurrentChoice(person, people)} value={person?.id} />
       {office && <Input name={`${row}office`} options={t.labels('consortium.offices', offices)} value={office} />}
     </>
   );
@@ -104,8 +113,8 @@ function Person({ motion: { person, office }, row, of: { consortium } }: FilledP
 
 function ChangedRules({ motion, row }: FilledProps) {
   const visit = useVisit();
-  return (motion.rules ?? []).map(({ rule, subject, clause, value }, place) => {
-    const path = `${row}rules.${place}`;
+  return (motion.rules ?? []).map(({ rule, subject, clause, value }, index) => {
+    const path = `${row}rules.${index}`;
     const label = `${clause}, ${nameOfRule(visit, { rule, subject })}`;
     return (
       <>

@@ -2,6 +2,10 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { dueFields } from '../../parts/tasks/due';
 
+/**
+ * What the pages need about the founding of a consortium and about later admissions. `rules` are the statutes, and
+ * `law` applies where they have no rule. `exchange` is set if the statutes name amounts in a foreign currency.
+ */
 export const foundingFields = graphql(
   `
     fragment FoundingFields on Consortium {

@@ -15,6 +15,7 @@ import { Sign } from './sign';
 export const signersFor = async (visit: MemberVisit, { phase }: Founding): Promise<Named[]> =>
   isSigning(phase) || takesMembers(phase) ? membersOnPaper(visit) : [];
 
+/** In these phases, the founders sign the statutes. */
 const isSigning = (phase: Founding['phase']): boolean => phase === 'PROPOSED' || phase === 'SIGNING';
 
 const takesMembers = (phase: Founding['phase']): boolean => ['FOUNDED', 'REGISTERED', 'ACTIVE'].includes(phase);
@@ -24,15 +25,21 @@ interface FoundingProps {
   readonly members: readonly Named[];
 }
 
-const stages: Partial<Record<Founding['phase'], number>> = { PROPOSED: 0, SIGNING: 0, FOUNDED: 1, REGISTERED: 2 };
+const stepIndexByPhase: Partial<Record<Founding['phase'], number>> = {
+  PROPOSED: 0,
+  SIGNING: 0,
+  FOUNDED: 1,
+  REGISTERED: 2,
+};
 
 /** The way from the statutes to the first election. */
 export function FoundingStages({ of: { phase } }: Pick<FoundingProps, 'of'>) {
   const steps = Object.values(useVisit().t.labels('consortium.stages', ['signing', 'registration', 'election']));
-  return stages[phase] === undefined ? null : <Steps steps={steps} current={stages[phase]} />;
+  return stepIndexByPhase[phase] === undefined ? null : <Steps steps={steps} current={stepIndexByPhase[phase]} />;
 }
 
-function CorrectPayee({ of }: Pick<FoundingProps, 'of'>) {
+/** Corrects whether the founders pay for their shares to the consortium itself or to the association. */
+function CorrectPayee({ of: consortium }: Pick<FoundingProps, 'of'>) {
   const { t } = useVisit();
   const options = { true: t('consortium.found.toConsortium'), false: t('consortium.found.toAssociation') };
   return (
@@ -40,7 +47,7 @@ function CorrectPayee({ of }: Pick<FoundingProps, 'of'>) {
       <FoldedForm
         title={t('consortium.found.correctPayee')}
         mutation="correctFoundersPayee"
-        values={{ consortiumId: of.id }}
+        values={{ consortiumId: consortium.id }}
         submit={t('mend.saveCorrection')}
         look="plain"
       >
@@ -52,12 +59,16 @@ function CorrectPayee({ of }: Pick<FoundingProps, 'of'>) {
 }
 
 /** What is due until the first election, or whom it waits for, and the form to sign the statutes. */
-export function FoundingSteps({ of, members, holdsShares }: FoundingProps & { readonly holdsShares: boolean }) {
+export function FoundingSteps({
+  of: consortium,
+  members,
+  holdsShares,
+}: FoundingProps & { readonly holdsShares: boolean }) {
   const visit = useMemberVisit();
   const { t, linkTo, firm } = visit;
   // Later, an enterprise signs in order to be admitted.
-  const mayJoin = firm && !holdsShares && maySend(of, 'signStatutes');
-  const hasJoiners = takesMembers(of.phase) && of.signatures.length > 0;
+  const mayJoin = firm && !holdsShares && maySend(consortium, 'signStatutes');
+  const hasJoiners = takesMembers(consortium.phase) && consortium.signatures.length > 0;
   const fields = {
     foundConsortium: (
       <Input
@@ -75,24 +86,26 @@ export function FoundingSteps({ of, members, holdsShares }: FoundingProps & { re
       </>
     ),
   };
-  const isFounded = of.phase === 'FOUNDED';
+  const isFounded = consortium.phase === 'FOUNDED';
+  const mustCallMeeting = ownSteps(visit, consortium, { callMeeting: true }).length > 0;
+  const showsSignatures = isSigning(consortium.phase) || mayJoin || hasJoiners || members.length > 0;
   return (
     <>
-      <Waiting of={of} />
+      <Waiting of={consortium} />
       {isFounded && !isCoordinator(visit) && <Notice tone="wait">{t('step.registerConsortium.waits')}</Notice>}
       <NextSteps
-        steps={isFounded && isCoordinator(visit) ? ['registerConsortium'] : ownSteps(visit, of, fields)}
-        values={{ consortiumId: of.id }}
+        steps={isFounded && isCoordinator(visit) ? ['registerConsortium'] : ownSteps(visit, consortium, fields)}
+        values={{ consortiumId: consortium.id }}
         fieldsOf={(step) => fields[step]}
       />
-      {maySend(of, 'correctFoundersPayee') && <CorrectPayee of={of} />}
-      {ownSteps(visit, of, { callMeeting: true }).length > 0 && (
-        <NextStepCard title={t('step.callMeeting.title')} note={t('consortium.callHelp', { phase: of.phase })}>
-          <LinkButton href={linkTo('consortia', of.id, 'call')}>{t('meeting.call.writeAgenda')}</LinkButton>
+      {maySend(consortium, 'correctFoundersPayee') && <CorrectPayee of={consortium} />}
+      {mustCallMeeting && (
+        <NextStepCard title={t('step.callMeeting.title')} note={t('consortium.callHelp', { phase: consortium.phase })}>
+          <LinkButton href={linkTo('consortia', consortium.id, 'call')}>{t('meeting.call.writeAgenda')}</LinkButton>
         </NextStepCard>
       )}
-      {(isSigning(of.phase) || mayJoin || hasJoiners || members.length > 0) && (
-        <Sign of={of} members={members} isSigning={isSigning(of.phase)} holdsShares={holdsShares} />
+      {showsSignatures && (
+        <Sign of={consortium} members={members} isSigning={isSigning(consortium.phase)} holdsShares={holdsShares} />
       )}
     </>
   );

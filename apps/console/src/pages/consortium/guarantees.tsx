@@ -1,4 +1,5 @@
-// The debts that a consortium guarantees, with the forms that update, correct and claim them.
+// The debts of members that a consortium guarantees, with the forms that update, correct and claim them. The lender is
+// listed as a `supplier`, and `part` is the fraction of the debt that the guarantee covers.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { FoldedForm, Input, Table } from '../../components';
@@ -69,7 +70,7 @@ export function Guarantees({ consortiumId, guarantees, mayRecord }: GuaranteesPr
               <WithdrawClaim consortiumId={consortiumId} guarantee={guarantee} />
             ) : (
               <FormsInCell>
-                <Forms consortiumId={consortiumId} guarantee={guarantee} />
+                <DebtForms consortiumId={consortiumId} guarantee={guarantee} />
               </FormsInCell>
             ),
           place: 'end',
@@ -100,12 +101,12 @@ function WithdrawClaim({ consortiumId, guarantee: { id: guaranteeId, enterprise,
   );
 }
 
-function Forms({ consortiumId, guarantee }: RowProps) {
+function DebtForms({ consortiumId, guarantee }: RowProps) {
   const { t, format } = useVisit();
   const { id: guaranteeId, enterprise, debt, earlierDebt, part } = guarantee;
   const { currency } = debt;
   const values = { consortiumId, guaranteeId };
-  const amount = { name: 'debt', label: t('consortium.guarantees.debt', { currency }), currency };
+  const debtInput = { name: 'debt', label: t('consortium.guarantees.debt', { currency }), currency };
   return (
     <>
       {earlierDebt && (
@@ -117,7 +118,7 @@ function Forms({ consortiumId, guarantee }: RowProps) {
           look="plain"
         >
           <small>{t('consortium.guarantees.correctHelp', { amount: format.money(earlierDebt) })}</small>
-          <CorrectedInput {...amount} value={debt} />
+          <CorrectedInput {...debtInput} value={debt} />
         </FoldedForm>
       )}
       {isAboveZero(debt) && (
@@ -129,7 +130,7 @@ function Forms({ consortiumId, guarantee }: RowProps) {
             submit={t('consortium.guarantees.saveDebt')}
             look="plain"
           >
-            <Input {...amount} expected={debt} />
+            <Input {...debtInput} expected={debt} />
             <Input name="evidence" label={t('consortium.guarantees.list')} />
           </FoldedForm>
           <FoldedForm
@@ -140,7 +141,7 @@ function Forms({ consortiumId, guarantee }: RowProps) {
             look="danger"
           >
             <small>{t('consortium.guarantees.claimHelp', { part, member: format.name(enterprise) })}</small>
-            <Input {...amount} value={debt} />
+            <Input {...debtInput} value={debt} />
             <Input name="evidence" label={t('consortium.guarantees.claimPaper')} />
           </FoldedForm>
         </>

@@ -19,9 +19,9 @@ const document = graphql(`
   }
 `);
 
-export const consortiumList = jointActionList('consortia', 'building', document, (one, { t }) => ({
-  ...one,
-  stage: t(`consortium.phases.${one.phase}`),
-  isOver: ['CLOSED', 'CANCELLED', 'FAILED'].includes(one.stage),
-  isCalledOff: one.phase === 'ABANDONED' && one.members === 0,
+export const consortiumList = jointActionList('consortia', 'building', document, (consortium, { t }) => ({
+  ...consortium,
+  stage: t(`consortium.phases.${consortium.phase}`),
+  isOver: ['CLOSED', 'CANCELLED', 'FAILED'].includes(consortium.stage),
+  isCalledOff: consortium.phase === 'ABANDONED' && consortium.members === 0,
 }));

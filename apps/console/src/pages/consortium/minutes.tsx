@@ -24,10 +24,10 @@ const document = graphql(
 export async function minutes(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, format, linkTo } = visit;
   // The firm is needed only for what a viewer can do in the meeting, which the minutes don't show.
-  const { node: found } = await visit.query(meetingDocument, { id, firm: null });
-  if (found?.__typename !== 'Meeting') return undefined;
+  const { node: meeting } = await visit.query(meetingDocument, { id, firm: null });
+  if (meeting?.__typename !== 'Meeting') return undefined;
   const { checkpoint } = await visit.query(document);
-  const { title, startsAt, endsAt, items, consortium } = found;
+  const { title, startsAt, endsAt, items, consortium } = meeting;
   return printPage(
     { back: [linkTo('meetings', id), title], title: t('meeting.minutes') },
     <PrintSheet

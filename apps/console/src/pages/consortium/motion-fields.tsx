@@ -1,14 +1,16 @@
 // The fields of a motion, for an agenda and for a decision of officers.
+import { orThrow } from '@jointly/kernel';
+import { compact } from 'es-toolkit';
 import { Field, Input } from '../../components';
 import { isAboveZero } from '../../parts/money/amounts';
 import { onlyActive, type Named } from '../../parts/pickers/parties';
 import { useVisit, type Visit } from '../../visit';
-import type { MeetingCallData } from './call.query';
+import { requireConsortium, type MeetingCallData } from './call.query';
 import { nameOfRule } from './edit-statutes';
 import { BudgetEnd, daysToPay, PayeeFields } from './spending-fields';
 import { ruleValue } from './statutes';
 
-/** For each kind of motion, the fields to fill in: what its question does not name already. */
+/** The fields to fill in for each subject of a motion. What the motion's label already names needs no field. */
 export const fieldsOf = {
   ADMIT: [],
   TRANSFER: [],
@@ -32,64 +34,69 @@ export type FieldName = (typeof fieldsOf)[Subject][number];
 
 export interface Motion {
   readonly label: string;
-  /** What the label says already. */
+  /** The fixed values of the motion, which its label names. */
   readonly values: { readonly subject: Subject } & Readonly<Record<string, string>>;
   readonly fields: readonly FieldName[];
 }
 
 /** The things to choose from in each field. The `book` of an asset or a purchase is the consortium that owns it. */
-export function listChoices({
-  consortium,
-  sharedAssets,
-  bulkPurchases,
-  jointActions,
-  suppliers,
-}: MeetingCallData): Partial<Record<FieldName, readonly Named[]>> {
-  const ownThings = (things: MeetingCallData['sharedAssets']) =>
-    (things?.nodes ?? []).flatMap(({ id, title, book }) => (book?.id === consortium!.id ? { id, name: title } : []));
+export function listChoices(data: MeetingCallData): Partial<Record<FieldName, readonly Named[]>> {
+  const { sharedAssets, bulkPurchases, jointActions, suppliers } = data;
+  const consortium = requireConsortium(data);
+  const ownedByConsortium = (actions: MeetingCallData['sharedAssets']) =>
+    (actions?.nodes ?? []).filter(({ book }) => book?.id === consortium.id).map(toChoice);
   return {
-    enterpriseId: consortium!.capTable.flatMap(({ enterprise }) => enterprise ?? []),
+    enterpriseId: compact(consortium.capTable.map(({ enterprise }) => enterprise)),
     supplierId: onlyActive(suppliers?.nodes),
-    assetId: ownThings(sharedAssets),
-    purchaseId: ownThings(bulkPurchases),
-    actionId: (jointActions?.nodes ?? []).map(({ id, title }) => ({ id, name: title })),
+    assetId: ownedByConsortium(sharedAssets),
+    purchaseId: ownedByConsortium(bulkPurchases),
+    actionId: (jointActions?.nodes ?? []).map(toChoice),
   };
 }
 
-/** The first three kinds are about somebody in particular. */
-const general = Object.keys(fieldsOf).slice(3) as Exclude<Subject, Personal>[];
-type Personal = 'ADMIT' | 'TRANSFER' | 'DISMISS';
+const toChoice = ({ id, title }: { readonly id: string; readonly title: string }): Named => ({ id, name: title });
+
+/** These subjects are about a particular signer or officer, so each of those gets a motion of their own. */
+type PersonalSubject = 'ADMIT' | 'TRANSFER' | 'DISMISS';
+
+const generalSubjects = (Object.keys(fieldsOf) as Subject[]).filter(
+  (subject) => subject !== 'ADMIT' && subject !== 'TRANSFER' && subject !== 'DISMISS',
+);
 
 /**
- * A motion about each signer and each officer, and one of each other kind, unless it is not possible now. A signer
- * joins the consortium or, if there is a `seller`, takes over that member's shares.
+ * Lists a motion about each signer and each officer, and one for each other subject that is possible at present. A
+ * signer joins the consortium or, if there is a `seller`, takes over that member's shares.
  */
 export function listMotions({ t, format }: Visit, data: MeetingCallData): Motion[] {
-  const { signatures, officers, books, rules } = data.consortium!;
+  const { signatures, officers, books, rules } = requireConsortium(data);
   const choices = listChoices(data);
-  const about = (subject: Personal, field: string, one: Named | null): Motion => ({
-    label: t(`meeting.subjectsAbout.${subject}`, { who: format.name(one) }),
-    values: { subject, [field]: one?.id ?? '' },
+  // A consortium has `books` from its registration on. Until then, nothing may change what anybody gets.
+  const isRegistered = Boolean(books);
+  const isPossible = (subject: Subject): boolean => {
+    if (!isRegistered && subject !== 'CHANGE_STATUTES' && subject !== 'DISSOLVE') return false;
+    if (subject === 'PAY_OUT' && !isAboveZero(books?.surplus)) return false;
+    if (subject === 'GUARANTEE' && !rules.some(({ rule }) => rule === 'GUARANTEES_UP_TO')) return false;
+    const hasNothingToChoose = fieldsOf[subject].some((field) => choices[field]?.length === 0);
+    return !hasNothingToChoose;
+  };
+  const buildPersonalMotion = (subject: PersonalSubject, idField: string, party: Named | null): Motion => ({
+    label: t(`meeting.subjectsAbout.${subject}`, { who: format.name(party) }),
+    values: { subject, [idField]: party?.id ?? '' },
     fields: [],
   });
-  // A consortium has `books` from its registration on. Until then, nothing may change what anybody gets.
-  const isPossible = (subject: Subject): boolean =>
-    (Boolean(books) || subject === 'CHANGE_STATUTES' || subject === 'DISSOLVE') &&
-    (subject !== 'PAY_OUT' || isAboveZero(books?.surplus)) &&
-    (subject !== 'GUARANTEE' || rules.some(({ rule }) => rule === 'GUARANTEES_UP_TO')) &&
-    fieldsOf[subject].every((field) => choices[field]?.length !== 0);
-  const amount = books ? format.money(books.netAssets) : '';
-  return [
-    ...(books ? signatures : []).map(({ enterprise, seller }) =>
-      about(seller ? 'TRANSFER' : 'ADMIT', 'enterpriseId', enterprise),
-    ),
-    ...officers.map(({ person }) => about('DISMISS', 'personId', person)),
-    ...general.filter(isPossible).map((subject) => ({
-      label: t(`meeting.subjects.${subject}`, { amount }),
-      values: { subject },
-      fields: fieldsOf[subject],
-    })),
-  ];
+
+  const netAssets = books ? format.money(books.netAssets) : '';
+  const signaturesToAdmit = isRegistered ? signatures : [];
+  const admissions = signaturesToAdmit.map(({ enterprise, seller }) =>
+    buildPersonalMotion(seller ? 'TRANSFER' : 'ADMIT', 'enterpriseId', enterprise),
+  );
+  const dismissals = officers.map(({ person }) => buildPersonalMotion('DISMISS', 'personId', person));
+  const generalMotions = generalSubjects.filter(isPossible).map((subject) => ({
+    label: t(`meeting.subjects.${subject}`, { amount: netAssets }),
+    values: { subject },
+    fields: fieldsOf[subject],
+  }));
+  return [...admissions, ...dismissals, ...generalMotions];
 }
 
 interface MotionFieldProps {
@@ -101,39 +108,40 @@ interface MotionFieldProps {
   readonly choices?: readonly Named[] | undefined;
 }
 
-export function MotionField({ field, row, of, choices }: MotionFieldProps) {
+export function MotionField({ field, row, of: data, choices }: MotionFieldProps) {
   const { t, format } = useVisit();
-  const { currency, books } = of.consortium!;
+  const { currency, books } = requireConsortium(data);
   const name = `${row}${field}`;
   switch (field) {
     case 'amount':
       return <Input name={name} currency={currency} />;
-    case 'payout':
-      return (
-        <Input
-          name={`${row}amount`}
-          currency={currency}
-          hint={t('meeting.call.payoutHelp', { amount: format.money(books!.surplus) })}
-        />
-      );
+    case 'payout': {
+      const { surplus } = orThrow(books, 'the books of a consortium that pays out');
+      const hint = t('meeting.call.payoutHelp', { amount: format.money(surplus) });
+      return <Input name={`${row}amount`} currency={currency} hint={hint} />;
+    }
     case 'closesAt':
     case 'dueAt':
       return <Input name={name} day="end" label={t(field === 'dueAt' ? 'meeting.call.until' : 'funding.lastDay')} />;
     case 'endsAt':
-      return <BudgetEnd name={name} of={of} />;
+      return <BudgetEnd name={name} of={data} />;
     case 'purpose':
       return <Input name={name} label={t('meeting.call.purpose')} hint={t('meeting.call.purposeHelp')} />;
     case 'payee':
-      return <PayeeFields row={row} suppliers={choices ?? listChoices(of).supplierId ?? []} />;
+      return <PayeeFields row={row} suppliers={choices ?? listChoices(data).supplierId ?? []} />;
     case 'billDueAt':
       return <Input name={`${row}dueAt`} day="end" label={t('money.own.dueAt')} text={format.fieldInDays(daysToPay)} />;
     case 'part':
       return <Input name={name} label={t('meeting.call.guaranteedPart')} size={6} />;
     case 'rules':
-      return <AmendmentFields row={row} of={of} />;
+      return <AmendmentFields row={row} of={data} />;
     default:
       return (
-        <Input name={name} label={t(`meeting.call.about.${field}`)} options={choices ?? listChoices(of)[field] ?? []} />
+        <Input
+          name={name}
+          label={t(`meeting.call.about.${field}`)}
+          options={choices ?? listChoices(data)[field] ?? []}
+        />
       );
   }
 }
@@ -146,11 +154,14 @@ const withOfficersLimit = (rules: Rules): Rules =>
     ? rules
     : [...rules, { rule: 'OFFICERS_UP_TO', subject: null, value: '0', clause: `art. ${rules.length + 1}` }];
 
-/** A clause and its new value. Each option contains the other fields of its rule, which `splitIntoRequests` reads from `with`. */
-function AmendmentFields({ row, of }: Omit<MotionFieldProps, 'field'>) {
+/**
+ * Asks for a clause of the statutes and for its new value. The value of each option is a query string with the other
+ * fields of the rule. `splitIntoRequests` unpacks it, because the field's name ends in `with`.
+ */
+function AmendmentFields({ row, of: data }: Omit<MotionFieldProps, 'field'>) {
   const visit = useVisit();
   const { t } = visit;
-  const options = withOfficersLimit(of.consortium?.rules ?? []).map(({ rule, subject, value, clause }) => {
+  const options = withOfficersLimit(data.consortium?.rules ?? []).map(({ rule, subject, value, clause }) => {
     const fields = { 'rules.0.rule': rule, 'rules.0.clause': clause, ...(subject && { 'rules.0.subject': subject }) };
     const text = `${clause}, ${nameOfRule(visit, { rule, subject })}: ${ruleValue(visit, { rule, value })}`;
     return [new URLSearchParams(fields).toString(), text] as const;

@@ -6,20 +6,24 @@ import { ruleValue } from './statutes';
 /** A motion as a question in the reader's language. */
 export function describeMotion(visit: Visit, { motion }: Pick<Item, 'motion'>): string {
   const { t, format } = visit;
-  const { subject, office, part, enterprise, person, supplier, asset, purchase, action, amount, rules } = motion;
-  const { purpose, payee, endsAt } = motion;
+  const { subject, enterprise, person, supplier, amount, purpose, payee, endsAt } = motion;
   if (subject === 'RESOLUTION') return motion.text ?? '';
-  const changedRules = rules?.map((rule) => `${rule.clause}: ${ruleValue(visit, rule)}`) ?? [];
   return t(`meeting.motions.${subject}`, {
     // Motions of earlier releases name no purpose, and no payee but a registered supplier.
     hasPayee: String(Boolean(supplier ?? payee)),
     hasPurpose: String(Boolean(purpose)),
     who: payee ?? format.name(enterprise ?? person ?? supplier),
     day: endsAt ? format.dayAndYear(lastMomentBefore(endsAt)) : '',
-    // `part` is the fraction of a debt that a guarantee covers.
-    what: office
-      ? t(`consortium.offices.${office}`)
-      : (part ?? purpose ?? (asset ?? purchase ?? action)?.title ?? format.list(changedRules)),
+    what: describeTopic(visit, motion),
     amount: amount ? format.money(amount) : '',
   });
+}
+
+/** Names what a motion is about. Which of these fields it has depends on its subject. */
+function describeTopic(visit: Visit, motion: Item['motion']): string {
+  const { office, part: guaranteedFraction, purpose, asset, purchase, action, rules } = motion;
+  if (office) return visit.t(`consortium.offices.${office}`);
+  const jointAction = asset ?? purchase ?? action;
+  const changedRules = rules?.map((rule) => `${rule.clause}: ${ruleValue(visit, rule)}`) ?? [];
+  return guaranteedFraction ?? purpose ?? jointAction?.title ?? visit.format.list(changedRules);
 }

@@ -9,21 +9,24 @@ import { FilledMotion } from './filled-motion';
 import { describeMotion } from './motion';
 import type { Item, Meeting } from './query';
 
-/** What passed has been carried out: another yes would do it twice, and a no would not undo it. */
+/**
+ * A motion that passed has been carried out: another yes would do it twice, and a no would not undo it. A resolution is
+ * the exception, because it is only a text.
+ */
 function canBeVotedAgain({ motion: { subject }, result }: Item): boolean {
   if (!result || subject === 'APPROVE_EXCESS') return false;
   if (result.outcome === 'PASSED') return subject === 'RESOLUTION';
   return ['REJECTED', 'OUTVOTED', 'TIED'].includes(result.outcome);
 }
 
-interface WayOnProps {
+interface AfterCountProps {
   readonly meeting: Meeting;
   readonly item: Item;
   readonly place: number;
 }
 
-/** What whoever calls meetings can do about a vote that is counted. */
-export function AfterCount({ meeting, item, place }: WayOnProps) {
+/** Shows people who may call meetings how to mend a counted vote: by a new vote, or by another motion. */
+export function AfterCount({ meeting, item, place }: AfterCountProps) {
   const { t, linkTo } = useMemberVisit();
   if (!mayCallMeetings(meeting) || !meeting.consortium) return null;
   if (canBeVotedAgain(item))
@@ -59,9 +62,9 @@ export async function newVote(visit: MemberVisit, meeting: Meeting, item: Item):
       cancel={back}
       submit={t('meeting.call.submit')}
     >
-      {items.map((one, place) => (
-        <Card title={describeMotion(visit, one)}>
-          <FilledMotion motion={one.motion} row={`agenda.${place}.`} of={choices} />
+      {items.map((repeatedItem, place) => (
+        <Card title={describeMotion(visit, repeatedItem)}>
+          <FilledMotion motion={repeatedItem.motion} row={`agenda.${place}.`} of={choices} />
         </Card>
       ))}
       <Card>

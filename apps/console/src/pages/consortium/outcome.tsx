@@ -25,9 +25,9 @@ export function SignedList({ of: { signedList } }: { readonly of: Item }) {
 }
 
 /** The members present, all members, and the quorum. An item has a `standing` during the vote and a result after it. */
-export function Presence({ of }: { readonly of: NonNullable<Item['standing']> | Result }) {
+export function Presence({ of: count }: { readonly of: NonNullable<Item['standing']> | Result }) {
   const { t, format } = useVisit();
-  const { electorate, present, quorum } = of;
+  const { electorate, present, quorum } = count;
   return (
     <Card>
       <Figure value={present} unit={t('meeting.result.present', { all: format.number(electorate) })} />

@@ -47,6 +47,9 @@ const usualRules = {
 /** The deadline for the registration that the form suggests. */
 const daysToRegister = 180;
 
+/** The form shows this many of the usual rules at once, and folds the others. */
+const unfoldedRuleCount = 3;
+
 /** Proposes to found a consortium, under a law that is chosen first. */
 export async function proposeConsortium(visit: MemberVisit): Promise<PageContent> {
   const { t, format, linkTo, query, address, who } = visit;
@@ -115,29 +118,27 @@ interface StatutesProps {
   readonly officersLimit: string;
 }
 
-/**
- * The rules of the statutes. The law's own value is preset, since most laws allow only stricter ones. The first three are
- * shown, and the others are folded.
- */
+/** The rules of the statutes. The law's own value is preset, since most laws allow only stricter ones. */
 function StatutesFields({ law, currency, officersLimit }: StatutesProps) {
   const { t, refused } = useVisit();
   const fields = (Object.keys(usualRules) as (keyof typeof usualRules)[]).map((rule, index) => {
-    const value = law?.rules.find((one) => one.rule === rule)?.value ?? usualRules[rule];
+    const value = law?.rules.find((lawRule) => lawRule.rule === rule)?.value ?? usualRules[rule];
     return <RuleField rule={{ rule, value, clause: `art. ${index + 1}` }} place={index} currency={currency} />;
   });
   return (
     <>
-      {fields.slice(0, 3)}
+      {fields.slice(0, unfoldedRuleCount)}
       <SpendingLimit firstPlace={fields.length} currency={currency} value={officersLimit} />
       <details open={refused !== undefined}>
         <summary>{t('consortium.statutes.more')}</summary>
-        <Stack>{fields.slice(3)}</Stack>
+        <Stack>{fields.slice(unfoldedRuleCount)}</Stack>
       </details>
     </>
   );
 }
 
 interface SpendingLimitProps {
+  /** The index of the first of these rules among the form's rules. */
   readonly firstPlace: number;
   readonly currency: string;
   readonly value: string;
@@ -151,10 +152,11 @@ function SpendingLimit({ firstPlace, currency, value }: SpendingLimitProps) {
   return (
     <>
       <Input name={name} label={label} hint={t('consortium.statutes.officersHelp')} value={value} required />
-      {spendingSubjects.map((subject, place) => {
-        const row = `rules.${firstPlace + place}`;
+      {spendingSubjects.map((subject, index) => {
+        const row = `rules.${firstPlace + index}`;
         const rule = { [`${row}.rule`]: 'OFFICERS_UP_TO', [`${row}.subject`]: subject };
-        const amount = place > 0 && { [`same.${row}.value`]: name };
+        // Only the first rule has an input. A field `same.…` copies its amount into each of the others.
+        const amount = index > 0 && { [`same.${row}.value`]: name };
         return <Hidden values={{ ...rule, [`${row}.clause`]: `art. ${firstPlace + 1}`, ...amount }} />;
       })}
     </>

@@ -167,6 +167,8 @@ export const meetingDocument = graphql(
 );
 
 export type Meeting = Extract<ResultField<typeof meetingDocument, 'node'>, { __typename: 'Meeting' }>;
+/** A meeting has a page only if the API also returns its consortium. */
+export type MeetingWithConsortium = Meeting & { readonly consortium: NonNullable<Meeting['consortium']> };
 export type Item = Meeting['items'][number];
 
 /** Whether the count for a candidate is confirmed, and the result waits for the counts of other candidates. */

@@ -8,20 +8,20 @@ interface RegistrationProps {
   readonly of: Consortium;
 }
 
-export function Registration({ of }: RegistrationProps) {
+export function Registration({ of: consortium }: RegistrationProps) {
   const { t, format } = useVisit();
-  const { id: consortiumId, phase, registrationNumber, registrationDueAt } = of;
+  const { id: consortiumId, phase, registrationNumber, registrationDueAt } = consortium;
   if (phase === 'ABANDONED') return null;
   const isAwaited = ['PROPOSED', 'SIGNING', 'FOUNDED'].includes(phase);
-  const number = registrationNumber && t('consortium.registration.number', { number: registrationNumber });
+  const numberNote = registrationNumber && t('consortium.registration.number', { number: registrationNumber });
   const form = { values: { consortiumId }, look: 'plain' } as const;
   return (
     <Card
       title={t('consortium.registration.title')}
-      note={isAwaited ? t('consortium.registration.due', { day: format.lastDay(registrationDueAt) }) : number}
+      note={isAwaited ? t('consortium.registration.due', { day: format.lastDay(registrationDueAt) }) : numberNote}
     >
       {phase === 'FOUNDED' && <small>{t('consortium.registration.dayStays')}</small>}
-      {maySend(of, 'moveRegistrationDate') && (
+      {maySend(consortium, 'moveRegistrationDate') && (
         <FoldedForm
           {...form}
           title={t('mend.moveDate')}
@@ -36,7 +36,7 @@ export function Registration({ of }: RegistrationProps) {
           />
         </FoldedForm>
       )}
-      {maySend(of, 'correctRegistration') && (
+      {maySend(consortium, 'correctRegistration') && (
         <FoldedForm
           {...form}
           title={t('mend.correct')}
@@ -51,14 +51,14 @@ export function Registration({ of }: RegistrationProps) {
   );
 }
 
-export function CallOff({ of }: RegistrationProps) {
+export function CallOff({ of: consortium }: RegistrationProps) {
   const { t } = useVisit();
-  if (!maySend(of, 'callOffConsortium')) return null;
+  if (!maySend(consortium, 'callOffConsortium')) return null;
   return (
     <FoldedForm
       title={t('mend.callOff')}
       mutation="callOffConsortium"
-      values={{ consortiumId: of.id }}
+      values={{ consortiumId: consortium.id }}
       submit={t('consortium.callOff.submit')}
       look="danger"
     >

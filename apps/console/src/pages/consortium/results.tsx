@@ -39,9 +39,9 @@ export const resultFields = graphql(`
 
 type Year = ResultOf<typeof resultFields>;
 
-export const Results = ({ of }: { readonly of: readonly Year[] }) => (
+export const Results = ({ of: years }: { readonly of: readonly Year[] }) => (
   <>
-    {of.map((year) => (
+    {years.map((year) => (
       <YearCard year={year} />
     ))}
   </>

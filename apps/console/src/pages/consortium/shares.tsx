@@ -1,4 +1,5 @@
 // The shareholders, how they are related, and sales of shares.
+import { compact } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { Card, FoldedForm, Form, Input, SignedPaperInput, Table } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
@@ -12,22 +13,25 @@ interface SharesProps {
   readonly of: Consortium;
 }
 
+/** A shareholder can belong to one of these groups, which are not users of the consortium. */
 const outsiders = ['BUYERS', 'SUPPLIERS', 'INVESTORS', 'PUBLIC_BODIES'] as const;
 
 const findRelation = ({ relations }: Consortium, id: string | undefined) =>
   relations.find(({ enterprise }) => enterprise?.id === id);
 
-export function Shares({ of }: SharesProps) {
+export function Shares({ of: consortium }: SharesProps) {
   const visit = useMemberVisit();
   const { t, format, who } = visit;
+  // Nobody corrects the shares of their own enterprise.
   const mayCorrect = (id: string) =>
     keepsBooks(visit) &&
-    !who.me?.enterprises.some((own) => own.id === id) &&
-    of.correctableShares.some(({ enterprise }) => enterprise?.id === id);
+    !who.me?.enterprises.some((ownEnterprise) => ownEnterprise.id === id) &&
+    consortium.correctableShares.some(({ enterprise }) => enterprise?.id === id);
   // Those who call meetings also record relations.
-  const mayRelate = maySend(of, 'callMeeting');
+  const mayRelate = maySend(consortium, 'callMeeting');
+  const hasForms = mayRelate || (keepsBooks(visit) && consortium.correctableShares.length > 0);
   const describeRelation = (id: string | undefined) => {
-    const { related, outsiders: kind } = findRelation(of, id) ?? {};
+    const { related, outsiders: kind } = findRelation(consortium, id) ?? {};
     return joinWithCommas(
       related && t('consortium.relation.with', { name: format.name(related) }),
       kind && t(`consortium.relation.outsiders.${kind}`),
@@ -36,22 +40,24 @@ export function Shares({ of }: SharesProps) {
   return (
     <Table
       title={t('consortium.shares.title')}
-      note={t(of.correctableShares.length > 0 ? 'consortium.shares.correctable' : 'consortium.shares.final')}
-      rows={of.capTable}
+      note={t(consortium.correctableShares.length > 0 ? 'consortium.shares.correctable' : 'consortium.shares.final')}
+      rows={consortium.capTable}
       pageSize={10}
-      hasSearch={of.capTable.length > 10}
+      hasSearch={consortium.capTable.length > 10}
       download="capTable"
       empty={false}
       columns={{
         member: { ...nameColumn(visit), note: ({ enterprise }) => describeRelation(enterprise?.id) },
         shares: { label: t('common.shares'), value: 'shares', total: true, place: 'key' },
-        relation: (mayRelate || (keepsBooks(visit) && of.correctableShares.length > 0)) && {
+        relation: hasForms && {
           label: t(mayRelate ? 'consortium.relation.title' : 'mend.correct'),
           cell: ({ enterprise, shares }) =>
             enterprise && (
               <FormsInCell>
-                {mayCorrect(enterprise.id) && <CorrectShares of={of} enterpriseId={enterprise.id} shares={shares} />}
-                {mayRelate && <Relation of={of} enterpriseId={enterprise.id} />}
+                {mayCorrect(enterprise.id) && (
+                  <CorrectShares of={consortium} enterpriseId={enterprise.id} shares={shares} />
+                )}
+                {mayRelate && <Relation of={consortium} enterpriseId={enterprise.id} />}
               </FormsInCell>
             ),
           place: 'end',
@@ -62,7 +68,7 @@ export function Shares({ of }: SharesProps) {
 }
 
 function CorrectShares({
-  of,
+  of: consortium,
   enterpriseId,
   shares,
 }: SharesProps & { readonly enterpriseId: string; readonly shares: number }) {
@@ -71,7 +77,7 @@ function CorrectShares({
     <FoldedForm
       title={t('consortium.shares.correct')}
       mutation="correctShares"
-      values={{ consortiumId: of.id, enterpriseId }}
+      values={{ consortiumId: consortium.id, enterpriseId }}
       submit={t('mend.saveCorrection')}
       look="plain"
     >
@@ -81,24 +87,24 @@ function CorrectShares({
   );
 }
 
-function Relation({ of, enterpriseId }: SharesProps & { readonly enterpriseId: string }) {
+/** Records that a shareholder is related to another one, or that it belongs to a group of outsiders. */
+function Relation({ of: consortium, enterpriseId }: SharesProps & { readonly enterpriseId: string }) {
   const { t } = useVisit();
-  const relation = findRelation(of, enterpriseId);
-  const others = of.capTable.flatMap(({ enterprise }) =>
-    enterprise && enterprise.id !== enterpriseId ? enterprise : [],
-  );
+  const relation = findRelation(consortium, enterpriseId);
+  const shareholders = compact(consortium.capTable.map(({ enterprise }) => enterprise));
+  const otherShareholders = shareholders.filter(({ id }) => id !== enterpriseId);
   return (
     <FoldedForm
       title={t(relation ? 'consortium.relation.correct' : 'consortium.relation.title')}
       mutation="recordRelation"
-      values={{ consortiumId: of.id, enterpriseId }}
+      values={{ consortiumId: consortium.id, enterpriseId }}
       submit={t('consortium.relation.submit')}
       look="plain"
     >
       <small>{t('consortium.relation.help')}</small>
       <Input
         name="relatedId"
-        options={relation?.related ? [relation.related, ...others] : others}
+        options={relation?.related ? [relation.related, ...otherShareholders] : otherShareholders}
         blank={t('consortium.relation.none')}
         value={relation?.related?.id ?? ''}
       />
@@ -113,15 +119,15 @@ function Relation({ of, enterpriseId }: SharesProps & { readonly enterpriseId: s
   );
 }
 
-/** Each enterprise that signed for the shares of the viewer's firm, with the firm's agreement. */
-export function ShareTransfers({ of }: SharesProps) {
+/** Lists the enterprises that want to buy shares of the viewer's firm, each with a form to agree or to withdraw. */
+export function ShareTransfers({ of: consortium }: SharesProps) {
   const { t, format, firm } = useMemberVisit();
   // Whoever may give notice for the firm also sells its shares.
-  const mayAct = of.viewerActions.some(
+  const mayAct = consortium.viewerActions.some(
     ({ command, refusal }) => command === 'leaveConsortium' && refusal?.code !== 'NO_MANDATE',
   );
   if (!firm || !mayAct) return null;
-  return of.signatures
+  return consortium.signatures
     .filter(({ seller }) => seller?.id === firm.id)
     .map(({ enterprise, shares, isAgreed }) => (
       <Card
@@ -131,7 +137,7 @@ export function ShareTransfers({ of }: SharesProps) {
         <Form
           mutation="agreeToShareTransfer"
           values={{
-            consortiumId: of.id,
+            consortiumId: consortium.id,
             enterpriseId: firm.id,
             buyerId: enterprise?.id,
             withdraws: isAgreed ? 'true' : undefined,

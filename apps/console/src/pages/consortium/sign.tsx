@@ -19,25 +19,30 @@ interface SignProps {
   readonly holdsShares: boolean;
 }
 
-function priceOfShares(founding: Founding, shares: number) {
+function calculatePriceOfShares(founding: Founding, shares: number) {
   const price = founding.rules.find(({ rule }) => rule === 'SHARE_PRICE')?.value ?? '0';
+  // The value of a rule is a number such as `100`, or a fraction such as `100/3`.
   const [numerator = '0', denominator = '1'] = price.split('/');
   const amount = new Decimal(numerator).times(shares).div(denominator).toDecimalPlaces(4).toFixed();
   return { amount, currency: (founding.exchange ?? founding).currency };
 }
 
-export function Sign({ of, members, isSigning, holdsShares }: SignProps) {
+export function Sign({ of: consortium, members, isSigning, holdsShares }: SignProps) {
   const visit = useMemberVisit();
   const { t, format, firm } = visit;
-  const { id: consortiumId, statutesVersion, signatures } = of;
-  const signerIds = new Set(signatures.flatMap(({ enterprise, isOutdated }) => (isOutdated ? [] : enterprise?.id)));
+  const { id: consortiumId, statutesVersion, signatures } = consortium;
+  // A signature is outdated if the statutes have since changed to the founder's disadvantage.
+  const validSignatures = signatures.filter(({ isOutdated }) => !isOutdated);
+  const signerIds = new Set(validSignatures.map(({ enterprise }) => enterprise?.id));
   const otherMembers = members.filter(({ id }) => !signerIds.has(id));
-  const price = format.money(priceOfShares(of, 1));
-  // Members see only their own signature, so its number would be wrong for them.
+  const price = format.money(calculatePriceOfShares(consortium, 1));
+  // Members see only their own signature, so a count of signatures would be wrong for them.
   const foundersTitle = keepsBooks(visit)
-    ? t('consortium.sign.signedCount', { count: signatures.filter(({ isOutdated }) => !isOutdated).length })
+    ? t('consortium.sign.signedCount', { count: validSignatures.length })
     : t('step.signStatutes.title');
-  const look = maySend(of, 'foundConsortium') || (!isSigning && maySend(of, 'callMeeting')) ? 'plain' : 'primary';
+  const hasOtherMainAction =
+    maySend(consortium, 'foundConsortium') || (!isSigning && maySend(consortium, 'callMeeting'));
+  const look = hasOtherMainAction ? 'plain' : 'primary';
   const form = { mutation: 'signStatutes', look } as const;
   const values = { consortiumId, statutesVersion, corrects: '' };
   const sharesField = (shares = 1) => (
@@ -49,19 +54,26 @@ export function Sign({ of, members, isSigning, holdsShares }: SignProps) {
       expected={null}
     />
   );
-  const onPaper = {
+  const paperFormProps = {
     ...form,
     values: { ...values, form: 'paper' },
     submit: t('consortium.sign.record'),
     children: [<Input name="enterpriseId" options={otherMembers} />, sharesField(), <SignedPaperInput />],
   };
+  const paperForm =
+    firm || !isSigning ? (
+      <FoldedForm {...paperFormProps} title={t('consortium.sign.onPaper')} look="plain" />
+    ) : (
+      <Form {...paperFormProps} />
+    );
+  const mayFirmSign = firm && !holdsShares && !signerIds.has(firm.id) && maySend(consortium, 'signStatutes');
   return (
     <Card
       title={isSigning ? foundersTitle : t('consortium.join.title')}
       note={isSigning ? undefined : t('consortium.join.help')}
     >
-      <Signatures of={of} members={members} isSigning={isSigning} />
-      {firm && !holdsShares && !signerIds.has(firm.id) && maySend(of, 'signStatutes') && (
+      <Signatures of={consortium} members={members} isSigning={isSigning} />
+      {mayFirmSign && (
         <Form
           {...form}
           values={{ ...values, enterpriseId: firm.id }}
@@ -70,45 +82,41 @@ export function Sign({ of, members, isSigning, holdsShares }: SignProps) {
           {sharesField(signatures.find(({ enterprise }) => enterprise?.id === firm.id)?.shares)}
         </Form>
       )}
-      {otherMembers.length > 0 &&
-        (firm || !isSigning ? (
-          <FoldedForm {...onPaper} title={t('consortium.sign.onPaper')} look="plain" />
-        ) : (
-          <Form {...onPaper} />
-        ))}
+      {otherMembers.length > 0 && paperForm}
     </Card>
   );
 }
 
-function Signatures({ of, members, isSigning }: Omit<SignProps, 'holdsShares'>) {
+function Signatures({ of: consortium, members, isSigning }: Omit<SignProps, 'holdsShares'>) {
   const visit = useMemberVisit();
   const { t, format, firm } = visit;
+  // A firm mends its own signature. The signature of another member is mended from a signed paper.
   const mayMend = (id: string | undefined) =>
-    firm && id === firm.id ? maySend(of, 'leaveConsortium') : members.some((member) => member.id === id);
+    firm && id === firm.id ? maySend(consortium, 'leaveConsortium') : members.some((member) => member.id === id);
   return (
     <Table
       id="signatures"
       name={t('step.signStatutes.title')}
-      rows={of.signatures}
+      rows={consortium.signatures}
       empty={false}
       columns={{
         member: { ...nameColumn(visit), note: ({ isOutdated }) => isOutdated && t('consortium.sign.outdated') },
         shares: {
           label: t('common.shares'),
           value: ({ shares }) => t('consortium.shares.count', { shares }),
-          note: ({ shares }) => format.money(priceOfShares(of, shares)),
+          note: ({ shares }) => format.money(calculatePriceOfShares(consortium, shares)),
           place: 'key',
         },
         next: !isSigning && {
           label: t('consortium.join.next'),
-          cell: (signature) => <Admission of={of} signature={signature} />,
+          cell: (signature) => <Admission of={consortium} signature={signature} />,
         },
         mend: {
           label: t('mend.correct'),
           cell: (signature) =>
             mayMend(signature.enterprise?.id) && (
               <FormsInCell>
-                <MendSignature of={of} signature={signature} />
+                <MendSignature of={consortium} signature={signature} />
               </FormsInCell>
             ),
           place: 'end',
@@ -119,18 +127,18 @@ function Signatures({ of, members, isSigning }: Omit<SignProps, 'holdsShares'>) 
 }
 
 function MendSignature({
-  of,
+  of: consortium,
   signature,
 }: {
   readonly of: Founding;
   readonly signature: Founding['signatures'][number];
 }) {
   const { t, firm } = useMemberVisit();
-  const paper = signature.enterprise?.id !== firm?.id && <SignedPaperInput />;
-  const values = { consortiumId: of.id, enterpriseId: signature.enterprise?.id };
+  const paperInput = signature.enterprise?.id !== firm?.id && <SignedPaperInput />;
+  const values = { consortiumId: consortium.id, enterpriseId: signature.enterprise?.id };
   const correction = {
     ...values,
-    statutesVersion: of.statutesVersion,
+    statutesVersion: consortium.statutesVersion,
     sellerId: signature.seller?.id,
     corrects: 'true',
   };
@@ -144,7 +152,7 @@ function MendSignature({
         look="plain"
       >
         <CorrectedInput name="shares" inputMode="numeric" value={`${signature.shares}`} />
-        {paper}
+        {paperInput}
       </FoldedForm>
       <FoldedForm
         title={t('mend.withdraw')}
@@ -154,7 +162,7 @@ function MendSignature({
         done={t('consortium.sign.withdrawn')}
         look="danger"
       >
-        {paper}
+        {paperInput}
       </FoldedForm>
     </>
   );

@@ -1,4 +1,5 @@
 // The fields of a budget, and of a motion to spend.
+import { days } from '@jointly/kernel';
 import { Input } from '../../components';
 import type { Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
@@ -11,11 +12,12 @@ import type { MeetingCallData } from './call.query';
 export const daysToPay = 30;
 
 /** In the last 90 days of a year, a budget is usually for the next one. */
-const lastQuarter = 90 * 86_400_000;
+const lastQuarter = days(90);
 
-export function BudgetEnd({ name, of }: { readonly name: string; readonly of: MeetingCallData }) {
+/** Asks for the last day of a budget, and proposes the end of the consortium's year. */
+export function BudgetEnd({ name, of: data }: { readonly name: string; readonly of: MeetingCallData }) {
   const { t, format } = useVisit();
-  const end = new Date(of.consortium?.years?.[0]?.endsAt ?? format.now);
+  const end = new Date(data.consortium?.years?.[0]?.endsAt ?? format.now);
   if (end.getTime() - Date.parse(format.now) < lastQuarter) end.setUTCFullYear(end.getUTCFullYear() + 1);
   const label = t('meeting.call.budgetUntil');
   const hint = t('meeting.call.budgetHelp');
@@ -33,11 +35,12 @@ export function PayeeFields({ row, suppliers }: { readonly row: string; readonly
   );
 }
 
-/** The API takes a motion to spend without a purpose, as earlier releases did. The pages don't. */
+/** Refuses a motion to spend that has no purpose. The API accepts one, as earlier releases did. */
 export const requirePurposes: Check = (form) => {
+  // A form for a single motion has the row `motion.`. On an agenda, a row is sent only if it is ticked.
   const isChosen = (row: string): boolean => row === 'motion.' || form.has(row);
-  const empty = [...form.keys()].find(
+  const emptyPurposeField = [...form.keys()].find(
     (name) => name.endsWith('.purpose') && isChosen(name.replace(/purpose$/, '')) && !readText(form, name).trim(),
   );
-  return empty ? question('PURPOSE_NEEDED', '', {}, empty) : form;
+  return emptyPurposeField ? question('PURPOSE_NEEDED', '', {}, emptyPurposeField) : form;
 };

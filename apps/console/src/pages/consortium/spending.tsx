@@ -70,14 +70,14 @@ export function Spending({ of: { budget, officersLimit } }: SpendingProps) {
 
 const tones = { WAITING: 'wait', ON_AGENDA: 'wait', APPROVED: 'good', NOT_APPROVED: 'bad' } as const;
 
-export function Excesses({ of }: SpendingProps) {
+export function Excesses({ of: spending }: SpendingProps) {
   const { t, format } = useVisit();
   return (
     <Table
       id="excesses"
       title={t('consortium.excess.title')}
       note={t('consortium.excess.help')}
-      rows={of.excesses}
+      rows={spending.excesses}
       pageSize={10}
       empty={false}
       columns={{

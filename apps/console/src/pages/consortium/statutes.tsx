@@ -17,33 +17,38 @@ const lawsDocument = graphql(`
   }
 `);
 
-/** They are loaded only for those who can edit the statutes. */
-export const loadLaws = async ({ query }: MemberVisit, of: Founding) =>
-  maySend(of, 'draftStatutes') ? ((await query(lawsDocument, {})).rulePacks ?? []) : [];
+/** Loads the laws that statutes can follow, but only for those who can edit the statutes. */
+export async function loadLaws({ query }: MemberVisit, consortium: Founding) {
+  if (!maySend(consortium, 'draftStatutes')) return [];
+  const { rulePacks } = await query(lawsDocument, {});
+  return rulePacks ?? [];
+}
 
 /** The value of a rule as people say it. */
 export function ruleValue({ t, format }: Visit, { rule, value }: Rule, currency = ''): string {
   if (rule === 'VOTES_BY_SHARES')
     return t(Number(value) === 0 ? 'consortium.votes.byMember' : 'consortium.votes.byShare');
-  return amountRules.includes(rule) && !value.includes('/') ? `${format.number(value)} ${currency}`.trim() : value;
+  const isFraction = value.includes('/');
+  return amountRules.includes(rule) && !isFraction ? `${format.number(value)} ${currency}`.trim() : value;
 }
 
 /**
  * The rules of the statutes and, where they have none, those of the law. `exchange` is set if the amounts in the
  * statutes are in another currency than the association's.
  */
-export function Statutes({ of, laws }: StatutesProps) {
+export function Statutes({ of: consortium, laws }: StatutesProps) {
   const visit = useVisit();
   const { t } = visit;
-  const { id: consortiumId, statutesVersion, rules, law, exchange, currency } = of;
+  const { id: consortiumId, statutesVersion, rules, law, exchange, currency } = consortium;
   const ownRules = new Set(rules.map(({ rule }) => rule));
-  const facts = [...rules, ...law.filter(({ rule }) => !ownRules.has(rule))].map((one) => {
+  const rulesFromLaw = law.filter(({ rule }) => !ownRules.has(rule));
+  const facts = [...rules, ...rulesFromLaw].map((rule) => {
     const label = (
       <>
-        {nameOfRule(visit, one)} <small>{one.clause}</small>
+        {nameOfRule(visit, rule)} <small>{rule.clause}</small>
       </>
     );
-    return [label, ruleValue(visit, one, exchange?.currency ?? currency)] as const;
+    return [label, ruleValue(visit, rule, exchange?.currency ?? currency)] as const;
   });
   return (
     <Card
@@ -51,9 +56,11 @@ export function Statutes({ of, laws }: StatutesProps) {
       note={exchange && describeRate(visit, exchange, { of: currency, named: exchange.currency })}
     >
       <Facts of={facts} />
-      {maySend(of, 'draftStatutes') && <EditStatutes of={of} laws={laws} />}
-      {['FOUNDED', 'REGISTERED', 'ACTIVE'].includes(of.phase) && <small>{t('consortium.statutes.byMeeting')}</small>}
-      {exchange && maySend(of, 'draftStatutes') && (
+      {maySend(consortium, 'draftStatutes') && <EditStatutes of={consortium} laws={laws} />}
+      {['FOUNDED', 'REGISTERED', 'ACTIVE'].includes(consortium.phase) && (
+        <small>{t('consortium.statutes.byMeeting')}</small>
+      )}
+      {exchange && maySend(consortium, 'draftStatutes') && (
         <FoldedForm
           title={t('purchase.exchange.correct')}
           mutation="draftStatutes"

@@ -30,13 +30,13 @@ const item = (outcome: string, motion: object) => {
   return { id: `item_${outcome}`, motion, ballots: [], standing: null, result };
 };
 
-it('A meeting without a quorum offers "Call a second meeting" only until that was done', async () => {
+it('A meeting without a quorum offers "Call a second meeting" until a second meeting is called', async () => {
   const items = [item('NO_QUORUM', { subject: 'DISSOLVE' })];
   expect(await pageOf({ items, isCalledAgain: false })).toContain('Call a second meeting');
   expect(await pageOf({ items, isCalledAgain: true })).not.toContain('Call a second meeting');
 });
 
-it('A seat on the board that stayed free after the election is named, with the next step', async () => {
+it('A meeting that left a seat on the board free says so, and links to calling the next meeting', async () => {
   const items = ['PASSED', 'OUTVOTED'].map((outcome) =>
     item(outcome, { subject: 'ELECT', office: 'BOARD', person: { name: 'Sara' } }),
   );

@@ -3,11 +3,11 @@ import { Hidden, Input, Notice, Row } from '../../components';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import { MeetingTimes } from './call';
 import { describeMotion } from './motion';
-import type { Meeting } from './query';
+import type { MeetingWithConsortium } from './query';
 import { useMemberVisit } from '../../visit';
 
 interface StepsProps {
-  readonly meeting: Meeting;
+  readonly meeting: MeetingWithConsortium;
 }
 
 /** The next steps for people who run a meeting: the count of each item, the signed minutes, or a second call. */
@@ -16,22 +16,22 @@ export function Steps({ meeting }: StepsProps) {
   const { t } = visit;
   const { id, consortium, items, byTellers, minutes, isCancelled, isCalledAgain } = meeting;
   // An item has a `standing` while voting is open, and a `reportId` while the tellers' count waits for a second person.
-  const uncounted = byTellers ? items.find(({ standing, reportId }) => standing && !reportId) : undefined;
+  const uncountedItem = byTellers ? items.find(({ standing, reportId }) => standing && !reportId) : undefined;
   const hasBegun = items.some(({ standing, result }) => standing ?? result);
   const isDecided = items.every(({ result }) => result);
   const conditions = {
-    reportVotes: uncounted !== undefined,
+    reportVotes: uncountedItem !== undefined,
     recordMinutes: isDecided,
     callMeeting: isDecided && !isCalledAgain && items.some(({ result }) => result?.outcome === 'NO_QUORUM'),
     moveMeeting: !hasBegun && !isCancelled,
     cancelMeeting: !hasBegun && !isCancelled,
   };
   const offeredSteps = (...steps: (keyof typeof conditions)[]) =>
-    steps.filter((step) => conditions[step] && maySend(consortium!, step));
+    steps.filter((step) => conditions[step] && maySend(consortium, step));
   const fields = {
-    reportVotes: uncounted && (
+    reportVotes: uncountedItem && (
       <>
-        <b>{describeMotion(visit, uncounted)}</b>
+        <b>{describeMotion(visit, uncountedItem)}</b>
         <Row>
           {(['votesFor', 'votesAgainst', 'abstained'] as const).map((name) => (
             <Input name={name} label={t(`meeting.counts.${name}`)} inputMode="numeric" size={4} />
@@ -43,8 +43,8 @@ export function Steps({ meeting }: StepsProps) {
     recordMinutes: <Input name="evidence" label={t('meeting.signedMinutes')} />,
     callMeeting: (
       <>
-        <Hidden values={{ then: visit.linkTo('consortia', consortium!.id) }} />
-        <MeetingTimes of={consortium!} />
+        <Hidden values={{ then: visit.linkTo('consortia', consortium.id) }} />
+        <MeetingTimes of={consortium} />
       </>
     ),
     moveMeeting: (
@@ -64,19 +64,19 @@ export function Steps({ meeting }: StepsProps) {
       also={minutes ? offeredSteps('callMeeting', 'recordMinutes') : offeredSteps('moveMeeting', 'cancelMeeting')}
       textOf={(step, name) => t.optional(`meeting.again.${step}.${name}`)}
       // Every form sends all of these. The API takes those that the mutation has.
-      values={{ consortiumId: consortium!.id, meetingId: id, secondCallOf: id, itemId: uncounted?.id ?? '' }}
+      values={{ consortiumId: consortium.id, meetingId: id, secondCallOf: id, itemId: uncountedItem?.id ?? '' }}
       fieldsOf={(step) => fields[step]}
     />
   );
 }
 
 /**
- * Says that the board has free seats although this meeting elected it, and offers to call the next meeting. For example,
- * somebody was elected to the board, and became chair when the votes for the chair were counted later.
+ * Says that the board has free seats although this meeting elected it, and offers to call the next meeting. For
+ * example, somebody was elected to the board, and became chair when the votes for the chair were counted later.
  */
 export function FreeSeats({ meeting: { items, consortium } }: StepsProps) {
   const { t, linkTo } = useMemberVisit();
-  const { id, rules, law, officers } = consortium!;
+  const { id, rules, law, officers } = consortium;
   const hasElectedBoard = items.some(({ motion }) => motion.office === 'BOARD') && items.every(({ result }) => result);
   const seats = [...rules, ...law].find(({ rule }) => rule === 'BOARD_SEATS');
   const freeSeats = Number(seats?.value ?? 0) - officers.filter(({ office }) => office === 'BOARD').length;
@@ -84,7 +84,7 @@ export function FreeSeats({ meeting: { items, consortium } }: StepsProps) {
   return (
     <Notice>
       {t('meeting.freeSeats', { count: freeSeats })}{' '}
-      {maySend(consortium!, 'callMeeting') && <a href={linkTo('consortia', id, 'call')}>{t('meeting.call.title')}</a>}
+      {maySend(consortium, 'callMeeting') && <a href={linkTo('consortia', id, 'call')}>{t('meeting.call.title')}</a>}
     </Notice>
   );
 }

@@ -64,7 +64,7 @@ export const consortiumSummary: LoadSummary = async (visit, id) => {
   const { consortium } = await visit.query(document, { id });
   if (!consortium) return undefined;
   const { capTable, fundings } = consortium;
-  const holding = {
+  const holdingColumns = {
     member: nameColumn(visit),
     shares: { label: t('common.shares'), value: 'shares', total: true, place: 'key' },
   } as const;
@@ -78,8 +78,8 @@ export const consortiumSummary: LoadSummary = async (visit, id) => {
       ...fundingFigures(visit, fundings),
     ],
     lists: [
-      listOf(t('step.signStatutes.title'), consortium.signatures, holding),
-      listOf(t('consortium.shares.title'), capTable, holding),
+      listOf(t('step.signStatutes.title'), consortium.signatures, holdingColumns),
+      listOf(t('consortium.shares.title'), capTable, holdingColumns),
       contributorList(visit, fundings),
       listOf(t('consortium.guarantees.title'), consortium.guarantees, {
         member: { ...nameColumn(visit), note: ({ supplier }) => supplier?.name },

@@ -1,10 +1,11 @@
+import { compact } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { FoldedForm, Form, Input, MutationForm, Notice, Row } from '../../components';
 import { useVisit, type Firm } from '../../visit';
-import type { Item, Meeting } from './query';
+import type { Item, MeetingWithConsortium } from './query';
 
 interface BallotProps {
-  readonly meeting: Meeting;
+  readonly meeting: MeetingWithConsortium;
   readonly item: Item;
   readonly firm: Firm;
 }
@@ -15,8 +16,10 @@ export function Ballot({ meeting, item, firm }: BallotProps) {
   const { consortium, endsAt, byTellers } = meeting;
   const ballot = item.ballots.find(({ enterprise }) => enterprise?.id === firm.id);
   // Tellers count votes in the room. An item has a `standing` only while its vote is open.
-  if (!ballot || byTellers || !item.standing || !maySend(consortium!, 'castBallot')) return null;
-  const represented = item.ballots.filter(({ proxy, choice }) => proxy?.id === firm.id && !choice);
+  if (!ballot || byTellers || !item.standing || !maySend(consortium, 'castBallot')) return null;
+  const representedNames = item.ballots
+    .filter(({ proxy, choice }) => proxy?.id === firm.id && !choice)
+    .map(({ enterprise }) => format.name(enterprise));
   return (
     <MutationForm mutation="castBallot" values={{ itemId: item.id, enterpriseId: firm.id }} class="form">
       <fieldset>
@@ -42,8 +45,7 @@ export function Ballot({ meeting, item, firm }: BallotProps) {
         </Row>
       </fieldset>
       <small>
-        {represented.length > 0 &&
-          `${t('meeting.vote.alsoFor', { firms: format.list(represented.map(({ enterprise }) => format.name(enterprise))) })} `}
+        {representedNames.length > 0 && `${t('meeting.vote.alsoFor', { firms: format.list(representedNames) })} `}
         {ballot.choice && t('meeting.vote.changeUntil', { time: format.end(endsAt, format.now) })}
       </small>
     </MutationForm>
@@ -56,39 +58,38 @@ export function Proxies({ meeting, firm }: Omit<BallotProps, 'item'>) {
   const { id, consortium, endsAt, items } = meeting;
   // If somebody is the proxy of more members than the statutes allow, only the first ones count. The ballots of the
   // other members then name no proxy.
-  const isVoid = (of: string | undefined): boolean =>
-    items.some(({ ballots }) =>
-      ballots.some(({ enterprise, choice, proxy }) => enterprise?.id === of && !choice && !proxy),
-    );
-  const proxies = meeting.proxies.filter(({ enterprise }) => !isVoid(enterprise?.id));
-  const ownProxy = proxies.find(({ enterprise }) => enterprise?.id === firm.id);
-  const mayChange = !meeting.isCancelled && endsAt > format.now && maySend(consortium!, 'giveProxy');
-  const ids = { consortiumId: consortium!.id, meetingId: id, enterpriseId: firm.id };
-  const others = consortium!.capTable.flatMap(({ enterprise }) => enterprise ?? []).filter((one) => one.id !== firm.id);
+  const ballots = items.flatMap((item) => item.ballots);
+  const isProxyVoid = (enterpriseId: string | undefined): boolean =>
+    ballots.some(({ enterprise, choice, proxy }) => enterprise?.id === enterpriseId && !choice && !proxy);
+  const validProxies = meeting.proxies.filter(({ enterprise }) => !isProxyVoid(enterprise?.id));
+  const ownProxy = validProxies.find(({ enterprise }) => enterprise?.id === firm.id);
+  const givenOrHeldByFirm = validProxies.filter((entry) => entry === ownProxy || entry.proxy?.id === firm.id);
+  const mayChange = !meeting.isCancelled && endsAt > format.now && maySend(consortium, 'giveProxy');
+  const ids = { consortiumId: consortium.id, meetingId: id, enterpriseId: firm.id };
+  const shareholders = compact(consortium.capTable.map(({ enterprise }) => enterprise));
+  const possibleHolders = shareholders.filter((shareholder) => shareholder.id !== firm.id);
   return (
     <>
-      {proxies
-        .filter((proxy) => proxy === ownProxy || proxy.proxy?.id === firm.id)
-        .map(({ enterprise, proxy }) => (
-          <Notice>
-            {t('meeting.proxy.given', {
-              holder: format.name(proxy),
-              firm: format.name(enterprise),
-            })}
-          </Notice>
-        ))}
+      {givenOrHeldByFirm.map(({ enterprise, proxy }) => (
+        <Notice>
+          {t('meeting.proxy.given', {
+            holder: format.name(proxy),
+            firm: format.name(enterprise),
+          })}
+        </Notice>
+      ))}
       {/* Without a holder, the mutation withdraws the proxy. */}
       {ownProxy && mayChange && (
         <Form mutation="giveProxy" values={ids} submit={t('meeting.proxy.revoke', { firm: firm.name })} look="plain" />
       )}
-      {!ownProxy && mayChange && others.length > 0 && (
+      {!ownProxy && mayChange && possibleHolders.length > 0 && (
         <FoldedForm
           title={t('meeting.proxy.title')}
           mutation="giveProxy"
           values={ids}
           submit={t('meeting.proxy.submit', { firm: firm.name })}
         >
-          <Input name="holderId" label={t('meeting.proxy.holder')} options={others} />
+          <Input name="holderId" label={t('meeting.proxy.holder')} options={possibleHolders} />
         </FoldedForm>
       )}
     </>

@@ -1,0 +1,148 @@
+// One item on the page of a meeting: its question, the state of its vote, and what the viewer can do about it.
+import { orThrow } from '@jointly/kernel';
+import { Badge, Card, Notice } from '../../components';
+import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
+import { isAboveZero, subtract } from '../../parts/money/amounts';
+import { useMemberVisit, type MemberVisit } from '../../visit';
+import { Books } from './books';
+import type { MeetingCallData } from './call.query';
+import { MendItem } from './change-agenda';
+import { EditQuestion, hasOpenQuestion } from './edit-question';
+import { describeMotion } from './motion';
+import { AfterCount } from './new-vote';
+import { SignedList, Why } from './outcome';
+import { waitsForOthers, type Item, type MeetingWithConsortium } from './query';
+import { Ballot } from './vote';
+
+type Proposals = Parameters<typeof proposalsAbout>[1];
+
+interface ItemProps {
+  readonly meeting: MeetingWithConsortium;
+  readonly item: Item;
+}
+
+interface AgendaItemProps extends ItemProps {
+  /** The number of the item on the agenda, counted from 1. */
+  readonly place: number;
+  /** Whether the viewer may edit the wording of questions. */
+  readonly mayEdit: boolean;
+  /** What a corrected motion can name. It is set only if the viewer can change the agenda. */
+  readonly choices: MeetingCallData | undefined;
+  readonly proposals: Proposals;
+}
+
+export function AgendaItem({ meeting, item, place, proposals, mayEdit, choices }: AgendaItemProps) {
+  const visit = useMemberVisit();
+  const { t, format, firm } = visit;
+  // `standing` is the presence while voting is open; before and after that, it is null.
+  const { standing, result, ballots, reportId } = item;
+  const isUpcoming = !result && !standing && ballots.length === 0 && !meeting.isCancelled;
+  return (
+    <Card
+      title={<span id={item.id}>{describeMotion(visit, item)}</span>}
+      note={t('meeting.itemNumber', { place, all: meeting.items.length })}
+      action={renderStatusBadge(visit, item)}
+    >
+      {isUpcoming && (
+        <small>
+          {t('meeting.voteBegins', { day: format.day(meeting.startsAt), time: format.time(meeting.startsAt) })}
+        </small>
+      )}
+      {result && (
+        <>
+          <Why result={result} />
+          <SignedList of={item} />
+          <AfterCount meeting={meeting} item={item} place={place} />
+        </>
+      )}
+      {standing && standing.present > 0 && (
+        <p>
+          {t('meeting.result.standing', {
+            present: standing.present,
+            electorate: standing.electorate,
+            ...standing.quorum,
+          })}
+        </p>
+      )}
+      <BackgroundLink meeting={meeting} item={item} />
+      {!result && <Accounts meeting={meeting} item={item} />}
+      {waitsForOthers(item) && <p>{t('meeting.countAwaitingOthers')}</p>}
+      {firm && <Ballot meeting={meeting} item={item} firm={firm} />}
+      {mayEdit && hasOpenQuestion(meeting, item) && <EditQuestion meeting={meeting} item={item} />}
+      {choices && <MendItem meeting={meeting} item={item} choices={choices} />}
+      {reportId && <CountToConfirm consortiumId={meeting.consortium.id} reportId={reportId} proposals={proposals} />}
+      {/* If tellers count the votes in the room, nobody votes here. */}
+      {standing && !meeting.byTellers && <MissingVotes ballots={ballots} />}
+    </Card>
+  );
+}
+
+function renderStatusBadge({ t }: MemberVisit, { result, standing }: Item) {
+  if (result) {
+    const tone = result.outcome === 'PASSED' ? 'good' : undefined;
+    return <Badge tone={tone}>{t(`meeting.outcomes.${result.outcome}`)}</Badge>;
+  }
+  return standing && <Badge tone="wait">{t('meeting.voteOpen')}</Badge>;
+}
+
+/** Links to what voters need to know: the record of a member who asks for a guarantee, or the excess spending. */
+function BackgroundLink({ meeting, item: { motion } }: ItemProps) {
+  const { t, linkTo } = useMemberVisit();
+  if (motion.subject === 'GUARANTEE' && motion.enterprise)
+    return <a href={linkTo('records', motion.enterprise.id)}>{t('record.lender.open')}</a>;
+  if (motion.subject === 'APPROVE_EXCESS')
+    return <a href={`${linkTo('consortia', meeting.consortium.id)}#excesses`}>{t('consortium.excess.see')}</a>;
+  return null;
+}
+
+/** Shows the books to those who vote on the accounts or on a payout, and warns if the motion names a higher amount. */
+function Accounts({ meeting, item: { motion } }: ItemProps) {
+  const { t } = useMemberVisit();
+  const { books } = meeting.consortium;
+  if (!books || (motion.subject !== 'APPROVE_ACCOUNTS' && motion.subject !== 'PAY_OUT')) return null;
+  const amountInBooks = motion.subject === 'PAY_OUT' ? books.surplus : books.netAssets;
+  const amountInMotion = orThrow(motion.amount, 'the amount of the motion');
+  const exceedsBooks = isAboveZero(subtract(amountInMotion, amountInBooks));
+  return (
+    <>
+      <b>{t('consortium.books.title')}</b>
+      <Books of={books} />
+      {exceedsBooks && <Notice tone="bad">{t('meeting.aboveBooks')}</Notice>}
+    </>
+  );
+}
+
+interface CountToConfirmProps {
+  readonly consortiumId: string;
+  readonly reportId: string;
+  readonly proposals: Proposals;
+}
+
+/** Says that the tellers' count waits for a second person. A viewer who may confirm it gets the form. */
+function CountToConfirm({ consortiumId, reportId, proposals }: CountToConfirmProps) {
+  const { t } = useMemberVisit();
+  const proposalsOfCount = proposalsAbout(consortiumId, proposals).filter(({ id }) => id === `proposal_${reportId}`);
+  return (
+    <>
+      <Notice tone="wait">{t('meeting.countAwaitingApproval')}</Notice>
+      <ProposalsToDecide all={proposalsOfCount} />
+    </>
+  );
+}
+
+/** Lists the members that have not voted, neither themselves nor through their proxy. */
+function MissingVotes({ ballots }: Pick<Item, 'ballots'>) {
+  const { t, format } = useMemberVisit();
+  const voterIds = ballots.filter(({ hasVoted }) => hasVoted).map(({ enterprise }) => enterprise?.id);
+  const openBallots = ballots.filter(({ hasVoted, proxy }) => {
+    const hasProxyVoted = proxy && voterIds.includes(proxy.id);
+    return !hasVoted && !hasProxyVoted;
+  });
+  if (openBallots.length === 0) return null;
+  return (
+    <details>
+      <summary>{t('meeting.notVotedCount', { count: openBallots.length })}</summary>
+      <p>{format.list(openBallots.map(({ enterprise }) => format.name(enterprise)))}</p>
+    </details>
+  );
+}
