@@ -8,7 +8,7 @@ import { useMemberVisit } from '../../visit';
 
 interface ActivitiesProps {
   readonly clusterId: string;
-  /** Shows which members would take part in an activity. Absent in reports. */
+  /** With the cluster, each activity shows whether members would take part. Reports leave it out. */
   readonly cluster?: Cluster;
   readonly plan: Plan | undefined;
   /** `result` is what came of a joint action. Only reports show it. */
@@ -21,17 +21,17 @@ export function Activities({ clusterId, cluster, plan, actions, trainings }: Act
   const { t, format, linkTo } = useMemberVisit();
   const activities = plan?.activities ?? [];
   const plannedActionIds = new Set(activities.flatMap((activity) => activity.actions.map(({ id }) => id)));
-  const row = ({ __typename, id, title, stage, result }: ActivitiesProps['actions'][number]) => (
+  const actionRow = ({ __typename, id, title, stage, result }: ActivitiesProps['actions'][number]) => (
     <Task title={title} href={linkTo(folders[__typename], id)} note={result}>
       <Badge>{t(`programme.actionStages.${stage}`)}</Badge>
     </Task>
   );
-  const trainingRows = (belongs: (activity: string | null) => boolean) =>
+  const trainingRows = (belongsHere: (activity: string | null) => boolean) =>
     trainings
-      .filter(({ activity }) => belongs(activity))
+      .filter(({ activity }) => belongsHere(activity))
       .map((training) => <TrainingRow clusterId={clusterId} training={training} />);
-  const others = [
-    ...actions.filter(({ id }) => !plannedActionIds.has(id)).map(row),
+  const unplannedRows = [
+    ...actions.filter(({ id }) => !plannedActionIds.has(id)).map(actionRow),
     ...trainingRows((name) => !activities.some((activity) => activity.name === name)),
   ];
   return (
@@ -41,22 +41,22 @@ export function Activities({ clusterId, cluster, plan, actions, trainings }: Act
           <Checks of={plan.objectives.map((text) => ({ text }))} />
         </Card>
       )}
-      {activities.map((activity) => (
+      {plan?.activities.map((activity) => (
         <TaskCard
           title={activity.name}
           note={joinWithDots(
             activity.responsible,
-            t('programme.deadline', { day: format.lastDay(activity.dueAt ?? plan!.endsAt) }),
+            t('programme.deadline', { day: format.lastDay(activity.dueAt ?? plan.endsAt) }),
           )}
           // Members say whether they would take part only in the current plan, which is the last one.
           action={cluster && plan === cluster.plans.at(-1) && <Ready cluster={cluster} activity={activity.name} />}
         >
-          {actions.filter(({ id }) => activity.actions.some((action) => action.id === id)).map(row)}
+          {actions.filter(({ id }) => activity.actions.some((action) => action.id === id)).map(actionRow)}
           {trainingRows((name) => name === activity.name)}
         </TaskCard>
       ))}
-      {others.length > 0 && (
-        <TaskCard title={t(plan ? 'programme.unplanned' : 'programme.levels.ACTIVITY')}>{others}</TaskCard>
+      {unplannedRows.length > 0 && (
+        <TaskCard title={t(plan ? 'programme.unplanned' : 'programme.levels.ACTIVITY')}>{unplannedRows}</TaskCard>
       )}
     </>
   );

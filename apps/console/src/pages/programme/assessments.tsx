@@ -5,32 +5,37 @@ import { joinWithDots } from '../../texts/join';
 import type { Cluster } from './query';
 import { FieldRows } from './text-rows';
 
-const lists = { demand: ['buyer', 'product', 'requirements'], capacities: ['institution', 'offers', 'lacks'] } as const;
+/** The fields of a row in each list. */
+const fieldsByList = {
+  demand: ['buyer', 'product', 'requirements'],
+  capacities: ['institution', 'offers', 'lacks'],
+} as const;
 type Row = Readonly<Record<string, string | null>>;
 
 const buildLists = (study: Cluster['study']) =>
   (['demand', 'capacities'] as const).map((list) => ({
     list,
-    fields: lists[list],
+    fields: fieldsByList[list],
     rows: (study?.[list] ?? []) as readonly Row[],
   }));
 
 export function Assessments({ study }: Pick<Cluster, 'study'>) {
   const { t } = useVisit();
-  return buildLists(study).map(
-    ({ list, fields: [who, what, more], rows }) =>
-      rows.length > 0 && (
-        <div>
-          <h3>{t(`programme.study.${list}`)}</h3>
-          <Facts
-            of={rows.map((row) => [
-              row[who],
-              joinWithDots(row[what], row[more] && `${t(`programme.study.${more}`)}: ${row[more]}`),
-            ])}
-          />
-        </div>
-      ),
-  );
+  return buildLists(study).map(({ list, fields, rows }) => {
+    if (rows.length === 0) return null;
+    // A row is shown as, for example, "Hotel" with "Honey · Requirements: in glass jars".
+    const [partyField, mainField, detailField] = fields;
+    const facts = rows.map((row) => {
+      const detail = row[detailField] && `${t(`programme.study.${detailField}`)}: ${row[detailField]}`;
+      return [row[partyField], joinWithDots(row[mainField], detail)] as const;
+    });
+    return (
+      <div>
+        <h3>{t(`programme.study.${list}`)}</h3>
+        <Facts of={facts} />
+      </div>
+    );
+  });
 }
 
 export function AssessmentFields({ study }: Pick<Cluster, 'study'>) {

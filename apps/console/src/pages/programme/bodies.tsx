@@ -7,45 +7,63 @@ import { FieldRows } from './text-rows';
 import { getStakeholderOptions } from '../../parts/members/stakeholders';
 
 /** The commission and the steering committee: who has a seat, what they decided, and the forms for both. */
-export function Bodies({ cluster: { id: clusterId, bodies, minutes }, isPlanner }: ClusterProps) {
+export function Bodies({ cluster, isPlanner }: ClusterProps) {
+  const { t } = useVisit();
+  const namesByBody = t.labels('programme.bodies.names', ['COMMISSION', 'STEERING_COMMITTEE']);
+  return Object.entries(namesByBody).map(([body, name]) => (
+    <BodyCard cluster={cluster} isPlanner={isPlanner} body={body} name={name} />
+  ));
+}
+
+function BodyCard({ cluster, isPlanner, body, name }: ClusterProps & { readonly body: string; readonly name: string }) {
   const { t, format } = useVisit();
-  return Object.entries(t.labels('programme.bodies.names', ['COMMISSION', 'STEERING_COMMITTEE'])).map(
-    ([body, name]) => {
-      const seats = bodies.find((one) => one.body === body)?.seats ?? [];
-      const minutesOfBody = minutes.filter((one) => one.body === body);
-      if (!isPlanner && seats.length + minutesOfBody.length === 0) return null;
-      return (
-        <Card title={name}>
-          {seats.length > 0 && (
-            <Facts
-              of={seats.map((seat) => [format.name(seat), t(`programme.bodies.stakeholders.${seat.stakeholder}`)])}
-            />
-          )}
-          {minutesOfBody.map((held) => (
-            <div>
-              <h3>
-                <PaperLink evidence={held.evidence}>
-                  {t('programme.bodies.meetingOf', { day: format.day(held.heldAt) })}
-                </PaperLink>
-              </h3>
-              {held.decided?.split('\n').map((line) => (
-                <p>{line}</p>
-              ))}
-              {isPlanner && <MinutesForm values={{ clusterId, body }} seats={seats} wrong={held} />}
-              {isPlanner && (
-                <FormWithReason
-                  title={t('mend.withdraw')}
-                  mutation="voidClusterMinutes"
-                  values={{ clusterId, minutesId: held.id }}
-                />
-              )}
-            </div>
-          ))}
-          {isPlanner && <SeatsForm seats={seats} values={{ clusterId, body }} />}
-          {isPlanner && <MinutesForm values={{ clusterId, body }} seats={seats} />}
-        </Card>
-      );
-    },
+  const seats = cluster.bodies.find((entry) => entry.body === body)?.seats ?? [];
+  const meetings = cluster.minutes.filter((minutes) => minutes.body === body);
+  if (!isPlanner && seats.length === 0 && meetings.length === 0) return null;
+  const values = { clusterId: cluster.id, body };
+  return (
+    <Card title={name}>
+      {seats.length > 0 && (
+        <Facts of={seats.map((seat) => [format.name(seat), t(`programme.bodies.stakeholders.${seat.stakeholder}`)])} />
+      )}
+      {meetings.map((minutes) => (
+        <MeetingMinutes minutes={minutes} values={values} seats={seats} isPlanner={isPlanner} />
+      ))}
+      {isPlanner && <SeatsForm seats={seats} values={values} />}
+      {isPlanner && <MinutesForm values={values} seats={seats} />}
+    </Card>
+  );
+}
+
+type Minutes = Cluster['minutes'][number];
+
+interface MeetingMinutesProps extends FormProps {
+  readonly minutes: Minutes;
+  readonly isPlanner: boolean;
+}
+
+/** What one meeting decided. A planner can correct or withdraw it. */
+function MeetingMinutes({ minutes, values, seats, isPlanner }: MeetingMinutesProps) {
+  const { t, format } = useVisit();
+  return (
+    <div>
+      <h3>
+        <PaperLink evidence={minutes.evidence}>
+          {t('programme.bodies.meetingOf', { day: format.day(minutes.heldAt) })}
+        </PaperLink>
+      </h3>
+      {minutes.decided?.split('\n').map((line) => (
+        <p>{line}</p>
+      ))}
+      {isPlanner && <MinutesForm values={values} seats={seats} wrong={minutes} />}
+      {isPlanner && (
+        <FormWithReason
+          title={t('mend.withdraw')}
+          mutation="voidClusterMinutes"
+          values={{ clusterId: values.clusterId, minutesId: minutes.id }}
+        />
+      )}
+    </div>
   );
 }
 
@@ -77,7 +95,8 @@ function SeatsForm({ seats, values }: FormProps) {
   );
 }
 
-function MinutesForm({ values, seats, wrong }: FormProps & { readonly wrong?: Cluster['minutes'][number] }) {
+/** Records the minutes of a meeting, or corrects the `wrong` ones. */
+function MinutesForm({ values, seats, wrong }: FormProps & { readonly wrong?: Minutes }) {
   const { t, format } = useVisit();
   return (
     <FoldedForm

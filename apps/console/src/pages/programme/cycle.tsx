@@ -1,3 +1,4 @@
+import { orThrow } from '@jointly/kernel';
 import { Temporal } from 'temporal-polyfill';
 import { graphql, type ResultField } from '../../api/graphql';
 import { Card, Checks, Table } from '../../components';
@@ -71,14 +72,16 @@ function Months({ months }: { readonly months: NonNullable<Cluster['months']> })
     // Attendance is null if nobody counted. 0 % would mean that nobody came.
     value: (figure: (typeof figures)[number]) => month[figure] && Math.round(Number(month[figure])),
   });
+  const firstMonth = months.length > 1 && months[0];
+  const lastMonth = months.at(-1);
   return (
     <Table
       name={t('programme.cycle.title')}
       rows={figures}
       columns={{
         name: { label: t('record.association.what'), value: (figure) => t(`programme.cycle.figures.${figure}`) },
-        first: months.length > 1 && column(months[0]!),
-        last: months.length > 0 && column(months.at(-1)!),
+        first: firstMonth && column(firstMonth),
+        last: lastMonth && column(lastMonth),
       }}
     />
   );
@@ -87,17 +90,17 @@ function Months({ months }: { readonly months: NonNullable<Cluster['months']> })
 /** How closely the members work together, and who is not linked yet. */
 function Ties({ ties }: { readonly ties: NonNullable<Cluster['ties']> }) {
   const { t, format, linkTo } = useMemberVisit();
-  const share = (linked: number) => ({ linked: format.number(linked), members: format.number(ties.members) });
-  const active = new Set(ties.actions.flatMap(({ places }) => places));
-  const unlinked = ties.enterprises.filter((_, place) => !active.has(place));
+  const formatShare = (linked: number) => ({ linked: format.number(linked), members: format.number(ties.members) });
+  const linkedPlaces = new Set(ties.actions.flatMap(({ places }) => places));
+  const unlinked = ties.enterprises.filter((_, place) => !linkedPlaces.has(place));
   return (
     <>
-      <Card title={t('programme.cycle.linked', share(ties.linked))}>
+      <Card title={t('programme.cycle.linked', formatShare(ties.linked))}>
         <Checks
           of={[
             { text: t('programme.cycle.density', { share: format.wholePercent(ties.density) }) },
-            { text: t('programme.cycle.withoutAgent', share(ties.withoutAgent)) },
-            { text: t('programme.cycle.withoutFirst', share(ties.withoutFirst)) },
+            { text: t('programme.cycle.withoutAgent', formatShare(ties.withoutAgent)) },
+            { text: t('programme.cycle.withoutFirst', formatShare(ties.withoutFirst)) },
           ]}
         />
       </Card>{' '}
@@ -118,8 +121,10 @@ export async function cycle(visit: MemberVisit, cluster: Chosen): Promise<PageCo
   const chosenPeriod = readPeriod(visit);
   const end = chosenPeriod.end ?? visit.format.now;
   const localEnd = Temporal.Instant.from(end).toZonedDateTimeISO(visit.format.timeZone);
+  // Without a chosen start, the period covers twelve calendar months, including the month of its end.
   const start = chosenPeriod.start ?? localEnd.subtract({ months: 11 }).toInstant().toString();
-  const { months, ties } = (await visit.query(document, { id: cluster.id, start, end })).cluster!;
+  const data = await visit.query(document, { id: cluster.id, start, end });
+  const { months, ties } = orThrow(data.cluster, 'the chosen cluster');
   // Both are null if the viewer may not see totals of all members.
   if (!months || !ties) return undefined;
   const body = (

@@ -32,7 +32,7 @@ export function Duties({
   // Only suppliers that support clusters, such as banks and universities, have an `institution`.
   const partners = (suppliers?.nodes ?? []).filter(({ status, institution }) => institution && status === 'ACTIVE');
   if (duties.length + partners.length === 0) return null;
-  const add = isPlanner && partners.length > 0 && (
+  const addForm = isPlanner && partners.length > 0 && (
     <FoldedForm
       title={t('programme.duties.add')}
       mutation="agreeOnDuty"
@@ -42,7 +42,7 @@ export function Duties({
       <DutyFields partners={partners} />
     </FoldedForm>
   );
-  const edit = (duty: Duty) => (
+  const renderEditForm = (duty: Duty) => (
     <FoldedForm
       title={t('mend.edit')}
       mutation="agreeOnDuty"
@@ -52,7 +52,7 @@ export function Duties({
       <DutyFields partners={partners} duty={duty} />
     </FoldedForm>
   );
-  const settle = (dutyId: string, outcome: string) => (
+  const renderOutcomeForm = (dutyId: string, outcome: string) => (
     <FoldedForm
       title={t('programme.duties.update')}
       mutation="settleDuty"
@@ -69,15 +69,15 @@ export function Duties({
     </FoldedForm>
   );
   return (
-    <TaskCard title={t('programme.duties.title')} footer={add}>
+    <TaskCard title={t('programme.duties.title')} footer={addForm}>
       {duties.map((duty) => (
         <Task
           title={<PaperLink evidence={duty.evidence}>{duty.task}</PaperLink>}
           note={`${format.name(duty.supplier)} · ${t('programme.deadline', { day: format.lastDay(duty.dueAt) })}`}
         >
           <Badge tone={tones[duty.outcome]}>{t(`programme.duties.outcomes.${duty.outcome}`)}</Badge>
-          {isPlanner && settle(duty.id, duty.outcome)}
-          {isPlanner && edit(duty)}
+          {isPlanner && renderOutcomeForm(duty.id, duty.outcome)}
+          {isPlanner && renderEditForm(duty)}
         </Task>
       ))}
     </TaskCard>

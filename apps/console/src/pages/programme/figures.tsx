@@ -8,19 +8,21 @@ import { useMemberVisit, useVisit } from '../../visit';
 interface FiguresProps {
   readonly clusterId: string;
   readonly plan: Plan | undefined;
-  /** Null for somebody who does not plan. They report only the targets that name them. */
+  /** The figures reported so far. They are null for a viewer who is no planner. */
   readonly figures: Cluster['figures'];
 }
 
-/** What people reported because the log can't know it, each with its source, and the form for the next figure. */
+/** The figures that people count and report because Jointly can't compute them, and the form for the next one. */
 export function Figures({ clusterId, plan, figures }: FiguresProps) {
   const { t, format, who } = useMemberVisit();
   // Targets with an indicator are computed, and not reported. Planners, who get `figures`, report any other target, and
   // other people only those that name them as reporter.
-  const reportable = (plan?.targets ?? []).filter(
-    ({ indicator, reporter }) => !indicator && (figures ?? (reporter && reporter.id === who.me?.person?.id)),
-  );
-  if (!figures && reportable.length === 0) return null;
+  const isPlanner = Boolean(figures);
+  const reportable = (plan?.targets ?? []).filter(({ indicator, reporter }) => {
+    const isReporter = reporter && reporter.id === who.me?.person?.id;
+    return !indicator && (isPlanner || isReporter);
+  });
+  if (!isPlanner && reportable.length === 0) return null;
   return (
     <Card title={t('programme.figures.title')} note={t('programme.figures.about')}>
       {figures?.map((figure) => (
@@ -44,7 +46,7 @@ export function Figures({ clusterId, plan, figures }: FiguresProps) {
       ))}
       <FoldedForm
         title={t('programme.figures.add')}
-        isOpen={!figures}
+        isOpen={!isPlanner}
         mutation="reportClusterFigure"
         values={{ clusterId, corrects: '' }}
         submit={t('programme.figures.submit')}
@@ -57,13 +59,14 @@ export function Figures({ clusterId, plan, figures }: FiguresProps) {
 
 interface FigureFieldsProps {
   readonly targets: Plan['targets'];
+  /** The figure to correct. It is absent for a new one. */
   readonly wrong?: NonNullable<Cluster['figures']>[number];
 }
 
 function FigureFields({ targets, wrong }: FigureFieldsProps) {
   const { t, format } = useVisit();
   // The wrong figure may belong to a target of an earlier plan.
-  const names = [...targets, ...(wrong ? [wrong] : [])].map(({ name }) => ({ id: name, name }));
+  const names = (wrong ? [...targets, wrong] : targets).map(({ name }) => ({ id: name, name }));
   return (
     <>
       <Input

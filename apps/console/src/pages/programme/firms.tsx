@@ -1,14 +1,17 @@
-// Figures by firm: a member's report of a year, the reports so far, and the published totals.
+// Each member firm reports its jobs, sales and good practices once a year. This page has the form for a report, the
+// reports so far, and the cluster's totals. Once the totals of a year are published, its reports can't be changed.
+import { orThrow } from '@jointly/kernel';
 import { Card, CheckboxList, Columns, Facts, FoldedForm, Form, Input, Notice, Table, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
 import { RecordedFigure } from '../../parts/corrections/compared-figures';
+import type { Named } from '../../parts/pickers/parties';
 import { useVisit, withParameter, isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { membersByName } from '../../parts/pickers/members-by-name';
 import { firmsDocument, type FirmReport, type FirmTotals } from './firms.query';
 import { ClusterHeader, mayPlan, type Chosen } from './header';
 import { describeBasis } from './targets';
 
-const people = ['jobs', 'women', 'young'] as const;
+const headcounts = ['jobs', 'women', 'young'] as const;
 const amounts = ['sales', 'exports'] as const;
 export const practices = [
   'WRITTEN_CONTRACTS',
@@ -24,10 +27,10 @@ export const practices = [
 
 function ReportFields({ report }: { readonly report?: FirmReport | undefined }) {
   const { t, who } = useMemberVisit();
-  const { currency } = who.association!;
+  const { currency } = orThrow(who.association, 'the association');
   return (
     <>
-      {people.map((name) => (
+      {headcounts.map((name) => (
         <Input name={name} label={t(`programme.firmFigures.${name}`)} value={report?.[name]} />
       ))}
       {amounts.map((name) => (
@@ -49,24 +52,29 @@ function ReportFields({ report }: { readonly report?: FirmReport | undefined }) 
   );
 }
 
-export function Totals({ of }: { readonly of: FirmTotals }) {
+export function Totals({ of: totals }: { readonly of: FirmTotals }) {
   const visit = useVisit();
   const { t, format } = visit;
-  const figures = [...people, ...amounts].map((name) => {
-    const total = of[name];
-    const basis = describeBasis(visit, { ...of, firms: of.answers[name] });
-    const text = total !== null && (typeof total === 'number' ? format.number(total) : format.money(total));
-    return [t(`programme.firmFigures.${name}`), text ? `${text} (${basis})` : t('programme.firms.withheld')] as const;
-  });
-  const adopted = of.practices.map(
-    ({ practice, firms: k }) => [t(`programme.practices.${practice}`), t('results.share', { k, n: of.firms })] as const,
+  const describeTotal = (name: keyof FirmTotals['answers']): string => {
+    const total = totals[name];
+    if (total === null) return t('programme.firms.withheld');
+    const figure = typeof total === 'number' ? format.number(total) : format.money(total);
+    const basis = describeBasis(visit, { firms: totals.answers[name], members: totals.members });
+    return `${figure} (${basis})`;
+  };
+  const figures = [...headcounts, ...amounts].map(
+    (name) => [t(`programme.firmFigures.${name}`), describeTotal(name)] as const,
   );
+  const adoptedPractices = totals.practices.map(({ practice, firms: adopters }) => {
+    const share = t('results.share', { k: adopters, n: totals.firms });
+    return [t(`programme.practices.${practice}`), share] as const;
+  });
   return (
     <Card
-      title={t('programme.firms.totalsOf', { year: String(of.year) })}
-      note={t('programme.firms.reported', { count: of.firms })}
+      title={t('programme.firms.totalsOf', { year: String(totals.year) })}
+      note={t('programme.firms.reported', { count: totals.firms })}
     >
-      <Facts of={[...figures, ...adopted]} />
+      <Facts of={[...figures, ...adoptedPractices]} />
       <small>{t('programme.firms.final')}</small>
     </Card>
   );
@@ -77,9 +85,9 @@ interface YearProps {
   readonly reports: readonly FirmReport[];
 }
 
-function OwnReport({ values: ofYear, reports, enterpriseId }: YearProps & { readonly enterpriseId: string }) {
+function OwnReport({ values: clusterAndYear, reports, enterpriseId }: YearProps & { readonly enterpriseId: string }) {
   const { t } = useVisit();
-  const values = { ...ofYear, enterpriseId };
+  const values = { ...clusterAndYear, enterpriseId };
   const report = reports.find(({ enterprise }) => enterprise?.id === enterpriseId);
   return (
     <Card title={t('programme.firms.yours', { year: String(values.year) })} note={t('programme.firms.whoSees')}>
@@ -95,18 +103,18 @@ function OwnReport({ values: ofYear, reports, enterpriseId }: YearProps & { read
 
 function CorrectFromPaper({ values, report }: Pick<YearProps, 'values'> & { readonly report: FirmReport }) {
   const { t } = useVisit();
-  const ofReport = { ...values, enterpriseId: report.enterprise?.id, form: 'correct' };
+  const reportValues = { ...values, enterpriseId: report.enterprise?.id, form: 'correct' };
   return (
     <>
       <FoldedForm
         title={t('mend.correct')}
         mutation="reportFirmFigures"
-        values={ofReport}
+        values={reportValues}
         submit={t('mend.saveCorrection')}
         look="plain"
       >
         <ReportFields report={report} />
-        {people.map((name) => report[name] !== null && <RecordedFigure of={`${report[name]}`} path={name} />)}
+        {headcounts.map((name) => report[name] !== null && <RecordedFigure of={`${report[name]}`} path={name} />)}
         {amounts.map(
           (name) =>
             report[name] && (
@@ -118,7 +126,7 @@ function CorrectFromPaper({ values, report }: Pick<YearProps, 'values'> & { read
       <FoldedForm
         title={t('mend.withdraw')}
         mutation="withdrawFirmReport"
-        values={ofReport}
+        values={reportValues}
         submit={t('programme.firms.withdraw')}
         look="plain"
       >
@@ -130,12 +138,13 @@ function CorrectFromPaper({ values, report }: Pick<YearProps, 'values'> & { read
 
 function Reports({ values, reports, mayCorrect }: YearProps & { readonly mayCorrect: boolean }) {
   const { t, format } = useVisit();
-  const columns = [...people, ...amounts].map(
-    (name) => [name, { label: t(`programme.firmFigures.${name}`), value: (one: FirmReport) => one[name] }] as const,
+  const columns = [...headcounts, ...amounts].map(
+    (name) =>
+      [name, { label: t(`programme.firmFigures.${name}`), value: (report: FirmReport) => report[name] }] as const,
   );
   const member = {
     label: t('common.member'),
-    value: (one: FirmReport) => format.name(one.enterprise),
+    value: (report: FirmReport) => format.name(report.enterprise),
   };
   return (
     <Table
@@ -157,23 +166,54 @@ function Reports({ values, reports, mayCorrect }: YearProps & { readonly mayCorr
   );
 }
 
+interface PublishTotalsProps extends Pick<YearProps, 'values'> {
+  /** The members whose report the viewer can enter from a paper. */
+  readonly members: readonly Named[] | undefined;
+}
+
+function PublishTotals({ values, members }: PublishTotalsProps) {
+  const { t } = useVisit();
+  return (
+    <Card title={t('programme.firms.totalsOf', { year: String(values.year) })}>
+      <Notice>{t('programme.firms.once')}</Notice>
+      <FoldedForm
+        title={t('programme.firms.publish')}
+        mutation="publishFirmTotals"
+        values={values}
+        submit={t('programme.firms.publishForGood')}
+      />
+      {members && (
+        <FoldedForm
+          title={t('programme.firms.fromPaper')}
+          mutation="reportFirmFigures"
+          values={{ ...values, form: 'new' }}
+          submit={t('programme.firms.save')}
+        >
+          <Input name="enterpriseId" options={members} />
+          <ReportFields />
+          <Input name="evidence" required />
+        </FoldedForm>
+      )}
+    </Card>
+  );
+}
+
 export async function firms(visit: MemberVisit, cluster: Chosen): Promise<PageContent> {
   const { t, format, address, firm } = visit;
-  const years = [1, 2, 3].map((ago) => Number(format.field(format.now).slice(0, 4)) - ago);
-  const year = years.find((one) => String(one) === address.searchParams.get('year')) ?? years[0]!;
-  const {
-    declined,
-    firmTotals,
-    firmReports: reports,
-  } = (await visit.query(firmsDocument, { id: cluster.id, year })).cluster!;
+  const lastYear = Number(format.field(format.now).slice(0, 'YYYY'.length)) - 1;
+  const years = [lastYear, lastYear - 1, lastYear - 2];
+  const year = years.find((candidate) => String(candidate) === address.searchParams.get('year')) ?? lastYear;
+  const data = await visit.query(firmsDocument, { id: cluster.id, year });
+  const { declined, firmTotals, firmReports: reports } = orThrow(data.cluster, 'the chosen cluster');
   const values = { clusterId: cluster.id, year };
+  // `declined` is null for viewers who may not see totals of all members.
   const seesTotals = declined !== null;
   const totals = firmTotals.find((firmTotal) => firmTotal.year === year);
   const members = !totals && isCoordinator(visit) ? await membersByName(visit, cluster.id) : undefined;
-  const tabs = years.map((one) => ({
-    href: withParameter(visit, 'year', String(one)),
-    label: String(one),
-    isCurrent: one === year,
+  const tabs = years.map((tabYear) => ({
+    href: withParameter(visit, 'year', String(tabYear)),
+    label: String(tabYear),
+    isCurrent: tabYear === year,
   }));
   const body = (
     <>
@@ -182,29 +222,7 @@ export async function firms(visit: MemberVisit, cluster: Chosen): Promise<PageCo
       <Columns>
         {totals && <Totals of={totals} />}
         {!totals && firm && <OwnReport values={values} reports={reports} enterpriseId={firm.id} />}
-        {!totals && seesTotals && mayPlan(visit) && (
-          <Card title={t('programme.firms.totalsOf', { year: String(year) })}>
-            <Notice>{t('programme.firms.once')}</Notice>
-            <FoldedForm
-              title={t('programme.firms.publish')}
-              mutation="publishFirmTotals"
-              values={values}
-              submit={t('programme.firms.publishForGood')}
-            />
-            {members && (
-              <FoldedForm
-                title={t('programme.firms.fromPaper')}
-                mutation="reportFirmFigures"
-                values={{ ...values, form: 'new' }}
-                submit={t('programme.firms.save')}
-              >
-                <Input name="enterpriseId" options={members} />
-                <ReportFields />
-                <Input name="evidence" required />
-              </FoldedForm>
-            )}
-          </Card>
-        )}
+        {!totals && seesTotals && mayPlan(visit) && <PublishTotals values={values} members={members} />}
       </Columns>
       {(!firm || members) && <Reports values={values} reports={reports} mayCorrect={members !== undefined} />}
     </>

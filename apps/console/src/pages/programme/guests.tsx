@@ -1,4 +1,4 @@
-// The fields for trainers and workers who came to a training, and for who led it.
+// The fields for the guests of a training, such as workers and future trainers, and for the person who led it.
 import { compact, uniqBy } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
 import { Checkbox, Input } from '../../components';
@@ -28,12 +28,13 @@ const document = graphql(`
 /** Whoever was trained in any cluster can come again, or lead a later training. */
 export async function trainedPeople(visit: MemberVisit): Promise<Named[]> {
   const trainings = (await visit.query(document)).clusters?.nodes.flatMap((cluster) => cluster.trainings) ?? [];
-  const all = compact(trainings.flatMap(({ guests, trainer }) => [guests, trainer].flat()));
+  const people = compact(trainings.flatMap(({ guests, trainer }) => [guests, trainer].flat()));
   const { compare } = new Intl.Collator(visit.format.language);
-  return uniqBy(all, ({ id }) => id).sort((one, other) => compare(one.name ?? '', other.name ?? ''));
+  return uniqBy(people, ({ id }) => id).sort((left, right) => compare(left.name ?? '', right.name ?? ''));
 }
 
 interface Props {
+  /** The people whom earlier trainings name. */
   readonly known: readonly Named[];
   readonly training: { readonly guests: readonly Named[] | null; readonly trainer: Named | null } | undefined;
 }

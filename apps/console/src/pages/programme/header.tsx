@@ -8,7 +8,7 @@ export interface Named {
   readonly name: string;
 }
 
-/** The cluster of a page, among all. */
+/** The cluster that a page is about, with the other clusters to which the viewer can switch. */
 export interface Chosen extends Named {
   readonly others: readonly Named[];
   /** Whether the viewer has a role over all clusters. */
@@ -16,9 +16,10 @@ export interface Chosen extends Named {
 }
 
 /** The roles that may change the plan. `CDA` is a cluster development agent. */
-const planners = ['COORDINATOR', 'CDA', 'COMMISSION'];
+const plannerRoles = ['COORDINATOR', 'CDA', 'COMMISSION'];
 
-export const mayPlan = ({ who }: MemberVisit): boolean => (who.me?.roles ?? []).some((role) => planners.includes(role));
+export const mayPlan = ({ who }: MemberVisit): boolean =>
+  (who.me?.roles ?? []).some((role) => plannerRoles.includes(role));
 
 interface HeaderProps {
   readonly cluster: Chosen;
@@ -36,6 +37,7 @@ export function ClusterHeader({ cluster: { id, name, others, seesAll }, seesTota
     {
       href: linkTo('clusters', id),
       label: t('common.overview'),
+      // The paths of the other tabs have one more segment, after the cluster's id.
       isCurrent: address.pathname.split('/').length <= 4,
     },
     { href: linkTo('clusters', id, 'organisation'), label: t('programme.tabs.organisation') },
@@ -45,19 +47,21 @@ export function ClusterHeader({ cluster: { id, name, others, seesAll }, seesTota
   ];
   const switcher = others.length > 0 && (
     <Menu label={t('programme.otherClusters')}>
-      {others.map((one) => (
-        <a href={linkTo('clusters', one.id)}>{one.name}</a>
+      {others.map((cluster) => (
+        <a href={linkTo('clusters', cluster.id)}>{cluster.name}</a>
       ))}
     </Menu>
   );
-  const all = seesAll && <LinkButton href={linkTo('clusters', 'all')}>{t('programme.all.title')}</LinkButton>;
+  const allClustersLink = seesAll && (
+    <LinkButton href={linkTo('clusters', 'all')}>{t('programme.all.title')}</LinkButton>
+  );
   return (
     <>
       <PageHeader
         title={t('programme.title')}
         note={name}
         badge={badge}
-        actions={[isCoordinator(visit) && <EditLink id={id} />, switcher, all, actions]}
+        actions={[isCoordinator(visit) && <EditLink id={id} />, switcher, allClustersLink, actions]}
       />
       <Tabs label={t('programme.title')} tabs={tabs} />
     </>

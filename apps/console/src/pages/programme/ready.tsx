@@ -8,17 +8,17 @@ interface ReadyProps {
 }
 
 /**
- * How many members would take part in an activity. If the visitor acts for a member (`firm`), the button to say that it
- * would, or to take this back.
+ * Shows how many members would take part in an activity. A viewer who acts for a member (`firm`) gets a button instead,
+ * to say that the member would take part, or to take this back.
  */
 export function Ready({ cluster: { id: clusterId, readiness }, activity }: ReadyProps) {
   const { t, firm } = useMemberVisit();
-  const found = readiness.find((one) => one.activity === activity);
+  const readyMembers = readiness.find((entry) => entry.activity === activity);
   if (!firm)
-    return found?.members ? (
-      <Badge tone="good">{t('programme.readiness.count', { count: found.members })}</Badge>
+    return readyMembers?.members ? (
+      <Badge tone="good">{t('programme.readiness.count', { count: readyMembers.members })}</Badge>
     ) : null;
-  const isReady = found?.enterprises.some((enterprise) => enterprise?.id === firm.id);
+  const isReady = readyMembers?.enterprises.some((enterprise) => enterprise?.id === firm.id);
   return (
     <MutationForm
       mutation={isReady ? 'withdrawReadiness' : 'stateReadiness'}

@@ -1,3 +1,4 @@
+import { orThrow } from '@jointly/kernel';
 import { graphql, type ResultField } from '../../api/graphql';
 import { Card, Table, Download } from '../../components';
 import type { PageContent } from '../../frame';
@@ -67,43 +68,36 @@ const document = graphql(
   [sealFields, planFields, trainingFields, totalsFields],
 );
 
-type Target = NonNullable<ResultField<typeof document, 'cluster'>['targets']>[number];
+type Cluster = ResultField<typeof document, 'cluster'>;
+type Target = NonNullable<Cluster['targets']>[number];
+type ActionResult = NonNullable<Cluster['results']>[number];
 
 /** A cluster’s plan, targets, trainings and joint actions in a period, to print or to save for a spreadsheet. */
 export async function report(visit: MemberVisit, chosen: Chosen): Promise<PageContent | undefined> {
   const { t, format } = visit;
   const { id, name } = chosen;
   const { start, end } = readPeriod(visit);
-  const { cluster, checkpoint } = await visit.query(document, { id, start, end });
-  const { targets, results, attendance } = cluster!;
+  const data = await visit.query(document, { id, start, end });
+  const cluster = orThrow(data.cluster, 'the chosen cluster');
+  const { targets, results, attendance } = cluster;
   // To people who may not see totals of all members, the API answers null, and there is no page for them.
   if (!targets || !results || !attendance) return undefined;
-  const plan = cluster!.plans.findLast(({ adoptedAt }) => !end || adoptedAt < end);
-  const trainings = cluster!.trainings.filter(({ heldAt }) => (!start || heldAt >= start) && (!end || heldAt < end));
-  // The latest year that was over by the end of the period, as in the targets.
-  const totals = cluster!.firmTotals.find(({ year }) => !end || year < Number(format.field(end).slice(0, 4)));
+
+  const isBeforeEnd = (time: string): boolean => !end || time < end;
+  const plan = cluster.plans.findLast(({ adoptedAt }) => isBeforeEnd(adoptedAt));
+  const trainings = cluster.trainings.filter(({ heldAt }) => (!start || heldAt >= start) && isBeforeEnd(heldAt));
+  // The totals are those of the latest year that was over by the end of the period, as in the targets.
+  const totals = cluster.firmTotals.find(({ year }) => !end || year < Number(format.field(end).slice(0, 4)));
+  const lastDay = end ? format.lastDay(end) : format.day(format.now);
+  const period = start ? `${format.day(start)} – ${lastDay}` : lastDay;
   const sheet = (): Sheet => ({
     name: `${t('programme.report.title')} ${name}`,
     head: listHeadings(t, 'report'),
-    // The rows of targets, joint actions and trainings share these columns. Each kind leaves some of them empty.
     rows: [
-      ...targets.map((target) => [
-        ...[t(`programme.levels.${target.level}`), getTargetName(visit, target), null],
-        ...[target.first, target.reached, target.value].map((value) => value && Number(value)),
-        ...[null, null, null, null, null, target.firms],
-      ]),
-      ...results.map(({ action, members, saved }) => [
-        ...[t('common.jointActions'), action?.title, null, null, null, null],
-        ...[Number(saved.amount), members],
-      ]),
-      ...trainings.map(({ topic, heldAt, attendance: came }) => [
-        ...[t('programme.report.trainings'), topic, format.field(heldAt), null, null, null, null],
-        ...(came ? [came.members, came.women, came.men, came.under35] : []),
-      ]),
-      ...(totals?.practices ?? []).map(({ practice, firms }) => [
-        ...[t('programme.firms.practices'), t(`programme.practices.${practice}`), String(totals!.year), null, firms],
-        ...[null, null, null, null, null, null, totals!.firms],
-      ]),
+      ...targets.map((target) => buildTargetRow(visit, target)),
+      ...results.map((result) => buildActionRow(visit, result)),
+      ...trainings.map((training) => buildTrainingRow(visit, training)),
+      ...(totals ? buildPracticeRows(visit, totals) : []),
     ],
   });
   return {
@@ -111,12 +105,7 @@ export async function report(visit: MemberVisit, chosen: Chosen): Promise<PageCo
     body: (
       <>
         <ClusterHeader cluster={chosen} seesTotals />
-        <Card
-          title={plan?.vision ?? t('programme.report.title')}
-          note={[start && format.day(start), end ? format.lastDay(end) : format.day(format.now)]
-            .filter(Boolean)
-            .join(' – ')}
-        >
+        <Card title={plan?.vision ?? t('programme.report.title')} note={period}>
           <PeriodForm />
         </Card>
         {targets.length > 0 && <TargetsTable targets={targets} />}
@@ -124,20 +113,53 @@ export async function report(visit: MemberVisit, chosen: Chosen): Promise<PageCo
         <Card title={t('programme.report.trainings')}>
           <p>{describeAttendance(visit, attendance)}</p>
         </Card>
-        <Activities
-          clusterId={id}
-          plan={plan}
-          actions={results.flatMap(({ action, members, saved }) => {
-            const result = `${t('programme.report.reached')}: ${format.number(members)}, ${t('saving.saved')}: ${format.money(saved)}`;
-            return action ? [{ ...action, result }] : [];
-          })}
-          trainings={trainings}
-        />
-        <Seal checkpoint={checkpoint} />
+        <Activities clusterId={id} plan={plan} actions={listActionsWithResults(visit, results)} trainings={trainings} />
+        <Seal checkpoint={data.checkpoint} />
         <Download sheet={sheet} />
       </>
     ),
   };
+}
+
+function listActionsWithResults({ t, format }: MemberVisit, results: readonly ActionResult[]) {
+  return results.flatMap(({ action, members, saved }) => {
+    if (!action) return [];
+    const participation = `${t('programme.report.reached')}: ${format.number(members)}`;
+    const saving = `${t('saving.saved')}: ${format.money(saved)}`;
+    return [{ ...action, result: `${participation}, ${saving}` }];
+  });
+}
+
+// All rows of the spreadsheet share twelve columns, and each kind of row leaves some of them empty. The columns are:
+// kind, name, date, figure at the start, figure at the end, target, saved, members, women, men, under 35, and firms.
+
+const emptyCells = (count: number) => Array<null>(count).fill(null);
+
+function buildTargetRow(visit: MemberVisit, target: Target) {
+  const level = visit.t(`programme.levels.${target.level}`);
+  const figures = [target.first, target.reached, target.value].map((value) => value && Number(value));
+  return [level, getTargetName(visit, target), ...emptyCells(1), ...figures, ...emptyCells(5), target.firms];
+}
+
+function buildActionRow({ t }: MemberVisit, { action, members, saved }: ActionResult) {
+  return [t('common.jointActions'), action?.title, ...emptyCells(4), Number(saved.amount), members];
+}
+
+function buildTrainingRow({ t, format }: MemberVisit, { topic, heldAt, attendance }: Cluster['trainings'][number]) {
+  const counts = attendance ? [attendance.members, attendance.women, attendance.men, attendance.under35] : [];
+  return [t('programme.report.trainings'), topic, format.field(heldAt), ...emptyCells(4), ...counts];
+}
+
+function buildPracticeRows({ t }: MemberVisit, totals: Cluster['firmTotals'][number]) {
+  return totals.practices.map(({ practice, firms }) => [
+    t('programme.firms.practices'),
+    t(`programme.practices.${practice}`),
+    String(totals.year),
+    ...emptyCells(1),
+    firms,
+    ...emptyCells(6),
+    totals.firms,
+  ]);
 }
 
 /** Each target with its figure at the start of the period, at its end, and the one to reach. */

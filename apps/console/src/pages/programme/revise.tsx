@@ -14,7 +14,7 @@ interface ReviseProps {
   readonly people: readonly Named[];
 }
 
-/** The form for the next version of a plan. It begins with the present one. */
+/** The form for the next version of a plan. It is filled in with the plan that is shown. */
 export function Revise({ title, clusterId, plan, actions, people }: ReviseProps) {
   const { t, format, linkTo } = useMemberVisit();
   return (
@@ -47,8 +47,10 @@ export function Revise({ title, clusterId, plan, actions, people }: ReviseProps)
 /** The planned activities, with empty rows for more. */
 function ActivityFields({ plan, actions }: Pick<ReviseProps, 'plan' | 'actions'>) {
   const { t } = useMemberVisit();
-  const planned = plan?.activities.flatMap((activity) => activity.actions) ?? [];
-  const titles = { '': '–', ...Object.fromEntries([...actions, ...planned].map(({ id, title }) => [id, title])) };
+  // A joint action that the plan names stays a choice, even if it is not among the loaded `actions`.
+  const plannedActions = plan?.activities.flatMap((activity) => activity.actions) ?? [];
+  const titlesById = Object.fromEntries([...actions, ...plannedActions].map(({ id, title }) => [id, title]));
+  const actionOptions = { '': '–', ...titlesById };
   return withEmptyRows(plan?.activities, 5).map((activity, row) => (
     <FieldGroup label={t('programme.plan.activity')}>
       <Input
@@ -66,11 +68,11 @@ function ActivityFields({ plan, actions }: Pick<ReviseProps, 'plan' | 'actions'>
       />
       <Input name={`activities.${row}.dueAt`} day="end" label={t('programme.plan.dueOn')} value={activity?.dueAt} />
       {/* An empty field follows, for one more joint action. */}
-      {[...(activity?.actions ?? []), { id: '' }].map(({ id }, place) => (
+      {[...(activity?.actions ?? []), { id: '' }].map(({ id }, index) => (
         <Input
-          name={`activities.${row}.actionIds.${place}`}
+          name={`activities.${row}.actionIds.${index}`}
           label={t('programme.plan.jointAction')}
-          options={titles}
+          options={actionOptions}
           value={id}
         />
       ))}

@@ -9,10 +9,8 @@ const stages = ['PRE_CLUSTER', 'UNDERPERFORMING', 'PERFORMING'] as const;
 export function Stage({ id: clusterId, stage, stageEvidence, proposedStage }: Cluster) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const options = t.labels(
-    'code',
-    stages.filter((one) => one !== stage),
-  );
+  const otherStages = stages.filter((candidate) => candidate !== stage);
+  const options = t.labels('code', otherStages);
   return (
     <Card title={t('programme.stage.title')}>
       <p>

@@ -1,38 +1,48 @@
-// Where a cluster stands: the section of its page, and the form for a study.
+// A diagnostic study says where a cluster stands. This is its section on the cluster's page, and the form for a new
+// one.
 import { Card, CheckboxList, FoldedForm, Input } from '../../components';
-import { useVisit } from '../../visit';
+import { useVisit, type Visit } from '../../visit';
 import { getDeclineReasons } from '../../parts/joint-actions/decline-reasons';
 import { AssessmentFields, Assessments } from './assessments';
 import { PaperLink } from './paper-link';
 import type { Cluster, ClusterProps } from './query';
 import { TextRows } from './text-rows';
 
-const lists = ['strengths', 'weaknesses', 'opportunities', 'threats'] as const;
+const swotLists = ['strengths', 'weaknesses', 'opportunities', 'threats'] as const;
 
-const Findings = ({ title, all }: { readonly title: string; readonly all: readonly string[] }) =>
-  all.length > 0 && (
+const Findings = ({ title, findings }: { readonly title: string; readonly findings: readonly string[] }) =>
+  findings.length > 0 && (
     <div>
       <h3>{title}</h3>
       <ul>
-        {all.map((found) => (
-          <li>{found}</li>
+        {findings.map((finding) => (
+          <li>{finding}</li>
         ))}
       </ul>
     </div>
   );
 
-/** Where a cluster stands: what hinders it, by the latest study and by how often members declined, and what was found. */
+/**
+ * Lists what hinders joint action: the reasons that members gave when they declined a purchase, and those that the
+ * latest study names. Both choose from the same reasons.
+ */
+function listHindrances({ t }: Visit, { study, declined }: Cluster): string[] {
+  const hindrances: string[] = [];
+  for (const [reason, label] of Object.entries(getDeclineReasons(t))) {
+    const count = declined?.find((entry) => entry.reason === reason)?.count ?? 0;
+    const isInStudy = study?.hindrances.some((hindrance) => hindrance === reason);
+    if (count > 0) hindrances.push(`${label} · ${t('programme.declined', { count })}`);
+    else if (isInStudy) hindrances.push(label);
+  }
+  return hindrances;
+}
+
 export function Study({ cluster, isPlanner }: ClusterProps) {
-  const { t, format } = useVisit();
-  const { study, declined } = cluster;
-  // Members that decline a purchase choose from the same reasons as the people who make a study.
-  const reasons = Object.entries(getDeclineReasons(t)).flatMap(([reason, word]) => {
-    const { count = 0 } = declined?.find((one) => one.reason === reason) ?? {};
-    const isFound = study?.hindrances.some((hindrance) => hindrance === reason);
-    if (count > 0) return `${word} · ${t('programme.declined', { count })}`;
-    return isFound ? word : [];
-  });
-  if (!isPlanner && !study && reasons.length === 0) return null;
+  const visit = useVisit();
+  const { t, format } = visit;
+  const { study } = cluster;
+  const hindrances = listHindrances(visit, cluster);
+  if (!isPlanner && !study && hindrances.length === 0) return null;
   return (
     <Card
       title={t('programme.study.title')}
@@ -44,9 +54,9 @@ export function Study({ cluster, isPlanner }: ClusterProps) {
         )
       }
     >
-      <Findings title={t('programme.study.hindrances')} all={reasons} />
-      {lists.map((list) => (
-        <Findings title={t(`programme.study.${list}`)} all={study?.[list] ?? []} />
+      <Findings title={t('programme.study.hindrances')} findings={hindrances} />
+      {swotLists.map((list) => (
+        <Findings title={t(`programme.study.${list}`)} findings={study?.[list] ?? []} />
       ))}
       <Assessments study={study} />
       {isPlanner && <StudyForm {...cluster} />}
@@ -70,7 +80,7 @@ function StudyForm({ id: clusterId, study }: Cluster) {
         options={getDeclineReasons(t)}
         ticked={study?.hindrances}
       />
-      {lists.map((list) => (
+      {swotLists.map((list) => (
         <TextRows name={list} title={t(`programme.study.${list}`)} texts={study?.[list]} />
       ))}
       <AssessmentFields study={study} />

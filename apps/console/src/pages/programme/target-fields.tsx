@@ -9,8 +9,12 @@ import type { Plan, Target } from './query';
 import { levels, getUnit } from './targets';
 import { withEmptyRows } from './text-rows';
 
-/** Figures that are computed from the log or from the reports of firms, with their level in the result chain. `ClusterIndicator` explains them. */
-const computed = {
+/**
+ * The figures that are computed from the event log or from the reports of firms. Each has its level in the result
+ * chain, which leads from outputs to outcomes and on to impact. `ClusterIndicator` in the API's schema explains the
+ * figures.
+ */
+const computedFigures = {
   JOINT_ACTIONS: 'OUTPUT',
   TAKING_PART: 'OUTPUT',
   TRAINED: 'OUTPUT',
@@ -27,16 +31,20 @@ const computed = {
 } as const;
 
 /** What a target can be computed from. A practice counts the firms that report it, and is an outcome. */
-export const indicators = [...(Object.keys(computed) as (keyof typeof computed)[]), ...practices];
+export const indicators = [...(Object.keys(computedFigures) as (keyof typeof computedFigures)[]), ...practices];
 
-interface MeasuringProps {
+type Indicator = (typeof indicators)[number];
+
+const usualLevels: Partial<Record<Indicator, Target['level']>> = computedFigures;
+
+interface TargetRowProps {
   readonly row: number;
   readonly target: Target | undefined;
   readonly people: readonly Named[];
 }
 
 /** Whom a target is for, who reports it, and how often. */
-function Measuring({ row, target, people }: MeasuringProps) {
+function Measuring({ row, target, people }: TargetRowProps) {
   const { t, format } = useVisit();
   const reporters = format.namesById(people.concat(target?.reporter ?? []));
   const intervals = t.labels('programme.intervals', ['MONTH', 'QUARTER', 'HALF_YEAR', 'YEAR']);
@@ -67,72 +75,81 @@ interface TargetFieldsProps {
   readonly people: readonly Named[];
 }
 
-/** A target for each figure that the log knows, and rows for figures that people count themselves. */
-export function TargetFields({ present, people }: TargetFieldsProps) {
-  const visit = useMemberVisit();
-  const { t } = visit;
-  // A second target for a computed figure has a row like those that people count themselves.
-  const hasField = (target: Target): boolean =>
-    indicators.some((indicator) => indicator === target.indicator) &&
-    target === present.find(({ indicator }) => indicator === target.indicator);
-  const ownTargets = withEmptyRows(
-    present.filter((target) => !hasField(target)),
-    5,
+const emptyRowCount = 5;
+
+/** Has a field for each computed figure, followed by rows for the figures that people count themselves. */
+export function TargetFields({ present: currentTargets, people }: TargetFieldsProps) {
+  const { t } = useVisit();
+  // The field of a computed figure shows its first target. A second target for it gets a row, like a counted figure.
+  const computedTargets = indicators.map((indicator) =>
+    currentTargets.find((target) => target.indicator === indicator),
   );
+  const countedTargets = currentTargets.filter((target) => !computedTargets.includes(target));
   return (
     <>
       <FieldGroup label={t('programme.plan.automaticTargets')}>
-        {indicators.map((indicator, row) => {
-          const target = present.find((one) => one.indicator === indicator);
-          const label = t(`programme.indicators.${indicator}`);
-          const {
-            level = computed[indicator as keyof typeof computed] ?? 'OUTCOME',
-            name = label,
-            forWhom,
-            every,
-          } = target ?? {};
-          const presets = ifSet({ indicator, level, name, forWhom, every, reporterId: target?.reporter?.id });
-          return (
-            <>
-              <Hidden values={mapKeys(presets, (_, field) => `targets.${row}.${field}`)} />
-              <Input
-                name={`targets.${row}.value`}
-                label={label + getUnit(visit, indicator)}
-                value={target?.value}
-                expected={null}
-              />
-            </>
-          );
-        })}
+        {indicators.map((indicator, row) => (
+          <ComputedTargetField row={row} indicator={indicator} target={computedTargets[row]} />
+        ))}
       </FieldGroup>
-      {ownTargets.map((target, place) => {
-        const row = indicators.length + place;
-        return (
-          <FieldGroup label={t('programme.plan.ownFigure')}>
-            {target?.indicator && <input type="hidden" name={`targets.${row}.indicator`} value={target.indicator} />}
-            <Input
-              name={`targets.${row}.name`}
-              label={t('programme.figures.name')}
-              value={target?.name}
-              size={20}
-              placeholder={showsNextRow}
-            />
-            <Input
-              name={`targets.${row}.level`}
-              label={t('programme.plan.level')}
-              options={t.labels('programme.levels', levels)}
-              value={target?.level ?? 'IMPACT'}
-            />
-            <Input
-              name={`targets.${row}.value`}
-              label={t('programme.figures.value')}
-              value={target?.value}
-              expected={null}
-            />
-            <Measuring row={row} target={target} people={people} />
-          </FieldGroup>
-        );
-      })}
+      {withEmptyRows(countedTargets, emptyRowCount).map((target, index) => (
+        <CountedTargetFields row={indicators.length + index} target={target} people={people} />
+      ))}
     </>
+  );
+}
+
+interface ComputedTargetProps {
+  readonly row: number;
+  readonly indicator: Indicator;
+  readonly target: Target | undefined;
+}
+
+/** Asks only for the value to reach. Hidden fields keep the rest of the target as it is. */
+function ComputedTargetField({ row, indicator, target }: ComputedTargetProps) {
+  const visit = useMemberVisit();
+  const label = visit.t(`programme.indicators.${indicator}`);
+  const presets = ifSet({
+    indicator,
+    level: target?.level ?? usualLevels[indicator] ?? 'OUTCOME',
+    name: target?.name ?? label,
+    forWhom: target?.forWhom,
+    every: target?.every,
+    reporterId: target?.reporter?.id,
+  });
+  return (
+    <>
+      <Hidden values={mapKeys(presets, (_, field) => `targets.${row}.${field}`)} />
+      <Input
+        name={`targets.${row}.value`}
+        label={label + getUnit(visit, indicator)}
+        value={target?.value}
+        expected={null}
+      />
+    </>
+  );
+}
+
+function CountedTargetFields({ row, target, people }: TargetRowProps) {
+  const { t } = useVisit();
+  return (
+    <FieldGroup label={t('programme.plan.ownFigure')}>
+      {target?.indicator && <input type="hidden" name={`targets.${row}.indicator`} value={target.indicator} />}
+      <Input
+        name={`targets.${row}.name`}
+        label={t('programme.figures.name')}
+        value={target?.name}
+        size={20}
+        placeholder={showsNextRow}
+      />
+      <Input
+        name={`targets.${row}.level`}
+        label={t('programme.plan.level')}
+        options={t.labels('programme.levels', levels)}
+        value={target?.level ?? 'IMPACT'}
+      />
+      <Input name={`targets.${row}.value`} label={t('programme.figures.value')} value={target?.value} expected={null} />
+      <Measuring row={row} target={target} people={people} />
+    </FieldGroup>
   );
 }

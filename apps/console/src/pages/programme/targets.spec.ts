@@ -1,6 +1,6 @@
 import { computeProgress } from './targets';
 
-it('computeProgress measures from a target’s starting value, also for a target below that value', () => {
+it('computeProgress measures the way from the first figure to the target, also if the target is lower', () => {
   expect([
     computeProgress('312', '312', '400'),
     computeProgress('312', '356', '400'),

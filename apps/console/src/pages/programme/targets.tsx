@@ -1,3 +1,4 @@
+import { orThrow } from '@jointly/kernel';
 import { Card, Meter } from '../../components';
 import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { joinWithDots } from '../../texts/join';
@@ -5,33 +6,42 @@ import type { Cluster, Target } from './query';
 
 interface TargetsProps {
   readonly targets: readonly Target[];
-  /** In the same order; null for viewers who are no members and may not see totals. */
+  /** The figures of the targets, in the same order. They are null for non-members who may not see totals. */
   readonly results: Cluster['targets'];
-  /** Members get savings and obligations kept rounded down. */
+  /** Whether the savings and the share of obligations kept are rounded down, as they are for ordinary members. */
   readonly isRounded: boolean;
 }
 
-const amounts: readonly Target['indicator'][] = ['SAVED', 'SALES', 'EXPORTS'];
+const moneyIndicators: readonly Target['indicator'][] = ['SAVED', 'SALES', 'EXPORTS'];
 
 export const getTargetName = ({ t }: MemberVisit, { indicator, name }: Pick<Target, 'indicator' | 'name'>): string =>
   indicator ? t(`programme.indicators.${indicator}`) : name;
 
 /** The unit of a computed figure, to be written after it. */
-export const getUnit = ({ who }: MemberVisit, indicator: Target['indicator']): string =>
-  amounts.includes(indicator) ? ` ${who.association?.currency}` : indicator === 'KEPT' ? ' %' : '';
+export function getUnit({ who }: MemberVisit, indicator: Target['indicator']): string {
+  if (moneyIndicators.includes(indicator)) return ` ${who.association?.currency}`;
+  return indicator === 'KEPT' ? ' %' : '';
+}
 
 /** A target's figure with its unit. */
-export const formatFigure = (visit: MemberVisit, { indicator }: Pick<Target, 'indicator'>, value: string): string =>
-  `${visit.format.number(value, { maximumFractionDigits: amounts.includes(indicator) ? 0 : 6 })}${getUnit(visit, indicator)}`;
+export function formatFigure(visit: MemberVisit, { indicator }: Pick<Target, 'indicator'>, value: string): string {
+  const maximumFractionDigits = moneyIndicators.includes(indicator) ? 0 : 6;
+  return `${visit.format.number(value, { maximumFractionDigits })}${getUnit(visit, indicator)}`;
+}
 
-/** On how many firms a total of their reports rests: "from 3 of 49 firms". */
-export const describeBasis = ({ t }: Visit, { firms, members }: { firms?: number | null; members?: number | null }) =>
-  firms ? t('programme.firms.basis', { firms, members: members! }) : undefined;
+/** Says on how many firms a total of their reports rests: "from 3 of 49 firms". */
+export function describeBasis({ t }: Visit, { firms, members }: { firms?: number | null; members?: number | null }) {
+  if (!firms) return undefined;
+  return t('programme.firms.basis', { firms, members: orThrow(members, 'the number of firms that could report') });
+}
 
 /** The levels of a plan, the highest first. */
 export const levels = ['IMPACT', 'OUTCOME', 'OUTPUT', 'ACTIVITY', 'INPUT'] as const;
 
-/** The share of the way from the first figure to the target, which can be below it. A target that was met is full. */
+/**
+ * Computes which share of the way from the first figure to the target is done. From 10 to a target of 30, a figure of
+ * 15 gives 0.25. A target can also lie below the first figure: from 30 to 10, a figure of 15 gives 0.75.
+ */
 export function computeProgress(
   first: string | null | undefined,
   reached: string,
@@ -39,65 +49,76 @@ export function computeProgress(
   indicator?: Target['indicator'],
 ): number {
   const from = Number(first ?? 0);
-  const now = Number(reached);
+  const current = Number(reached);
   const to = Number(target);
   // More is better for every computed figure, also if it began above its target.
-  if (indicator && from >= to && to > 0) return now / to;
-  return from === to ? Number(now >= to) : (now - from) / (to - from);
+  if (indicator && from >= to && to > 0) return current / to;
+  if (from === to) return current >= to ? 1 : 0;
+  return (current - from) / (to - from);
 }
 
 /** Each target with its figure when the plan started, the one now, and the one to reach. */
 export function Targets({ targets, results, isRounded }: TargetsProps) {
-  const visit = useMemberVisit();
-  const { t } = visit;
-  const figure = (target: Target, value: string) => formatFigure(visit, target, value);
+  const { t } = useMemberVisit();
   const rows = targets.map((target, index) => ({ ...target, ...results?.[index] }));
   return levels.map((level) => {
     const levelRows = rows.filter((row) => row.level === level);
     if (levelRows.length === 0) return null;
     return (
       <Card title={t(`programme.levels.${level}`)}>
-        {levelRows.map(({ first, reached, ...target }) => (
-          <div>
-            <p class="row ends">
-              {getTargetName(visit, target)}{' '}
-              <span>
-                {/* KEPT is the percentage of obligations that were met. "90 % of 95 %" would be misleading. */}
-                {reached && <b>{figure(target, reached)}</b>}{' '}
-                {t(reached && target.indicator !== 'KEPT' ? 'common.ofTotal' : 'programme.target', {
-                  figure: figure(target, target.value),
-                })}
-              </span>
-            </p>
-            {reached && (
-              <Meter
-                value={computeProgress(first, reached, target.value, target.indicator)}
-                of={1}
-                tone={target.indicator === 'SAVED' ? 'gold' : undefined}
-                isThick
-              />
-            )}
-            {(target.forWhom ?? target.reporter ?? target.every) && (
-              <small>
-                {joinWithDots(
-                  target.forWhom,
-                  target.reporter?.name && `${t('programme.plan.reporter')} ${target.reporter.name}`,
-                  target.every && t(`programme.intervals.${target.every}`),
-                )}
-              </small>
-            )}{' '}
-            <small>
-              {joinWithDots(
-                first && t('programme.startValue', { figure: figure(target, first) }),
-                describeBasis(visit, target),
-                isRounded &&
-                  ['SAVED', 'KEPT'].includes(target.indicator!) &&
-                  t(reached ? 'programme.roundedDown' : 'programme.fromThree'),
-              )}
-            </small>
-          </div>
+        {levelRows.map((target) => (
+          <TargetProgress target={target} isRounded={isRounded} />
         ))}
       </Card>
     );
   });
+}
+
+interface TargetProgressProps {
+  readonly target: Target & Partial<NonNullable<Cluster['targets']>[number]>;
+  readonly isRounded: boolean;
+}
+
+function TargetProgress({ target, isRounded }: TargetProgressProps) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const { indicator, first, reached, forWhom, reporter, every } = target;
+  const withUnit = (value: string) => formatFigure(visit, target, value);
+  // KEPT is the percentage of obligations that were met. "90 % of 95 %" would be misleading.
+  const goalKey = reached && indicator !== 'KEPT' ? 'common.ofTotal' : 'programme.target';
+  const hasRoundingNote = isRounded && (indicator === 'SAVED' || indicator === 'KEPT');
+  return (
+    <div>
+      <p class="row ends">
+        {getTargetName(visit, target)}{' '}
+        <span>
+          {reached && <b>{withUnit(reached)}</b>} {t(goalKey, { figure: withUnit(target.value) })}
+        </span>
+      </p>
+      {reached && (
+        <Meter
+          value={computeProgress(first, reached, target.value, indicator)}
+          of={1}
+          tone={indicator === 'SAVED' ? 'gold' : undefined}
+          isThick
+        />
+      )}
+      {(forWhom ?? reporter ?? every) && (
+        <small>
+          {joinWithDots(
+            forWhom,
+            reporter?.name && `${t('programme.plan.reporter')} ${reporter.name}`,
+            every && t(`programme.intervals.${every}`),
+          )}
+        </small>
+      )}{' '}
+      <small>
+        {joinWithDots(
+          first && t('programme.startValue', { figure: withUnit(first) }),
+          describeBasis(visit, target),
+          hasRoundingNote && t(reached ? 'programme.roundedDown' : 'programme.fromThree'),
+        )}
+      </small>
+    </div>
+  );
 }

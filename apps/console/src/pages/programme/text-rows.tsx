@@ -1,9 +1,9 @@
 import { FieldGroup, Input, showsNextRow, type GivenFigure, type InputProps } from '../../components';
 
 /** The present rows of a list, with empty ones for more. */
-export const withEmptyRows = <Row,>(rows: readonly Row[] = [], more = 3): readonly (Row | undefined)[] => [
+export const withEmptyRows = <Row,>(rows: readonly Row[] = [], emptyRowCount = 3): readonly (Row | undefined)[] => [
   ...rows,
-  ...Array<undefined>(more),
+  ...Array<undefined>(emptyRowCount),
 ];
 
 interface TextRowsProps {
@@ -31,12 +31,12 @@ interface FieldRowsProps {
 }
 
 /** The fields of a list of objects. Each row is hidden until the one before it is filled in. */
-export const FieldRows = ({ name, rows, more, fields }: FieldRowsProps) =>
-  withEmptyRows(rows, more).map((row, place) => (
+export const FieldRows = ({ name, rows, more: emptyRowCount, fields }: FieldRowsProps) =>
+  withEmptyRows(rows, emptyRowCount).map((row, index) => (
     <fieldset class="inline">
       {Object.entries(fields).map(([field, props], column) => (
         <Input
-          name={`${name}.${place}.${field}`}
+          name={`${name}.${index}.${field}`}
           value={row?.[field]}
           placeholder={column === 0 ? showsNextRow : undefined}
           {...props}

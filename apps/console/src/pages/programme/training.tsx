@@ -11,10 +11,15 @@ import { membersByName } from '../../parts/pickers/members-by-name';
 import { joinWithDots } from '../../texts/join';
 
 /** Counts with their words, such as "Members: 12, Women: 7". Groups of which nobody came are left out. */
-export const describeAttendance = ({ t, format }: MemberVisit, came: Attendance): string =>
-  (['members', 'guests', 'women', 'men', 'sexUnknown', 'under35'] as const)
-    .flatMap((one) => (came[one] ? `${t(`programme.training.counts.${one}`)}: ${format.number(came[one])}` : []))
-    .join(', ');
+export function describeAttendance({ t, format }: MemberVisit, attendance: Attendance): string {
+  const groups = ['members', 'guests', 'women', 'men', 'sexUnknown', 'under35'] as const;
+  const counts: string[] = [];
+  for (const group of groups) {
+    const count = attendance[group];
+    if (count) counts.push(`${t(`programme.training.counts.${group}`)}: ${format.number(count)}`);
+  }
+  return counts.join(', ');
+}
 
 interface RowProps {
   readonly clusterId: string;
@@ -80,17 +85,20 @@ export async function trainingPage(
 ): Promise<PageContent | undefined> {
   const { t, linkTo } = visit;
   const { cluster } = await visit.query(trainingDocument, { id: clusterId });
-  const training = cluster?.trainings.find((one) => one.id === id);
+  const training = cluster?.trainings.find((candidate) => candidate.id === id);
   if (!cluster || (id && !training)) return undefined;
   const members = await membersByName(visit, clusterId);
   const known = await trainedPeople(visit);
-  const then = linkTo('clusters', clusterId);
+  const clusterLink = linkTo('clusters', clusterId);
   return {
     title: t('programme.training.record'),
     isNarrow: true,
     body: (
       <>
-        <PageHeader back={[then, t('programme.title')]} title={training?.topic ?? t('programme.training.record')}>
+        <PageHeader
+          back={[clusterLink, t('programme.title')]}
+          title={training?.topic ?? t('programme.training.record')}
+        >
           {training?.evidence.path && <a href={training.evidence.path}>{t('programme.training.signedList')}</a>}
         </PageHeader>
         <Card>
@@ -103,7 +111,7 @@ export async function trainingPage(
             title={t('programme.training.remove')}
             mutation="removeTraining"
             values={{ clusterId, trainingId: id }}
-            then={then}
+            then={clusterLink}
           />
         )}
       </>
@@ -125,10 +133,10 @@ interface TrainingFormProps {
 /** What the training was about, and who came. Members that came are first in the list, even if they have left since. */
 function TrainingForm({ clusterId, cluster, training, members, children }: TrainingFormProps) {
   const { t, format, linkTo } = useMemberVisit();
-  const presentMembers = training?.enterprises ?? [];
+  const attendees = training?.enterprises ?? [];
   // The training may belong to an activity of an earlier plan.
-  const planned = cluster.plans.at(-1)?.activities.map(({ name }) => name) ?? [];
-  const activities = present([...planned, training?.activity]).map((name) => ({ id: name, name }));
+  const plannedNames = cluster.plans.at(-1)?.activities.map(({ name }) => name) ?? [];
+  const activities = present([...plannedNames, training?.activity]).map((name) => ({ id: name, name }));
   return (
     <Form
       mutation={training ? 'correctTraining' : 'recordTraining'}
@@ -149,8 +157,8 @@ function TrainingForm({ clusterId, cluster, training, members, children }: Train
       <CheckboxList
         name="enterpriseIds"
         label={t('programme.training.attendees')}
-        options={[...presentMembers, ...members]}
-        ticked={presentMembers}
+        options={[...attendees, ...members]}
+        ticked={attendees}
       />
       {children}
       {/* Members can't open the signed list, since it shows who else came. */}

@@ -1,4 +1,4 @@
-// A cluster's partner clusters, and what came of the partnerships.
+// A cluster's twins are its partner clusters elsewhere. This shows them, with the results of each partnership.
 import { Card, FoldedForm, FormWithReason, Input } from '../../components';
 import { useVisit } from '../../visit';
 import { joinWithDots } from '../../texts/join';
@@ -11,6 +11,7 @@ const kinds = ['VISIT', 'PARTNERSHIP', 'CLUB', 'JOINT_VENTURE'] as const;
 interface ResultFormProps {
   readonly clusterId: string;
   readonly twinId: string;
+  /** The result to correct. It is absent for a new one. */
   readonly wrong?: Cluster['twins'][number]['results'][number];
 }
 
@@ -64,7 +65,7 @@ function Twin({
 }: ClusterProps & { readonly twin: Cluster['twins'][number] }) {
   const { t, format } = useVisit();
   const { id, name, territory, results } = twin;
-  const remove = (twinningId: string, title: string) =>
+  const renderRemovalForm = (twinningId: string, title: string) =>
     isPlanner && <FormWithReason title={title} mutation="removeTwinningRecord" values={{ clusterId, twinningId }} />;
   return (
     <div class="stack tight">
@@ -83,11 +84,11 @@ function Twin({
             )}
           </small>
           {isPlanner && <ResultForm clusterId={clusterId} twinId={id} wrong={result} />}
-          {remove(result.id, t('mend.withdraw'))}
+          {renderRemovalForm(result.id, t('mend.withdraw'))}
         </div>
       ))}
       {isPlanner && <ResultForm clusterId={clusterId} twinId={id} />}
-      {remove(id, t('programme.twins.remove'))}
+      {renderRemovalForm(id, t('programme.twins.remove'))}
     </div>
   );
 }

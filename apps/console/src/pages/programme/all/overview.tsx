@@ -62,20 +62,24 @@ const targetsDocument = graphql(`
     }
   }
 `);
-const mostWithTargets = 30;
+
+/** For any further cluster, the table only says that the targets are on its own page. */
+const mostClustersWithTargets = 30;
 
 type Strategy = ResultOf<typeof document>['programmeStrategy'];
 type Target = NonNullable<Strategy>['targets'][number];
 
-const progress = (visit: MemberVisit, target: Target): string =>
-  joinWithCommas(
-    `${target.reached === null ? '–' : formatFigure(visit, target, target.reached)} / ${formatFigure(visit, target, target.value)}`,
-    describeBasis(visit, target),
-  );
+/** Describes how far a target is, such as "120 / 200, from 3 of 49 firms". */
+function describeProgress(visit: MemberVisit, target: Target): string {
+  const reached = target.reached === null ? '–' : formatFigure(visit, target, target.reached);
+  const goal = formatFigure(visit, target, target.value);
+  return joinWithCommas(`${reached} / ${goal}`, describeBasis(visit, target));
+}
 
 function StrategyForm({ strategy, clusters }: { readonly strategy: Strategy; readonly clusters: readonly Named[] }) {
   const { t } = useMemberVisit();
-  const summable = [...computed.filter((one) => one !== 'KEPT'), 'DIAGNOSTICS', 'PLANS'] as const;
+  // `KEPT` is a percentage, so it can't be added up over clusters.
+  const summable = [...computed.filter((indicator) => indicator !== 'KEPT'), 'DIAGNOSTICS', 'PLANS'] as const;
   const indicators = { '': t('programme.all.reported'), ...t.labels('programme.indicators', summable) };
   return (
     <FoldedForm
@@ -109,14 +113,17 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
   const { t, format, linkTo, query } = visit;
   const { clusterSelection, programmeStrategy: strategy, clusters } = await query(document);
   if (!clusterSelection) return undefined;
-  const all = clusters?.nodes ?? [];
-  const targets = new Map<string, readonly Target[] | null | undefined>();
-  for (const { id } of all.slice(0, mostWithTargets))
-    targets.set(id, (await query(targetsDocument, { id })).cluster?.targets);
-  const linesOf = (id: string): string[] =>
-    targets.has(id)
-      ? (targets.get(id) ?? []).map((one) => `${getTargetName(visit, one)}: ${progress(visit, one)}`)
-      : [t('programme.all.onItsPage')];
+  const allClusters = clusters?.nodes ?? [];
+  const targetsByCluster = new Map<string, readonly Target[]>();
+  for (const { id } of allClusters.slice(0, mostClustersWithTargets)) {
+    const { cluster } = await query(targetsDocument, { id });
+    targetsByCluster.set(id, cluster?.targets ?? []);
+  }
+  const describeTargets = (clusterId: string): string[] => {
+    const targets = targetsByCluster.get(clusterId);
+    if (!targets) return [t('programme.all.onItsPage')];
+    return targets.map((target) => `${getTargetName(visit, target)}: ${describeProgress(visit, target)}`);
+  };
   const title = t('programme.all.title');
   const body = (
     <>
@@ -126,23 +133,23 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
           title={strategy?.title ?? t('programme.all.strategy')}
           note={strategy ? t('programme.deadline', { day: format.lastDay(strategy.endsAt) }) : t('programme.all.about')}
         >
-          {strategy && <Facts of={strategy.targets.map((target) => [target.name, progress(visit, target)])} />}
-          {mayPlan(visit) && <StrategyForm strategy={strategy} clusters={all} />}
+          {strategy && <Facts of={strategy.targets.map((target) => [target.name, describeProgress(visit, target)])} />}
+          {mayPlan(visit) && <StrategyForm strategy={strategy} clusters={allClusters} />}
         </Card>
       )}
       <Table
         name={title}
-        rows={all}
+        rows={allClusters}
         download="clusters"
         columns={{
           name: {
             label: t('common.cluster'),
             value: 'name',
-            href: (one) => linkTo('clusters', one.id),
+            href: (cluster) => linkTo('clusters', cluster.id),
           },
           stage: {
             label: t('programme.stage.title'),
-            value: (one) => t(`code.${one.stage}`),
+            value: (cluster) => t(`code.${cluster.stage}`),
             place: 'brief',
           },
           study: {
@@ -153,8 +160,8 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
           },
           targets: {
             label: t('programme.all.targets'),
-            value: ({ id }) => linesOf(id).join(' · '),
-            cell: ({ id }) => linesOf(id).map((line) => <div>{line}</div>),
+            value: ({ id }) => describeTargets(id).join(' · '),
+            cell: ({ id }) => describeTargets(id).map((line) => <div>{line}</div>),
             place: 'full',
           },
         }}

@@ -1,4 +1,6 @@
-// The steering committee chooses clusters: criteria, marks, the ranking and the decision.
+// The page on which the steering committee chooses clusters for the programme. Each candidate gets a mark for each
+// weighted criterion, and the candidates are ranked by their scores.
+import { orThrow } from '@jointly/kernel';
 import { graphql, type ResultField } from '../../../api/graphql';
 import {
   Badge,
@@ -65,6 +67,8 @@ const document = graphql(`
 type Selection = ResultField<typeof document, 'clusterSelection'>;
 type Candidate = Selection['candidates'][number];
 
+const requireCluster = ({ cluster }: Pick<Candidate, 'cluster'>) => orThrow(cluster, 'the cluster of a candidate');
+
 const findMark = (candidate: Candidate | undefined, name: string) =>
   candidate?.marks.find(({ criterion }) => criterion === name);
 const isChosen = ({ decision }: Selection, { cluster }: Pick<Candidate, 'cluster'>): boolean =>
@@ -72,25 +76,21 @@ const isChosen = ({ decision }: Selection, { cluster }: Pick<Candidate, 'cluster
 
 function Ranking(selection: Selection) {
   const { t, format, linkTo } = useMemberVisit();
-  const byCriterion = selection.criteria.map(({ name, weight }, place) => {
-    const column = {
-      label: `${name} (× ${weight})`,
-      value: (one: Candidate) => findMark(one, name)?.mark,
-      note: (one: Candidate) => findMark(one, name)?.source,
-    };
-    return [`mark${place}`, column] as const;
-  });
-  const nameOf = (one: Candidate) => `${one.rank}. ${one.cluster!.name}`;
-  const decisionOn = (one: Candidate) => (isChosen(selection, one) ? t('programme.selection.chosen') : '');
-  // The association names the criteria, so their columns can't be declared.
+  const criterionColumns = selection.criteria.map(({ name, weight }) => ({
+    label: `${name} (× ${weight})`,
+    value: (candidate: Candidate) => findMark(candidate, name)?.mark,
+    note: (candidate: Candidate) => findMark(candidate, name)?.source,
+  }));
+  const formatRankAndName = (candidate: Candidate) => `${candidate.rank}. ${requireCluster(candidate).name}`;
+  // The association names the criteria, so the download inserts their headings after the first of its fixed ones.
   const sheet = () => ({
     name: t('programme.selection.ranking'),
-    head: listHeadings(t, 'selection').toSpliced(1, 0, ...byCriterion.map(([, { label }]) => label)),
+    head: listHeadings(t, 'selection').toSpliced(1, 0, ...criterionColumns.map(({ label }) => label)),
     rows: selection.candidates.map((candidate) => [
-      nameOf(candidate),
-      ...byCriterion.map(([, { value }]) => value(candidate)),
+      formatRankAndName(candidate),
+      ...criterionColumns.map(({ value }) => value(candidate)),
       format.number(candidate.score),
-      decisionOn(candidate),
+      isChosen(selection, candidate) ? t('programme.selection.chosen') : '',
     ]),
   });
   return (
@@ -102,14 +102,19 @@ function Ranking(selection: Selection) {
       columns={{
         name: {
           label: t('common.cluster'),
-          value: nameOf,
-          href: (one) => linkTo('clusters', one.cluster!.id, 'organisation'),
+          value: formatRankAndName,
+          href: (candidate) => linkTo('clusters', requireCluster(candidate).id, 'organisation'),
         },
-        ...Object.fromEntries(byCriterion),
-        score: { label: t('programme.selection.score'), value: (one) => format.number(one.score), place: 'key' },
+        ...Object.fromEntries(criterionColumns.map((column, index) => [`mark${index}`, column] as const)),
+        score: {
+          label: t('programme.selection.score'),
+          value: (candidate) => format.number(candidate.score),
+          place: 'key',
+        },
         chosen: {
           label: t('programme.selection.decision'),
-          cell: (one) => isChosen(selection, one) && <Badge tone="good">{t('programme.selection.chosen')}</Badge>,
+          cell: (candidate) =>
+            isChosen(selection, candidate) && <Badge tone="good">{t('programme.selection.chosen')}</Badge>,
         },
       }}
       empty={
@@ -143,6 +148,9 @@ function Criteria({ criteria }: Selection) {
   );
 }
 
+/**
+ * The form for a cluster's marks. The same mutation withdraws the cluster as a candidate if it is sent without marks.
+ */
 function Marks({ cluster: { id: clusterId, name }, criteria, candidates }: Selection & { readonly cluster: Named }) {
   const { t } = useVisit();
   const candidate = candidates.find(({ cluster }) => cluster?.id === clusterId);
@@ -179,6 +187,27 @@ function Marks({ cluster: { id: clusterId, name }, criteria, candidates }: Selec
   );
 }
 
+interface DecidedRankingProps {
+  readonly selection: Selection;
+  readonly ranking: NonNullable<Selection['decision']>['ranking'];
+}
+
+/** The ranking as it was when the committee decided. Clusters with the same score share a rank. */
+function DecidedRanking({ selection, ranking }: DecidedRankingProps) {
+  const { t, format } = useVisit();
+  const facts = ranking.map((entry) => {
+    const rank = ranking.findIndex(({ score }) => score === entry.score) + 1;
+    const scoreAndBadge = (
+      <>
+        {format.number(entry.score)}{' '}
+        {isChosen(selection, entry) && <Badge tone="good">{t('programme.selection.chosen')}</Badge>}
+      </>
+    );
+    return [`${rank}. ${requireCluster(entry).name}`, scoreAndBadge] as const;
+  });
+  return <Facts of={facts} />;
+}
+
 function Decision(selection: Selection) {
   const visit = useMemberVisit();
   const { t, format } = visit;
@@ -192,17 +221,7 @@ function Decision(selection: Selection) {
   );
   return (
     <Card title={t('programme.selection.decision')} note={note}>
-      {decision && (
-        <Facts
-          of={decision.ranking.map((one) => [
-            `${1 + decision.ranking.findIndex(({ score }) => score === one.score)}. ${one.cluster!.name}`,
-            <>
-              {format.number(one.score)}{' '}
-              {isChosen(selection, one) && <Badge tone="good">{t('programme.selection.chosen')}</Badge>}
-            </>,
-          ])}
-        />
-      )}
+      {decision && <DecidedRanking selection={selection} ranking={decision.ranking} />}
       {decision?.reason && <p>{decision.reason}</p>}
       {isPlanner && (
         <FoldedForm
@@ -213,7 +232,7 @@ function Decision(selection: Selection) {
           <CheckboxList
             name="clusterIds"
             label={t('programme.selection.chosen')}
-            options={candidates.map((candidate) => candidate.cluster!)}
+            options={candidates.map(requireCluster)}
             ticked={decision?.clusters}
           />
           <Input name="reason" size={32} label={t('common.reason')} hint={t('programme.selection.reasonHint')} />

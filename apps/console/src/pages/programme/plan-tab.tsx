@@ -1,0 +1,81 @@
+// The first tab of a cluster's page: its plan, with the activities, the targets and the plan's other versions.
+import { Card, Columns, EmptyState, LinkButton, Notice, Row, Stack, Task, TaskCard } from '../../components';
+import type { Named } from '../../parts/pickers/parties';
+import { useMemberVisit, withParameter, type MemberVisit } from '../../visit';
+import { Activities } from './activities';
+import { Figures } from './figures';
+import type { Action, ClusterProps, Plan } from './query';
+import { Revise } from './revise';
+import { Targets } from './targets';
+
+interface PlanTabProps extends ClusterProps {
+  /** The cluster's joint actions. */
+  readonly actions: readonly Action[];
+  /** The version of the plan that the address names. It is null for the current plan. */
+  readonly version: number | null;
+  /** Those who can be named to report a target. If they are not loaded, a link replaces the plan's form. */
+  readonly people: readonly Named[] | undefined;
+}
+
+export function PlanTab({ cluster, isPlanner, actions, version, people }: PlanTabProps) {
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  const { id, plans, targets, figures, trainings } = cluster;
+  const plan = version ? plans.find((candidate) => candidate.version === version) : plans.at(-1);
+  const formTitle = chooseFormTitle(visit, plan, version);
+  const otherPlans = plans.filter((candidate) => candidate !== plan);
+  // `declined` is null for viewers who may not see totals of all members. They get rounded figures.
+  const isRounded = cluster.declined === null;
+  return (
+    <>
+      {version && plan && <Notice>{t('programme.earlierPlan', { day: format.day(plan.adoptedAt) })}</Notice>}
+      <Card
+        title={plan?.vision}
+        note={plan && t('programme.period', { start: format.day(plan.startsAt), end: format.lastDay(plan.endsAt) })}
+      >
+        {!plan && (
+          <EmptyState icon="flag" title={t('programme.noPlan')}>
+            {t('programme.about')}
+          </EmptyState>
+        )}
+        {people && <Revise title={formTitle} clusterId={id} plan={plan} actions={actions} people={people} />}
+        {isPlanner && !people && (
+          <Row>
+            <LinkButton href={withParameter(visit, 'revise', 'true')}>{formTitle}</LinkButton>
+          </Row>
+        )}
+      </Card>
+      <Columns>
+        <Stack>
+          <Activities clusterId={id} cluster={cluster} plan={plan} actions={actions} trainings={trainings} />
+        </Stack>
+        <Stack>
+          {plan && <Targets targets={plan.targets} results={targets} isRounded={isRounded} />}
+          {version === null && <Figures clusterId={id} plan={plan} figures={isPlanner ? figures : null} />}
+          {otherPlans.length > 0 && <OtherVersions clusterId={id} plans={otherPlans} />}
+        </Stack>
+      </Columns>
+    </>
+  );
+}
+
+/** The same form writes the first plan, adopts an earlier version again, or revises the current one. */
+function chooseFormTitle({ t }: MemberVisit, plan: Plan | undefined, version: number | null): string {
+  if (!plan) return t('programme.plan.write');
+  return t(version ? 'programme.plan.adoptAgain' : 'programme.plan.revise');
+}
+
+function OtherVersions({ clusterId, plans }: { readonly clusterId: string; readonly plans: readonly Plan[] }) {
+  const { t, format, linkTo } = useMemberVisit();
+  const [pathWithoutQuery] = linkTo('clusters', clusterId).split('?');
+  return (
+    <TaskCard title={t('programme.versions')}>
+      {plans.map(({ adoptedAt, version }) => (
+        <Task
+          title={t('programme.earlierPlan', { day: format.day(adoptedAt) })}
+          href={`${pathWithoutQuery}?version=${version}`}
+        />
+      ))}
+    </TaskCard>
+  );
+}
