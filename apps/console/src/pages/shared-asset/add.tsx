@@ -1,3 +1,4 @@
+import { compact } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
 import { CheckboxList, Form, Hidden, Input, Stack } from '../../components';
 import type { PageContent } from '../../frame';
@@ -32,11 +33,14 @@ async function loadOfficers({ book, query }: MemberVisit) {
 export async function addMachine(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo, who, book } = visit;
   const roles = await loadOfficers(visit);
-  const officers = roles.flatMap(({ person }) => person ?? []);
-  // Nobody hands an asset over to their own firm. So an officer who is a member needs a second custodian.
-  const custodians = roles.flatMap(({ role, person }) =>
-    person && (isViewer(who, person) || (role === 'TREASURER' && who.me?.enterprises.length)) ? person : [],
+  const officers = compact(roles.map(({ person }) => person));
+  // The viewer is proposed as custodian. Nobody hands an asset over to their own firm, so the treasurer is proposed too
+  // if the viewer acts for a member.
+  const actsForMember = Boolean(who.me?.enterprises.length);
+  const custodianRoles = roles.filter(
+    ({ role, person }) => isViewer(who, person) || (role === 'TREASURER' && actsForMember),
   );
+  const custodians = compact(custodianRoles.map(({ person }) => person));
   const title = t('equipment.add');
   return formPage(
     { back: [linkTo('equipment'), t('equipment.title')], title, note: t('equipment.addHelp') },

@@ -31,7 +31,7 @@ const weekFields = graphql(`
   }
 `);
 
-/** What is shown of a booking when the asset is handed over or comes back. Both are exchanges. */
+/** What is shown of a booking at an exchange, which is the hand-over of the asset or its return. */
 const exchangeFields = graphql(`
   fragment ExchangeFields on Node {
     ... on Booking {

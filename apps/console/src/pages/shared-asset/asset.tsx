@@ -1,7 +1,8 @@
+import { clamp } from 'es-toolkit';
 import type { PageContent } from '../../frame';
 import { firmShown, isStaff, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
-import { assetDocument } from './asset.query';
+import { assetDocument, type Asset } from './asset.query';
 import { bookingsTab } from './bookings-tab';
 import { financesTab } from './finances';
 import { Header, isBeingSetUp, isCalledOff } from './header';
@@ -21,40 +22,50 @@ const tabs = {
   settings: settingsTab,
 };
 
-/** `/equipment/<id>/…`: an asset's free times and bookings, or the steps before it is in use, or one of its other tabs. */
-export async function asset(member: MemberVisit, id: string, tab?: string): Promise<PageContent | undefined> {
-  if (tab !== undefined && !Object.hasOwn(tabs, tab)) return undefined;
-  const firm = firmShown(member);
-  // How many weeks later than now the shown week begins.
-  const later = Math.min(12, Math.max(0, Number(member.address.searchParams.get('later')) || 0));
-  const inWeeks = (count: number): string => member.format.daysAfter(member.format.now, 7 * count);
-  const from = inWeeks(later);
-  const data = await member.query(assetDocument, {
+type TabName = keyof typeof tabs;
+
+const isTabName = (name: string): name is TabName => Object.hasOwn(tabs, name);
+
+/** The calendar can be moved ahead by at most this many weeks. */
+const mostWeeksAhead = 12;
+
+function chooseTab(sharedAsset: Asset, tab: TabName | undefined) {
+  if (tab) return tabs[tab];
+  return isBeingSetUp(sharedAsset) || isCalledOff(sharedAsset) ? setUpTab : bookingsTab;
+}
+
+/**
+ * `/equipment/<id>/…`: an asset's free times and bookings, or the steps before it is in use, or one of its other tabs.
+ */
+export async function asset(memberVisit: MemberVisit, id: string, tab?: string): Promise<PageContent | undefined> {
+  if (tab !== undefined && !isTabName(tab)) return undefined;
+  const firm = firmShown(memberVisit);
+  // The parameter `later` says how many weeks after now the shown week begins.
+  const weeksAhead = clamp(Number(memberVisit.address.searchParams.get('later')) || 0, 0, mostWeeksAhead);
+  const inWeeks = (count: number): string => memberVisit.format.daysAfter(memberVisit.format.now, 7 * count);
+  const from = inWeeks(weeksAhead);
+  const data = await memberVisit.query(assetDocument, {
     id,
-    day: member.format.field(from),
-    dayAfterWeek: member.format.field(inWeeks(later + 1)),
+    day: memberVisit.format.field(from),
+    dayAfterWeek: memberVisit.format.field(inWeeks(weeksAhead + 1)),
     weekAgo: inWeeks(-1),
     // `firm` and `actor` are both the member's enterprise. Without one, `firm` is not used, but the query requires it.
     firm: firm?.id ?? '-',
     actor: firm?.id ?? null,
     isMember: firm !== undefined,
   });
-  const found = data.sharedAsset;
-  if (!found) return undefined;
+  const { sharedAsset } = data;
+  if (!sharedAsset) return undefined;
   // From here on, all times are in the time zone of the asset.
-  const format = member.format.inZone(found.timeZone);
-  const visit = { ...member, format, firm };
-  const show = tab
-    ? tabs[tab as keyof typeof tabs]
-    : isBeingSetUp(found) || isCalledOff(found)
-      ? setUpTab
-      : bookingsTab;
+  const format = memberVisit.format.inZone(sharedAsset.timeZone);
+  const visit = { ...memberVisit, format, firm };
+  const showTab = chooseTab(sharedAsset, tab);
   const body = (
     <AssetContext.Provider value={{ format, firm }}>
-      <Header asset={found} />
+      <Header asset={sharedAsset} />
       <ProposalsToDecide all={proposalsAbout(id, data.proposals)} />
-      {await show(visit, found, { data, from, later })}
+      {await showTab(visit, sharedAsset, { data, from, later: weeksAhead })}
     </AssetContext.Provider>
   );
-  return { title: found.title, body, isNarrow: !isStaff(member) };
+  return { title: sharedAsset.title, body, isNarrow: !isStaff(memberVisit) };
 }

@@ -27,19 +27,21 @@ import { decidesOn } from './missed';
 import { shift } from '../../texts/moments';
 import { nameColumn } from '../../parts/members/member-column';
 
-/** The bookings that are not over. The API finds bookings by their start, and a use may have begun long ago. */
+/** Loads the bookings that are not over. The API finds bookings by their start, and a use may have begun long ago. */
 export async function comingBookings({ query, firm, format: { now } }: MemberVisit, { id, rules, dueBackAt }: Asset) {
-  // A use that went on into later bookings is longer than any single one.
-  const longest = rules.maximumMinutes * 60_000 + (dueBackAt ? days(31) : 0);
-  const from = shift(dueBackAt && dueBackAt < now ? dueBackAt : now, -longest);
+  // `dueBackAt` is set while a member has the asset. That use may span several bookings, so the search goes further
+  // back.
+  const longestUse = rules.maximumMinutes * 60_000 + (dueBackAt ? days(31) : 0);
+  const earliestEnd = dueBackAt && dueBackAt < now ? dueBackAt : now;
+  const from = shift(earliestEnd, -longestUse);
   const isMember = firm !== undefined;
-  const all = await loadAll(
+  const bookings = await loadAll(
     async (after) => (await query(bookingsDocument, { id, from, after, isMember })).sharedAsset?.bookings,
   );
-  return all.filter(({ end, status }) => end > now || status === 'IN_USE');
+  return bookings.filter(({ end, status }) => end > now || status === 'IN_USE');
 }
 
-interface Listed {
+interface BookingListProps {
   readonly bookings: readonly Booking[];
 }
 type BookingProps = AssetProps & { readonly booking: Booking };
@@ -49,7 +51,7 @@ const needsApproval = ({ rules }: Asset, { status }: Booking): boolean =>
   status === 'REQUESTED' || (status === 'HELD' && rules.approval === 'REQUIRED');
 
 /** Future bookings and places on the waiting list, with what can be done about each. */
-export function Booked({ asset, bookings }: AssetProps & Listed) {
+export function Booked({ asset, bookings }: AssetProps & BookingListProps) {
   const visit = useAssetVisit();
   const { t, format, firm } = visit;
   const rows = bookings.filter(({ status }) => status !== 'DISPLACED');
@@ -67,15 +69,16 @@ export function Booked({ asset, bookings }: AssetProps & Listed) {
       columns={{
         time: {
           label: t('equipment.booking.time'),
-          value: (one) => `${format.field(one.start)} ${format.span(one)}`,
-          cell: (one) => format.weekday(one.start),
-          note: (one) => format.span(one),
+          value: (booking) => `${format.field(booking.start)} ${format.span(booking)}`,
+          cell: (booking) => format.weekday(booking.start),
+          note: (booking) => format.span(booking),
         },
         member: showsOthers && nameColumn(visit),
         status: {
           label: t('funding.status'),
-          value: (one) => t(`equipment.statuses.${needsApproval(asset, one) ? 'REQUESTED' : (one.status as 'HELD')}`),
-          tone: (one) => (one.status === 'CONFIRMED' || one.status === 'IN_USE' ? 'good' : 'wait'),
+          value: (booking) =>
+            t(`equipment.statuses.${needsApproval(asset, booking) ? 'REQUESTED' : (booking.status as 'HELD')}`),
+          tone: (booking) => (booking.status === 'CONFIRMED' || booking.status === 'IN_USE' ? 'good' : 'wait'),
           place: 'key',
         },
         cost: rows.some((row) => row.expectedCharge) && {
@@ -86,7 +89,7 @@ export function Booked({ asset, bookings }: AssetProps & Listed) {
           label: t('equipment.booking.actions'),
           cell: (booking) =>
             isOfFirm(booking) ? (
-              <Actions asset={asset} booking={booking} />
+              <MemberActions asset={asset} booking={booking} />
             ) : (
               <OfficersActions asset={asset} booking={booking} />
             ),
@@ -98,14 +101,14 @@ export function Booked({ asset, bookings }: AssetProps & Listed) {
 }
 
 /** Future bookings that ended because the asset can't be used. Officers see whom they have to tell. */
-export function Displaced({ bookings }: Listed) {
+export function Displaced({ bookings }: BookingListProps) {
   const { t, format, firm } = useAssetVisit();
   const displaced = bookings.filter(({ status }) => status === 'DISPLACED');
   return (
     <TaskCard title={t('equipment.displaced.title')} note={t('equipment.displaced.help')} empty={false}>
-      {displaced.map(({ enterprise, ...booked }) => (
+      {displaced.map(({ enterprise, ...slot }) => (
         <Task
-          title={`${format.weekday(booked.start)}, ${format.span(booked)}`}
+          title={`${format.weekday(slot.start)}, ${format.span(slot)}`}
           note={enterprise?.id !== firm?.id && format.name(enterprise)}
         />
       ))}
@@ -113,7 +116,7 @@ export function Displaced({ bookings }: Listed) {
   );
 }
 
-/** Until when it can be cancelled for free, or else what cancelling costs now. */
+/** Says until when a booking can be cancelled for free, or else what cancelling costs now. */
 function describeCancellation({ t, format }: MemberVisit, { asset, booking }: BookingProps): string | undefined {
   const { status, cutOffAt, graceEndsAt, releaseQuote } = booking;
   const freeUntil = graceEndsAt ?? cutOffAt;
@@ -129,7 +132,7 @@ function describeCancellation({ t, format }: MemberVisit, { asset, booking }: Bo
  * What the member can do with its booking. One from the waiting list is held until the member confirms it or, if
  * bookings need approval, until it is approved.
  */
-function Actions(props: BookingProps) {
+function MemberActions(props: BookingProps) {
   const visit = useAssetVisit();
   const { t, format } = visit;
   const { asset, booking } = props;
@@ -137,7 +140,7 @@ function Actions(props: BookingProps) {
   const { status } = booking;
   const isWaiting = status === 'WAITLISTED';
   const hasBegun = status === 'IN_USE' || (status === 'CONFIRMED' && booking.start <= format.now);
-  const breakdown = hasBegun && !asset.downtime && (
+  const breakdownForm = hasBegun && !asset.downtime && (
     <NextSteps
       also={['reportBreakdown']}
       values={values}
@@ -148,7 +151,7 @@ function Actions(props: BookingProps) {
     return (
       <Stack isTight>
         <Extend {...props} />
-        {breakdown}
+        {breakdownForm}
       </Stack>
     );
   return (
@@ -168,14 +171,14 @@ function Actions(props: BookingProps) {
       <MoveBooking {...props} />
       {!isWaiting && <Shorten {...props} />}
       {status === 'CONFIRMED' && <Extend {...props} />}
-      {breakdown}
+      {breakdownForm}
     </Stack>
   );
 }
 
 /**
- * A coordinator moves or cancels a member's booking with the paper that the member signed. A use that runs as booked is no task,
- * but its return can be recorded.
+ * What officers can do with a member's booking. A coordinator moves or cancels it from a paper that the member signed.
+ * A use that counts as booked needs no recorded return, but a custodian or a coordinator can still record one.
  */
 function OfficersActions({ asset, booking }: BookingProps) {
   const visit = useAssetVisit();
@@ -200,7 +203,7 @@ function OfficersActions({ asset, booking }: BookingProps) {
   );
 }
 
-/** Keeps a shorter part of a booking, if it is long enough to have one. */
+/** The form that shortens a booking. It is left out if the rules allow no shorter part. */
 function Shorten({ asset: { rules, timeZone }, booking }: BookingProps) {
   const { t, format } = useAssetVisit();
   // The shorter part has to begin and to end within the booking.

@@ -16,23 +16,24 @@ import { ChooseMember, findChosenMember, membersToBookFor, WaitingOnPaper } from
 import { Prices } from './prices';
 import { RecurringBooking } from './recurring';
 
-interface Week {
+interface TabOptions {
   readonly data: AssetData;
-  /** The time from which days are shown, and how many weeks after now that is. */
+  /** The time from which days are shown. */
   readonly from: string;
+  /** How many weeks after now that is. */
   readonly later: number;
 }
 
 /** The bookings and free times of an asset. Officers also see its figures, and a member what it saved. */
-export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from, later }: Week) {
+export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from, later }: TabOptions) {
   const { t, firm } = visit;
-  const [members, bookings, statement, changes] = await Promise.all([
+  const [members, bookings, statement, billChanges] = await Promise.all([
     membersToBookFor(visit),
     comingBookings(visit, asset),
     isStaff(visit) ? loadStatement(visit, asset) : undefined,
     loadBillChanges(visit, asset.id, firm?.id),
   ]);
-  const chosen = findChosenMember(visit, members);
+  const chosenMember = findChosenMember(visit, members);
   const main = (
     <>
       <HandOversAndReturns asset={asset} toDo={data.me?.toDo ?? []} />
@@ -49,8 +50,8 @@ export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from
           asset={asset}
           from={from}
           later={later}
-          firm={chosen ?? firm}
-          isOnPaper={chosen !== undefined && chosen.id !== firm?.id}
+          firm={chosenMember ?? firm}
+          isOnPaper={chosenMember !== undefined && chosenMember.id !== firm?.id}
         />
       )}
     </>
@@ -59,7 +60,7 @@ export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from
     <>
       {firm && isOpen(asset) && <Contribution firm={firm} action={asset} />}
       {firm && <Gain of={realisedGain(asset.results)} title={t('common.youSaved')} comparison="equipment.comparison" />}
-      <ChangedBills of={changes} />
+      <ChangedBills of={billChanges} />
       <Prices asset={asset} />
       <Downtime asset={asset} />
       <RecurringBooking asset={asset} />

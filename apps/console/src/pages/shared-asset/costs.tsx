@@ -14,13 +14,16 @@ interface CostProps extends AssetProps {
   readonly suppliers: Suppliers | undefined;
 }
 
-const statusOf = ({ voidedAt, awaitsApproval }: Cost) => (voidedAt ? 'VOIDED' : awaitsApproval ? 'WAITING' : 'COUNTED');
+export function getCostStatus({ voidedAt, awaitsApproval }: Pick<Cost, 'voidedAt' | 'awaitsApproval'>) {
+  if (voidedAt) return 'VOIDED';
+  return awaitsApproval ? 'WAITING' : 'COUNTED';
+}
 
 export function Costs({ asset, costs, suppliers }: CostProps & { readonly costs: readonly Cost[] }) {
   const visit = useVisit();
   const { t, format } = visit;
-  const rows = withoutReplaced(costs.map((cost) => ({ ...cost, status: statusOf(cost) }) as const));
-  const formsOf = (cost: Cost): Some<RowForm> => {
+  const rows = withoutReplaced(costs.map((cost) => ({ ...cost, status: getCostStatus(cost) }) as const));
+  const listCostForms = (cost: Cost): Some<RowForm> => {
     if (cost.voidedAt || !maySend(asset, 'recordAssetCost')) return [];
     const name = `${t(`equipment.costs.${cost.category}`)}, ${format.money(cost.amount)}`;
     const values = { assetId: asset.id, corrects: cost.id };
@@ -38,7 +41,7 @@ export function Costs({ asset, costs, suppliers }: CostProps & { readonly costs:
   };
   return (
     <>
-      <OpenedForm rows={rows} formsOf={formsOf} />
+      <OpenedForm rows={rows} formsOf={listCostForms} />
       <Table
         title={t('equipment.runningCosts')}
         rows={rows}
@@ -53,7 +56,7 @@ export function Costs({ asset, costs, suppliers }: CostProps & { readonly costs:
           },
           day: { label: t('common.date'), day: 'incurredAt' },
           ...costColumns(visit),
-          actions: linksColumn(visit, rows, formsOf),
+          actions: linksColumn(visit, rows, listCostForms),
         }}
       />
     </>
@@ -63,7 +66,7 @@ export function Costs({ asset, costs, suppliers }: CostProps & { readonly costs:
 export function RecordCost({ asset, suppliers }: CostProps) {
   const visit = useVisit();
   const { t } = visit;
-  // A refused correction would show in this form too.
+  // A correction uses the same mutation. This form is hidden while one is open, or its refusal would show in both.
   if (!maySend(asset, 'recordAssetCost') || isOpened(visit, 'recordAssetCost')) return null;
   return (
     <FoldedForm
@@ -77,6 +80,7 @@ export function RecordCost({ asset, suppliers }: CostProps) {
   );
 }
 
+/** The fields of a new cost, or of the correction of a `wrong` one. */
 function CostFields({ asset: { currency }, suppliers, wrong }: CostProps & { readonly wrong?: Cost }) {
   const { t } = useVisit();
   const categories = t.labels('equipment.costs', ['ENERGY', 'MAINTENANCE', 'OPERATOR', 'RENT', 'INSURANCE', 'OTHER']);

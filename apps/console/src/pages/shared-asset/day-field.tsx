@@ -5,16 +5,17 @@ import { readText } from '../../forms/form-text';
 import { useVisit } from '../../visit';
 
 /**
- * A day that the person left alone is not sent. Today then means now, since its start would come before what was recorded
- * earlier today. A correction keeps the recorded time.
+ * Removes the day from the form if the person did not change it. A new entry then gets the present time, and a
+ * correction keeps its recorded time. Otherwise the start of the day would be sent, which lies before other entries of
+ * that day.
  */
 export const leaveOutUnchangedDay: Check = (form, { format }) => {
-  const unchanged = readText(form, 'recordedDay') || format.field(format.now);
-  if (readText(form, 'occurredAt.start') === unchanged) form.delete('occurredAt.start');
+  const presetDay = readText(form, 'recordedDay') || format.field(format.now);
+  if (readText(form, 'occurredAt.start') === presetDay) form.delete('occurredAt.start');
   return form;
 };
 
-/** @param recordedAt the time of what is corrected */
+/** `recordedAt` is the time of the entry that is corrected. It is absent for a new entry. */
 export function DayField({ recordedAt }: { readonly recordedAt?: string | undefined }) {
   const { t, format } = useVisit();
   return (

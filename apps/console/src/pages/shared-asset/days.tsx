@@ -17,27 +17,40 @@ interface ShownDay {
   readonly whyFull?: 'outOfOrder' | 'notReturned' | 'taken';
 }
 
-/** The days from `from` on that have free times, or whose times are taken. The notices above say why others are missing. */
-function listDays({ format }: MemberVisit, asset: Asset, from: string): ShownDay[] {
-  const ahead = [...asset.week.days, ...asset.weekAfter.days].filter(({ span }) => span.end > from);
+/**
+ * Lists the days from `from` on that have free times or a waiting list. Notices at the top of the page say why other
+ * days are missing.
+ */
+function listDays(visit: MemberVisit, asset: Asset, from: string): ShownDay[] {
+  const daysAhead = [...asset.week.days, ...asset.weekAfter.days].filter(({ span }) => span.end > from);
   // A booking can go on into the next day, so free times of several days are joined.
-  const freeTimes = joined(ahead.flatMap((day) => day.free));
+  const freeTimes = joined(daysAhead.flatMap((day) => day.free));
   // Nobody can book later than this.
-  const horizon = format.daysAfter(format.now, asset.rules.horizonDays);
-  return ahead.slice(0, daysShown).flatMap((day): ShownDay | [] => {
-    const choices = listChoices(day.free, freeTimes, asset);
-    if (choices.length > 0) return { day, choices };
-    const openChoices = listChoices(openAfter(format.now, day), day.open, asset);
-    const taken = day.entries.filter(({ end }) => end > format.now).map(({ of }) => of);
-    // A downtime that lasts longer than expected has no end in the calendar.
-    const isOutOfOrder =
-      taken.includes('DOWNTIME') ||
-      taken.includes('MAINTENANCE') ||
-      (asset.downtime !== null && asset.downtime.expectedEndAt <= format.now);
-    const canWait = (isOutOfOrder || taken.length > 0) && openChoices.length > 0 && day.span.start < horizon;
-    const whyTaken = isOverdue(asset, format.now) && day.span.start <= format.now ? 'notReturned' : 'taken';
-    return canWait ? { day, choices: openChoices, whyFull: isOutOfOrder ? 'outOfOrder' : whyTaken } : [];
-  });
+  const horizon = visit.format.daysAfter(visit.format.now, asset.rules.horizonDays);
+  const listedDays: ShownDay[] = [];
+  for (const day of daysAhead.slice(0, daysShown)) {
+    const freeChoices = listChoices(day.free, freeTimes, asset);
+    if (freeChoices.length > 0) {
+      listedDays.push({ day, choices: freeChoices });
+      continue;
+    }
+    const waitingChoices = listChoices(listOpenTimesAfter(visit.format.now, day), day.open, asset);
+    const whyFull = findWhyFull(asset, day, visit.format.now);
+    const hasWaitingList = whyFull && waitingChoices.length > 0 && day.span.start < horizon;
+    if (hasWaitingList) listedDays.push({ day, choices: waitingChoices, whyFull });
+  }
+  return listedDays;
+}
+
+/** Says why a day has no free times. It returns undefined if nothing occupies the asset for the rest of that day. */
+function findWhyFull(asset: Asset, day: Day, now: string): ShownDay['whyFull'] {
+  const entries = day.entries.filter(({ end }) => end > now);
+  const hasOutage = entries.some((entry) => entry.of === 'DOWNTIME' || entry.of === 'MAINTENANCE');
+  // A downtime that lasts longer than expected has no end in the calendar.
+  const isDowntimeOverdue = asset.downtime !== null && asset.downtime.expectedEndAt <= now;
+  if (hasOutage || isDowntimeOverdue) return 'outOfOrder';
+  if (entries.length === 0) return undefined;
+  return isOverdue(asset, now) && day.span.start <= now ? 'notReturned' : 'taken';
 }
 
 interface DaysProps extends AssetProps {
@@ -55,11 +68,13 @@ interface DaysProps extends AssetProps {
 export function Days({ asset, from, later, firm, isOnPaper }: DaysProps) {
   const visit = useAssetVisit();
   const { t, format } = visit;
-  const shown = listDays(visit, asset, from);
+  const shownDays = listDays(visit, asset, from);
   const refusedStart = visit.refused?.form.get('start');
   return (
     <Card
-      title={t(shown.some(({ whyFull }) => !whyFull) ? 'equipment.booking.freeTimes' : 'equipment.booking.noFreeTimes')}
+      title={t(
+        shownDays.some(({ whyFull }) => !whyFull) ? 'equipment.booking.freeTimes' : 'equipment.booking.noFreeTimes',
+      )}
       action={
         <LinkButton href={withParameter(visit, 'later', `${later + 1}`)} look="quiet">
           {t('equipment.booking.laterDays')}
@@ -68,28 +83,28 @@ export function Days({ asset, from, later, firm, isOnPaper }: DaysProps) {
     >
       {!firm && (
         <Facts
-          of={shown.map((one) => [
-            format.weekday(one.day.span.start),
-            one.choices.map((choice) => describeTime(visit, one, choice)).join(', '),
+          of={shownDays.map((shownDay) => [
+            format.weekday(shownDay.day.span.start),
+            shownDay.choices.map((choice) => describeTime(visit, shownDay, choice)).join(', '),
           ])}
         />
       )}
       {firm && (
         <Stack isTight>
-          {shown.flatMap((one) =>
-            one.choices.map((choice) => (
+          {shownDays.flatMap((shownDay) =>
+            shownDay.choices.map((choice) => (
               <details name="free" open={choice.starts.some((start) => start === refusedStart)}>
                 <summary>
                   <span>
-                    {format.weekday(one.day.span.start)} <small>{describeTime(visit, one, choice)}</small>
+                    {format.weekday(shownDay.day.span.start)} <small>{describeTime(visit, shownDay, choice)}</small>
                   </span>
                 </summary>
-                <Request
+                <BookingForm
                   asset={asset}
                   choice={choice}
                   firm={firm}
                   isOnPaper={isOnPaper}
-                  isFull={Boolean(one.whyFull)}
+                  isFull={Boolean(shownDay.whyFull)}
                 />
               </details>
             )),
@@ -109,19 +124,22 @@ function describeTime({ t, format }: MemberVisit, { day, whyFull }: ShownDay, ch
 
 const isAllDay = ({ start, end }: Slot, { span }: Day): boolean => start === span.start && end === span.end;
 
-/** The times to choose from for bookings that begin in one of the `parts`. Each may end later in the same whole. */
-const listChoices = (parts: readonly Slot[], wholes: readonly Slot[], { rules, timeZone }: Asset): Choice[] =>
-  parts.flatMap((part) => {
-    const whole = wholes.find(({ start, end }) => start <= part.start && part.end <= end);
-    return (whole && buildChoice(part, whole, rules, timeZone)) ?? [];
+/** Lists the choices for bookings that begin in one of `startSlots`, and end within the long slot that contains it. */
+const listChoices = (startSlots: readonly Slot[], longSlots: readonly Slot[], { rules, timeZone }: Asset): Choice[] =>
+  startSlots.flatMap((startSlot) => {
+    const longSlot = longSlots.find(({ start, end }) => start <= startSlot.start && startSlot.end <= end);
+    const choice = longSlot && buildChoice(startSlot, longSlot, rules, timeZone);
+    return choice ? [choice] : [];
   });
 
-const quarterHour = 900_000;
+const quarterHour = 15 * 60_000;
 
 /** When the asset is still open on a day, from the next quarter of an hour. */
-function openAfter(now: string, { open }: Day): Slot[] {
-  const next = new Date(Math.ceil(Date.parse(now) / quarterHour) * quarterHour).toISOString();
-  return open.filter(({ end }) => end > next).map(({ start, end }) => ({ start: start < next ? next : start, end }));
+function listOpenTimesAfter(now: string, { open }: Day): Slot[] {
+  const nextQuarterHour = new Date(Math.ceil(Date.parse(now) / quarterHour) * quarterHour).toISOString();
+  return open
+    .filter(({ end }) => end > nextQuarterHour)
+    .map(({ start, end }) => ({ start: start < nextQuarterHour ? nextQuarterHour : start, end }));
 }
 
 interface RequestProps extends AssetProps, Pick<DaysProps, 'isOnPaper'> {
@@ -131,19 +149,16 @@ interface RequestProps extends AssetProps, Pick<DaysProps, 'isOnPaper'> {
 }
 
 /** Books a free time, or joins the waiting list for one that is taken. */
-function Request({ asset, choice, isFull, firm, isOnPaper }: RequestProps) {
+function BookingForm({ asset, choice, isFull, firm, isOnPaper }: RequestProps) {
   const { t } = useVisit();
   const values = { assetId: asset.id, enterpriseId: firm.id, ...(isFull && { orWait: 'true' }) };
+  const isConfirmedAtOnce = !isFull && !isOnPaper && asset.rules.approval !== 'REQUIRED';
   return (
     <Form
       mutation="requestBooking"
       values={values}
       submit={isFull ? t('equipment.booking.joinWaitingList') : t('equipment.booking.submit', { firm: firm.name })}
-      done={t(
-        isFull || isOnPaper || asset.rules.approval === 'REQUIRED'
-          ? 'equipment.booking.requested'
-          : 'equipment.booking.booked',
-      )}
+      done={t(isConfirmedAtOnce ? 'equipment.booking.booked' : 'equipment.booking.requested')}
     >
       <Times of={choice} />
       {isOnPaper && <SignedPaperInput />}

@@ -6,7 +6,7 @@ import { useVisit, type MemberVisit } from '../../visit';
 import type { Asset } from './asset.query';
 import { ownershipDocument, type Ownership } from './ownership.query';
 
-/** The form is for the same people who may change the rules. */
+/** Shows the details with the form that corrects them, to the people who may change the asset's rules. */
 export async function detailsCard(visit: MemberVisit, asset: Asset) {
   const { t } = visit;
   if (visit.firm || !maySend(asset, 'changeAccessRules')) return null;
@@ -58,13 +58,15 @@ export function KindFields({
   );
 }
 
-/** An enterprise or a consortium stays the owner. */
-export function OwnerFields({ present }: { readonly present?: Ownership }) {
+/**
+ * The fields for the owner and the shares. If an enterprise or a consortium owns the asset, the owner can't be changed.
+ */
+export function OwnerFields({ present: ownership }: { readonly present?: Ownership }) {
   const { t } = useVisit();
-  const { kind = 'ASSOCIATION', name, enterprise } = present?.owner ?? {};
+  const { kind = 'ASSOCIATION', name, enterprise } = ownership?.owner ?? {};
   const staysOwner = kind === 'ENTERPRISE' || kind === 'CONSORTIUM';
   const owners = t.labels('equipment.owners', ['ASSOCIATION', 'SHAREHOLDERS', 'INSTITUTION']);
-  const count = { hint: t('equipment.onlyForShares'), inputMode: 'numeric' } as const;
+  const shareInputProps = { hint: t('equipment.onlyForShares'), inputMode: 'numeric' } as const;
   return (
     <Stack>
       {staysOwner ? (
@@ -75,14 +77,14 @@ export function OwnerFields({ present }: { readonly present?: Ownership }) {
       <Input
         name="shareCapital.shares"
         label={t('equipment.shareCount')}
-        value={present?.shareCapital?.shares}
-        {...count}
+        value={ownership?.shareCapital?.shares}
+        {...shareInputProps}
       />
       <Input
         name="shareCapital.capPercent"
         label={t('equipment.shareCap')}
-        value={present?.shareCapital?.capPercent}
-        {...count}
+        value={ownership?.shareCapital?.capPercent}
+        {...shareInputProps}
       />
       {!staysOwner && <Input name="owner.name" label={t('equipment.institution')} value={name} />}
     </Stack>

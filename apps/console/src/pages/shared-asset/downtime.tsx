@@ -12,16 +12,18 @@ export const isOverdue = ({ dueBackAt }: Asset, now: string): boolean => dueBack
 /** Says to everybody that the asset can't be used, and until when or since when. */
 export function OutOfService({ asset }: AssetProps) {
   const visit = useAssetVisit();
-  const reason = whyUnusable(visit, asset);
+  const reason = explainWhyUnusable(visit, asset);
   return reason ? <Notice tone={asset.retiredAt ? undefined : 'bad'} title={reason} /> : null;
 }
 
 /** Why the asset can't be used. The expected end of a downtime is named only while it lies ahead. */
-function whyUnusable({ t, format }: MemberVisit, asset: Asset) {
+function explainWhyUnusable({ t, format }: MemberVisit, asset: Asset) {
   const { downtime, retiredAt, dueBackAt } = asset;
   if (retiredAt) return t('equipment.retiredSince', { day: format.day(retiredAt) });
-  if (!downtime)
-    return isOverdue(asset, format.now) && t('equipment.stillOut', { time: format.dayAndTime(dueBackAt!) });
+  if (!downtime) {
+    if (!dueBackAt || !isOverdue(asset, format.now)) return undefined;
+    return t('equipment.stillOut', { time: format.dayAndTime(dueBackAt) });
+  }
   if (downtime.isUnconfirmed) return t('equipment.breakdownWaits');
   const { expectedEndAt: end } = downtime;
   return end > format.now
@@ -29,22 +31,22 @@ function whyUnusable({ t, format }: MemberVisit, asset: Asset) {
     : t('equipment.phases.OUT_OF_SERVICE');
 }
 
-/** Records that the asset can't be used and, later, that it works again. For its custodians and coordinators. */
+/** The forms with which custodians and coordinators record that the asset can't be used, and that it works again. */
 export function Downtime({ asset }: AssetProps) {
   const visit = useAssetVisit();
   const { t } = visit;
   // A member's report is confirmed by reporting the downtime, and dismissed by ending it.
-  const isReport = Boolean(asset.downtime?.isUnconfirmed);
+  const isUnconfirmedReport = Boolean(asset.downtime?.isUnconfirmed);
   const fields = {
     reportDowntime: (
       <>
-        {isReport && <p>{asset.damages?.at(-1)?.summary}</p>}
+        {isUnconfirmedReport && <p>{asset.damages?.at(-1)?.summary}</p>}
         <Input
           name="cause"
           label={t('common.reason')}
           options={t.labels('equipment.causes', ['BREAKDOWN', 'MAINTENANCE', 'INSPECTION', 'OTHER'])}
         />
-        {!isReport && <WhenField asset={asset} />}
+        {!isUnconfirmedReport && <WhenField asset={asset} />}
         <Input
           name="expectedEndAt"
           label={t('equipment.worksAgain')}
@@ -55,14 +57,13 @@ export function Downtime({ asset }: AssetProps) {
     ),
     endDowntime: <WhenField asset={asset} />,
   };
-  const [next, other] = isReport
-    ? (['reportDowntime', 'endDowntime'] as const)
-    : (['endDowntime', 'reportDowntime'] as const);
+  const mainStep: keyof typeof fields = isUnconfirmedReport ? 'reportDowntime' : 'endDowntime';
+  const secondaryStep: keyof typeof fields = isUnconfirmedReport ? 'endDowntime' : 'reportDowntime';
   return (
     <NextSteps
-      steps={[next].filter((step) => maySend(asset, step))}
-      also={[other].filter((step) => maySend(asset, step))}
-      textOf={(step, name) => (step === other ? t.optional(`stepAgain.${step}.${name}`) : undefined)}
+      steps={maySend(asset, mainStep) ? [mainStep] : []}
+      also={maySend(asset, secondaryStep) ? [secondaryStep] : []}
+      textOf={(step, name) => (step === secondaryStep ? t.optional(`stepAgain.${step}.${name}`) : undefined)}
       values={{ assetId: asset.id }}
       fieldsOf={(step) => fields[step]}
     />

@@ -17,39 +17,48 @@ const subject = {
 it.each([
   ['UTC', true],
   ['Africa/Addis_Ababa', false],
-])('A return can be recorded later with its time, if times are read in the asset’s time zone: %s', (timeZone, can) => {
-  const visit = visitBy([], undefined, { who: { association: { timeZone: 'UTC' } } });
-  const toDo = [{ command: 'recordReturn', subject }];
-  const children = h(HandOversAndReturns, { asset: { id: 'asset_1', meterUnit: null, timeZone } as Asset, toDo });
-  const page = renderToString(h(VisitContext.Provider, { value: visit, children }));
-  expect([page.includes('Record return'), page.includes('name="occurredAt.at"')]).toEqual([true, can]);
-});
+])(
+  'The form for a return asks for its time only if the asset has the association’s time zone (asset in %s)',
+  (timeZone, can) => {
+    const visit = visitBy([], undefined, { who: { association: { timeZone: 'UTC' } } });
+    const toDo = [{ command: 'recordReturn', subject }];
+    const children = h(HandOversAndReturns, { asset: { id: 'asset_1', meterUnit: null, timeZone } as Asset, toDo });
+    const page = renderToString(h(VisitContext.Provider, { value: visit, children }));
+    expect([page.includes('Record return'), page.includes('name="occurredAt.at"')]).toEqual([true, can]);
+  },
+);
 
 it.each([
   [30, true],
   [90, false],
-])('A hand-over %i minutes before the booking is the next step: %s', (minutes, isNext) => {
-  const visit = visitBy([], undefined, { who: { association: { timeZone: 'UTC' } } });
-  const start = new Date(Date.parse(visit.format.now) + minutes * 60_000).toISOString();
-  const toDo = [{ command: 'recordHandOver', subject: { ...subject, start } }];
-  const children = h(HandOversAndReturns, {
-    asset: { id: 'asset_1', meterUnit: null, timeZone: 'UTC' } as Asset,
-    toDo,
-  });
-  const page = renderToString(h(VisitContext.Provider, { value: visit, children }));
-  expect([page.includes('Record hand-over'), page.includes('Next step')]).toEqual([true, isNext]);
-});
+])(
+  'The form for a hand-over is the next step only in the hour before the booking (%i minutes before: %s)',
+  (minutes, isNext) => {
+    const visit = visitBy([], undefined, { who: { association: { timeZone: 'UTC' } } });
+    const start = new Date(Date.parse(visit.format.now) + minutes * 60_000).toISOString();
+    const toDo = [{ command: 'recordHandOver', subject: { ...subject, start } }];
+    const children = h(HandOversAndReturns, {
+      asset: { id: 'asset_1', meterUnit: null, timeZone: 'UTC' } as Asset,
+      toDo,
+    });
+    const page = renderToString(h(VisitContext.Provider, { value: visit, children }));
+    expect([page.includes('Record hand-over'), page.includes('Next step')]).toEqual([true, isNext]);
+  },
+);
 
 it.each([
   [[], ['COORDINATOR']],
   [[{ id: 'mill', name: 'Mill' }], ['COORDINATOR', 'TREASURER']],
-])('A coordinator who acts for %j is offered these custodians: %j', async (enterprises, ticked) => {
-  const roles = ['COORDINATOR', 'TREASURER', 'AUDITOR'].map((role) => ({ role, person: { id: role, name: role } }));
-  const me = { roles: ['COORDINATOR'], person: { id: 'COORDINATOR' }, enterprises };
-  const visit = visitBy(me.roles, () => ({ association: { roles } }), { who: { me } });
-  const page = await shown(visit, 'equipment', 'new');
-  expect([...page.matchAll(/name="custodians" value="(\w+)" checked/g)].map(([, id]) => id)).toEqual(ticked);
-});
+])(
+  'The form for a new asset ticks the treasurer as second custodian if the coordinator acts for a member (%j: %j)',
+  async (enterprises, ticked) => {
+    const roles = ['COORDINATOR', 'TREASURER', 'AUDITOR'].map((role) => ({ role, person: { id: role, name: role } }));
+    const me = { roles: ['COORDINATOR'], person: { id: 'COORDINATOR' }, enterprises };
+    const visit = visitBy(me.roles, () => ({ association: { roles } }), { who: { me } });
+    const page = await shown(visit, 'equipment', 'new');
+    expect([...page.matchAll(/name="custodians" value="(\w+)" checked/g)].map(([, id]) => id)).toEqual(ticked);
+  },
+);
 
 describe('The list of an asset’s unused bookings', () => {
   const releasedLate = (id: string, late: boolean) => ({

@@ -5,10 +5,12 @@ import { NextSteps } from '../../parts/tasks/next-steps';
 import { useAssetVisit } from './asset-visit';
 import type { Asset, AssetData, AssetProps } from './asset.query';
 
+const oneHour = 3_600_000;
+
 interface InputsProps extends AssetProps {
-  /** Whether the time has to be given. */
+  /** Whether it is recorded afterwards, so that its time is required. */
   readonly isLate?: boolean;
-  /** The meter then shows its last reading. */
+  /** At a hand-over, the field for the meter is filled in with the last reading. */
   readonly isHandOver?: boolean;
 }
 
@@ -63,8 +65,8 @@ interface ExchangesProps extends AssetProps {
 }
 
 /**
- * What the viewer hands over to members now, and what comes back from them. A member pays from an early hand-over, so
- * that form is folded until an hour before the booking.
+ * The forms for the hand-overs and returns that the viewer has to record. After an early hand-over, the member pays
+ * from that moment on. So the form for a hand-over stays folded until an hour before the booking.
  */
 export function HandOversAndReturns({ asset, toDo }: ExchangesProps) {
   const { format } = useAssetVisit();
@@ -73,7 +75,7 @@ export function HandOversAndReturns({ asset, toDo }: ExchangesProps) {
       {toDo.map(({ command, subject }) => {
         if (command !== 'recordHandOver' && command !== 'recordReturn') return null;
         if (!subject || !('asset' in subject) || subject.asset?.id !== asset.id) return null;
-        const isEarly = command === 'recordHandOver' && subject.start > shift(format.now, 3_600_000);
+        const isEarly = command === 'recordHandOver' && subject.start > shift(format.now, oneHour);
         return (
           <NextSteps
             {...(isEarly ? { also: [command] } : { steps: [command] })}

@@ -6,39 +6,42 @@ import type { Booking } from './booked.query';
 import { joined, listHours, type Slot } from './hours';
 
 /**
- * The open time after a booking, until something else takes the asset. The asset's free times can't tell this, since
- * they leave out the rest of the day once a return is late.
+ * Finds the open time after a booking, until something else takes the asset. The asset's free times can't tell this,
+ * since they leave out the rest of the day once a return is late.
  */
 function findTimeAfter(asset: Asset, booking: Slot, now: string): Slot | undefined {
   const { week, weekAfter, rules, downtime, maintenancePlan } = asset;
   if (maintenancePlan?.due || (downtime && downtime.expectedEndAt <= now)) return undefined;
   const days = [...week.days, ...weekAfter.days];
-  const open = joined(days.flatMap((day) => day.open)).find(
-    ({ start, end }) => start <= booking.end && booking.end < end,
-  );
-  if (!open) return undefined;
-  const taken = days.flatMap(({ entries }) => entries).filter(({ end }) => end > booking.end);
-  const longest = shift(booking.start, rules.maximumMinutes * 60_000);
-  const [end = open.end] = [open.end, longest, ...taken.map(({ start }) => start)].toSorted();
+  const openTimes = joined(days.flatMap((day) => day.open));
+  const openTime = openTimes.find(({ start, end }) => start <= booking.end && booking.end < end);
+  if (!openTime) return undefined;
+  const laterEntries = days.flatMap(({ entries }) => entries).filter(({ end }) => end > booking.end);
+  const latestAllowedEnd = shift(booking.start, rules.maximumMinutes * 60_000);
+  // The time ends at the earliest of the closing time, the longest booking, and the next entry in the calendar.
+  let end = openTime.end;
+  for (const limit of [latestAllowedEnd, ...laterEntries.map(({ start }) => start)]) {
+    if (limit < end) end = limit;
+  }
   const start = booking.end > now ? booking.end : now;
   return start < end ? { start, end } : undefined;
 }
 
-/** Keeps the asset for longer, while it is free. Where bookings need approval, the adjoining time is requested. */
+/** The form that extends a booking. Where bookings need approval, it requests the adjoining time as a new booking. */
 export function Extend({ asset, booking }: AssetProps & { readonly booking: Booking }) {
   const { t, format } = useAssetVisit();
   const free = findTimeAfter(asset, booking, format.now);
   const needsApproval = asset.rules.approval === 'REQUIRED';
   if (!free || booking.overdueAt || (needsApproval && booking.end < format.now)) return null;
-  const shortest = shift(booking.end, needsApproval ? asset.rules.minimumMinutes * 60_000 : 0);
-  const ends = listHours(free, asset.timeZone).filter((end) => end > free.start && end >= shortest);
+  const earliestEnd = shift(booking.end, needsApproval ? asset.rules.minimumMinutes * 60_000 : 0);
+  const ends = listHours(free, asset.timeZone).filter((end) => end > free.start && end >= earliestEnd);
   if (ends.length === 0) return null;
-  const request = { assetId: asset.id, enterpriseId: booking.enterprise?.id, start: booking.end };
+  const newBookingValues = { assetId: asset.id, enterpriseId: booking.enterprise?.id, start: booking.end };
   return (
     <FoldedForm
       title={t('equipment.booking.extend')}
       mutation={needsApproval ? 'requestBooking' : 'extendBooking'}
-      values={needsApproval ? request : { bookingId: booking.id }}
+      values={needsApproval ? newBookingValues : { bookingId: booking.id }}
       submit={t('equipment.booking.submitLonger')}
       done={t(needsApproval ? 'equipment.booking.requested' : 'done.extendBooking')}
       look="plain"

@@ -14,7 +14,9 @@ import { suppliersFor } from './set-up';
 import { rateInWords } from './tariff';
 import { withoutSign, isZero } from '../../parts/money/amounts';
 
-/** Before that, few costs are entered, and the loss in value is tiny. Ratios to them would mean nothing. */
+/**
+ * In an asset's first 90 days, few costs are entered and depreciation is tiny. Ratios to its costs would mean nothing.
+ */
 const settlingTime = days(90);
 
 /** Income of more than this many times the costs says only that costs are missing, as for a lent machine. */
@@ -23,32 +25,35 @@ const highestRecovery = 3;
 /** A price that would cover the costs needs more than a few uses. */
 const fewestUses = 5;
 
-/** The last twelve months, including this moment. People who may not see each use get the last twelve that are over. */
+/**
+ * Loads the statement for the last twelve months, including this moment. The API refuses that period to people who may
+ * not see each use. They get the last twelve full months instead.
+ */
 export function loadStatement(visit: MemberVisit, { id }: Pick<Asset, 'id'>, asOf: string = visit.format.now) {
-  const load = async (end: Temporal.ZonedDateTime) => {
+  const loadYearUntil = async (end: Temporal.ZonedDateTime) => {
     const period = { start: end.subtract({ years: 1 }).toInstant().toString(), end: end.toInstant().toString() };
-    const { statement, commissionedAt } = (await visit.query(statementDocument, { id, ...period })).sharedAsset ?? {};
-    return (
-      statement && {
-        ...statement,
-        isSettled: Boolean(commissionedAt && shift(commissionedAt, settlingTime) <= statement.end),
-      }
-    );
+    const { sharedAsset } = await visit.query(statementDocument, { id, ...period });
+    const { statement, commissionedAt } = sharedAsset ?? {};
+    if (!statement) return statement;
+    const isSettled = Boolean(commissionedAt && shift(commissionedAt, settlingTime) <= statement.end);
+    return { ...statement, isSettled };
   };
+  // A period does not include its end, so it ends one millisecond after `asOf`.
   const now = Temporal.Instant.from(shift(asOf, 1)).toZonedDateTimeISO(visit.format.timeZone);
-  return load(now).catch(() => load(now.with({ day: 1 }).startOfDay()));
+  return loadYearUntil(now).catch(() => loadYearUntil(now.with({ day: 1 }).startOfDay()));
 }
 
 export function statementFigures({ t, format }: Visit, { uses, utilisation, costRecovery, isSettled }: Statement) {
-  const hours = (text: string) => format.number(text, { maximumFractionDigits: 1 });
+  const formatHours = (text: string) => format.number(text, { maximumFractionDigits: 1 });
   const { income, cost, recovery, result } = costRecovery;
   const amount = format.money(withoutSign(result));
+  // `recovery` is the income divided by the cost. Where this ratio would mislead, the result is shown instead.
   const hasRatio = isSettled && recovery !== null && Number(recovery) <= highestRecovery;
   return present<StatProps & { readonly unit?: string }>([
     {
       label: t('equipment.figures.used'),
-      value: hours(utilisation.usedHours),
-      unit: t('equipment.figures.ofHours', { hours: hours(utilisation.availableHours) }),
+      value: formatHours(utilisation.usedHours),
+      unit: t('equipment.figures.ofHours', { hours: formatHours(utilisation.availableHours) }),
       note: t('equipment.figures.uses', { uses }),
     },
     { label: t('equipment.figures.income'), value: income, note: t('equipment.figures.period') },
@@ -71,51 +76,48 @@ export const Figures = ({ statement }: { readonly statement: Statement }) => (
   </Stats>
 );
 
-const incomes = ['usageIncomeOfMembers', 'usageIncomeOfOthers', 'feeIncome', 'runIncome'] as const;
-const costs = ['variableCosts', 'fixedCosts', 'runCosts', 'depreciation'] as const;
+const incomeLines = ['usageIncomeOfMembers', 'usageIncomeOfOthers', 'feeIncome', 'runIncome'] as const;
+const costLines = ['variableCosts', 'fixedCosts', 'runCosts', 'depreciation'] as const;
+
+/** Describes the price of use that would cover the costs. It is a price per unit of the meter, or else per hour. */
+function describeBreakEven(visit: Visit, asset: Asset, { isSettled, uses, costRecovery }: Statement) {
+  if (!isSettled || uses < fewestUses) return undefined;
+  const describeRate = (amount: string | null, per: 'HOUR' | 'METER') => {
+    if (!amount || Number(amount) <= 0) return undefined;
+    const roundedUp = new Decimal(amount).toSignificantDigits(3, Decimal.ROUND_UP).toFixed();
+    return rateInWords(visit, asset, { amount: roundedUp, currency: asset.currency }, per);
+  };
+  return describeRate(costRecovery.breakEvenPerUnit, 'METER') ?? describeRate(costRecovery.breakEvenPerHour, 'HOUR');
+}
 
 export async function financesTab(visit: MemberVisit, asset: Asset) {
   const { t, format } = visit;
   const statement = await loadStatement(visit, asset);
   if (!statement) return <Notice>{t('frame.withheld')}</Notice>;
-  const [rows, suppliers] = await Promise.all([
+  const [costRows, suppliers] = await Promise.all([
     loadAll(async (after) => (await visit.query(costsDocument, { id: asset.id, after })).sharedAsset?.costs),
     suppliersFor(visit),
   ]);
   const { costRecovery: sums, utilisation } = statement;
-  const lines = (names: typeof incomes | typeof costs) =>
+  const listNonZeroLines = (names: typeof incomeLines | typeof costLines) =>
     names.map((name) => !isZero(sums[name]) && ([t(`equipment.lines.${name}`), sums[name]] as const));
-  const rate = (amount: string | null, per: 'HOUR' | 'METER') =>
-    statement.isSettled &&
-    statement.uses >= fewestUses &&
-    Number(amount) > 0 &&
-    amount &&
-    rateInWords(
-      visit,
-      asset,
-      { amount: new Decimal(amount).toSignificantDigits(3, Decimal.ROUND_UP).toFixed(), currency: asset.currency },
-      per,
-    );
   return (
     <>
       <Figures statement={statement} />
       <Columns hasAside>
         <Stack>
           <Card title={t('equipment.figures.statement')} note={t('equipment.figures.period')}>
-            <Facts of={lines(incomes)} total={[t('equipment.figures.income'), sums.income]} />
-            <Facts of={lines(costs)} total={[t('equipment.figures.cost'), sums.cost]} />
+            <Facts of={listNonZeroLines(incomeLines)} total={[t('equipment.figures.income'), sums.income]} />
+            <Facts of={listNonZeroLines(costLines)} total={[t('equipment.figures.cost'), sums.cost]} />
             {!isZero(sums.depreciation) && <small>{t('equipment.figures.depreciationNote')}</small>}
           </Card>
-          <Costs asset={asset} costs={rows} suppliers={suppliers?.nodes} />
+          <Costs asset={asset} costs={costRows} suppliers={suppliers?.nodes} />
         </Stack>
         <Stack>
           <Card title={t('equipment.figures.use')}>
             <Facts
               of={[
-                [
-                  t('equipment.figures.breakEven'),
-                  rate(sums.breakEvenPerUnit, 'METER') || rate(sums.breakEvenPerHour, 'HOUR'),
-                ],
+                [t('equipment.figures.breakEven'), describeBreakEven(visit, asset, statement)],
                 [
                   t('equipment.figures.downtime'),
                   format.number(utilisation.downtimeHours, { maximumFractionDigits: 1 }),

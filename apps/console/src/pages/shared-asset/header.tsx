@@ -1,6 +1,6 @@
 import { maySend } from '../../api/mutations';
 import { Badge, Notice, PageHeader, ReasonField, Steps, Tabs, type Some } from '../../components';
-import { isStaff, isViewer, useVisit } from '../../visit';
+import { isStaff, isViewer, useVisit, type MemberVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
 import { OutOfService } from './downtime';
 import { priceWaits } from './steps';
@@ -24,10 +24,10 @@ interface Phased extends Pick<Asset, 'phase'> {
   readonly fundings: readonly { readonly outcome: string | null }[];
 }
 
-/** Whether it was given up before it was acquired. */
+/** Whether the asset was given up before it was acquired. */
 export const isCalledOff = ({ phase, acquisition }: Phased): boolean => phase === 'RETIRED' && !acquisition;
 
-/** The phase that people see. The API's stays `FUNDING` after the funding has ended. */
+/** The phase that people see. The API's phase stays `FUNDING` after the funding has ended. */
 export function getPhase(asset: Phased): keyof typeof tones {
   if (isCalledOff(asset)) return 'CALLED_OFF';
   const { phase, fundings } = asset;
@@ -36,26 +36,49 @@ export function getPhase(asset: Phased): keyof typeof tones {
   return outcome === 'REACHED' ? 'FUNDED' : 'PROPOSED';
 }
 
-export const PhaseBadge = ({ of }: { readonly of: Phased }) => (
-  <Badge tone={tones[getPhase(of)]}>{useVisit().t(`equipment.phases.${getPhase(of)}`)}</Badge>
+export const PhaseBadge = ({ of: asset }: { readonly of: Phased }) => (
+  <Badge tone={tones[getPhase(asset)]}>{useVisit().t(`equipment.phases.${getPhase(asset)}`)}</Badge>
 );
 
 export const isBeingSetUp = ({ phase }: Asset): boolean => ['PROPOSED', 'FUNDING', 'ACQUIRED'].includes(phase);
 
-/** The name, price and state of an asset, and the tabs of its pages. */
-export function Header({ asset }: AssetProps) {
-  const visit = useAssetVisit();
-  const { t, linkTo, who } = visit;
-  const { id, title, phase, custodians } = asset;
+const isSetUp = (asset: Asset): boolean => !isBeingSetUp(asset) && !isCalledOff(asset);
 
+const setUpStages = ['funding', 'purchase', 'price', 'use'] as const;
+
+function findSetUpStage(asset: Asset): (typeof setUpStages)[number] {
+  if (asset.phase === 'ACQUIRED') return 'price';
+  return getPhase(asset) === 'FUNDED' || priceWaits(asset) ? 'purchase' : 'funding';
+}
+
+/** Lists the tabs that follow the first one. A tab that is not for this viewer or this asset is falsy. */
+function listFurtherTabs(visit: MemberVisit, asset: Asset) {
+  const { t, linkTo, who } = visit;
   const tab = (name: 'uses' | 'finances' | 'upkeep' | 'runs' | 'funding' | 'settings') => ({
-    href: linkTo('equipment', id, name),
+    href: linkTo('equipment', asset.id, name),
     label: t(`equipment.tabs.${name}`),
   });
   const isOfficer = isStaff(visit);
-  const looksAfterIt = isOfficer || custodians.some((custodian) => isViewer(who, custodian));
-  const isSetUp = !isBeingSetUp(asset) && !isCalledOff(asset);
-  const callOff: Some<RowForm> = [
+  const isOfficerOrCustodian = isOfficer || asset.custodians.some((custodian) => isViewer(who, custodian));
+  const showsFunding = asset.shareCapital
+    ? !isCalledOff(asset)
+    : asset.acquisition && (isOfficer || asset.fundings.length > 0);
+  return [
+    isSetUp(asset) && tab('uses'),
+    isSetUp(asset) && isOfficer && tab('finances'),
+    isSetUp(asset) && isOfficerOrCustodian && tab('upkeep'),
+    isSetUp(asset) && (asset.runs.nodes.length > 0 || maySend(asset, 'scheduleRun')) && tab('runs'),
+    showsFunding && tab('funding'),
+    (maySend(asset, 'changeAccessRules') || maySend(asset, 'declareHireBaseline')) && tab('settings'),
+  ];
+}
+
+/** The name, price and state of an asset, and the tabs of its pages. */
+export function Header({ asset }: AssetProps) {
+  const visit = useAssetVisit();
+  const { t, linkTo } = visit;
+  const { id, title } = asset;
+  const callOffForms: Some<RowForm> = [
     maySend(asset, 'callOffAsset') && {
       ...mendingWords(visit, 'callOff', title),
       mutation: 'callOffAsset',
@@ -64,46 +87,30 @@ export function Header({ asset }: AssetProps) {
       fields: <ReasonField />,
     },
   ];
-  const hasOwners = asset.shareCapital
-    ? !isCalledOff(asset)
-    : asset.acquisition && (isOfficer || asset.fundings.length > 0);
-  const tabs = [
-    isSetUp && tab('uses'),
-    isOfficer && isSetUp && tab('finances'),
-    looksAfterIt && isSetUp && tab('upkeep'),
-    isSetUp && (asset.runs.nodes.length > 0 || maySend(asset, 'scheduleRun')) && tab('runs'),
-    hasOwners && tab('funding'),
-    (maySend(asset, 'changeAccessRules') || maySend(asset, 'declareHireBaseline')) && tab('settings'),
-  ];
-  // The index among the steps below: 0 while money is raised, 1 for the purchase, and 2 for the price of use.
-  const stage = phase === 'ACQUIRED' ? 2 : Number(getPhase(asset) === 'FUNDED' || priceWaits(asset));
+  const firstTab = {
+    href: linkTo('equipment', id),
+    label: t(isSetUp(asset) ? 'equipment.tabs.bookings' : 'equipment.tabs.setUp'),
+  };
+  const furtherTabs = listFurtherTabs(visit, asset);
   return (
     <>
       <PageHeader
         back={[linkTo('equipment'), t('equipment.title')]}
         title={title}
         badge={<PhaseBadge of={asset} />}
-        actions={<FormLinks row={asset} forms={callOff} />}
+        actions={<FormLinks row={asset} forms={callOffForms} />}
         note={memberRateInWords(visit, asset)}
       />
-      <OpenedForm rows={[asset]} formsOf={() => callOff} />
+      <OpenedForm rows={[asset]} formsOf={() => callOffForms} />
       {isBeingSetUp(asset) && (
         <Steps
-          steps={Object.values(t.labels('equipment.stages', ['funding', 'purchase', 'price', 'use']))}
-          current={stage}
+          steps={Object.values(t.labels('equipment.stages', setUpStages))}
+          current={setUpStages.indexOf(findSetUpStage(asset))}
         />
       )}
       {!isCalledOff(asset) && <OutOfService asset={asset} />}
       {asset.maintenancePlan?.due && <Notice tone="bad" title={t('equipment.maintenanceDue')} />}
-      {tabs.some(Boolean) && (
-        <Tabs
-          label={title}
-          tabs={[
-            { href: linkTo('equipment', id), label: t(isSetUp ? 'equipment.tabs.bookings' : 'equipment.tabs.setUp') },
-            ...tabs,
-          ]}
-        />
-      )}
+      {furtherTabs.some(Boolean) && <Tabs label={title} tabs={[firstTab, ...furtherTabs]} />}
     </>
   );
 }

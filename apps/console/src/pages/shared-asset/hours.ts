@@ -9,9 +9,11 @@ export interface Slot {
 export function listHours({ start, end }: Slot, timeZone: string): string[] {
   const hours = [start];
   const first = Temporal.Instant.from(start).toZonedDateTimeISO(timeZone);
-  let next = first.round({ smallestUnit: 'hour', roundingMode: 'floor' }).add({ hours: 1 });
-  for (; next.epochMilliseconds < Date.parse(end); next = next.add({ hours: 1 }))
-    hours.push(new Date(next.epochMilliseconds).toISOString());
+  let fullHour = first.round({ smallestUnit: 'hour', roundingMode: 'floor' }).add({ hours: 1 });
+  while (fullHour.epochMilliseconds < Date.parse(end)) {
+    hours.push(new Date(fullHour.epochMilliseconds).toISOString());
+    fullHour = fullHour.add({ hours: 1 });
+  }
   return [...hours, end];
 }
 
@@ -41,8 +43,9 @@ export interface Choice extends Slot {
 }
 
 /**
- * The times to choose from for a booking that begins in `part` and ends in `whole`, which contains it. Undefined if
- * nothing as long as the rules require fits in.
+ * Builds the times to choose from for a booking that begins in `part`, such as one day's free time. The booking ends in
+ * `whole`, which contains `part` and can reach into later days. The result is undefined if the shortest booking that
+ * the rules allow does not fit.
  */
 export function buildChoice(part: Slot, whole: Slot, limits: Limits, timeZone: string): Choice | undefined {
   const { minimumMinutes, maximumMinutes } = limits;

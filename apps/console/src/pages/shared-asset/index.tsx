@@ -51,16 +51,16 @@ async function assetList(visit: MemberVisit): Promise<PageContent> {
   const books = await loadBooks(visit);
   const rows = assets.filter((listed) => seesAsOfficer(visit, books, listed.id) || !isCalledOff(listed));
   const title = t('equipment.title');
-  const add = startButtons(visit, 'equipment', books, isCoordinator(visit));
+  const addButtons = startButtons(visit, 'equipment', books, isCoordinator(visit));
 
   return withHeader(
-    { title, actions: rows.length > 0 && add },
+    { title, actions: rows.length > 0 && addButtons },
     <Table
       name={title}
       rows={rows}
       hasSearch={rows.length > 10}
       empty={
-        <EmptyState icon="equipment" title={t('equipment.empty')} action={add}>
+        <EmptyState icon="equipment" title={t('equipment.empty')} action={addButtons}>
           {t('equipment.addHelp')}
         </EmptyState>
       }
@@ -68,14 +68,14 @@ async function assetList(visit: MemberVisit): Promise<PageContent> {
         name: {
           label: t('common.name'),
           value: 'title',
-          href: (one) => linkTo('equipment', one.id),
-          note: (one) => whoseBook(visit, books, one.id),
+          href: (row) => linkTo('equipment', row.id),
+          note: (row) => whoseBook(visit, books, row.id),
         },
-        price: { label: t('equipment.prices.member'), value: (one) => memberRateInWords(visit, one), place: 'full' },
+        price: { label: t('equipment.prices.member'), value: (row) => memberRateInWords(visit, row), place: 'full' },
         status: {
           label: t('funding.status'),
-          value: (one) => t(`equipment.phases.${getPhase(one)}`),
-          cell: (one) => <PhaseBadge of={one} />,
+          value: (row) => t(`equipment.phases.${getPhase(row)}`),
+          cell: (row) => <PhaseBadge of={row} />,
           place: 'key',
         },
       }}

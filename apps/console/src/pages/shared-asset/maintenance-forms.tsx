@@ -10,26 +10,27 @@ import { WhenField } from './exchanges';
 import type { Upkeep, Work } from './maintenance.query';
 import { SlotFields } from './slot-fields';
 
+/** Gives a form the same text for the link that opens it and for its heading. */
 const titled = (title: string) => ({ label: title, title });
 
 export const upkeepForms = ({ t }: MemberVisit, asset: Asset, { maintenancePlan }: Upkeep): Some<RowForm> => {
-  const form = { values: { assetId: asset.id }, submit: t('common.save') };
+  const sharedProps = { values: { assetId: asset.id }, submit: t('common.save') };
   return [
     maySend(asset, 'scheduleMaintenance') && {
-      ...form,
+      ...sharedProps,
       ...titled(t('equipment.upkeep.schedule')),
       mutation: 'scheduleMaintenance',
       note: t('equipment.upkeep.displaces'),
       fields: [<Input name="title" label={t('equipment.upkeep.work')} />, <SlotFields asset={asset} />],
     },
     maySend(asset, 'completeMaintenance') && {
-      ...form,
+      ...sharedProps,
       ...titled(t('equipment.upkeep.record')),
       mutation: 'completeMaintenance',
       fields: <DoneFields asset={asset} />,
     },
     maySend(asset, 'reportDamage') && {
-      ...form,
+      ...sharedProps,
       ...titled(t('equipment.upkeep.reportDamage')),
       mutation: 'reportDamage',
       fields: [
@@ -38,9 +39,9 @@ export const upkeepForms = ({ t }: MemberVisit, asset: Asset, { maintenancePlan 
         <Input name="evidence" label={t('field.evidence')} />,
       ],
     },
-    // The API refuses a plan without intervals in advance.
+    // The API lists this action as refused with `PLAN_EMPTY`, because it checks it without intervals.
     hasRightTo(asset, 'setMaintenancePlan', 'PLAN_EMPTY') && {
-      ...form,
+      ...sharedProps,
       ...titled(t(maintenancePlan ? 'equipment.upkeep.editPlan' : 'equipment.upkeep.setPlan')),
       mutation: 'setMaintenancePlan',
       fields: <PlanFields asset={asset} plan={maintenancePlan} />,
@@ -48,6 +49,7 @@ export const upkeepForms = ({ t }: MemberVisit, asset: Asset, { maintenancePlan 
   ];
 };
 
+/** The forms for one entry of maintenance work. Of the work that is done, only the latest record can be withdrawn. */
 export function workForms(visit: MemberVisit, asset: Asset, { lastMaintenanceId }: Upkeep, work: Work): Some<RowForm> {
   const { t } = visit;
   if (!maySend(asset, 'scheduleMaintenance')) return [];
@@ -84,7 +86,10 @@ export function workForms(visit: MemberVisit, asset: Asset, { lastMaintenanceId 
   ];
 }
 
-/** A member's report of a breakdown is listed as damage too. It is dismissed by ending the downtime. */
+/**
+ * Only a report of damage, whose id begins with `damage_`, can be withdrawn. A member's report of a breakdown is listed
+ * as damage too, but it is dismissed by ending the downtime.
+ */
 export const damageForms = (visit: MemberVisit, asset: Asset, damageId: string, name: string): Some<RowForm> => [
   damageId.startsWith('damage_') &&
     maySend(asset, 'reportDamage') && {

@@ -7,7 +7,9 @@ import type { Asset } from './asset.query';
 import { damageForms, upkeepForms, workForms } from './maintenance-forms';
 import { upkeepDocument, type Upkeep } from './maintenance.query';
 
-/** The latest first. */
+const mostDamagesShown = 30;
+
+/** Lists the maintenance work and the reports of damage as rows of one table, the latest first. */
 function listEntries(visit: MemberVisit, asset: Asset, upkeep: Upkeep) {
   const { t } = visit;
   const work = upkeep.maintenance.nodes.map((entry) => ({
@@ -19,7 +21,7 @@ function listEntries(visit: MemberVisit, asset: Asset, upkeep: Upkeep) {
     isDue: entry.status === 'SCHEDULED',
     forms: workForms(visit, asset, upkeep, entry),
   }));
-  const damage = (upkeep.damages ?? []).slice(-30).map(({ id, at, summary }) => {
+  const damage = (upkeep.damages ?? []).slice(-mostDamagesShown).map(({ id, at, summary }) => {
     const status = t('equipment.conditions.DAMAGED');
     const name = summary ?? status;
     return { id, at, name, note: null, status, isDue: false, forms: damageForms(visit, asset, id, name) };

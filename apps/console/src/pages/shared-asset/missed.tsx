@@ -8,6 +8,7 @@ import type { Booking } from './booked.query';
 import { canSayWhen, ExchangeInputs } from './exchanges';
 import { useAssetVisit } from './asset-visit';
 
+/** A keeper is a coordinator, or a custodian of the asset. Keepers hand the asset over and take it back. */
 export const isKeeper = (visit: MemberVisit, { custodians }: Asset): boolean =>
   isCoordinator(visit) || custodians.some((custodian) => isViewer(visit.who, custodian));
 
@@ -22,21 +23,23 @@ export const decidesOn = (visit: MemberVisit, asset: Asset, { enterprise }: Pick
 export function Missed({ asset }: AssetProps) {
   const visit = useAssetVisit();
   const { missed, released } = asset;
-  const notCollected = missed.nodes.filter(
-    (one) => decidesOn(visit, asset, one) && (one.displacement?.cause ?? 'LATE_RETURN') === 'LATE_RETURN',
+  // A booking was not collected if the member did not come, or if it was displaced by somebody's late return.
+  const notCollected = missed.nodes
+    .filter((booking) => decidesOn(visit, asset, booking))
+    .filter(({ displacement }) => !displacement?.cause || displacement.cause === 'LATE_RETURN');
+  const noShows = notCollected.filter(({ displacement }) => !displacement);
+  const lateReleases = released.nodes.filter(({ ending }) => ending?.late);
+  const toExcuse = [...noShows, ...lateReleases].filter(
+    (booking) => !booking.excused && decidesOn(visit, asset, booking),
   );
-  const toExcuse = [
-    ...notCollected.filter(({ displacement }) => !displacement),
-    ...released.nodes.filter(({ ending }) => ending?.late),
-  ].filter((one) => !one.excused && decidesOn(visit, asset, one));
   return (
     <>
       {!asset.retiredAt && canSayWhen(visit, asset) && (
-        <Bookings all={notCollected} textsAt="equipment.missed" mutation="recordHandOver">
+        <Bookings bookings={notCollected} textsAt="equipment.missed" mutation="recordHandOver">
           <ExchangeInputs asset={asset} isLate />
         </Bookings>
       )}
-      <Bookings all={toExcuse} textsAt="equipment.excuse" mutation="excuseBooking">
+      <Bookings bookings={toExcuse} textsAt="equipment.excuse" mutation="excuseBooking">
         <ReasonField />
       </Bookings>
     </>
@@ -44,24 +47,25 @@ export function Missed({ asset }: AssetProps) {
 }
 
 interface BookingsProps {
-  readonly all: Asset['missed']['nodes'];
+  readonly bookings: Asset['missed']['nodes'];
+  /** The prefix of the keys of the list's texts. */
   readonly textsAt: 'equipment.missed' | 'equipment.excuse';
   readonly mutation: Mutation;
   readonly children: ComponentChildren;
 }
 
 /** A list of bookings, each with the same folded form. */
-function Bookings({ all, textsAt, mutation, children }: BookingsProps) {
+function Bookings({ bookings, textsAt, mutation, children }: BookingsProps) {
   const { t, format } = useAssetVisit();
-  if (all.length === 0) return null;
+  if (bookings.length === 0) return null;
   return (
     <Card title={t(`${textsAt}.title`)} note={t(`${textsAt}.help`)}>
-      {all.map(({ id, enterprise, excused, ...booked }) => (
+      {bookings.map(({ id, enterprise, excused, ...slot }) => (
         <FoldedForm
           title={joinWithCommas(
             format.name(enterprise),
-            format.weekday(booked.start),
-            format.span(booked),
+            format.weekday(slot.start),
+            format.span(slot),
             excused && t('equipment.excuse.done'),
           )}
           mutation={mutation}

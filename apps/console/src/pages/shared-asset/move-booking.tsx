@@ -15,7 +15,8 @@ export function MoveBooking({ asset, booking, isOnPaper }: MoveProps) {
   const { t, format } = useAssetVisit();
   if (booking.status === 'WAITLISTED' || booking.start <= format.now) return null;
   const needsApproval = asset.rules.approval === 'REQUIRED';
-  // A new booking replaces this one, and has only the purpose that is sent. `change` tells its two forms apart.
+  // A new booking replaces this one, and has only the purpose that is sent.
+  // The form that shortens a booking has the same mutation, and `change` tells the two apart.
   const values = { bookingId: booking.id, purpose: booking.purpose ?? undefined, change: 'move' };
   return (
     <FoldedForm

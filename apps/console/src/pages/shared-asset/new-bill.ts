@@ -1,4 +1,5 @@
-// States the new bill of a corrected use, before the form is saved.
+// A correction of a past use changes its bill. Before the form is saved, these questions show the old and the new
+// amount, and ask the person to confirm them.
 import { graphql } from '../../api/graphql';
 import type { Ask } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
@@ -26,48 +27,59 @@ const quoteDocument = graphql(`
   }
 `);
 
-/** Undefined if a time is unclear. Saving then says what is wrong with it. */
-function readTimes(form: FormData, { format }: MemberVisit, names: readonly [string, string]) {
-  const [start, end] = names.map((name) => format.moment(readText(form, `${name}.at`), 'at'));
-  const isClear = (at: unknown): at is string => typeof at === 'string' && /^(19|2\d)\d\d-/.test(at);
-  return isClear(start) && isClear(end) ? { start, end } : undefined;
+/** Whether a value begins like an ISO time in the years 1900 to 2999. */
+const isValidTime = (value: unknown): value is string => typeof value === 'string' && /^(19|2\d)\d\d-/.test(value);
+
+/** Whether a value is a decimal number with up to twelve digits before the point and six after it. */
+const isValidReading = (value: unknown): value is string =>
+  typeof value === 'string' && /^\d{1,12}(\.\d{1,6})?$/.test(value);
+
+/** Returns undefined if a time is invalid. Saving the form then says what is wrong with it. */
+function readTimes(form: FormData, { format }: MemberVisit, fields: { readonly start: string; readonly end: string }) {
+  const start = format.moment(readText(form, `${fields.start}.at`), 'at');
+  const end = format.moment(readText(form, `${fields.end}.at`), 'at');
+  return isValidTime(start) && isValidTime(end) ? { start, end } : undefined;
 }
 
-/** Undefined if a reading is unclear, or if there is only one. */
+/** Both readings may be left empty. Returns undefined if a reading is invalid, or if there is only one. */
 function readMeter(form: FormData, { format }: MemberVisit) {
-  const typed = ['firstReading', 'lastReading'].map((name) => readText(form, name));
-  if (!typed.some(Boolean)) return {};
-  const [first, last] = typed.map((text) => format.read(text, {}));
-  const isClear = (value: unknown): value is string =>
-    typeof value === 'string' && /^\d{1,12}(\.\d{1,6})?$/.test(value);
-  return isClear(first) && isClear(last) ? { first, last } : undefined;
+  const typedFirst = readText(form, 'firstReading');
+  const typedLast = readText(form, 'lastReading');
+  if (!typedFirst && !typedLast) return {};
+  const first = format.read(typedFirst, {});
+  const last = format.read(typedLast, {});
+  return isValidReading(first) && isValidReading(last) ? { first, last } : undefined;
 }
 
 interface Correction {
   readonly id: string;
   readonly start: string;
   readonly end: string;
+  /** The enterprise that used the asset, according to the correction. */
   readonly userId?: string;
 }
 
 async function askAboutNewBill({ query, format }: MemberVisit, correction: Correction) {
-  const { enterprise, bill, correctionQuote: quote } = (await query(quoteDocument, correction)).booking ?? {};
+  const { booking } = await query(quoteDocument, correction);
+  const { enterprise, bill, correctionQuote: quote } = booking ?? {};
   if (!bill || !quote || Number(quote.amount) < 0) return [];
-  const isMoved = correction.userId !== undefined && correction.userId !== enterprise?.id;
+  const billsAnotherMember = correction.userId !== undefined && correction.userId !== enterprise?.id;
   const values = { name: format.name(enterprise), before: format.money(bill.amount), after: format.money(quote) };
+  // The answer names the user and the amount, so the question is asked again if one of them changes.
   const answer = `${correction.userId ?? correction.id}:${quote.amount}`;
-  return [question('USE_BILLED_AGAIN', answer, { ...values, user: isMoved ? 'another' : 'same' })];
+  return [question('USE_BILLED_AGAIN', answer, { ...values, user: billsAnotherMember ? 'another' : 'same' })];
 }
 
 export const showBillOfNewTimes: Ask = (form, visit) => {
   const id = readText(form, 'bookingId');
-  const times = readTimes(form, visit, ['start', 'end']);
+  const times = readTimes(form, visit, { start: 'start', end: 'end' });
   return id && times ? askAboutNewBill(visit, { id, ...times }) : [];
 };
 
 export const showBillOfNewEntry: Ask = (form, visit) => {
   const ids = { id: readText(form, 'corrects'), userId: readText(form, 'enterpriseId') };
-  const times = readTimes(form, visit, ['startsAt', 'endsAt']);
+  const times = readTimes(form, visit, { start: 'startsAt', end: 'endsAt' });
   const readings = readMeter(form, visit);
-  return ids.id && ids.userId && times && readings ? askAboutNewBill(visit, { ...ids, ...times, ...readings }) : [];
+  if (!ids.id || !ids.userId || !times || !readings) return [];
+  return askAboutNewBill(visit, { ...ids, ...times, ...readings });
 };

@@ -11,16 +11,16 @@ interface ChoiceProps {
 }
 
 /**
- * The members that a coordinator can book for. Loaded once the coordinator asks for the list: the address then has the
+ * Loads the members that a coordinator can book for, once the coordinator asks for the list. The address then has the
  * parameter `member`, which is empty until a member is chosen.
  */
 export const membersToBookFor = async (visit: MemberVisit): Promise<ChoiceProps['members']> =>
   visit.address.searchParams.has('member') && isCoordinator(visit) ? membersByName(visit) : undefined;
 
-/** The chosen member. */
+/** Finds the member that the address names. */
 export function findChosenMember(visit: MemberVisit, members: ChoiceProps['members']): Firm | undefined {
-  const found = members?.find(({ id }) => id === visit.address.searchParams.get('member'));
-  return found && { id: found.id, name: visit.format.name(found) };
+  const member = members?.find(({ id }) => id === visit.address.searchParams.get('member'));
+  return member && { id: member.id, name: visit.format.name(member) };
 }
 
 /** Chooses a member without a phone, for which the coordinator then books a free time from a signed paper. */
@@ -51,6 +51,7 @@ interface WaitingProps {
 export function WaitingOnPaper({ asset, toDecide }: WaitingProps) {
   const visit = useAssetVisit();
   const { t, format } = visit;
+  // A proposal of the kind `WORD` is a member's command that was entered from a signed paper.
   const waiting = asset.proposals.filter(
     ({ id, kind }) => kind === 'WORD' && !toDecide.some((proposal) => proposal.id === id),
   );

@@ -16,7 +16,7 @@ import { nameColumn } from '../../parts/members/member-column';
 import { FindSupplier } from '../../parts/pickers/find-supplier';
 import { membersByName } from '../../parts/pickers/members-by-name';
 import type { Named } from '../../parts/pickers/parties';
-import { useVisit, type MemberVisit } from '../../visit';
+import { useVisit, type Firm, type MemberVisit } from '../../visit';
 import { useAssetVisit } from './asset-visit';
 import type { Asset, AssetProps } from './asset.query';
 import { ownershipDocument, type Ownership } from './ownership.query';
@@ -49,8 +49,8 @@ function Purchase({ asset, ownership, suppliers }: OwnershipProps & { readonly s
   const visit = useVisit();
   const { t, format } = visit;
   const { owner, acquisition, shareCapital } = ownership;
-  const bought = acquisition && t('equipment.bought', { day: format.shortDay(acquisition.acquiredAt) });
-  const beyond = acquisition && raisedBeyond(invoiceTotal(acquisition), asset.fundings);
+  const purchaseLabel = acquisition && t('equipment.bought', { day: format.shortDay(acquisition.acquiredAt) });
+  const raisedBeyondPrice = acquisition && raisedBeyond(invoiceTotal(acquisition), asset.fundings);
   const forms: Some<RowForm> = [
     acquisition &&
       maySend(asset, 'recordAcquisition') && {
@@ -69,88 +69,114 @@ function Purchase({ asset, ownership, suppliers }: OwnershipProps & { readonly s
               t('equipment.owner'),
               owner.name ?? owner.enterprise?.name ?? t.optional(`equipment.owners.${owner.kind}`),
             ],
-            acquisition && [bought, [format.money(invoiceTotal(acquisition)), <FormLinks row={asset} forms={forms} />]],
+            acquisition && [
+              purchaseLabel,
+              [format.money(invoiceTotal(acquisition)), <FormLinks row={asset} forms={forms} />],
+            ],
             acquisition?.granted && [
               t('equipment.paidByGrants', acquisition.granted),
               format.exact(acquisition.granted),
             ],
-            beyond && [t('funding.beyondPrice'), format.money(beyond)],
+            raisedBeyondPrice && [t('funding.beyondPrice'), format.money(raisedBeyondPrice)],
             acquisition && [t('equipment.lifeYears'), acquisition.lifeYears],
             shareCapital && [t('common.shares'), t('equipment.sharesIssued', shareCapital)],
           ]}
         />
-        {beyond && <small>{t('funding.beyondPriceHelp')}</small>}
+        {raisedBeyondPrice && <small>{t('funding.beyondPriceHelp')}</small>}
       </Card>
       <OpenedForm rows={[asset]} formsOf={() => forms} />
     </>
   );
 }
 
-function Shares({
-  asset,
-  ownership: { shareCapital, shares },
-  members,
-}: OwnershipProps & { readonly members: readonly Named[] }) {
-  const visit = useAssetVisit();
+interface SharesProps extends OwnershipProps {
+  /** The members that can receive shares. They are loaded only while such a form is open. */
+  readonly members: readonly Named[];
+}
+
+/** The shares of one enterprise, whose id is also the id of the row. */
+type Holding = Ownership['shares'][number] & { readonly id: string };
+
+/** Shares are issued and withdrawn by the officers who may name the asset's custodians. */
+const mayIssueShares = (firm: Firm | undefined, asset: Asset): boolean => !firm && maySend(asset, 'nameCustodians');
+
+function ShareCountInput({ value }: { readonly value?: number }) {
+  const { t } = useVisit();
+  return <Input name="shares" label={t('equipment.shareCount')} inputMode="numeric" value={value} />;
+}
+
+function buildIssueForm({ t }: MemberVisit, { asset, members }: SharesProps): RowForm {
+  return {
+    mutation: 'issueShare',
+    label: t('equipment.shares.issue'),
+    title: t('equipment.shares.issue'),
+    values: { assetId: asset.id },
+    fields: [
+      <Input name="enterpriseId" label={t('common.member')} options={members} blank="" required />,
+      <ShareCountInput />,
+    ],
+    submit: t('common.sendForApproval'),
+  };
+}
+
+function listHoldingForms(visit: MemberVisit, { asset, members }: SharesProps, holding: Holding): Some<RowForm> {
   const { t, format, firm } = visit;
-  if (!shareCapital) return null;
-  const rows = shares.map((holding) => ({ ...holding, id: holding.enterprise?.id ?? '' }));
-  const mayIssue = !firm && maySend(asset, 'nameCustodians');
-  const count = (value?: number) => (
-    <Input name="shares" label={t('equipment.shareCount')} inputMode="numeric" value={value} />
-  );
-  const issuing: Some<RowForm> = [
-    mayIssue &&
-      shareCapital.issued < shareCapital.shares && {
-        mutation: 'issueShare',
-        label: t('equipment.shares.issue'),
-        title: t('equipment.shares.issue'),
-        values: { assetId: asset.id },
-        fields: [<Input name="enterpriseId" label={t('common.member')} options={members} blank="" required />, count()],
-        submit: t('common.sendForApproval'),
-      },
-  ];
-  const formsOf = ({ id: enterpriseId, enterprise, shares: held }: (typeof rows)[number]): Some<RowForm> => [
-    mayIssue && {
-      ...mendingWords(visit, 'withdraw', format.name(enterprise)),
+  const values = { assetId: asset.id, enterpriseId: holding.id };
+  // Whoever may pledge money for a firm may also transfer its shares.
+  const mayTransfer = holding.id === firm?.id && !asset.retiredAt && hasRightTo(asset, 'pledge', 'FUNDING_CLOSED');
+  return [
+    mayIssueShares(firm, asset) && {
+      ...mendingWords(visit, 'withdraw', format.name(holding.enterprise)),
       mutation: 'withdrawShare',
       note: t('equipment.shares.withdrawHelp'),
-      values: { assetId: asset.id, enterpriseId },
-      fields: count(held),
+      values,
+      fields: <ShareCountInput value={holding.shares} />,
     },
-    enterpriseId === firm?.id &&
-      !asset.retiredAt &&
-      hasRightTo(asset, 'pledge', 'FUNDING_CLOSED') && {
-        mutation: 'transferShare',
-        label: t('equipment.shares.transfer'),
-        title: t('equipment.shares.transfer'),
-        values: { assetId: asset.id, enterpriseId },
-        fields: [
-          <Input
-            name="to"
-            label={t('equipment.shares.receiver')}
-            options={members.filter(({ id }) => id !== enterpriseId)}
-            blank=""
-            required
-          />,
-          count(),
-        ],
-      },
+    mayTransfer && {
+      mutation: 'transferShare',
+      label: t('equipment.shares.transfer'),
+      title: t('equipment.shares.transfer'),
+      values,
+      fields: [
+        <Input
+          name="to"
+          label={t('equipment.shares.receiver')}
+          options={members.filter(({ id }) => id !== holding.id)}
+          blank=""
+          required
+        />,
+        <ShareCountInput />,
+      ],
+    },
   ];
+}
+
+function Shares(props: SharesProps) {
+  const visit = useAssetVisit();
+  const { t, firm } = visit;
+  const { asset } = props;
+  const { shareCapital, shares } = props.ownership;
+  if (!shareCapital) return null;
+  const rows = shares.map((holding) => ({ ...holding, id: holding.enterprise?.id ?? '' }));
+  const mayIssue = mayIssueShares(firm, asset);
+  const hasUnissuedShares = shareCapital.issued < shareCapital.shares;
+  const issueForms: Some<RowForm> = [mayIssue && hasUnissuedShares && buildIssueForm(visit, props)];
+  const listRowForms = (holding: Holding) => listHoldingForms(visit, props, holding);
   return (
     <>
-      <OpenedForm rows={[asset]} formsOf={() => issuing} />
-      <OpenedForm rows={rows} formsOf={formsOf} />
+      <OpenedForm rows={[asset]} formsOf={() => issueForms} />
+      <OpenedForm rows={rows} formsOf={listRowForms} />
       <Table
         id="shares"
         title={t('common.shares')}
-        action={<FormLinks row={asset} forms={issuing} />}
+        action={<FormLinks row={asset} forms={issueForms} />}
         rows={rows}
-        empty={mayIssue && undefined}
+        // Those who may issue shares also see an empty table, since it has the link to their form.
+        empty={mayIssue ? undefined : false}
         columns={{
           holder: nameColumn(visit),
           shares: { label: t('common.shares'), value: 'shares', place: 'key' },
-          actions: linksColumn(visit, rows, formsOf),
+          actions: linksColumn(visit, rows, listRowForms),
         }}
       />
     </>

@@ -1,4 +1,5 @@
 // What using an asset costs, and the hire price that this is compared with.
+import { compact } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { Card, Facts, Hidden, Input, type Some } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
@@ -19,8 +20,11 @@ function listHirePrices({ hireBaselines }: Asset): HirePrice[] {
   return hireBaselines.filter((hire) => hire === verified || (hire === hireBaselines.at(-1) && !hire.verifiedAt));
 }
 
-/** The API refuses a tariff without figures in advance. It is for the same people who may change the rules. */
-const tariffForm = (visit: Visit, asset: Asset, wrong: Tariff): RowForm | false =>
+/**
+ * The API can't tell in advance who may send `setTariff`, because it refuses a tariff without figures. So the form is
+ * offered to those who may change the rules, who are the same people.
+ */
+const buildTariffCorrection = (visit: Visit, asset: Asset, wrong: Tariff): RowForm | false =>
   maySend(asset, 'changeAccessRules') && {
     ...mendingWords(visit, 'correct', visit.t('equipment.prices.title')),
     mutation: 'setTariff',
@@ -36,63 +40,74 @@ const listEarlierTariffs = (visit: Visit, { tariffs }: Asset) =>
     return end && end <= visit.format.now && end > correctableSince(visit) ? [{ ...tariff, end }] : [];
   });
 
+/** A verified hire price can be corrected by those who may declare one. */
+function listHireCorrections(visit: Visit, asset: Asset, hire: HirePrice): Some<RowForm> {
+  const mayCorrect = hire.verifiedAt && hire.basis === 'HIRE_RATE' && maySend(asset, 'declareHireBaseline');
+  return [
+    mayCorrect && {
+      ...mendingWords(visit, 'correct', visit.t('equipment.prices.hire')),
+      mutation: 'declareHireBaseline',
+      values: { assetId: asset.id, corrects: hire.id },
+      fields: <HirePriceFields asset={asset} wrong={hire} />,
+    },
+  ];
+}
+
 /** What use costs now, the price that comes next, and the price of hiring elsewhere. */
 export function Prices({ asset }: AssetProps) {
   const visit = useVisit();
   const { t, format } = visit;
-  const tariff = findCurrent(asset.tariffs, format.now);
+  const currentTariff = findCurrent(asset.tariffs, format.now);
   const hirePrices = listHirePrices(asset);
-  const rate = (amount: Money, per: Per) => rateInWords(visit, asset, amount, per);
-  const coming = asset.tariffs.filter(({ startsAt }) => startsAt > format.now);
-  const formsOf = (hire: HirePrice): Some<RowForm> => [
-    hire.verifiedAt &&
-      hire.basis === 'HIRE_RATE' &&
-      maySend(asset, 'declareHireBaseline') && {
-        ...mendingWords(visit, 'correct', t('equipment.prices.hire')),
-        mutation: 'declareHireBaseline',
-        values: { assetId: asset.id, corrects: hire.id },
-        fields: <HirePriceFields asset={asset} wrong={hire} />,
-      },
-  ];
-  const earlier = maySend(asset, 'changeAccessRules') ? listEarlierTariffs(visit, asset) : [];
-  const tariffRows = [...earlier, ...(tariff ? [tariff] : []), ...coming];
-  const tariffForms = (wrong: Tariff): Some<RowForm> => [tariffForm(visit, asset, wrong)];
-  const describeTariff = (one: Tariff) => [
-    rate(one.member, one.basis),
-    <FormLinks row={one} forms={tariffForms(one)} />,
+  const describeRate = (amount: Money, per: Per) => rateInWords(visit, asset, amount, per);
+  const comingTariffs = asset.tariffs.filter(({ startsAt }) => startsAt > format.now);
+  const listHireForms = (hire: HirePrice) => listHireCorrections(visit, asset, hire);
+  const earlierTariffs = maySend(asset, 'changeAccessRules') ? listEarlierTariffs(visit, asset) : [];
+  const tariffRows = compact([...earlierTariffs, currentTariff, ...comingTariffs]);
+  const listTariffForms = (tariff: Tariff): Some<RowForm> => [buildTariffCorrection(visit, asset, tariff)];
+  const describeTariff = (tariff: Tariff) => [
+    describeRate(tariff.member, tariff.basis),
+    <FormLinks row={tariff} forms={listTariffForms(tariff)} />,
   ];
   const describeHire = (hire: HirePrice) => (
     <>
-      {rate(hire.rate, hire.per)} {hire.isCorrectedAfterUse && <small>{t('equipment.hire.correctedAfterUse')}</small>}
-      <FormLinks row={hire} forms={formsOf(hire)} />
+      {describeRate(hire.rate, hire.per)}{' '}
+      {hire.isCorrectedAfterUse && <small>{t('equipment.hire.correctedAfterUse')}</small>}
+      <FormLinks row={hire} forms={listHireForms(hire)} />
     </>
   );
+  const memberPrice = currentTariff ? describeTariff(currentTariff) : t('equipment.prices.free');
+  const nonMemberPrice =
+    currentTariff && asset.rules.nonMembers && describeRate(currentTariff.nonMember, currentTariff.basis);
+  const feeFacts = fees.map((name) => [t(`equipment.prices.${name}`), currentTariff?.[name]] as const);
+  const comingFacts = comingTariffs.map((tariff) => {
+    const label = t('equipment.priceFrom', { day: format.shortDay(tariff.startsAt) });
+    return [label, describeTariff(tariff)] as const;
+  });
+  const earlierFacts = earlierTariffs.map((tariff) => {
+    const label = t('equipment.priceUntil', { day: format.day(tariff.end) });
+    return [label, describeTariff(tariff)] as const;
+  });
+  const hireFacts = hirePrices.map((hire) => {
+    const label = t(hire.verifiedAt ? 'equipment.prices.hire' : 'equipment.prices.hireUnverified');
+    return [label, describeHire(hire)] as const;
+  });
   return (
     <>
       <Card title={t('equipment.prices.title')}>
         <Facts
           of={[
-            [t('equipment.prices.member'), tariff ? describeTariff(tariff) : t('equipment.prices.free')],
-            tariff && asset.rules.nonMembers && [t('equipment.prices.nonMember'), rate(tariff.nonMember, tariff.basis)],
-            ...fees.map((name) => [t(`equipment.prices.${name}`), tariff?.[name]] as const),
-            ...coming.map(
-              (one) => [t('equipment.priceFrom', { day: format.shortDay(one.startsAt) }), describeTariff(one)] as const,
-            ),
-            ...earlier.map(
-              (one) => [t('equipment.priceUntil', { day: format.day(one.end) }), describeTariff(one)] as const,
-            ),
-            ...hirePrices.map(
-              (hire) =>
-                [
-                  t(hire.verifiedAt ? 'equipment.prices.hire' : 'equipment.prices.hireUnverified'),
-                  describeHire(hire),
-                ] as const,
-            ),
+            [t('equipment.prices.member'), memberPrice],
+            [t('equipment.prices.nonMember'), nonMemberPrice],
+            ...feeFacts,
+            ...comingFacts,
+            ...earlierFacts,
+            ...hireFacts,
           ]}
         />
       </Card>
-      <OpenedForm rows={tariffRows} formsOf={tariffForms} />
-      <OpenedForm rows={hirePrices} formsOf={formsOf} />
+      <OpenedForm rows={tariffRows} formsOf={listTariffForms} />
+      <OpenedForm rows={hirePrices} formsOf={listHireForms} />
     </>
   );
 }
@@ -101,14 +116,14 @@ export function Prices({ asset }: AssetProps) {
 export function HirePriceFields({ asset, wrong }: AssetProps & { readonly wrong?: HirePrice }) {
   const { t, format } = useVisit();
   const { currency, tariffs } = asset;
-  const rate = { name: 'rate', label: t('equipment.hire.rate', { currency }), currency };
+  const rateInput = { name: 'rate', label: t('equipment.hire.rate', { currency }), currency };
   return (
     <>
       <Hidden values={{ basis: 'HIRE_RATE' }} />
       {wrong ? (
-        <CorrectedInput {...rate} value={wrong.rate} follows={t('funding.follows.hirePrice')} />
+        <CorrectedInput {...rateInput} value={wrong.rate} follows={t('funding.follows.hirePrice')} />
       ) : (
-        <Input {...rate} expected={tariffs.at(-1)?.member} required />
+        <Input {...rateInput} expected={tariffs.at(-1)?.member} required />
       )}
       <BasisInput name="per" asset={asset} value={wrong?.per} />
       <Input name="source" label={t('equipment.hire.source')} value={wrong?.source} />

@@ -13,17 +13,23 @@ import type { AssetProps } from './asset.query';
 import { DayField } from './day-field';
 import type { Acquisition } from './ownership.query';
 
-/** People type the invoice's total. The API takes the price without what grants paid, which is at most that total. */
+/** `format.read` returns a text only for a number that it can read, and an empty text for an empty field. */
+const isAmount = (value: unknown): value is string => typeof value === 'string' && value !== '';
+
+/**
+ * People type the invoice's total, but the API takes the price without what grants paid. A total of 1,000 with grants
+ * of 300 is sent as a price of 700. Grants count at most up to the total.
+ */
 export const takeGrantsOffTotal: Check = (form, { format }) => {
   const read = (name: string) => format.read(readText(form, name), { currency: readText(form, 'price.currency') });
   const total = read('price.amount');
   const grants = read('granted.amount');
-  if (!form.has('isTotal') || typeof total !== 'string' || typeof grants !== 'string' || !total || !grants) return form;
-  const sent = toForm([...form]);
+  if (!form.has('isTotal') || !isAmount(total) || !isAmount(grants)) return form;
+  const changedForm = toForm([...form]);
   const granted = Decimal.min(total, grants);
-  sent.set('granted.amount', format.typed(granted.toFixed()));
-  sent.set('price.amount', format.typed(new Decimal(total).minus(granted).toFixed()));
-  return sent;
+  changedForm.set('granted.amount', format.typed(granted.toFixed()));
+  changedForm.set('price.amount', format.typed(new Decimal(total).minus(granted).toFixed()));
+  return changedForm;
 };
 
 interface PurchaseProps extends AssetProps {
@@ -32,12 +38,12 @@ interface PurchaseProps extends AssetProps {
   readonly wrong?: Acquisition;
 }
 
-/** A purchase begins with the money that was raised for it. */
+/** The fields of a purchase. For a new one, they propose the target and the grants of the fundings that succeeded. */
 export function PurchaseFields({ asset: { currency, fundings }, suppliers, wrong }: PurchaseProps) {
   const { t } = useVisit();
-  const reached = fundings.filter(({ outcome }) => outcome === 'REACHED');
-  const planned = sum(reached.map(({ target }) => target));
-  const grants = sum(reached.map(({ granted }) => granted));
+  const successfulFundings = fundings.filter(({ outcome }) => outcome === 'REACHED');
+  const plannedPrice = sum(successfulFundings.map(({ target }) => target));
+  const grants = sum(successfulFundings.map(({ granted }) => granted));
   const granted = wrong ? wrong.granted : grants;
   const price = { name: 'price', label: t('equipment.purchasePrice', { currency }), currency };
   return (
@@ -46,8 +52,8 @@ export function PurchaseFields({ asset: { currency, fundings }, suppliers, wrong
         <CorrectedInput {...price} value={invoiceTotal(wrong)} follows={t('funding.follows.price')} />
       ) : (
         [
-          <Input {...price} hint={t('equipment.priceHelp')} value={planned} />,
-          planned && <Planned name="price" amount={planned} />,
+          <Input {...price} hint={t('equipment.priceHelp')} value={plannedPrice} />,
+          plannedPrice && <Planned name="price" amount={plannedPrice} />,
         ]
       )}
       <Hidden values={{ isTotal: 'true' }} />

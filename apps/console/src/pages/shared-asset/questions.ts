@@ -1,4 +1,5 @@
-// States what a cancellation or a corrected price costs, before the form is saved.
+// Questions that a person confirms before a form is saved: the fee for a late cancellation, and the bills that change
+// with a corrected price. A question's `answer` contains its amounts, so it is asked again if they change.
 import { graphql } from '../../api/graphql';
 import type { Ask } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
@@ -22,23 +23,30 @@ const releaseDocument = graphql(`
   }
 `);
 
-/** A time that was chosen or typed. The API says what is wrong with an unclear one. */
+/** Matches the beginning of an ISO time in the years 1900 to 2999. */
+const plausibleYear = /^(19|2\d)\d\d-/;
+
+/**
+ * Reads a time that was chosen or typed. It returns null for an invalid one, which is refused when the form is saved.
+ */
 function readTime(form: FormData, name: string, { format }: Pick<MemberVisit, 'format'>): string | null {
   const typed = readText(form, `${name}.at`);
   const text = typed ? format.moment(typed, 'at') : readText(form, name);
-  return typeof text !== 'string' || !/^(19|2\d)\d\d-/.test(text) || Number.isNaN(Date.parse(text))
-    ? null
-    : new Date(text).toISOString();
+  if (typeof text !== 'string' || !plausibleYear.test(text) || Number.isNaN(Date.parse(text))) return null;
+  return new Date(text).toISOString();
 }
 
-/** It is asked when the form is sent, since free cancellation may have ended after the page was shown. */
+/** This is asked when the form is sent, since free cancellation may have ended after the page was shown. */
 export const askAboutLateRelease: Ask = async (form, { query, format }) => {
-  const time = { start: readTime(form, 'start', { format }), end: readTime(form, 'end', { format }) };
-  const asked = { id: readText(form, 'bookingId'), ...time };
-  const quote = asked.id ? (await query(releaseDocument, asked)).booking?.releaseQuote : undefined;
+  const start = readTime(form, 'start', { format });
+  const end = readTime(form, 'end', { format });
+  const bookingId = readText(form, 'bookingId');
+  if (!bookingId) return [];
+  const { booking } = await query(releaseDocument, { id: bookingId, start, end });
+  const quote = booking?.releaseQuote;
   if (!quote?.isLate) return [];
   const fee = quote.fee ? format.money(quote.fee) : 'none';
-  return [question('LATE_CANCELLATION', `${asked.id}:${quote.fee?.amount ?? 0}`, { fee })];
+  return [question('LATE_CANCELLATION', `${bookingId}:${quote.fee?.amount ?? 0}`, { fee })];
 };
 
 const differencesDocument = graphql(`
@@ -73,8 +81,13 @@ const differencesDocument = graphql(`
 
 const bases = ['HOUR', 'METER', 'BOOKING'] as const;
 
-/** Undefined if the form corrects nothing. The API says what is wrong with an unclear price. */
-function readCorrection(form: FormData, { format }: MemberVisit) {
+/** Matches a decimal number with up to nine digits before the point and six after it. */
+const validPrice = /^\d{1,9}(\.\d{1,6})?$/;
+
+/**
+ * Reads the prices of a tariff and their basis. It returns undefined for invalid ones, which saving the form refuses.
+ */
+function readTariffTerms(form: FormData, { format }: MemberVisit) {
   const currency = readText(form, 'member.currency');
   const read = (name: string, ifEmpty = ''): string => {
     const typed = readText(form, `${name}.amount`);
@@ -84,20 +97,21 @@ function readCorrection(form: FormData, { format }: MemberVisit) {
   const member = read('member');
   const prices = { member, nonMember: read('nonMember', member), minimumCharge: read('minimumCharge', '0') };
   const basis = bases.find((base) => base === readText(form, 'basis'));
-  const isClear = Object.values(prices).every((price) => /^\d{1,9}(\.\d{1,6})?$/.test(price));
-  return basis && isClear ? { ...prices, basis } : undefined;
+  const arePricesValid = Object.values(prices).every((price) => validPrice.test(price));
+  return basis && arePricesValid ? { ...prices, basis } : undefined;
 }
 
-/** What each member then pays more or less. Undefined if no bill changes. */
+/** Loads what each member pays more or less under the corrected tariff. It returns undefined if no bill changes. */
 async function loadBillDifferences(form: FormData, visit: MemberVisit) {
   const { t, format, query } = visit;
   const ids = { id: readText(form, 'assetId'), tariffId: readText(form, 'corrects') };
-  const terms = ids.id && ids.tariffId && readText(form, 'member.currency') && readCorrection(form, visit);
-  const all = terms
-    ? ((await query(differencesDocument, { ...ids, ...terms })).sharedAsset?.tariffDifferences ?? [])
-    : [];
-  if (all.length === 0) return undefined;
-  const lines = all.map(({ enterprise, uses, difference }) =>
+  if (!ids.id || !ids.tariffId || !readText(form, 'member.currency')) return undefined;
+  const terms = readTariffTerms(form, visit);
+  if (!terms) return undefined;
+  const { sharedAsset } = await query(differencesDocument, { ...ids, ...terms });
+  const changedBills = sharedAsset?.tariffDifferences ?? [];
+  if (changedBills.length === 0) return undefined;
+  const lines = changedBills.map(({ enterprise, uses, difference }) =>
     t('equipment.billDifference', {
       name: format.name(enterprise),
       uses,
@@ -105,25 +119,31 @@ async function loadBillDifferences(form: FormData, visit: MemberVisit) {
       direction: Number(difference.amount) < 0 ? 'less' : 'more',
     }),
   );
-  const answer = all.map(({ difference }) => difference.amount).join();
+  const answer = changedBills.map(({ difference }) => difference.amount).join();
   return { answer, differences: lines.join(' ') };
 }
 
-/** One tick agrees to the corrected prices and to the new bills. */
+/**
+ * Asks about doubtful prices, about corrected prices, and about the bills that change. The bills are added to the first
+ * question about a corrected price, so that one tick confirms both.
+ */
 export const askAboutNewPrices: Ask = async (form, visit) => {
   const doubts = await askAboutTariff(form, visit);
-  // A field has room for one question.
-  const figures = (await showCorrection(form, visit)).filter(
-    ({ path }) => !doubts.some((doubt) => doubt.path === path),
-  );
+  const allCorrections = await showCorrection(form, visit);
+  // A field has room for only one question.
+  const corrections = allCorrections.filter(({ path }) => !doubts.some((doubt) => doubt.path === path));
   const bills = await loadBillDifferences(form, visit);
-  if (!bills) return [...doubts, ...figures];
+  if (!bills) return [...doubts, ...corrections];
+
   const { answer, differences } = bills;
-  const [first, ...others] = figures;
-  if (!first) return [...doubts, question('USES_BILLED_AGAIN', answer, { differences })];
-  const text = visit.t('equipment.billedAgain', { differences });
-  const values = (first.values ?? []).map((one) =>
-    one.name === 'follows' ? { ...one, text: `${one.text} ${text}` } : one,
+  const [firstCorrection, ...otherCorrections] = corrections;
+  if (!firstCorrection) return [...doubts, question('USES_BILLED_AGAIN', answer, { differences })];
+
+  // The value `follows` is the sentence that says what follows from a correction.
+  const billsText = visit.t('equipment.billedAgain', { differences });
+  const values = (firstCorrection.values ?? []).map((value) =>
+    value.name === 'follows' ? { ...value, text: `${value.text} ${billsText}` } : value,
   );
-  return [...doubts, { ...first, values, answer: `${first.answer}:${answer}` }, ...others];
+  const correctionWithBills = { ...firstCorrection, values, answer: `${firstCorrection.answer}:${answer}` };
+  return [...doubts, correctionWithBills, ...otherCorrections];
 };

@@ -7,7 +7,7 @@ import type { Asset } from './asset.query';
 type Rules = Asset['rules'];
 
 const weekdays = ['MO', 'TU', 'WE', 'TH', 'FR', 'SA', 'SU'] as const;
-const yesOrNo = ['nonMembers', 'isBilledAsBooked', 'isInvoicedMonthly'] as const;
+const yesOrNoRules = ['nonMembers', 'isBilledAsBooked', 'isInvoicedMonthly'] as const;
 const workingHours = { start: '08:00', end: '18:00' };
 
 /**
@@ -35,22 +35,41 @@ export const usualRules: Rules = {
   isInvoicedMonthly: false,
 };
 
-/** The rules that `RulesFields` does not ask for, by the names of their form fields. */
-export function otherRules({ quota, ...all }: Rules) {
-  const asked = ['openingHours', 'maximumMinutes', 'approval', 'cutOffHours', 'horizonDays', ...yesOrNo] as const;
-  const kept = { ...omit(all, asked), 'quota.period': quota?.period, 'quota.minutes': quota?.minutes };
-  return Object.fromEntries(
-    Object.entries(kept).flatMap(([name, value]) => (value == null ? [] : [[`rules.${name}`, String(value)]])),
-  );
+/** Returns the rules that `RulesFields` does not ask for, as values for hidden form fields. */
+export function otherRules({ quota, ...flatRules }: Rules): Record<string, string> {
+  const rulesWithFields = [
+    'openingHours',
+    'maximumMinutes',
+    'approval',
+    'cutOffHours',
+    'horizonDays',
+    ...yesOrNoRules,
+  ] as const;
+  const hiddenRules = {
+    ...omit(flatRules, rulesWithFields),
+    'quota.period': quota?.period,
+    'quota.minutes': quota?.minutes,
+  };
+  const values: Record<string, string> = {};
+  for (const [name, value] of Object.entries(hiddenRules)) {
+    if (value != null) values[`rules.${name}`] = String(value);
+  }
+  return values;
 }
+
+/** The form offers these lengths for the longest booking, in hours, beside the present one. */
+const usualLongestHours = [2, 4, 8, 24, 72, 168];
 
 /** Asks who can book an asset, on which days, and for how long. */
 export function RulesFields({ rules }: { readonly rules: Rules }) {
   const { t, format } = useVisit();
-  const hours = uniq([2, 4, 8, 24, 72, 168, rules.maximumMinutes / 60]).sort((one, other) => one - other);
-  const days = weekdays.flatMap((weekday, place) => {
+  const longestHourChoices = uniq([...usualLongestHours, rules.maximumMinutes / 60]).sort(
+    (left, right) => left - right,
+  );
+  // A weekday has a row for each of its openings. A day on which the asset is closed has one row that is not ticked.
+  const openingRows = weekdays.flatMap((weekday, weekdayIndex) => {
     const openings = rules.openingHours.filter((openingHour) => openingHour.weekday === weekday);
-    return (openings.length > 0 ? openings : [undefined]).map((opening) => ({ weekday, place, opening }));
+    return (openings.length > 0 ? openings : [undefined]).map((opening) => ({ weekday, place: weekdayIndex, opening }));
   });
   return (
     <>
@@ -58,8 +77,9 @@ export function RulesFields({ rules }: { readonly rules: Rules }) {
         <legend>{t('equipment.openingDays')}</legend>
         <small>{t('equipment.openingHelp')}</small>
         <Stack isTight>
-          {days.map(({ weekday, place, opening }, index) => {
-            // Only the ticked days are sent, each with the times beside it. `splitIntoRequests` reads names with `each.`.
+          {openingRows.map(({ weekday, place: weekdayIndex, opening }, index) => {
+            // Only the ticked days are sent, each with the times beside it. `splitIntoRequests` reads names with
+            // `each.`.
             const row = `each.rules.openingHours.${index}.`;
             const { start, end } = opening ?? workingHours;
             return (
@@ -67,7 +87,7 @@ export function RulesFields({ rules }: { readonly rules: Rules }) {
                 name={row}
                 value={`weekday=${weekday}`}
                 checked={opening !== undefined}
-                label={format.dayOfWeek(place)}
+                label={format.dayOfWeek(weekdayIndex)}
               >
                 <Input name={`${row}start`} label={t('equipment.booking.from')} value={start} size={5} />
                 <Input name={`${row}end`} label={t('equipment.booking.until')} value={end} size={5} />
@@ -80,7 +100,7 @@ export function RulesFields({ rules }: { readonly rules: Rules }) {
         name="rules.maximumMinutes"
         label={t('equipment.longestBooking')}
         value={`${rules.maximumMinutes}`}
-        options={Object.fromEntries(hours.map((count) => [count * 60, format.hours(count)]))}
+        options={Object.fromEntries(longestHourChoices.map((count) => [count * 60, format.hours(count)]))}
       />
       <Input name="rules.horizonDays" label={t('equipment.horizon')} value={rules.horizonDays} inputMode="numeric" />
       <Input name="rules.cutOffHours" label={t('equipment.cutOff')} value={rules.cutOffHours} inputMode="numeric" />
@@ -91,7 +111,7 @@ export function RulesFields({ rules }: { readonly rules: Rules }) {
         value={rules.approval}
         options={t.labels('equipment.approvals', ['NONE', 'REQUIRED'])}
       />
-      {yesOrNo.map((name) => (
+      {yesOrNoRules.map((name) => (
         <Input
           name={`rules.${name}`}
           type="radio"

@@ -1,4 +1,6 @@
-// The forms that schedule, join, complete and mend a joint run.
+// The forms that schedule, join, complete and mend a joint run. In a run, several members use the asset together and
+// share the cost, for example one firing of a kiln. A member's `part` is the quantity with which it joins.
+import { compact } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { CheckboxList, Input, Row, type Some } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
@@ -33,6 +35,7 @@ export const scheduleForm = ({ t }: MemberVisit, asset: Asset): RowForm | false 
     ),
   };
 
+/** The terms of a new run, or the correction of those of the `wrong` one. */
 function TermsFields({ asset: { currency }, wrong }: AssetProps & { readonly wrong?: Run }) {
   const { t } = useVisit();
   return (
@@ -68,10 +71,8 @@ function TermsFields({ asset: { currency }, wrong }: AssetProps & { readonly wro
 export function memberForms(visit: MemberVisit, asset: Asset, run: Run): Some<RowForm> {
   const { t, firm } = visit;
   if (!firm || run.status !== 'JOINING' || !maySend(asset, 'requestBooking')) return [];
-  const {
-    title,
-    capacity: { unit },
-  } = run;
+  const { title } = run;
+  const { unit } = run.capacity;
   const part = findOwnPart(visit, run);
   const values = { runId: run.id, enterpriseId: firm.id };
   const fields = (
@@ -100,7 +101,7 @@ export function officerForms(
   const { title, status, start } = run;
   const values = { runId: run.id };
   if (status === 'COMPLETED')
-    return maySend(asset, 'recordAssetCost') ? correctionForms(visit, asset, run, suppliers) : [];
+    return maySend(asset, 'recordAssetCost') ? listCorrectionForms(visit, asset, run, suppliers) : [];
   if (status === 'CANCELLED' || !hasRightTo(asset, 'scheduleRun', 'ASSET_RETIRED')) return [];
   return [
     status === 'READY' &&
@@ -130,19 +131,26 @@ export function officerForms(
   ];
 }
 
-function correctionForms(visit: MemberVisit, asset: Asset, run: Run, suppliers: Suppliers | undefined): Some<RowForm> {
+function listCorrectionForms(
+  visit: MemberVisit,
+  asset: Asset,
+  run: Run,
+  suppliers: Suppliers | undefined,
+): Some<RowForm> {
   const { t } = visit;
   const { cost } = run;
   const correction = { ...mendingWords(visit, 'correct', run.title), values: { runId: run.id } };
-  const figure = { name: 'cost', currency: asset.currency };
+  const costInput = { name: 'cost', currency: asset.currency };
   // A cost that waits for approval is not shown yet.
   if (!cost)
-    return [{ ...correction, mutation: 'correctRunCost', fields: <Input {...figure} expected={run.estimatedCost} /> }];
+    return [
+      { ...correction, mutation: 'correctRunCost', fields: <Input {...costInput} expected={run.estimatedCost} /> },
+    ];
   return [
     {
       ...correction,
       mutation: 'correctRunCost',
-      fields: <CorrectedInput {...figure} value={cost} follows={t('funding.follows.runCost')} />,
+      fields: <CorrectedInput {...costInput} value={cost} follows={t('funding.follows.runCost')} />,
     },
     {
       ...correction,
@@ -158,12 +166,13 @@ function correctionForms(visit: MemberVisit, asset: Asset, run: Run, suppliers: 
 /** Who is owed the cost, and who did not come. */
 function PartyFields({ run: { parts, supplier }, suppliers }: Omit<CompletionProps, 'asset'>) {
   const { t } = useVisit();
-  const membersOf = (some: typeof parts) => some.flatMap(({ enterprise }) => enterprise ?? []);
-  const absent = membersOf(parts.filter(({ share }) => share?.attended === false));
+  const members = compact(parts.map(({ enterprise }) => enterprise));
+  const absentParts = parts.filter(({ share }) => share?.attended === false);
+  const absent = compact(absentParts.map(({ enterprise }) => enterprise));
   return (
     <>
       <CreditorField suppliers={suppliers} recorded={supplier} />
-      <CheckboxList name="absent" label={t('field.absent')} options={membersOf(parts)} ticked={absent} />
+      <CheckboxList name="absent" label={t('field.absent')} options={members} ticked={absent} />
     </>
   );
 }

@@ -18,16 +18,16 @@ export async function runsTab(visit: MemberVisit, asset: Asset) {
   );
   const suppliers =
     isOpened(visit, 'completeRun') || isOpened(visit, 'correctCompletedRun') ? await suppliersFor(visit) : undefined;
-  const scheduling = [scheduleForm(visit, asset)];
-  const formsOf = (run: Run) =>
+  const scheduleForms = [scheduleForm(visit, asset)];
+  const listRunForms = (run: Run) =>
     firm ? memberForms(visit, asset, run) : officerForms(visit, asset, run, suppliers?.nodes);
   return (
     <>
-      <OpenedForm rows={[asset]} formsOf={() => scheduling} />
-      <OpenedForm rows={rows.nodes} formsOf={formsOf} />
+      <OpenedForm rows={[asset]} formsOf={() => scheduleForms} />
+      <OpenedForm rows={rows.nodes} formsOf={listRunForms} />
       <Table
         title={t('equipment.tabs.runs')}
-        action={<FormLinks row={asset} forms={scheduling} />}
+        action={<FormLinks row={asset} forms={scheduleForms} />}
         rows={rows}
         empty={
           <EmptyState icon="people" title={t('equipment.runs.none')}>
@@ -54,7 +54,7 @@ export async function runsTab(visit: MemberVisit, asset: Asset) {
             value: ({ cost, estimatedCost }) => cost ?? estimatedCost,
             note: ({ cost, supplier }) => (cost ? supplier?.name : t('equipment.runs.estimate')),
           },
-          actions: linksColumn(visit, rows.nodes, formsOf),
+          actions: linksColumn(visit, rows.nodes, listRunForms),
         }}
       />
     </>

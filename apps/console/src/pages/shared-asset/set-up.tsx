@@ -35,9 +35,12 @@ const suppliersDocument = graphql(`
   }
 `);
 
-/** The suppliers for the forms of officers. */
-export const suppliersFor = async (visit: MemberVisit) =>
-  visit.firm ? undefined : (await visit.query(suppliersDocument, { search: searchedSupplier(visit) })).suppliers;
+/** Loads the suppliers for the forms of officers. Somebody who acts for a member has no such forms. */
+export async function suppliersFor(visit: MemberVisit) {
+  if (visit.firm) return undefined;
+  const { suppliers } = await visit.query(suppliersDocument, { search: searchedSupplier(visit) });
+  return suppliers;
+}
 
 /** The target, the pledges and the grants, with what the viewer can do about them. */
 export async function fundingSection(visit: MemberVisit, asset: Asset, suppliers: Suppliers | undefined) {
@@ -62,13 +65,16 @@ export async function fundingSection(visit: MemberVisit, asset: Asset, suppliers
   );
 }
 
-/** Before an asset is in use. Members raise the money first, unless the association has the asset or pays for it. */
+/**
+ * The first tab of an asset that is not in use yet. Members raise the money first, unless the association already has
+ * the asset or pays for it. While money is to be raised, the officers' steps are folded below the funding.
+ */
 export async function setUpTab(visit: MemberVisit, asset: Asset) {
   const suppliers = await suppliersFor(visit);
   const steps = stepsBeforeService(asset);
   // A consortium buys with its own money. Only a meeting can call for more.
   const isMoneyFirst = isToBeBought(asset) && !isFunded(asset) && !visit.book;
-  const ownSteps = !visit.firm && (
+  const officerSteps = !visit.firm && (
     <>
       {steps.includes('recordAcquisition') && <FindSupplier of={suppliers} />}
       <AssetSteps asset={asset} suppliers={suppliers?.nodes} {...(isMoneyFirst ? { also: steps } : { next: steps })} />
@@ -83,9 +89,9 @@ export async function setUpTab(visit: MemberVisit, asset: Asset) {
         <Notice tone="wait">{visit.t('equipment.awaitingPurchase')}</Notice>
       )}
       <Waiting of={asset} />
-      {!isMoneyFirst && ownSteps}
+      {!isMoneyFirst && officerSteps}
       {asset.phase === 'ACQUIRED' ? <Prices asset={asset} /> : await fundingSection(visit, asset, suppliers?.nodes)}
-      {isMoneyFirst && ownSteps}
+      {isMoneyFirst && officerSteps}
     </>
   );
 }

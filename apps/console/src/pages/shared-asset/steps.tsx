@@ -19,18 +19,20 @@ export const isToBeBought = ({ phase }: Asset): boolean => phase === 'PROPOSED' 
 export const priceWaits = (asset: Asset): boolean =>
   isToBeBought(asset) && asset.proposals.some(({ kind }) => kind === 'INVOICE');
 
-type Step = keyof ReturnType<typeof fieldsFor>;
+type Step = keyof ReturnType<typeof buildStepFields>;
 
 interface PurchaseProps extends AssetProps {
   readonly suppliers?: Suppliers | undefined;
 }
 
 interface StepsProps extends PurchaseProps {
+  /** The steps that are due. */
   readonly next?: readonly Step[];
+  /** Further steps that are possible. Their forms are folded. */
   readonly also?: readonly Step[];
 }
 
-const fieldsFor = (visit: MemberVisit, { asset, suppliers }: PurchaseProps) => ({
+const buildStepFields = (visit: MemberVisit, { asset, suppliers }: PurchaseProps) => ({
   recordAcquisition: <PurchaseFields asset={asset} suppliers={suppliers} />,
   setTariff: <TariffFields asset={asset} />,
   declareHireBaseline: <HirePriceFields asset={asset} />,
@@ -46,22 +48,22 @@ const fieldsFor = (visit: MemberVisit, { asset, suppliers }: PurchaseProps) => (
   retireAsset: <ReasonField />,
 });
 
-/** Those of the given steps that the viewer may take. */
+/** Shows a form for each of the steps that the viewer may take. */
 export function AssetSteps({ next = [], also = [], ...props }: StepsProps) {
   const visit = useAssetVisit();
   const { asset } = props;
-  const fields = fieldsFor(visit, props);
-  const may = (step: Step): boolean => {
+  const fields = buildStepFields(visit, props);
+  const mayTake = (step: Step): boolean => {
     // A correction that is open has the same mutation, and its refusal would show in both forms.
     if (isOpened(visit, step)) return false;
-    // The API refuses these two in advance: a higher price needs a later day, and a meter needs its first reading. With
-    // those, they are possible for the same people who may change the rules.
+    // The API lists these two steps as refused, because it checks them without their input: a higher price needs a
+    // later day, and a meter needs its first reading. They are possible for the same people who may change the rules.
     return maySend(asset, step === 'setTariff' || step === 'commissionAsset' ? 'changeAccessRules' : step);
   };
   return (
     <NextSteps
-      steps={next.filter(may)}
-      also={also.filter(may)}
+      steps={next.filter(mayTake)}
+      also={also.filter(mayTake)}
       values={{ assetId: asset.id }}
       fieldsOf={(step) => fields[step]}
     />

@@ -7,6 +7,7 @@ import { listOf, moneyFields, quantityFields, type LoadSummary } from '../../par
 import { nameColumn } from '../../parts/members/member-column';
 import { actionSavingFields } from '../../parts/results/action-savings';
 import type { Visit } from '../../visit';
+import { getCostStatus } from './costs';
 import { loadStatement, statementFigures } from './finances';
 import { getPhase } from './header';
 import { invoiceTotal } from './purchase';
@@ -97,8 +98,7 @@ const listCosts = ({ t }: Visit, { costs }: Asset) =>
     day: { label: t('common.date'), day: 'incurredAt', place: 'brief' },
     status: {
       label: t('funding.status'),
-      value: ({ voidedAt, awaitsApproval }) =>
-        t(`campaign.costStatuses.${voidedAt ? 'VOIDED' : awaitsApproval ? 'WAITING' : 'COUNTED'}`),
+      value: (cost) => t(`campaign.costStatuses.${getCostStatus(cost)}`),
       place: 'brief',
     },
     amount: { label: t('common.amount'), value: 'amount', place: 'key' },

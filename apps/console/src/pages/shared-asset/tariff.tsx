@@ -9,27 +9,28 @@ export const fees = ['minimumCharge', 'noShowFee', 'lateReleaseFee'] as const;
 const amounts = ['nonMember', ...fees] as const;
 
 /**
- * A new tariff replaces the whole of the last one. So the form shows all of that, and begins with its values.
+ * A new tariff replaces every price and fee of the last one. So the form has all of them, filled in with their values.
  * @param wrong the tariff that is corrected
  */
 export function TariffFields({ asset, wrong }: AssetProps & { readonly wrong?: Asset['tariffs'][number] }) {
   const visit = useVisit();
   const { t, format } = visit;
   const { currency, tariffs, rules } = asset;
-  const lastTariff = wrong ?? tariffs.at(-1);
-  const hasOnePrice = wrong !== undefined || lastTariff?.member.amount === lastTariff?.nonMember.amount;
-  // Members with bookings first get time to give them back for nothing: the hours until the cut-off and one day. One
-  // more day is added, since a price begins at the start of a day.
-  const earliest = shift(format.now, (rules.cutOffHours + 48) * 3_600_000);
-  const start = wrong
-    ? { value: wrong.startsAt > format.now ? wrong.startsAt : undefined }
-    : { day: 'start' as const, value: earliest };
-  const figure = (name: 'member' | (typeof amounts)[number]) => {
+  const presetTariff = wrong ?? tariffs.at(-1);
+  const hasOnePrice = wrong !== undefined || presetTariff?.member.amount === presetTariff?.nonMember.amount;
+  // Before a new price begins, members get time to cancel their bookings for free: the hours of the cut-off, and one
+  // day. A second day is added, since a price begins at the start of a day.
+  const noticeHours = rules.cutOffHours + 2 * 24;
+  const earliestStart = shift(format.now, noticeHours * 3_600_000);
+  const futureStart = wrong && wrong.startsAt > format.now ? wrong.startsAt : undefined;
+  const startInputProps = wrong ? { value: futureStart } : { day: 'start' as const, value: earliestStart };
+  const correctsReplacedTariff = wrong && isOver(visit, asset, wrong);
+  const renderAmountInput = (name: 'member' | (typeof amounts)[number]) => {
     const input = {
       name,
       label: t(`equipment.tariffFields.${name}`, { currency }),
       currency,
-      value: lastTariff?.[name],
+      value: presetTariff?.[name],
     };
     const follows = name.endsWith('Fee') ? t('equipment.tariffFields.feesStay') : undefined;
     return wrong ? (
@@ -40,22 +41,22 @@ export function TariffFields({ asset, wrong }: AssetProps & { readonly wrong?: A
   };
   return (
     <>
-      {lastTariff && !(wrong && isOver(visit, asset, wrong)) && (
+      {presetTariff && !correctsReplacedTariff && (
         <Input
           name="startsAt"
           label={t('equipment.tariffFields.startsAt')}
           hint={t('equipment.tariffFields.notice')}
-          {...start}
+          {...startInputProps}
         />
       )}
-      {figure('member')}
+      {renderAmountInput('member')}
       <BasisInput name="basis" asset={asset} value={wrong?.basis} />
       {amounts.map((name) =>
         name === 'nonMember' && hasOnePrice && !rules.nonMembers ? (
           // While others can't book, their price is that of members.
           <Hidden values={{ 'same.nonMember.amount': 'member.amount', 'nonMember.currency': currency }} />
         ) : (
-          figure(name)
+          renderAmountInput(name)
         ),
       )}
       {wrong && wrong === findCurrent(tariffs, format.now) && (
@@ -67,7 +68,7 @@ export function TariffFields({ asset, wrong }: AssetProps & { readonly wrong?: A
   );
 }
 
-/** Whether a later tariff has taken its place. */
+/** Whether a later tariff has begun, and so has taken this one's place. */
 export const isOver = ({ format }: Visit, { tariffs }: Asset, tariff: Tariff): boolean =>
   tariffs.some(({ startsAt }) => startsAt > tariff.startsAt && startsAt <= format.now);
 
@@ -78,7 +79,10 @@ interface BasisProps extends AssetProps {
   readonly value?: Per | undefined;
 }
 
-/** What a price is for. The `basis` of a tariff can be a booking, which the `per` of a price elsewhere can't. */
+/**
+ * Asks what a price is charged for. A tariff (`basis`) can charge per booking, but a hire price elsewhere (`per`)
+ * can't.
+ */
 export function BasisInput({ name, asset: { meterUnit, tariffs }, value }: BasisProps) {
   const { t } = useVisit();
   const bases = present<Per>(['HOUR', meterUnit && 'METER', name === 'basis' && 'BOOKING']);
@@ -93,7 +97,7 @@ export function BasisInput({ name, asset: { meterUnit, tariffs }, value }: Basis
   );
 }
 
-/** "120.00 ETB per hour" */
+/** Describes a rate, such as "120.00 ETB per hour". */
 export const rateInWords = (
   { t, format }: Visit,
   { meterUnit }: Pick<Asset, 'meterUnit'>,
@@ -103,10 +107,10 @@ export const rateInWords = (
 
 type Tariff = Pick<Asset['tariffs'][number], 'startsAt' | 'member' | 'basis'>;
 
-export const findCurrent = <One extends Tariff>(tariffs: readonly One[], now: string) =>
+export const findCurrent = <DatedTariff extends Tariff>(tariffs: readonly DatedTariff[], now: string) =>
   tariffs.findLast(({ startsAt }) => startsAt <= now);
 
-/** What members pay now; undefined if nothing. */
+/** Describes what members pay at present. It returns undefined if no tariff is in force. */
 export function memberRateInWords(visit: Visit, asset: Pick<Asset, 'meterUnit'> & { tariffs: readonly Tariff[] }) {
   const tariff = findCurrent(asset.tariffs, visit.format.now);
   return tariff && rateInWords(visit, asset, tariff.member, tariff.basis);

@@ -1,3 +1,4 @@
+import { orThrow } from '@jointly/kernel';
 import { Input, Row } from '../../components';
 import type { Choice } from './hours';
 import { useAssetVisit } from './asset-visit';
@@ -9,14 +10,16 @@ interface TimesProps {
 }
 
 /** The fields for the start and the end of a booking. */
-export function Times({ of: { starts, ends }, end = ends[0]! }: TimesProps) {
+export function Times({ of: { starts, ends }, end = ends[0] }: TimesProps) {
   const { t, format } = useAssetVisit();
+  const firstStart = orThrow(starts[0], 'the first possible start of a booking');
   // A time on another day than the first start is shown with its day.
-  const named = (times: readonly string[]) => Object.fromEntries(times.map((at) => [at, format.end(at, starts[0]!)]));
+  const toOptions = (times: readonly string[]) =>
+    Object.fromEntries(times.map((time) => [time, format.end(time, firstStart)]));
   return (
     <Row>
-      <Input name="start" label={t('equipment.booking.from')} options={named(starts)} />
-      <Input name="end" label={t('equipment.booking.until')} options={named(ends)} value={end} />
+      <Input name="start" label={t('equipment.booking.from')} options={toOptions(starts)} />
+      <Input name="end" label={t('equipment.booking.until')} options={toOptions(ends)} value={end} />
     </Row>
   );
 }

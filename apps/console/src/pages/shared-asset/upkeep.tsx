@@ -43,19 +43,18 @@ export async function upkeepTab(visit: MemberVisit, asset: Asset) {
   if (!asset.meterUnit || asset.meter === null) return maintenance;
   return (
     <>
-      <Meter asset={asset} />
+      <Meter asset={asset} reading={asset.meter} unit={asset.meterUnit} />
       {maintenance}
-      {await readings(visit, asset)}
+      {await readingsSection(visit, asset, asset.meterUnit)}
     </>
   );
 }
 
-function Meter({ asset }: AssetProps) {
+function Meter({ asset, reading, unit }: AssetProps & { readonly reading: string; readonly unit: string }) {
   const { t, format } = useAssetVisit();
-  const unit = asset.meterUnit!;
   return (
     <Card title={t('equipment.meter')}>
-      <Figure value={format.number(asset.meter!)} unit={unit} />
+      <Figure value={format.number(reading)} unit={unit} />
       {maySend(asset, 'recordMeterReading') && (
         <Form mutation="recordMeterReading" values={{ assetId: asset.id }} submit={t('equipment.recordReading')}>
           <Input name="reading" label={t('equipment.meterReading', { unit })} expected={asset.meter} />
@@ -68,12 +67,12 @@ function Meter({ asset }: AssetProps) {
 
 type Reading = NonNullable<ResultField<typeof readingsDocument, 'sharedAsset'>['readings']>['nodes'][number];
 
-function correctionForm(visit: MemberVisit, asset: Asset, { id, at, reading, booking }: Reading): RowForm | false {
+function buildCorrectionForm(visit: MemberVisit, asset: Asset, { id, at, reading, booking }: Reading): RowForm | false {
   const { t, format } = visit;
   const unit = asset.meterUnit ?? '';
-  // The reading from which later ones count is kept however old it is, unless a bill depends on it.
-  const isKept = at >= correctableSince(visit) || (!booking && reading === asset.meter);
-  if (!isKept || !decidesOn(visit, asset, booking ?? { enterprise: null })) return false;
+  // The meter's present reading can be corrected however old it is, unless it belongs to a booking and so to a bill.
+  const isCorrectable = at >= correctableSince(visit) || (!booking && reading === asset.meter);
+  if (!isCorrectable || !decidesOn(visit, asset, booking ?? { enterprise: null })) return false;
   const figure = {
     label: t('equipment.meterReading', { unit }),
     follows: booking ? t('funding.follows.reading') : undefined,
@@ -86,22 +85,22 @@ function correctionForm(visit: MemberVisit, asset: Asset, { id, at, reading, boo
   };
 }
 
-async function readings(visit: MemberVisit, asset: Asset) {
+async function readingsSection(visit: MemberVisit, asset: Asset, unit: string) {
   const { t, format } = visit;
-  const { id, meterUnit } = asset;
+  const { id } = asset;
   const rows = await loadPage(
     visit,
     async ({ first, after }) => (await visit.query(readingsDocument, { id, first, after })).sharedAsset?.readings,
   );
-  const formsOf = (reading: Reading): Some<RowForm> => [correctionForm(visit, asset, reading)];
+  const listReadingForms = (reading: Reading): Some<RowForm> => [buildCorrectionForm(visit, asset, reading)];
   return (
     <>
-      <OpenedForm rows={rows.nodes} formsOf={formsOf} />
+      <OpenedForm rows={rows.nodes} formsOf={listReadingForms} />
       <Table
         title={t('equipment.readings')}
         rows={rows}
         download="readings"
-        fileUnit={meterUnit!}
+        fileUnit={unit}
         columns={{
           day: {
             label: t('common.date'),
@@ -115,11 +114,11 @@ async function readings(visit: MemberVisit, asset: Asset) {
             note: ({ booking }) => booking?.enterprise?.name,
           },
           reading: {
-            label: t('equipment.meterReading', { unit: meterUnit! }),
+            label: t('equipment.meterReading', { unit }),
             value: ({ reading }) => Number(reading),
             place: 'key',
           },
-          actions: linksColumn(visit, rows.nodes, formsOf),
+          actions: linksColumn(visit, rows.nodes, listReadingForms),
         }}
       />
     </>

@@ -1,4 +1,5 @@
-// The forms that enter, dispute and mend a past use.
+// The forms that enter, dispute and mend a past use of an asset. A use is either booked in advance, or entered
+// afterwards from a logbook (`enteredAt`). Keepers are the asset's custodians and the coordinators.
 import { days } from '@jointly/kernel';
 import { Input, ReasonField, Row, SignedPaperInput, type Some } from '../../components';
 import { mendingWords, type RowForm } from '../../parts/corrections/row-forms';
@@ -12,16 +13,17 @@ import { decidesOn, isKeeper } from './missed';
 import { ZoneNote } from './slot-fields';
 import type { Use } from './uses.query';
 
-/** Uses since then, their meter readings and their prices can still be corrected. */
+/** Uses of the last 400 days can still be corrected, and so can their meter readings and their prices. */
 export const correctableSince = ({ format }: Pick<MemberVisit, 'format'>): string => shift(format.now, days(-400));
 
 export const timesOf = (use: Use) => ({ start: use.handOver?.at ?? use.start, end: use.return?.at ?? use.end });
 
-const nameOf = ({ format }: MemberVisit, use: Use): string =>
+const describeUse = ({ format }: MemberVisit, use: Use): string =>
   `${format.name(use.enterprise)}, ${format.day(timesOf(use).start)}`;
 
 interface EntryProps extends AssetProps {
   readonly members: readonly Named[];
+  /** The use that the entry replaces. It is absent for a new entry. */
   readonly wrong?: Use;
 }
 
@@ -31,7 +33,7 @@ function EntryFields({ asset, members, wrong }: EntryProps) {
   const times = wrong && timesOf(wrong);
   const user = wrong?.enterprise;
   const options = user && !members.some(({ id }) => id === user.id) ? [user, ...members] : members;
-  const reading = (name: 'firstReading' | 'lastReading', value: string | null | undefined) => (
+  const renderReadingInput = (name: 'firstReading' | 'lastReading', value: string | null | undefined) => (
     <Input name={name} label={t(`equipment.logbook.${name}`, { unit: unit ?? '' })} value={value} expected={null} />
   );
   return (
@@ -44,8 +46,8 @@ function EntryFields({ asset, members, wrong }: EntryProps) {
       <ZoneNote asset={asset} />
       {unit && (
         <Row>
-          {reading('firstReading', wrong?.handOver?.reading)}
-          {reading('lastReading', wrong?.return?.reading)}
+          {renderReadingInput('firstReading', wrong?.handOver?.reading)}
+          {renderReadingInput('lastReading', wrong?.return?.reading)}
         </Row>
       )}
     </>
@@ -65,11 +67,11 @@ export const entryForm = (visit: MemberVisit, asset: Asset, members: readonly Na
   };
 
 /** The times of a use that was booked are corrected with the member's signature. */
-function timesForm(visit: MemberVisit, use: Use): RowForm {
+function buildTimesForm(visit: MemberVisit, use: Use): RowForm {
   const { t, format } = visit;
   const { start, end } = timesOf(use);
   return {
-    ...mendingWords(visit, 'correct', nameOf(visit, use)),
+    ...mendingWords(visit, 'correct', describeUse(visit, use)),
     mutation: 'correctUse',
     note: use.bill ? t('equipment.uses.billChanges', { bill: format.money(use.bill.amount) }) : t('step.pledge.help'),
     values: { bookingId: use.id },
@@ -83,15 +85,16 @@ function timesForm(visit: MemberVisit, use: Use): RowForm {
   };
 }
 
-function keepersForms(visit: MemberVisit, asset: Asset, use: Use, members: readonly Named[]): Some<RowForm> {
+function listKeeperForms(visit: MemberVisit, asset: Asset, use: Use, members: readonly Named[]): Some<RowForm> {
   const { t, format } = visit;
-  const name = nameOf(visit, use);
+  const name = describeUse(visit, use);
   const values = { bookingId: use.id };
   const bill = format.money(use.bill?.amount ?? { amount: '0', currency: asset.currency });
   const isImpartial = decidesOn(visit, asset, use);
   const hasTimesForm = !use.enteredAt && isImpartial && isCoordinator(visit) && canSayWhen(visit, asset);
+  const hasOpenDispute = use.dispute?.upheldAt === null;
   return [
-    hasTimesForm && timesForm(visit, use),
+    hasTimesForm && buildTimesForm(visit, use),
     {
       ...mendingWords(visit, 'correct', name),
       ...(hasTimesForm && { label: t('equipment.uses.otherMember'), submit: t('mend.correct') }),
@@ -107,7 +110,7 @@ function keepersForms(visit: MemberVisit, asset: Asset, use: Use, members: reado
       values,
       fields: <ReasonField />,
     },
-    use.dispute?.upheldAt === null &&
+    hasOpenDispute &&
       isImpartial && {
         label: t('equipment.uses.uphold'),
         title: name,
@@ -123,10 +126,10 @@ export function listUseForms(visit: MemberVisit, asset: Asset, use: Use, members
   if (use.end < correctableSince(visit)) return [];
   const mayDispute = firm !== undefined && firm.id === use.enterprise?.id && !use.dispute;
   return [
-    ...(isKeeper(visit, asset) ? keepersForms(visit, asset, use, members) : []),
+    ...(isKeeper(visit, asset) ? listKeeperForms(visit, asset, use, members) : []),
     mayDispute && {
       label: t('equipment.uses.dispute'),
-      title: nameOf(visit, use),
+      title: describeUse(visit, use),
       note: t('equipment.uses.disputeHelp'),
       mutation: 'disputeUse',
       values: { bookingId: use.id },

@@ -10,6 +10,7 @@ import { WaitingOnPaper } from './on-behalf';
 import { entryForm, listUseForms, timesOf } from './use-forms';
 import { disputedUsesDocument, usesDocument, type Use } from './uses.query';
 
+/** Loads a page of uses, the latest first. The API lists them the other way round, so its pages are read backwards. */
 const loadUses = (visit: MemberVisit, { id }: Asset) =>
   loadPage(visit, async ({ first: last, after: before }) => {
     const page = (await visit.query(usesDocument, { id, last, before })).sharedAsset?.bookings;
@@ -18,9 +19,11 @@ const loadUses = (visit: MemberVisit, { id }: Asset) =>
     return { nodes: page.nodes.toReversed(), pageInfo: { hasNextPage, endCursor } };
   });
 
+/** Says how a use was recorded: from the logbook, automatically as it was booked, or at a hand-over. */
 function describeOrigin({ t }: MemberVisit, { excused, enteredAt, handOver }: Use): string {
   if (excused) return t('memberRecord.results.EXCUSED');
-  return t(`equipment.uses.origins.${enteredAt ? 'logbook' : handOver?.isAsBooked ? 'asBooked' : 'handOver'}`);
+  if (enteredAt) return t('equipment.uses.origins.logbook');
+  return t(handOver?.isAsBooked ? 'equipment.uses.origins.asBooked' : 'equipment.uses.origins.handOver');
 }
 
 function describeDispute({ t }: MemberVisit, { dispute }: Use): string | undefined {
@@ -29,7 +32,7 @@ function describeDispute({ t }: MemberVisit, { dispute }: Use): string | undefin
   return t(dispute.upheldAt ? 'equipment.uses.upheld' : 'equipment.uses.disputed', { words });
 }
 
-function listColumns(visit: MemberVisit, rows: readonly Use[], formsOf: FormsOf<Use>): TableColumns<Use> {
+function listColumns(visit: MemberVisit, rows: readonly Use[], listRowForms: FormsOf<Use>): TableColumns<Use> {
   const { t, format, firm } = visit;
   return {
     time: {
@@ -50,40 +53,40 @@ function listColumns(visit: MemberVisit, rows: readonly Use[], formsOf: FormsOf<
       note: ({ bill }) => bill?.replaced && t('equipment.uses.formerBill', { bill: format.money(bill.replaced) }),
       place: 'key',
     },
-    actions: linksColumn(visit, rows, formsOf),
+    actions: linksColumn(visit, rows, listRowForms),
   };
 }
 
 export async function usesTab(visit: MemberVisit, asset: Asset, { data }: { readonly data: AssetData }) {
   const { t, query } = visit;
-  const [uses, answer, members] = await Promise.all([
+  const [uses, disputeData, members] = await Promise.all([
     loadUses(visit, asset),
     isKeeper(visit, asset) ? query(disputedUsesDocument, { id: asset.id }) : undefined,
     isKeeper(visit, asset) && isOpened(visit, 'recordPastUse') ? membersByName(visit) : [],
   ]);
-  const disputed = answer?.sharedAsset?.disputedUses ?? [];
-  const entering = [entryForm(visit, asset, members)];
-  const formsOf = (use: Use) => listUseForms(visit, asset, use, members);
+  const disputed = disputeData?.sharedAsset?.disputedUses ?? [];
+  const entryForms = [entryForm(visit, asset, members)];
+  const listRowForms = (use: Use) => listUseForms(visit, asset, use, members);
   return (
     <>
       {isCoordinator(visit) && <WaitingOnPaper asset={asset} toDecide={data.proposals ?? []} />}
-      <OpenedForm rows={[asset]} formsOf={() => entering} />
-      <OpenedForm rows={[...disputed, ...uses.nodes]} formsOf={formsOf} />
+      <OpenedForm rows={[asset]} formsOf={() => entryForms} />
+      <OpenedForm rows={[...disputed, ...uses.nodes]} formsOf={listRowForms} />
       {disputed.length > 0 && (
         <Table
           id="disputed"
           title={t('equipment.uses.disputedTitle')}
           rows={disputed}
-          columns={listColumns(visit, disputed, formsOf)}
+          columns={listColumns(visit, disputed, listRowForms)}
         />
       )}
       <Table
         title={t('equipment.tabs.uses')}
         note={t(isKeeper(visit, asset) ? 'equipment.uses.help' : 'equipment.uses.membersHelp')}
-        action={<FormLinks row={asset} forms={entering} />}
+        action={<FormLinks row={asset} forms={entryForms} />}
         rows={uses}
         empty={<EmptyState icon="clock" title={t('equipment.uses.none')} />}
-        columns={listColumns(visit, uses.nodes, formsOf)}
+        columns={listColumns(visit, uses.nodes, listRowForms)}
       />
     </>
   );
