@@ -1,4 +1,7 @@
 // The form of a member's answer to a purchase, with its button. Its fields are in `quantity.tsx`.
+// A member answers twice. First it requests a quantity, which is its "demand". After a supplier is chosen, it places a
+// binding order, which is its "commitment".
+import { orThrow } from '@jointly/kernel';
 import type { ComponentChildren } from 'preact';
 import { maySend } from '../../../api/mutations';
 import { MutationForm, Notice } from '../../../components';
@@ -15,13 +18,18 @@ export const formId = 'answer';
  * member can't answer.
  */
 export const answerMutation = (purchase: MyPurchase) =>
-  (['makeCommitment', 'registerDemand'] as const).find((one) => maySend(purchase, one));
+  (['makeCommitment', 'registerDemand'] as const).find((mutation) => maySend(purchase, mutation));
 
 /** The quantity that the member is committed to or, before that, the one that it asked for. */
-export const answeredQuantity = ({ part }: MyPurchase) =>
-  (part?.commitment?.status === 'BINDING' ? part.commitment : part?.demand)?.quantity;
+export function answeredQuantity({ part }: MyPurchase) {
+  if (part?.commitment?.status === 'BINDING') return part.commitment.quantity;
+  return part?.demand?.quantity;
+}
 
-/** Members who did not pay were left out, and the price rose. Only then can a member answer after the deadline. */
+/**
+ * Whether the member is asked to order after the deadline. This happens only if members who did not pay were left out,
+ * and the price rose.
+ */
 const isAskedAgain = (visit: MemberVisit, { purchase }: Parts): boolean =>
   answerMutation(purchase) === 'makeCommitment' && purchase.commitmentsCloseAt <= visit.format.now;
 
@@ -29,7 +37,7 @@ const isAskedAgain = (visit: MemberVisit, { purchase }: Parts): boolean =>
  * The member's binding order. Undefined if the page offers a new one in its place: the quantity was changed, the order
  * does not count at the present price, or the member is asked again.
  */
-function standingOrder(visit: MemberVisit, parts: Parts) {
+function findStandingOrder(visit: MemberVisit, parts: Parts) {
   const { purchase, quantity } = parts;
   const order = purchase.part?.commitment;
   if (order?.status !== 'BINDING') return undefined;
@@ -39,7 +47,7 @@ function standingOrder(visit: MemberVisit, parts: Parts) {
 
 /** The most that the member pays for a unit: what it agreed to or, for a new order, what it would agree to. */
 export const highestPrice = (visit: MemberVisit, parts: Parts) =>
-  standingOrder(visit, parts)?.maximumLandedUnitPrice ?? parts.quote?.highest.unitPrice;
+  findStandingOrder(visit, parts)?.maximumLandedUnitPrice ?? parts.quote?.highest.unitPrice;
 
 /** Whether the member answered that it takes no part. It can still change its mind while members answer. */
 export const isDeclined = ({ part }: MyPurchase): boolean => part?.response === 'DECLINED';
@@ -51,19 +59,22 @@ const isTakenBack = (purchase: MyPurchase): boolean =>
 /** Whether the page shows the answer that is saved, so that there is nothing to send. */
 export function isAnswered(visit: MemberVisit, parts: Parts): boolean {
   const { purchase, quantity } = parts;
-  if (answerMutation(purchase) === 'makeCommitment') return standingOrder(visit, parts) !== undefined;
+  if (answerMutation(purchase) === 'makeCommitment') return findStandingOrder(visit, parts) !== undefined;
   return quantity !== undefined && !isOutdated(purchase) && answeredQuantity(purchase)?.value === quantity.value;
 }
 
 /** A request no longer counts once the terms have become worse for members. */
-const isOutdated = ({ part, answersCountFrom }: Parts['purchase']): boolean =>
-  (part?.demand?.termsVersion ?? answersCountFrom) < answersCountFrom;
+function isOutdated({ part, answersCountFrom }: MyPurchase): boolean {
+  const answeredVersion = part?.demand?.termsVersion;
+  return (answeredVersion ?? answersCountFrom) < answersCountFrom;
+}
 
 /** Refuses an order if the typed quantity is no longer the one on the button, which is in `said.quantity.value`. */
 export const requireShownQuantity: Check = (form, { format }) => {
   if (!form.has('said.quantity.value')) return form;
   const read = (name: string) => format.read(readText(form, name), { unit: readText(form, 'quantity.unit') });
   const typed = read('quantity.value');
+  // An object is the reason why the typed text is no quantity.
   if (typeof typed === 'object') return typed;
   // The page has its own text for this code.
   return typed === read('said.quantity.value') ? form : { code: 'CHANGED_SINCE', message: '' };
@@ -71,13 +82,13 @@ export const requireShownQuantity: Check = (form, { format }) => {
 
 function buildValues({ format }: MemberVisit, { firm, purchase, quantity, quote }: Parts) {
   const { id, termsVersion, item, currency } = purchase;
-  const always = { purchaseId: id, enterpriseId: firm.id, termsVersion, 'quantity.unit': item.unit };
+  const commonValues = { purchaseId: id, enterpriseId: firm.id, termsVersion, 'quantity.unit': item.unit };
   if (answerMutation(purchase) === 'registerDemand')
-    return { ...always, 'flexibleMaximum.unit': item.unit, 'maximumUnitPrice.currency': currency };
+    return { ...commonValues, 'flexibleMaximum.unit': item.unit, 'maximumUnitPrice.currency': currency };
   // The member agrees to pay this price at most.
   const price = quote?.highest.unitPrice;
   return {
-    ...always,
+    ...commonValues,
     'said.quantity.value': price && quantity && format.typed(quantity.value),
     'maximumLandedUnitPrice.amount': price && format.typed(price.amount),
     'maximumLandedUnitPrice.currency': price?.currency,
@@ -93,26 +104,20 @@ export function AnswerForm(parts: Parts) {
   if (!mutation) return null;
   const isOrder = mutation === 'makeCommitment';
   const form = { mutation, id: formId, values: buildValues(visit, parts) };
-  const day = format.lastDay(isOrder ? purchase.commitmentsCloseAt : purchase.demandClosesAt);
-  const until = isAskedAgain(visit, parts)
-    ? t('purchase.prepayment.priceRose')
-    : (t.rich(isOrder ? 'purchase.answer.changeUntilConfirmed' : 'purchase.answer.changeUntilClosed', {
-        day,
-        b: (content) => <b>{content}</b>,
-      }) as ComponentChildren);
-  const planned = <PlannedQuantity label={t('common.quantity')} purchase={purchase} member={purchase.part} />;
+  const deadlineNote = describeDeadline(visit, parts);
+  const plannedQuantity = <PlannedQuantity label={t('common.quantity')} purchase={purchase} member={purchase.part} />;
   if (isAnswered(visit, parts))
     return (
       <MutationForm {...form}>
         <Notice
           tone="good"
           title={t(isOrder ? 'purchase.answer.currentOrder' : 'purchase.answer.currentDemand', {
-            amount: format.quantity(quantity!),
+            amount: format.quantity(orThrow(quantity, 'the quantity of the saved answer')),
           })}
         >
-          {until}
+          {deadlineNote}
         </Notice>
-        {planned}
+        {plannedQuantity}
         {/* With a script, the price is shown as soon as the quantity is changed, so no button is needed. */}
         <noscript>
           <PriceButton />
@@ -125,12 +130,24 @@ export function AnswerForm(parts: Parts) {
         {isDeclined(purchase) && <b>{t('purchase.answer.declined')} </b>}
         {!isOrder && isOutdated(purchase) && <b>{t('purchase.answer.termsChanged')} </b>}
         {isOrder && isTakenBack(purchase) && <b>{t('purchase.myOrder.withdrawn')} </b>}
-        {until}
+        {deadlineNote}
       </small>
-      {planned}
+      {plannedQuantity}
       <SendButton {...parts} />
     </MutationForm>
   );
+}
+
+/** Says until when the member can change its answer, or why it is asked again after the deadline. */
+function describeDeadline(visit: MemberVisit, parts: Parts): ComponentChildren {
+  const { t, format } = visit;
+  const { purchase } = parts;
+  if (isAskedAgain(visit, parts)) return t('purchase.prepayment.priceRose');
+  const isOrder = answerMutation(purchase) === 'makeCommitment';
+  return t.rich(isOrder ? 'purchase.answer.changeUntilConfirmed' : 'purchase.answer.changeUntilClosed', {
+    day: format.lastDay(isOrder ? purchase.commitmentsCloseAt : purchase.demandClosesAt),
+    b: (content) => <b>{content}</b>,
+  }) as ComponentChildren;
 }
 
 /**

@@ -1,7 +1,7 @@
 import { Card, Figure, Notice, present } from '../../../components';
 import { answeredQuantity } from './answer';
 import type { MyPurchase, Parts } from './member.query';
-import { useVisit } from '../../../visit';
+import { useVisit, type Visit } from '../../../visit';
 
 /** Phases in which nobody can order yet. What a member asked for is all that is known of it. */
 const beforeOrders: readonly MyPurchase['phase'][] = ['DRAFT', 'OPEN', 'POOLED', 'TENDERING', 'AWARDED'];
@@ -15,18 +15,23 @@ export function finalQuantity(purchase: MyPurchase) {
   return purchase.part?.acceptedQuantity ?? (answerCounts ? answeredQuantity(purchase) : undefined);
 }
 
+/** A sentence about what the member ordered, if its goods were handed out or it gets less than that. */
+function compareWithOrder({ t, format }: Visit, { part }: MyPurchase, finalValue: string): string | undefined {
+  const ordered = part?.commitment?.quantity;
+  if (!ordered) return undefined;
+  if (part.isHandedOut) return t('purchase.myOrder.handedOut', { ordered: format.quantity(ordered) });
+  const getsLess = Number(finalValue) < Number(ordered.value);
+  return getsLess ? t('purchase.myOrder.reduced', { ordered: format.quantity(ordered) }) : undefined;
+}
+
 /** The member's quantity once it can't be changed, with a note that says why, or why it is less than was ordered. */
 export function FinalQuantity({ purchase }: Parts) {
-  const { t, format } = useVisit();
+  const visit = useVisit();
+  const { t, format } = visit;
   const quantity = finalQuantity(purchase);
   if (!quantity) return beforeOrders.includes(purchase.phase) ? null : <Notice>{t('purchase.myOrder.none')}</Notice>;
-  const ordered = purchase.part?.commitment?.quantity;
-  const isLess = ordered !== undefined && Number(quantity.value) < Number(ordered.value);
-  const isHandedOut = purchase.part?.isHandedOut;
   const notes = [
-    ordered &&
-      (isHandedOut || isLess) &&
-      t(isHandedOut ? 'purchase.myOrder.handedOut' : 'purchase.myOrder.reduced', { ordered: format.quantity(ordered) }),
+    compareWithOrder(visit, purchase, quantity.value),
     purchase.phase === 'ORDERED' && t('purchase.myOrder.confirmed'),
   ];
   return (

@@ -63,7 +63,7 @@ describe('The page of a purchase for a member', () => {
   it.each([
     ['STANDALONE', true],
     ['BUDGET', false],
-  ])('promises a saving against a %s price: %s', async (basis, isPromised) => {
+  ])('promises a saving only against a proven price of buying alone (basis %s: %s)', async (basis, isPromised) => {
     const html = await pageOf('COMMITTING', {}, 'makeCommitment', { baselines: [{ status: 'VERIFIED', basis }] });
     expect(html.includes('Buying alone costs 35,000')).toBe(isPromised);
   });

@@ -1,3 +1,4 @@
+import { orThrow } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
 import { Card, Checks, FoldedForm, FormWithReason, Input, Notice } from '../../../components';
 import type { PageContent } from '../../../frame';
@@ -20,7 +21,7 @@ import { withHeader } from '../../../parts/page-content';
 
 /** A purchase for a member: the price, the time to change the answer, and whether the purchase goes ahead. */
 export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string): Promise<PageContent | undefined> {
-  const loaded = await load(visit, firm, id);
+  const loaded = await loadPurchase(visit, firm, id);
   if (!loaded) return undefined;
   const { parts, proposals } = loaded;
   const { purchase } = parts;
@@ -28,7 +29,8 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
   const changes = await loadBillChanges(visit, id, firm.id);
   const isWrittenOff = isAboveZero(changes?.writtenOff);
   // A payment in advance is for what was ordered, so it is not shown beside the price of another quantity.
-  const showsOtherQuantity = parts.quantity && Number(parts.quantity.value) !== Number(knownQuantity(purchase)?.value);
+  const showsOtherQuantity =
+    parts.quantity && Number(parts.quantity.value) !== Number(getSavedQuantity(purchase)?.value);
   return withHeader(
     {
       back: [visit.linkTo('purchases'), visit.t('navigation.to.purchases')],
@@ -62,37 +64,45 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
 }
 
 /** The quantity of the member's last answer or, when it can't answer any more, what it gets. */
-const knownQuantity = (purchase: MyPurchase) =>
+const getSavedQuantity = (purchase: MyPurchase) =>
   answerMutation(purchase) ? answeredQuantity(purchase) : finalQuantity(purchase);
 
 /** Loads the purchase, with the price of the typed quantity or of the member's last answer. */
-async function load(visit: MemberVisit, firm: Firm, id: string) {
+async function loadPurchase(visit: MemberVisit, firm: Firm, id: string) {
   const typedQuantity = readQuantity(visit);
-  const isUnclear = typeof typedQuantity === 'object';
-  const clearQuantity = isUnclear ? null : (typedQuantity ?? null);
-  const ask = (quantity: string | null) => visit.query(memberDocument, { id, firm: firm.id, quantity });
-  // The API refuses a quantity that has no price, such as half a package. Then the page shows the reason beside the
-  // field, and the purchase without a price.
-  const answer = await ask(clearQuantity).catch((error: unknown) => {
-    if (error instanceof QueryFailed && clearQuantity) return error;
-    throw error;
-  });
-  const isRefused = answer instanceof QueryFailed;
-  const { bulkPurchase: purchase, whatWillIPay, association, proposals } = isRefused ? await ask(null) : answer;
+  const { data, problem } = await queryWithPrice(visit, firm, id, typedQuantity);
+  const { bulkPurchase: purchase, whatWillIPay, association, proposals } = data;
   if (!purchase) return undefined;
-  const { unit } = purchase.item;
-  const hasPrice = !isRefused && !isUnclear;
-  const reason = isUnclear ? visit.t.refusal(typedQuantity) : isRefused ? answer.errors[0]!.message : undefined;
+  const hasPrice = problem === undefined;
+  const isTyped = typeof typedQuantity === 'string' && typedQuantity !== '';
+  const quantity = isTyped ? { value: typedQuantity, unit: purchase.item.unit } : getSavedQuantity(purchase);
   const parts: Parts = {
     firm,
     purchase,
-    quantity: hasPrice ? (clearQuantity ? { value: clearQuantity, unit } : knownQuantity(purchase)) : undefined,
+    quantity: hasPrice ? quantity : undefined,
     quote: hasPrice ? whatWillIPay : null,
     // After a refused form, the frame of the page shows the reason already.
-    problem: visit.refused ? undefined : reason,
+    problem: visit.refused ? undefined : problem,
     rules: association?.rules,
   };
   return { parts, proposals };
+}
+
+/**
+ * Asks for the purchase and the price of the typed quantity. A quantity has no price if its text is unclear, or if the
+ * API refuses it, as it does with half a package. The purchase is then loaded without the quantity, and `problem` has
+ * the reason.
+ */
+async function queryWithPrice(visit: MemberVisit, firm: Firm, id: string, typed: ReturnType<typeof readQuantity>) {
+  const query = (quantity: string | null) => visit.query(memberDocument, { id, firm: firm.id, quantity });
+  const isUnclear = typeof typed === 'object';
+  if (isUnclear) return { data: await query(null), problem: visit.t.refusal(typed) };
+  try {
+    return { data: await query(typed ?? null), problem: undefined };
+  } catch (error) {
+    if (!(error instanceof QueryFailed && typed)) throw error;
+    return { data: await query(null), problem: orThrow(error.errors[0], 'the error of the refused quantity').message };
+  }
 }
 
 /** Warns a member whose order would not count at the present price. */
@@ -111,13 +121,14 @@ function Terms(parts: Parts) {
   const { purchase, quote, rules } = parts;
   if (answerMutation(purchase) !== 'makeCommitment' || !quote) return null;
   const { threshold, commitmentsCloseAt, currency, item } = purchase;
+  const maximumPrice = orThrow(highestPrice(visit, parts), 'the highest price of a quoted order');
   const sentences = [
     t('purchase.terms.threshold', {
       threshold: format.quantity(threshold.quantity),
       members: threshold.members,
       mine: format.quantity(quote.quantity),
     }),
-    t('purchase.terms.price', { price: `${format.price(highestPrice(visit, parts)!)} ${currency}`, unit: item.unit }),
+    t('purchase.terms.price', { price: `${format.price(maximumPrice)} ${currency}`, unit: item.unit }),
     t('purchase.terms.payment', { days: rules?.paymentDueDays ?? 0 }),
     t('purchase.terms.shortfall'),
     t('purchase.terms.binding', { until: format.lastDay(commitmentsCloseAt) }),

@@ -11,28 +11,43 @@ interface Props extends Parts {
   readonly isWrittenOff: boolean;
 }
 
+/** The member's payment in advance, with a badge that says whether it is paid or when it is due. */
 export function Prepayment({ purchase: { part, terms }, isWrittenOff }: Props) {
   const { t, format } = useVisit();
   if (!part?.prepayment || !terms.prepayment) return null;
   const { settled, amount, dueAt } = part.prepayment;
   const due = t('purchase.due', { day: format.lastDay(dueAt ?? terms.prepayment.dueAt) });
+  // "Paid" would be misleading if the amount may have been written off.
+  const showsBadge = !(settled && isWrittenOff);
   const badge = <Badge tone={settled ? 'good' : 'wait'}>{settled ? t('purchase.status.paid') : due}</Badge>;
   return (
-    <Card title={t('purchase.prepayment.title')} action={!(settled && isWrittenOff) && badge}>
+    <Card title={t('purchase.prepayment.title')} action={showsBadge && badge}>
       <Figure value={amount} />
     </Card>
   );
 }
 
-/** What the member would pay ahead by its order, and what its record has to do with that. */
-export function prepaymentTerms({ t, format }: Visit, quoted: NonNullable<Parts['quote']>['prepayment']): string[] {
-  if (!quoted) return [];
-  const { amount, allowance, dueAt } = quoted;
-  const asked = t('purchase.prepayment.forMember', { amount: format.money(amount), day: format.lastDay(dueAt) });
-  if (!allowance) return [asked];
-  if (isZero(allowance)) return [asked, t('purchase.prepayment.noAllowance')];
-  const waived = t('purchase.prepayment.allowance', { amount: format.money(allowance) });
-  return isAboveZero(amount) ? [waived, asked] : [waived];
+/**
+ * The sentences about what the member would pay in advance if it ordered. `allowance` is the amount that it need not
+ * pay in advance because of its good record.
+ */
+export function prepaymentTerms({ t, format }: Visit, prepayment: NonNullable<Parts['quote']>['prepayment']): string[] {
+  if (!prepayment) return [];
+  const { amount, allowance, dueAt } = prepayment;
+  const paymentTerm = t('purchase.prepayment.forMember', { amount: format.money(amount), day: format.lastDay(dueAt) });
+  if (!allowance) return [paymentTerm];
+  if (isZero(allowance)) return [paymentTerm, t('purchase.prepayment.noAllowance')];
+  const allowanceTerm = t('purchase.prepayment.allowance', { amount: format.money(allowance) });
+  return isAboveZero(amount) ? [allowanceTerm, paymentTerm] : [allowanceTerm];
+}
+
+type Allocation = NonNullable<Parts['purchase']['part']>['allocations'][number];
+
+/** What is open of a bill, and when it is due. A bill that was issued again can have parts with different due dates. */
+function listOpenAmounts({ amount, charge, dueAt }: Allocation) {
+  if (!charge) return [{ open: amount, dueAt }];
+  const openParts = [charge, ...charge.furtherParts].filter(({ open }) => !isZero(open));
+  return openParts.map((part) => ({ open: part.open, dueAt: part.dueAt ?? dueAt }));
 }
 
 /** What the member owes after the costs are shared: the exact amount, the due date, and its invoices. */
@@ -44,16 +59,7 @@ export function Bill({
 }: Props & { readonly invoices: readonly MemberInvoice[] }) {
   const { t, format, linkAs } = useMemberVisit();
   const bills = purchase.part?.allocations ?? [];
-  // A bill that was issued again can have parts with different due dates.
-  const openBills = bills
-    .filter(({ settled }) => !settled)
-    .flatMap(({ amount, charge, dueAt }) =>
-      charge
-        ? [charge, ...charge.furtherParts]
-            .filter(({ open }) => !isZero(open))
-            .map((part) => ({ open: part.open, dueAt: part.dueAt ?? dueAt }))
-        : { open: amount, dueAt },
-    );
+  const openBills = bills.filter(({ settled }) => !settled).flatMap(listOpenAmounts);
   const latestBill = bills.at(-1);
   if (!latestBill) return null;
   const settledTitle = isWrittenOff || !hasBill(bills) ? 'money.empty.payables' : 'purchase.allPaid';

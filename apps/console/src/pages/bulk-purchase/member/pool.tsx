@@ -3,16 +3,20 @@ import type { Money } from '../../../texts/formatter';
 import type { Parts } from './member.query';
 import { useVisit } from '../../../visit';
 
-/** How full the pool is, and the price alone, at the minimum, now, and at the next quantity with a lower price. */
+/**
+ * Shows how near members' combined quantity, the "pool", is to the purchase's minimum. Below that, it lists four
+ * prices: buying alone, at the minimum, at present, and from the next quantity with a lower price.
+ */
 export function Pool({ purchase, quote }: Parts) {
   const { t, format } = useVisit();
   const { progress, threshold, item, phase } = purchase;
   if (phase !== 'OPEN' && phase !== 'COMMITTING') return null;
   const minimum = format.quantity(threshold.quantity);
-  const price = (of: Money) => format.perUnit(of, item.unit);
-  // At the minimum it costs most. Once more is asked for, the present price is lower.
-  const isLowerNow = quote && progress > 100 && price(quote.present.unitPrice) !== price(quote.highest.unitPrice);
-  const next = quote?.atNextTier;
+  const formatPrice = (unitPrice: Money) => format.perUnit(unitPrice, item.unit);
+  // The price is highest at the minimum, where `progress` is 100. Above it, the present price can be lower.
+  const isLowerNow =
+    quote && progress > 100 && formatPrice(quote.present.unitPrice) !== formatPrice(quote.highest.unitPrice);
+  const nextTier = quote?.atNextTier;
   return (
     <Card
       title={t('purchase.pool.level', { percent: progress })}
@@ -22,10 +26,13 @@ export function Pool({ purchase, quote }: Parts) {
       {quote && (
         <Facts
           of={[
-            quote.alone && [t('purchase.offers.alone'), price(quote.alone.unitPrice)],
-            [t('purchase.pool.from', { quantity: minimum }), <b>{price(quote.highest.unitPrice)}</b>],
-            isLowerNow && [t('purchase.pool.present'), price(quote.present.unitPrice)],
-            next && [t('purchase.pool.from', { quantity: format.quantity(next.from) }), price(next.unitPrice)],
+            quote.alone && [t('purchase.offers.alone'), formatPrice(quote.alone.unitPrice)],
+            [t('purchase.pool.from', { quantity: minimum }), <b>{formatPrice(quote.highest.unitPrice)}</b>],
+            isLowerNow && [t('purchase.pool.present'), formatPrice(quote.present.unitPrice)],
+            nextTier && [
+              t('purchase.pool.from', { quantity: format.quantity(nextTier.from) }),
+              formatPrice(nextTier.unitPrice),
+            ],
           ]}
         />
       )}

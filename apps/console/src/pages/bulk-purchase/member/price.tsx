@@ -13,28 +13,34 @@ export function Price(parts: Parts) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const { purchase, quote, quantity, rules } = parts;
-  const highest = highestPrice(visit, parts);
+  const maximumUnitPrice = highestPrice(visit, parts);
   // Once the costs are shared, the page shows what the member has to pay instead of the most that it can be.
-  if (!quote || !quantity || !highest || purchase.part?.allocations.length) return null;
-  const withTax = new Decimal(1).plus(rules?.salesTax ?? 0);
-  const most = new Decimal(highest.amount).times(quantity.value).times(withTax).ceil();
+  if (!quote || !quantity || !maximumUnitPrice || purchase.part?.allocations.length) return null;
+  const taxFactor = new Decimal(1).plus(rules?.salesTax ?? 0);
+  const maximumTotal = new Decimal(maximumUnitPrice.amount).times(quantity.value).times(taxFactor).ceil();
   // After a short delivery, the quote is for more than the member gets. Its cost alone is then not compared.
   const isSameQuantity = Number(quote.quantity.value) === Number(quantity.value);
+  // A baseline is the price of buying alone. A saving is promised only against a verified and proven one.
   const isProven = purchase.baselines.some(({ status, basis }) => status === 'VERIFIED' && isProvenBasis(basis));
-  const alone = isSameQuantity && isProven && quote.alone ? new Decimal(quote.alone.total.amount).floor() : most;
-  const saving = alone.minus(most);
-  const write = (sum: Decimal) => format.number(sum.toFixed());
+  const costAlone = isSameQuantity && isProven ? quote.alone?.total : undefined;
+  // Without a cost to compare with, the saving is zero.
+  const alone = costAlone ? new Decimal(costAlone.amount).floor() : maximumTotal;
+  const saving = alone.minus(maximumTotal);
+  const formatSum = (sum: Decimal) => format.number(sum.toFixed());
   return (
-    <Card title={t('common.youPayAtMost')} action={<Figure value={write(most)} unit={highest.currency} />}>
+    <Card
+      title={t('common.youPayAtMost')}
+      action={<Figure value={formatSum(maximumTotal)} unit={maximumUnitPrice.currency} />}
+    >
       {saving.gt(0) && (
         <SavingBar
-          base={[most.toNumber(), t('purchase.price.paying')]}
-          saved={[saving.toNumber(), t.rich('purchase.price.saving', { amount: <b>{write(saving)}</b> })]}
+          base={[maximumTotal.toNumber(), t('purchase.price.paying')]}
+          saved={[saving.toNumber(), t.rich('purchase.price.saving', { amount: <b>{formatSum(saving)}</b> })]}
         />
       )}
       <small>
         {t('purchase.price.allIncluded')}{' '}
-        {saving.gt(0) && t('purchase.price.alone', { alone: `${write(alone)} ${highest.currency}` })}
+        {saving.gt(0) && t('purchase.price.alone', { alone: `${formatSum(alone)} ${maximumUnitPrice.currency}` })}
       </small>
     </Card>
   );

@@ -1,4 +1,5 @@
 // The fields of a member's answer. They belong to the form in `answer.tsx`, although they stand apart from it.
+import { orThrow } from '@jointly/kernel';
 import Decimal from 'decimal.js';
 import type { Unclear } from '@jointly/console-contract';
 import { Card, Field, Icon, Row, Stack, Alert } from '../../../components';
@@ -18,10 +19,10 @@ export function readQuantity(visit: MemberVisit): string | Unclear | undefined {
   return text === '' ? undefined : visit.format.read(text, unit ? { unit } : {});
 }
 
-/** The largest figure up to `most` that is 1, 2 or 5 with zeros. */
-function roundFigure(most: number): number {
-  const power = 10 ** Math.floor(Math.log10(Math.max(1, most)));
-  return [5, 2, 1].map((digit) => digit * power).find((step) => step <= most) ?? 1;
+/** The largest of 1, 2, 5, 10, 20, 50 and so on that is not above `limit`. For example, 35 becomes 20. */
+function roundDownToStep(limit: number): number {
+  const power = 10 ** Math.floor(Math.log10(Math.max(1, limit)));
+  return [5, 2, 1].map((digit) => digit * power).find((step) => step <= limit) ?? 1;
 }
 
 /**
@@ -30,8 +31,21 @@ function roundFigure(most: number): number {
  */
 function chooseStep(value: number, { item, threshold, packSize }: MyPurchase): number {
   if (packSize !== null) return Number(packSize);
-  if (value === 0) return roundFigure(Number(threshold.quantity.value) / threshold.members);
-  return item.unitDecimals > 0 && value < 10 ? 0.5 : roundFigure(value / 10);
+  if (value === 0) return roundDownToStep(Number(threshold.quantity.value) / threshold.members);
+  return item.unitDecimals > 0 && value < 10 ? 0.5 : roundDownToStep(value / 10);
+}
+
+/**
+ * The quantities to which − and + lead. Goods in packages step to the nearest whole packages: with packages of 100, the
+ * quantity 350 leads to 300 and 400.
+ */
+function calculateNeighbours(value: number, step: number, { packSize }: MyPurchase) {
+  if (packSize === null) return { lower: value - step, higher: value + step };
+  const packs = new Decimal(value).div(step);
+  return {
+    lower: packs.ceil().minus(1).times(step).toNumber(),
+    higher: packs.floor().plus(1).times(step).toNumber(),
+  };
 }
 
 interface StepButtonProps {
@@ -47,7 +61,8 @@ interface StepButtonProps {
 /** A link to this page with another quantity, so that it also works without a script. */
 function StepButton({ id, value, step, unit, isWhole }: StepButtonProps) {
   const { t, format, firm } = useMemberVisit();
-  const parameters = new URLSearchParams({ quantity: format.typed(value.toFixed(6)), for: firm!.id });
+  const firmId = orThrow(firm, 'the firm of a member’s page').id;
+  const parameters = new URLSearchParams({ quantity: format.typed(value.toFixed(6)), for: firmId });
   return (
     <a
       class="btn"
@@ -72,12 +87,8 @@ export function Quantity(parts: Parts) {
   const { unit } = purchase.item;
   const value = Number(quantity?.value ?? 0);
   const step = chooseStep(value, purchase);
-  // From a quantity that is no whole packages, the steps lead to the nearest ones that are.
-  const packs = purchase.packSize === null ? undefined : new Decimal(value).div(step);
-  const [lower = 0, higher = 0] = packs
-    ? [packs.ceil().minus(1), packs.floor().plus(1)].map((count) => count.times(step).toNumber())
-    : [value - step, value + step];
-  const steps = { step, unit, isWhole: packs !== undefined };
+  const { lower, higher } = calculateNeighbours(value, step, purchase);
+  const steps = { step, unit, isWhole: purchase.packSize !== null };
   return (
     <>
       <Card
@@ -115,22 +126,26 @@ export function Wishes({ purchase }: Parts) {
   const { t, format, form } = useMemberVisit();
   if (answerMutation(purchase) !== 'registerDemand') return null;
   const { currency, item, part } = purchase;
-  const fields = [
-    ['flexibleMaximum.value', 'flexibleMaximum', part?.demand?.flexibleMaximum?.value],
-    ['maximumUnitPrice.amount', 'maximumPrice', part?.demand?.maximumUnitPrice?.amount],
+  const readValue = (name: string, saved: string | undefined) => {
+    const typed = form?.get(name) as string | null | undefined;
+    return typed ?? (saved && format.typed(saved));
+  };
+  const wishes = [
+    { name: 'flexibleMaximum.value', textKey: 'flexibleMaximum', saved: part?.demand?.flexibleMaximum?.value },
+    { name: 'maximumUnitPrice.amount', textKey: 'maximumPrice', saved: part?.demand?.maximumUnitPrice?.amount },
   ] as const;
-  const values = fields.map(([name, , saved]) => (form?.get(name) as string | null) ?? (saved && format.typed(saved)));
+  const fields = wishes.map(({ name, textKey, saved }) => ({ name, textKey, value: readValue(name, saved) }));
   return (
-    <details open={values.some(Boolean)}>
+    <details open={fields.some(({ value }) => value)}>
       <summary>{t('purchase.wishes.title')}</summary>
       <Stack>
-        {fields.map(([name, text], place) => (
+        {fields.map(({ name, textKey, value }) => (
           <Field
             name={name}
             type="decimal"
             form={formId}
-            label={t(`purchase.wishes.${text}`, { currency, unit: item.unit })}
-            value={values[place]}
+            label={t(`purchase.wishes.${textKey}`, { currency, unit: item.unit })}
+            value={value}
           />
         ))}
         <Row>
