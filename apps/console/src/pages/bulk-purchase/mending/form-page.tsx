@@ -12,7 +12,7 @@ interface Mending extends Pick<MutationFormProps, 'mutation' | 'values' | 'done'
   readonly submit?: string;
 }
 
-/** A page with the form that mends one thing in a purchase, and leads back to it. */
+/** A page with one form that corrects or withdraws something in a purchase. Saving and cancelling lead back there. */
 export function mendingPage(
   { t, linkTo }: MemberVisit,
   purchase: { readonly id: string; readonly title: string },

@@ -47,38 +47,43 @@ const document = graphql(`
     }
   }
 `);
-type Found = ResultField<typeof document, 'bulkPurchase'>;
-type Invoice = NonNullable<Found['invoices']>[number];
+type InvoicedPurchase = ResultField<typeof document, 'bulkPurchase'>;
+type Invoice = NonNullable<InvoicedPurchase['invoices']>[number];
 
 export async function correctInvoice(visit: MemberVisit, purchase: StaffPurchase, corrects: string) {
   const { t } = visit;
-  const listed = validInvoices(purchase).find(({ id }) => id === corrects);
-  if (!listed || !mayCorrectInvoice(purchase, listed)) return undefined;
-  const { bulkPurchase: found } = await visit.query(document, { id: purchase.id, invoiceId: corrects });
-  const invoice = found?.invoices?.find(({ id }) => id === corrects);
-  if (!found || !invoice) return undefined;
+  const listedInvoice = validInvoices(purchase).find(({ id }) => id === corrects);
+  if (!listedInvoice || !mayCorrectInvoice(purchase, listedInvoice)) return undefined;
+  const { bulkPurchase: details } = await visit.query(document, { id: purchase.id, invoiceId: corrects });
+  const invoice = details?.invoices?.find(({ id }) => id === corrects);
+  if (!details || !invoice) return undefined;
+  // Only an invoice of the chosen supplier is compared with the agreed costs. A credit note is not.
   const isAgreed = !invoice.creditsId && invoice.supplier?.id === purchase.award?.supplier?.id;
-  const words = {
+  const texts = {
     title: t('purchase.correct.invoice.title', { name: invoice.number }),
-    note: t(listed.allocationId ? 'purchase.correct.invoice.billed' : 'purchase.correct.invoice.unbilled'),
+    note: t(listedInvoice.allocationId ? 'purchase.correct.invoice.billed' : 'purchase.correct.invoice.unbilled'),
   };
   return mendingPage(
     visit,
     purchase,
-    { ...words, mutation: 'recordInvoice', values: { corrects }, done: t('purchase.correct.done') },
+    { ...texts, mutation: 'recordInvoice', values: { corrects }, done: t('purchase.correct.done') },
     <KeepingTyped>
-      <InvoiceFields invoice={invoice} agreed={isAgreed ? found.uninvoiced : []} currency={purchase.currency} />
+      <InvoiceFields invoice={invoice} agreed={isAgreed ? details.uninvoiced : []} currency={purchase.currency} />
     </KeepingTyped>,
   );
 }
 
 interface InvoiceFieldsProps {
   readonly invoice: Invoice;
-  readonly agreed: Found['uninvoiced'];
+  /** The agreed costs that no other invoice covers. */
+  readonly agreed: InvoicedPurchase['uninvoiced'];
   readonly currency: string;
 }
 
-/** The lines of an invoice in the offer's currency are kept at its rate, so they are corrected in that of the books. */
+/**
+ * The invoice's fields, and its total before and after the correction. An invoice in a foreign currency is stored as
+ * converted at the offer's rate, so its lines are corrected in the currency of the books.
+ */
 function InvoiceFields({ invoice, agreed, currency }: InvoiceFieldsProps) {
   const visit = useMemberVisit();
   const { t } = visit;

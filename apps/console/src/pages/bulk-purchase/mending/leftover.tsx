@@ -7,15 +7,20 @@ import { isBound, loadStaffData, type OfPurchase, type StaffData, type StaffPurc
 import { mendingPage } from './form-page';
 import { mayPassOnGoods } from './move';
 
-/** The accepted goods that are no member's share. Undefined if there are none, or the viewer doesn't see every share. */
+/**
+ * The accepted goods that are no member's share (`total`), and the part of them that nobody ordered (`unordered`).
+ * If 110 kg were accepted, members ordered 100 kg and took 95 kg, then `total` is 15 kg and `unordered` is 10 kg.
+ * The result is undefined if nothing is left over, or if the viewer doesn't see every share.
+ */
 function findLeftover({ acceptedQuantity, committed, participants }: StaffPurchase) {
   const shares = participants.filter(isBound).flatMap((participant) => participant.acceptedQuantity?.value ?? []);
   if (!acceptedQuantity || !committed || shares.length !== committed.members) return undefined;
   const accepted = new Decimal(acceptedQuantity.value);
-  const all = accepted.minus(Decimal.sum(0, ...shares));
-  const unordered = Decimal.min(all, accepted.minus(committed.quantity.value));
-  const inUnit = (value: Decimal) => ({ ...acceptedQuantity, value: value.toFixed() });
-  return all.gt(0) ? { all: inUnit(all), unordered: unordered.gt(0) ? inUnit(unordered) : undefined } : undefined;
+  const total = accepted.minus(Decimal.sum(0, ...shares));
+  if (!total.gt(0)) return undefined;
+  const unordered = Decimal.min(total, accepted.minus(committed.quantity.value));
+  const toQuantity = (value: Decimal) => ({ ...acceptedQuantity, value: value.toFixed() });
+  return { total: toQuantity(total), unordered: unordered.gt(0) ? toQuantity(unordered) : undefined };
 }
 
 export function LeftOver({ purchase }: OfPurchase) {
@@ -30,25 +35,25 @@ export function LeftOver({ purchase }: OfPurchase) {
       )}
     </>
   );
-  return <Stat label={t('purchase.figures.leftOver')} value={format.quantity(leftover.all)} note={note} />;
+  return <Stat label={t('purchase.figures.leftOver')} value={format.quantity(leftover.total)} note={note} />;
 }
 
-/** Nobody gives goods to their own firm. */
+/** The members that can get the goods: those without an order, except the viewer's own firms. */
 function listReceivers({ who }: MemberVisit, { purchase, members }: StaffData) {
   const buyers = purchase.participants.filter(isBound).map(({ enterprise }) => enterprise);
   const excluded = new Set([...buyers, ...(who.me?.enterprises ?? [])].map((firm) => firm?.id));
   return members.filter(({ id }) => !excluded.has(id));
 }
 
-/** Goods that a member ordered and did not take move with that part of its order. */
+/** Links to the page that moves an order, for each member that took less than it ordered. Such goods move that way. */
 function OrderedGoods({ purchase }: OfPurchase) {
   const { t, format, linkTo } = useMemberVisit();
-  const tookLess = purchase.participants.filter(
+  const membersWhoTookLess = purchase.participants.filter(
     (participant) =>
       isBound(participant) &&
       Number(participant.acceptedQuantity?.value) < Number(participant.commitment?.quantity.value),
   );
-  return tookLess.map(({ enterprise, isHandedOut }) =>
+  return membersWhoTookLess.map(({ enterprise, isHandedOut }) =>
     enterprise && isHandedOut ? (
       <p>
         <a href={linkTo('purchases', purchase.id, 'move', enterprise.id)}>
@@ -76,11 +81,11 @@ export async function giveLeftover(visit: MemberVisit, id: string) {
         {receivers.length > 0 && <OrderedGoods purchase={purchase} />}
       </>,
     );
-  const words = { title, note: t('purchase.leftover.note'), submit: t('purchase.leftover.submit') };
+  const texts = { title, note: t('purchase.leftover.note'), submit: t('purchase.leftover.submit') };
   return mendingPage(
     visit,
     purchase,
-    { ...words, mutation: 'giveLeftoverGoods', values: { termsVersion } },
+    { ...texts, mutation: 'giveLeftoverGoods', values: { termsVersion } },
     <>
       <Input name="enterpriseId" label={t('common.member')} options={receivers} blank="–" required />
       <Input name="quantity" label={t('common.quantity')} unit={item.unit} value={unordered} expected={null} />

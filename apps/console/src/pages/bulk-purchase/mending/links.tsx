@@ -5,36 +5,56 @@ import { useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Baseline, Delivery, Invoice, Offer, OfPurchase, StaffPurchase } from '../staff/data';
 import { validInvoices } from '../staff/invoices';
 
-/** `viewerActions` judges a new entry. Some of its refusals don't apply to a correction. */
-const isRefusedAtMostWith = ({ viewerActions }: StaffPurchase, mutation: string, ...codes: string[]): boolean =>
-  viewerActions.some(({ command, refusal }) => command === mutation && (!refusal || codes.includes(refusal.code)));
-
-export function mayCorrectBaseline(purchase: StaffPurchase, { schedule, status, corrects }: Baseline): boolean {
-  const isLate = status === 'VERIFIED' || corrects !== null;
-  const codes = isLate ? ['BASELINES_ARE_FIXED', ...(purchase.phase === 'CLOSED' ? ['PURCHASE_IS_OVER'] : [])] : [];
-  return schedule !== null && isRefusedAtMostWith(purchase, 'declareBaseline', ...codes);
+/**
+ * Whether the viewer may send the mutation as a correction. `viewerActions` says whether a new entry would be refused.
+ * Some of these refusals don't apply to a correction, and the caller names them in `ignoredRefusals`.
+ */
+function maySendCorrection({ viewerActions }: StaffPurchase, mutation: string, ignoredRefusals: string[]): boolean {
+  return viewerActions.some(
+    ({ command, refusal }) => command === mutation && (!refusal || ignoredRefusals.includes(refusal.code)),
+  );
 }
 
-/** A supplier's sealed bid is its own word, and no offer may undercut one. What was entered from paper can be wrong. */
+/** A verified baseline, or one that is itself a correction, can be corrected even when no new one is taken. */
+export function mayCorrectBaseline(purchase: StaffPurchase, { schedule, status, corrects }: Baseline): boolean {
+  if (schedule === null) return false;
+  const ignoredRefusals: string[] = [];
+  if (status === 'VERIFIED' || corrects !== null) {
+    ignoredRefusals.push('BASELINES_ARE_FIXED');
+    if (purchase.phase === 'CLOSED') ignoredRefusals.push('PURCHASE_IS_OVER');
+  }
+  return maySendCorrection(purchase, 'declareBaseline', ignoredRefusals);
+}
+
+/**
+ * Once suppliers send sealed bids, no officer may change a bid or undercut it with another offer. Only an offer that
+ * was entered from paper can then be corrected, since it may have been mistyped.
+ */
 export function mayCorrectOffer(purchase: StaffPurchase, { id, isOnPaper }: Offer): boolean {
   const { offers, offerComparison, award, phase, confirmation, tender } = purchase;
   const hasBids = tender?.isSealed === true || offers.some(({ receivedAt, expired }) => receivedAt && !expired);
   const isValid = offerComparison?.offers.some(({ offerId }) => offerId === id) === true;
-  const isOpen = !confirmation && (phase !== 'COMMITTING' || award?.offerId === id);
-  const codes = ['ALREADY_AWARDED', ...(isOnPaper ? ['BIDS_WERE_OPENED'] : [])];
-  return isValid && isOpen && (isOnPaper || !hasBids) && isRefusedAtMostWith(purchase, 'recordOffer', ...codes);
+  const hasLost = phase === 'COMMITTING' && award?.offerId !== id;
+  if (!isValid || confirmation || hasLost) return false;
+  if (isOnPaper) return maySendCorrection(purchase, 'recordOffer', ['ALREADY_AWARDED', 'BIDS_WERE_OPENED']);
+  return !hasBids && maySendCorrection(purchase, 'recordOffer', ['ALREADY_AWARDED']);
 }
 
+/** A delivery can be withdrawn as long as no inspection has accepted any of its goods. */
 export const mayWithdrawDelivery = (purchase: StaffPurchase, { inspection }: Delivery): boolean =>
   maySend(purchase, 'recordDelivery') && !Number(inspection?.accepted.value);
 
 export const mayWithdrawInspection = (purchase: StaffPurchase, { inspection }: Delivery): boolean =>
   inspection !== null && maySend(purchase, 'withdrawInspection');
 
+/** The person who recorded a delivery may not correct its inspection. */
 export const mayCorrectInspection = ({ who }: MemberVisit, purchase: StaffPurchase, delivery: Delivery): boolean =>
   mayWithdrawInspection(purchase, delivery) && delivery.recordedBy?.id !== who.me?.person?.id;
 
-/** Its credit notes build on an invoice, so they are withdrawn first. Coordinators can reject one that waits. */
+/**
+ * An invoice can be withdrawn only after its credit notes. An invoice that awaits approval can also be rejected by a
+ * coordinator, who need not be allowed to record one.
+ */
 export const mayWithdrawInvoice = (purchase: StaffPurchase, { id, awaitsApproval }: Invoice): boolean =>
   maySend(purchase, 'voidInvoice') &&
   (awaitsApproval || maySend(purchase, 'recordInvoice')) &&
@@ -45,23 +65,24 @@ export const mayCorrectInvoice = (purchase: StaffPurchase, invoice: Invoice): bo
 
 interface MendLinksProps extends OfPurchase {
   readonly recordId: string;
-  /** What the record is, for people who hear the links without their row. */
+  /** The record's name for screen readers, which read the links without their row. */
   readonly name: string;
   /** The page of each form that the viewer may use. */
   readonly correct?: 'correct' | 'inspection' | false;
   readonly withdraw?: 'withdraw' | 'withdraw-inspection' | false;
 }
 
+/** The links "Correct" and "Withdraw" beside a record. */
 export function MendLinks({ purchase, recordId, name, correct, withdraw }: MendLinksProps) {
   const { t, linkTo } = useMemberVisit();
   const links = present([
-    correct && ([correct, t('mend.correct')] as const),
-    withdraw && ([withdraw, t('mend.withdraw')] as const),
+    correct && { page: correct, text: t('mend.correct') },
+    withdraw && { page: withdraw, text: t('mend.withdraw') },
   ]);
-  return links.map(([part, text]) => (
+  return links.map(({ page, text }) => (
     <>
       {' '}
-      <a class="btn quiet" href={linkTo('purchases', purchase.id, part, recordId)} aria-label={`${text}: ${name}`}>
+      <a class="btn quiet" href={linkTo('purchases', purchase.id, page, recordId)} aria-label={`${text}: ${name}`}>
         {text}
       </a>
     </>

@@ -15,7 +15,10 @@ import { mendingPage } from './form-page';
 
 type OfMember = OfPurchase & { readonly member: Participant };
 
-/** `viewerActions` has no command about a member. It lists `absorbExcessCost` for coordinators and treasurers. */
+/**
+ * Whether the viewer may move orders or give leftover goods to a member. `viewerActions` lists no command that is about
+ * one member. So `absorbExcessCost` stands in for them, since it is listed for coordinators and treasurers.
+ */
 export function mayPassOnGoods(purchase: StaffPurchase): boolean {
   const { phase, viewerActions } = purchase;
   return (
@@ -26,8 +29,11 @@ export function mayPassOnGoods(purchase: StaffPurchase): boolean {
   );
 }
 
-export const mayMoveOrder = (purchase: StaffPurchase, member: Participant): boolean =>
-  (isBound(member) || (member.demand !== null && purchase.thresholdMet === null)) && mayPassOnGoods(purchase);
+export function mayMoveOrder(purchase: StaffPurchase, member: Participant): boolean {
+  // A request can be moved only until it is decided whether the purchase has reached its minimum.
+  const hasMovableRequest = member.demand !== null && purchase.thresholdMet === null;
+  return (isBound(member) || hasMovableRequest) && mayPassOnGoods(purchase);
+}
 
 export function MoveOrder({ purchase, member }: OfMember) {
   const { t, format, linkTo } = useMemberVisit();
@@ -41,9 +47,10 @@ export function MoveOrder({ purchase, member }: OfMember) {
 }
 
 /** An order can go to a member that has only asked for goods, but a request can't. */
-function listReceivers({ purchase, members }: StaffData, wrong: Participant) {
-  const takesPart = (one: Participant) => isBound(one) || (!isBound(wrong) && one.demand !== null);
-  const excluded = new Set(purchase.participants.filter(takesPart).map(({ enterprise }) => enterprise?.id));
+function listReceivers({ purchase, members }: StaffData, wrongMember: Participant) {
+  const movesRequest = !isBound(wrongMember);
+  const hasOwnAnswer = (member: Participant) => isBound(member) || (movesRequest && member.demand !== null);
+  const excluded = new Set(purchase.participants.filter(hasOwnAnswer).map(({ enterprise }) => enterprise?.id));
   return members.filter(({ id }) => !excluded.has(id));
 }
 
@@ -88,12 +95,12 @@ export async function moveOrder(visit: MemberVisit, id: string, fromEnterpriseId
       { back: [linkTo('purchases', id), purchase.title], title },
       <Notice>{t('purchase.move.nobodyElse')}</Notice>,
     );
-  const words = { title, note: t('purchase.move.note'), submit: t('purchase.move.submit') };
+  const texts = { title, note: t('purchase.move.note'), submit: t('purchase.move.submit') };
   const values = { fromEnterpriseId, termsVersion: purchase.termsVersion };
   return mendingPage(
     visit,
     purchase,
-    { ...words, mutation: 'movePurchaseOrder', values },
+    { ...texts, mutation: 'movePurchaseOrder', values },
     <>
       <Input name="enterpriseId" label={t('purchase.move.rightMember')} options={receivers} blank="–" required />
       <OrderFields purchase={purchase} member={member} />

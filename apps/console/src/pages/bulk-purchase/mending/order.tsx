@@ -15,18 +15,19 @@ import {
 import { mendingPage } from './form-page';
 import { mayOpenRequestsAgain } from './request';
 
-/** `viewerActions` has no command about a member. It lists `absorbExcessCost` for coordinators and treasurers. */
+/**
+ * An order is corrected here once it is decided whether the purchase has reached its minimum, and until goods are
+ * handed out. Nobody corrects the order of their own firm.
+ */
 function mayCorrectOrder({ who }: MemberVisit, purchase: StaffPurchase, member: Participant): boolean {
   const { thresholdMet, phase, viewerActions, participants } = purchase;
   const hasOrder = isBound(member) || member.isTakenOut;
-  const isFixed = hasOrder && thresholdMet !== null && phase !== 'FAILED' && phase !== 'CANCELLED';
-  return (
-    isFixed &&
-    viewerActions.some(({ command }) => command === 'absorbExcessCost') &&
-    !who.me?.enterprises.some(({ id }) => id === member.enterprise?.id) &&
-    !isHandOutWaiting(purchase) &&
-    !participants.some(({ isHandedOut }) => isHandedOut)
-  );
+  if (!hasOrder || thresholdMet === null || phase === 'FAILED' || phase === 'CANCELLED') return false;
+  // `viewerActions` lists no command that is about one member, so this command shows the viewer's role.
+  const isCoordinatorOrTreasurer = viewerActions.some(({ command }) => command === 'absorbExcessCost');
+  const isOwnFirm = who.me?.enterprises.some(({ id }) => id === member.enterprise?.id);
+  if (!isCoordinatorOrTreasurer || isOwnFirm) return false;
+  return !isHandOutWaiting(purchase) && !participants.some(({ isHandedOut }) => isHandedOut);
 }
 
 /** The path below the purchase at which the viewer corrects this member's quantity. Undefined if there is none. */
@@ -52,33 +53,39 @@ export function CorrectQuantity({ purchase, member }: OfPurchase & { readonly me
   );
 }
 
+/** Chooses the note on what the correction changes, which depends on how far the purchase has come. */
+function chooseEffect({ confirmation, deliveries }: StaffPurchase) {
+  if (!confirmation) return 'closed';
+  return deliveries?.length ? 'delivered' : 'ordered';
+}
+
 export async function correctOrder(visit: MemberVisit, id: string, enterpriseId = '') {
   const { t, format } = visit;
   const purchase = (await loadStaffData(visit, id))?.purchase;
   const member = purchase?.participants.find(({ enterprise }) => enterprise?.id === enterpriseId);
   const ordered = member?.commitment?.quantity;
   if (!purchase || !member || !ordered || !mayCorrectOrder(visit, purchase, member)) return undefined;
-  const stage = !purchase.confirmation ? 'closed' : purchase.deliveries?.length ? 'delivered' : 'ordered';
-  const words = {
+  const stage = chooseEffect(purchase);
+  const texts = {
     title: t('purchase.correct.orderTitle', { name: format.name(member.enterprise) }),
     note: t(`purchase.correct.order.${stage}`),
   };
   const { unit } = ordered;
-  const present = member.isTakenOut ? { value: '0', unit } : ordered;
+  const currentQuantity = member.isTakenOut ? { value: '0', unit } : ordered;
   return mendingPage(
     visit,
     purchase,
-    { ...words, mutation: 'correctCommitment', values: { enterpriseId } },
+    { ...texts, mutation: 'correctCommitment', values: { enterpriseId } },
     <>
       <Input
         name="quantity"
         label={t('common.quantity')}
         hint={t('purchase.correct.zeroHint')}
         unit={unit}
-        value={present}
+        value={currentQuantity}
         expected={null}
       />
-      <RecordedFigure path="quantity.value" of={present} unit={unit} />
+      <RecordedFigure path="quantity.value" of={currentQuantity} unit={unit} />
       <SignedPaperInput />
     </>,
   );

@@ -1,4 +1,5 @@
-// Corrects a member's request after requests were closed: they open again, and close with the correction.
+// Corrects a member's request after requests were closed. This takes two steps. First, the officer opens requests
+// again by moving their deadline. Then the officer saves the corrected request, and can close requests with it.
 import { maySend } from '../../../api/mutations';
 import { FollowUpButton, Form, Input, MutationForm, Row, SignedPaperInput } from '../../../components';
 import { RecordedFigure } from '../../../parts/corrections/compared-figures';

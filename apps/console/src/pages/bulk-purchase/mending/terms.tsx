@@ -38,12 +38,13 @@ export function MoveDates({ purchase }: OfPurchase) {
 function Deadlines({ purchase }: OfPurchase) {
   const { t } = useVisit();
   const { phase, demandClosesAt, commitmentsCloseAt } = purchase;
-  const demand =
-    phase === 'DRAFT' || phase === 'OPEN' ? { value: demandClosesAt } : { hint: t('purchase.dates.opensAgain') };
+  const areRequestsOpen = phase === 'DRAFT' || phase === 'OPEN';
+  // Once requests are closed, the field is empty, since a date in it opens them again.
+  const demandProps = areRequestsOpen ? { value: demandClosesAt } : { hint: t('purchase.dates.opensAgain') };
   return (
     <>
       {!isDemandFixed(purchase) && (
-        <Input name="demandClosesAt" day="end" label={t('purchase.open.demandUntil')} {...demand} />
+        <Input name="demandClosesAt" day="end" label={t('purchase.open.demandUntil')} {...demandProps} />
       )}
       <Input name="commitmentsCloseAt" day="end" label={t('purchase.open.orderUntil')} value={commitmentsCloseAt} />
     </>
@@ -86,22 +87,23 @@ const document = graphql(`
 `);
 type Terms = ResultField<typeof document, 'bulkPurchase'>['terms'];
 
-const asFields = (values: Readonly<Record<string, string | number | undefined>>, path = 'terms') =>
-  mapKeys(values, (_value, name) => `${path}.${name}`);
+/** Turns names of terms into names of form fields, such as `packSize` into `terms.packSize`. */
+const prefixNames = (values: Readonly<Record<string, string | number | undefined>>, prefix = 'terms') =>
+  mapKeys(values, (_value, name) => `${prefix}.${name}`);
 
-/** The terms that no form asks for. */
-function presetFields({ format }: Visit, terms: Terms) {
+/** The terms that no form asks for. They are sent again as hidden fields, since `changeTerms` replaces all terms. */
+function buildPresetFields({ format }: Visit, terms: Terms) {
   const { shortageRule, surplusRule, buyerOfRecord, confirmationDays, deliveryTolerance, allocation } = terms;
   const rules = { shortageRule, surplusRule, buyerOfRecord, confirmationDays };
   return {
-    ...asFields({ ...rules, deliveryTolerance: format.typed(deliveryTolerance) }),
-    ...asFields({ ...allocation }, 'terms.allocation'),
+    ...prefixNames({ ...rules, deliveryTolerance: format.typed(deliveryTolerance) }),
+    ...prefixNames({ ...allocation }, 'terms.allocation'),
   };
 }
 
-/** The terms that can't change any more once others build on them. */
-const fixedFields = ({ format }: Visit, { demandClosesAt, commitmentsCloseAt, packSize, prepayment }: Terms) =>
-  asFields({
+/** The terms that can't change once bids, an award or orders build on them. They are then sent as hidden fields. */
+const buildFixedFields = ({ format }: Visit, { demandClosesAt, commitmentsCloseAt, packSize, prepayment }: Terms) =>
+  prefixNames({
     demandClosesAt,
     commitmentsCloseAt,
     packSize: packSize === null ? undefined : format.typed(packSize),
@@ -118,13 +120,13 @@ export async function editTerms(visit: MemberVisit, id: string) {
   const isFixed = isDemandFixed(purchase);
   const effect = t(isFixed ? 'purchase.editTerms.onlyMinimum' : 'purchase.editTerms.effect');
   const note = `${effect} ${t('purchase.editTerms.unit', { unit: purchase.item.unit })}`;
-  const fixed = isFixed && fixedFields(visit, terms);
+  const fixedValues = isFixed && buildFixedFields(visit, terms);
   return mendingPage(
     visit,
     purchase,
     { title: t('purchase.editTerms.title'), note, mutation: 'changeTerms', submit: t('common.save') },
     <>
-      <Hidden values={{ termsVersion: purchase.termsVersion, ...presetFields(visit, terms), ...fixed }} />
+      <Hidden values={{ termsVersion: purchase.termsVersion, ...buildPresetFields(visit, terms), ...fixedValues }} />
       {isFixed ? <MinimumFields terms={terms} /> : <TermsFields terms={terms} />}
     </>,
   );

@@ -12,7 +12,7 @@ export async function withdrawRecord(visit: MemberVisit, id: string, recordId = 
   return purchase && (withdrawDelivery(visit, purchase, recordId) ?? withdrawInvoice(visit, purchase, recordId));
 }
 
-const wordsFor = ({ t }: MemberVisit, record: 'delivery' | 'inspection' | 'invoice', name: string) => ({
+const buildTexts = ({ t }: MemberVisit, record: 'delivery' | 'inspection' | 'invoice', name: string) => ({
   title: t(`purchase.withdraw.${record}.title`, { name }),
   note: t(`purchase.withdraw.${record}.effect`),
   submit: t('mend.withdraw'),
@@ -21,32 +21,33 @@ const wordsFor = ({ t }: MemberVisit, record: 'delivery' | 'inspection' | 'invoi
 function withdrawDelivery(visit: MemberVisit, purchase: StaffPurchase, corrects: string) {
   const delivery = purchase.deliveries?.find(({ id }) => id === corrects);
   if (!delivery || !mayWithdrawDelivery(purchase, delivery)) return undefined;
-  const words = wordsFor(visit, 'delivery', visit.format.quantity(delivery.quantity));
+  const texts = buildTexts(visit, 'delivery', visit.format.quantity(delivery.quantity));
   const form = {
     mutation: 'recordDelivery',
     values: { corrects },
     done: visit.t('purchase.withdraw.delivery.done'),
   } as const;
-  const nothing = <Hidden values={{ 'quantity.value': '0', 'quantity.unit': purchase.item.unit }} />;
-  return mendingPage(visit, purchase, { ...words, ...form }, nothing);
+  // A delivery is withdrawn by correcting its quantity to zero.
+  const zeroQuantity = <Hidden values={{ 'quantity.value': '0', 'quantity.unit': purchase.item.unit }} />;
+  return mendingPage(visit, purchase, { ...texts, ...form }, zeroQuantity);
 }
 
 function withdrawInvoice(visit: MemberVisit, purchase: StaffPurchase, invoiceId: string) {
   const invoice = validInvoices(purchase).find(({ id }) => id === invoiceId);
   if (!invoice || !mayWithdrawInvoice(purchase, invoice)) return undefined;
-  const words = wordsFor(visit, 'invoice', `${invoice.number}, ${visit.format.money(invoice.total)}`);
-  return mendingPage(visit, purchase, { ...words, mutation: 'voidInvoice', values: { invoiceId } }, <ReasonField />);
+  const texts = buildTexts(visit, 'invoice', `${invoice.number}, ${visit.format.money(invoice.total)}`);
+  return mendingPage(visit, purchase, { ...texts, mutation: 'voidInvoice', values: { invoiceId } }, <ReasonField />);
 }
 
 export async function withdrawInspection(visit: MemberVisit, id: string, deliveryId = '') {
   const purchase = (await loadStaffData(visit, id))?.purchase;
   const delivery = purchase?.deliveries?.find((recorded) => recorded.id === deliveryId);
   if (!purchase || !delivery || !mayWithdrawInspection(purchase, delivery)) return undefined;
-  const words = wordsFor(visit, 'inspection', visit.format.quantity(delivery.quantity));
+  const texts = buildTexts(visit, 'inspection', visit.format.quantity(delivery.quantity));
   return mendingPage(
     visit,
     purchase,
-    { ...words, mutation: 'withdrawInspection', values: { deliveryId } },
+    { ...texts, mutation: 'withdrawInspection', values: { deliveryId } },
     <ReasonField />,
   );
 }

@@ -31,18 +31,25 @@ export interface PaperAnswers {
   readonly unclear: ReadonlyMap<string, string>;
 }
 
-/** The rows of a form, by the members' ids. `each..` is explained at `splitIntoRequests`. */
+/** Matches the name of the field with a row's member, such as `each..3.enterpriseId`, and captures `each..3`. */
+const memberField = /^(each\.\.\d+)\.enterpriseId$/;
+
+/** The rows of a form, by the members' ids. Their fields begin with `each..<number>`; see `splitIntoRequests`. */
 export function readTypedRows(form: FormData | undefined): ReadonlyMap<string, TypedRow> {
   const rows = new Map<string, TypedRow>();
-  for (const [name, id] of form ?? []) {
-    const [, row] = /^(each\.\.\d+)\.enterpriseId$/.exec(name) ?? [];
-    if (!row) continue;
-    const textOf = (field: string) => (form!.get(`${row}.${field}`) as string | null)?.trim() ?? '';
-    const price = textOf('maximumLandedUnitPrice.amount');
-    const isAsAsked = textOf('asAsked') !== '';
-    rows.set(id as string, { quantity: textOf('quantity.value'), ...(price && { price }), isAsAsked });
+  if (!form) return rows;
+  for (const [name, memberId] of form) {
+    const rowPrefix = memberField.exec(name)?.[1];
+    if (rowPrefix) rows.set(memberId as string, readTypedRow(form, rowPrefix));
   }
   return rows;
+}
+
+function readTypedRow(form: FormData, rowPrefix: string): TypedRow {
+  const readField = (field: string) => (form.get(`${rowPrefix}.${field}`) as string | null)?.trim() ?? '';
+  const price = readField('maximumLandedUnitPrice.amount');
+  const isAsAsked = readField('asAsked') !== '';
+  return { quantity: readField('quantity.value'), ...(price && { price }), isAsAsked };
 }
 
 /** The rows that were refused. Those that were saved are left out, so that nobody saves them again. */
@@ -54,9 +61,8 @@ export function refusedRows(
   const refusedNames = new Set(reasons.map((reason) => reason.about));
   const names = new Map(members.map(({ enterprise }) => [enterprise?.id, enterprise?.name]));
   // A refusal that names no member is about the whole form, so all rows stay.
-  return new Map(
-    [...rows].filter(([id]) => refusedNames.has(undefined) || refusedNames.has(names.get(id) ?? undefined)),
-  );
+  if (refusedNames.has(undefined)) return new Map(rows);
+  return new Map([...rows].filter(([id]) => refusedNames.has(names.get(id) ?? undefined)));
 }
 
 /**
@@ -65,25 +71,27 @@ export function refusedRows(
  */
 export function readAnswers(visit: Visit, purchase: StaffPurchase, rows: ReadonlyMap<string, TypedRow>): PaperAnswers {
   const unclear = new Map<string, string>();
-  const answers = purchase.participants.flatMap((member): PaperAnswer[] => {
-    const { id = '' } = member.enterprise ?? {};
+  const answers: PaperAnswer[] = [];
+  for (const member of purchase.participants) {
+    const id = member.enterprise?.id ?? '';
     const row = rows.get(id);
     const answer = row && readAnswer(visit, purchase, member, row);
-    if (answer && 'code' in answer) unclear.set(id, visit.t.refusal(answer));
-    return answer && 'mutation' in answer ? [answer] : [];
-  });
+    if (!answer) continue;
+    if ('code' in answer) unclear.set(id, visit.t.refusal(answer));
+    else answers.push(answer);
+  }
   return { answers, unclear };
 }
 
-/** Undefined for an empty row. */
+/** Returns the answer in one row, or why a figure in it is `Unclear`, or undefined if the row is empty. */
 function readAnswer(
   { format }: Visit,
   { item, currency, phase }: StaffPurchase,
   member: Participant,
   { quantity, isAsAsked, price }: TypedRow,
 ): PaperAnswer | Unclear | undefined {
-  const asked = isAsAsked ? member.demand?.quantity.value : undefined;
-  const value = quantity ? format.read(quantity, { unit: item.unit }) : asked;
+  const requested = isAsAsked ? member.demand?.quantity.value : undefined;
+  const value = quantity ? format.read(quantity, { unit: item.unit }) : requested;
   if (value === undefined || typeof value === 'object') return value;
   if (Number(value) === 0) return { member, mutation: mutationForNo(member, phase) };
   const amount = price ? format.read(price, { currency, isPrice: true }) : undefined;
@@ -96,6 +104,7 @@ function readAnswer(
   };
 }
 
+/** The mutation for a "yes": a request while the purchase is open, and later a binding order. */
 export const mutationForYes = (phase: StaffPurchase['phase']) =>
   phase === 'OPEN' ? 'registerDemand' : 'makeCommitment';
 

@@ -4,7 +4,7 @@ import { joinWithDots } from '../../../texts/join';
 import type { MemberVisit } from '../../../visit';
 import { priceToSign } from '../staff/held-back';
 import { membersCanAnswer } from '../stage';
-import { loadStaffData, type Participant } from '../staff/data';
+import { loadStaffData, type Participant, type StaffPurchase } from '../staff/data';
 import { termsToNote } from '../terms-to-note';
 import { printPage } from '../../../parts/page-content';
 
@@ -16,18 +16,9 @@ export async function listToSign(visit: MemberVisit, id: string): Promise<PageCo
   const { t, format, linkTo, who } = visit;
   const purchase = (await loadStaffData(visit, id, 'NAME'))?.purchase;
   if (!purchase) return undefined;
-  const { title, item, phase } = purchase;
+  const { title, item } = purchase;
   const isHandOut = !membersCanAnswer(purchase);
   const rows = purchase.participants.filter(({ acceptedQuantity }) => !isHandOut || acceptedQuantity);
-  const signedFor = ({ enterprise, acceptedQuantity, demand }: Participant): string => {
-    const price = phase === 'COMMITTING' && priceToSign(purchase, enterprise?.id);
-    const most = price && `${t('common.youPayAtMost')} ${format.perUnit(price, item.unit)}`;
-    const quantity = isHandOut ? acceptedQuantity : demand?.quantity;
-    const known =
-      quantity &&
-      `${t(isHandOut ? 'purchase.handOut.share' : 'purchase.status.requested')} ${format.quantity(quantity)}`;
-    return joinWithDots(title, item.name, format.dayAndYear(format.now), known, most);
-  };
   const page = printPage(
     { back: [linkTo('purchases', id), title], title: t('common.listToSign'), note: t('purchase.listToSign.help') },
     <PrintSheet
@@ -44,7 +35,7 @@ export async function listToSign(visit: MemberVisit, id: string): Promise<PageCo
           name: {
             label: t('common.member'),
             value: ({ enterprise }) => format.name(enterprise),
-            note: signedFor,
+            note: (member) => describeSlip(visit, purchase, member),
           },
           quantity: {
             label: t(isHandOut ? 'purchase.handOut.taken' : 'purchase.fields.quantity', { unit: item.unit }),
@@ -56,4 +47,16 @@ export async function listToSign(visit: MemberVisit, id: string): Promise<PageCo
     </PrintSheet>,
   );
   return { ...page, title };
+}
+
+/** Says what one member signs for: the purchase, the goods, the day, its quantity so far and its highest price. */
+function describeSlip({ t, format }: MemberVisit, purchase: StaffPurchase, member: Participant): string {
+  const { title, item, phase } = purchase;
+  const isHandOut = !membersCanAnswer(purchase);
+  const price = phase === 'COMMITTING' && priceToSign(purchase, member.enterprise?.id);
+  const priceText = price && `${t('common.youPayAtMost')} ${format.perUnit(price, item.unit)}`;
+  const quantity = isHandOut ? member.acceptedQuantity : member.demand?.quantity;
+  const quantityLabel = t(isHandOut ? 'purchase.handOut.share' : 'purchase.status.requested');
+  const quantityText = quantity && `${quantityLabel} ${format.quantity(quantity)}`;
+  return joinWithDots(title, item.name, format.dayAndYear(format.now), quantityText, priceText);
 }

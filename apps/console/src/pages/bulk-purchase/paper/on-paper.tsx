@@ -33,7 +33,10 @@ export async function onPaper(visit: MemberVisit, id: string): Promise<PageConte
   const typedRows = readTypedRows(form);
   const rows = refused ? refusedRows(typedRows, purchase.participants, refused.reasons) : typedRows;
   const { answers, unclear } = readAnswers(visit, purchase, rows);
-  const isPreview = (!refused || refused.form.has('asked')) && answers.length > 0 && unclear.size === 0;
+  // A form with the field `asked` was not saved because the officer has to confirm something first.
+  const hasFailed = refused && !refused.form.has('asked');
+  const isPreview = !hasFailed && answers.length > 0 && unclear.size === 0;
+  const isEmptyForm = form && !refused && answers.length === 0 && unclear.size === 0;
   const table = <AnswerTable purchase={purchase} rows={rows} unclear={unclear} />;
   const then = isLong(purchase) ? address.pathname + address.search : linkTo('purchases', id);
   return withHeader(
@@ -48,7 +51,7 @@ export async function onPaper(visit: MemberVisit, id: string): Promise<PageConte
       ),
     },
     <>
-      {form && !refused && answers.length + unclear.size === 0 && <Alert>{t('purchase.onPaper.noAnswers')}</Alert>}
+      {isEmptyForm && <Alert>{t('purchase.onPaper.noAnswers')}</Alert>}
       {isPreview && <PaperPreview purchase={purchase} answers={answers} then={then} />}
       {isPreview ? (
         <details>
@@ -66,6 +69,7 @@ export async function onPaper(visit: MemberVisit, id: string): Promise<PageConte
 /** A long list is typed in and saved page by page. */
 const isLong = ({ participants }: StaffPurchase): boolean => participants.length > rowsPerForm;
 
+/** The list of members as a spreadsheet to download. */
 const buildSheet = ({ t }: MemberVisit, { title, item, participants }: StaffPurchase) => ({
   name: title,
   head: listHeadings(t, 'onPaper', { unit: item.unit }),
@@ -81,16 +85,17 @@ interface TableProps extends OfPurchase {
 }
 
 function buildRows(visit: MemberVisit, { purchase, rows, unclear }: TableProps) {
-  return purchase.participants.map((member, place) => {
-    const { id = '', name } = member.enterprise ?? {};
-    const known = knownAnswer(visit, purchase, member);
+  return purchase.participants.map((member, index) => {
+    const id = member.enterprise?.id ?? '';
+    const savedAnswer = describeSavedAnswer(visit, purchase, member);
     const isOrdering = purchase.phase === 'COMMITTING';
     return {
       id,
-      name: visit.format.name(name),
-      field: `each..${place}`,
-      known,
-      asked: isOrdering && known === undefined ? member.demand?.quantity : undefined,
+      name: visit.format.name(member.enterprise?.name),
+      field: `each..${index}`,
+      savedAnswer,
+      // A member that has yet to order can do so with a tick for the quantity that it requested.
+      requested: isOrdering && savedAnswer === undefined ? member.demand?.quantity : undefined,
       price: isOrdering ? priceToSign(purchase, id) : undefined,
       typed: rows.get(id),
       problem: unclear.get(id),
@@ -107,7 +112,8 @@ function AnswerTable(props: TableProps) {
   const quantity = t('purchase.fields.quantity', { unit: item.unit });
   const maximum = t('purchase.fields.maximumPrice', { currency, unit: item.unit });
   return (
-    // The rows have their own values after a refusal, since those that were saved are empty again.
+    // After a refusal, inputs would fill themselves from the refused form. That is turned off here, since the rows
+    // that were saved have to be empty again.
     <VisitContext.Provider value={{ ...visit, refused: undefined }}>
       <MutationContext.Provider value="makeCommitment">
         <Table
@@ -117,7 +123,7 @@ function AnswerTable(props: TableProps) {
           {...(isLong(purchase) && { hasSearch: true, title: t('common.members'), note: t('table.saveEachPage') })}
           buttons={<button class="primary">{t('purchase.onPaper.preview')}</button>}
           columns={{
-            name: { label: t('common.member'), value: 'name', note: ({ known }) => known },
+            name: { label: t('common.member'), value: 'name', note: ({ savedAnswer }) => savedAnswer },
             quantity: {
               label: quantity,
               cell: (row) => <Quantity {...props} row={row} label={quantity} />,
@@ -149,7 +155,7 @@ function AnswerTable(props: TableProps) {
 /** The fields for a member's new or corrected quantity. */
 function Quantity({ purchase, row, label }: OfPurchase & { row: ReturnType<typeof buildRows>[number]; label: string }) {
   const { t, format } = useVisit();
-  const { id, name, field, asked, typed, problem } = row;
+  const { id, name, field, requested, typed, problem } = row;
   return (
     <Stack isTight>
       <Hidden values={{ [`${field}.enterpriseId`]: id }} />
@@ -161,9 +167,9 @@ function Quantity({ purchase, row, label }: OfPurchase & { row: ReturnType<typeo
         text={typed?.quantity}
         required={false}
       />
-      {asked && (
+      {requested && (
         <Checkbox name={`${field}.asAsked`} checked={typed?.isAsAsked ?? false}>
-          {t('purchase.onPaper.asAsked', { quantity: format.quantity(asked) })}
+          {t('purchase.onPaper.asAsked', { quantity: format.quantity(requested) })}
         </Checkbox>
       )}
       <Alert>{problem}</Alert>
@@ -172,16 +178,19 @@ function Quantity({ purchase, row, label }: OfPurchase & { row: ReturnType<typeo
 }
 
 /** The member's answer so far, in words. An order that does not count at the present price has to be given again. */
-function knownAnswer(
+function describeSavedAnswer(
   visit: MemberVisit,
   purchase: StaffPurchase,
   { enterprise, demand, commitment, response }: Participant,
 ) {
   const { t, format } = visit;
-  const unconfirmed = waitingAnswers(purchase).find((one) => one.enterprise?.id === enterprise?.id);
+  const unconfirmed = waitingAnswers(purchase).find((answer) => answer.enterprise?.id === enterprise?.id);
   if (unconfirmed) return t('purchase.onPaper.unconfirmed', { answer: termsInWords(visit, unconfirmed.terms) });
   const counts = commitment?.status === 'BINDING' && !priceToAgree(purchase, enterprise?.id)?.holdsBack;
-  const answer = purchase.phase === 'OPEN' ? demand : counts && commitment;
-  if (answer) return format.quantity(answer.quantity);
+  if (purchase.phase === 'OPEN') {
+    if (demand) return format.quantity(demand.quantity);
+  } else if (counts) {
+    return format.quantity(commitment.quantity);
+  }
   return response === 'DECLINED' ? t('purchase.onPaper.declined') : undefined;
 }

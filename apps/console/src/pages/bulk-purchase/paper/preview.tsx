@@ -31,18 +31,10 @@ export function PaperPreview({ purchase, answers, then }: PreviewProps) {
         done={t('purchase.onPaper.done', { count })}
         then={then}
       >
-        <Facts of={answers.map((answer) => [getMemberName(visit, answer), inWords(visit, answer, item.unit)])} />
-        {answers.map((answer, place) => (
-          // Each row is a request of its own, see `splitIntoRequests`.
-          <>
-            <Hidden values={mapKeys(toFields(visit, answer, item.unit), (_, name) => `each..${place}.${name}`)} />
-            <PlannedQuantity
-              row={`each..${place}.`}
-              label={getMemberName(visit, answer)}
-              purchase={purchase}
-              member={answer.member}
-            />
-          </>
+        <Facts of={answers.map((answer) => [getMemberName(visit, answer), describeAnswer(visit, answer, item.unit)])} />
+        {answers.map((answer, index) => (
+          // Fields that begin with `each..<number>.` are sent as a request of their own; see `splitIntoRequests`.
+          <AnswerFields purchase={purchase} answer={answer} prefix={`each..${index}.`} />
         ))}
         <Input name="evidence" label={t('purchase.onPaper.photo')} hint={t('purchase.onPaper.photoHint')} required />
       </Form>
@@ -50,18 +42,38 @@ export function PaperPreview({ purchase, answers, then }: PreviewProps) {
   );
 }
 
+interface AnswerFieldsProps {
+  readonly purchase: StaffPurchase;
+  readonly answer: PaperAnswer;
+  /** What stands before the name of each field. */
+  readonly prefix: string;
+}
+
+/** The hidden fields that send one member's answer. */
+function AnswerFields({ purchase, answer, prefix }: AnswerFieldsProps) {
+  const visit = useVisit();
+  const fields = buildHiddenFields(visit, answer, purchase.item.unit);
+  return (
+    <>
+      <Hidden values={mapKeys(fields, (_value, name) => `${prefix}${name}`)} />
+      <PlannedQuantity row={prefix} label={getMemberName(visit, answer)} purchase={purchase} member={answer.member} />
+    </>
+  );
+}
+
 const getMemberName = ({ format }: Visit, { member }: PaperAnswer): string => format.name(member.enterprise);
 
-function inWords({ t, format }: Visit, { quantity, price }: PaperAnswer, unit: string): string {
+function describeAnswer({ t, format }: Visit, { quantity, price }: PaperAnswer, unit: string): string {
   if (!quantity) return t('purchase.onPaper.declined');
   const amount = format.quantity(quantity);
   return price ? t('purchase.onPaper.atMost', { amount, price: format.perUnit(price, unit) }) : amount;
 }
 
-function toFields(visit: Visit, answer: PaperAnswer, unit: string): Record<string, string | undefined> {
+function buildHiddenFields(visit: Visit, answer: PaperAnswer, unit: string): Record<string, string | undefined> {
   const { t, format } = visit;
   const { member, mutation, quantity, price } = answer;
   return {
+    // `do` names the row's mutation, and `about` names the row in a refusal.
     do: mutation,
     about: getMemberName(visit, answer),
     enterpriseId: member.enterprise?.id,
@@ -73,19 +85,22 @@ function toFields(visit: Visit, answer: PaperAnswer, unit: string): Record<strin
     // Members choose a reason from a list if they decline, and write one if they take an answer back.
     reason: mutation === 'declineInvitation' ? 'OTHER' : t('purchase.onPaper.declineReason'),
     declines: mutation === 'withdrawFromPurchase' ? 'OTHER' : undefined,
-    ...(mutation === 'registerDemand' && keptWishes(visit, answer)),
+    ...(mutation === 'registerDemand' && repeatEarlierWishes(visit, answer)),
   };
 }
 
 /** A new request replaces the whole of the earlier one. What the list does not ask for is sent again, if it still fits. */
-function keptWishes({ format }: Visit, { member: { demand }, quantity }: PaperAnswer) {
-  const { flexibleMaximum: most, maximumUnitPrice: price } = demand ?? {};
-  const fits = most && Number(most.value) >= Number(quantity?.value);
-  return {
-    ...(fits && { 'flexibleMaximum.value': format.typed(most.value), 'flexibleMaximum.unit': most.unit }),
-    ...(price && {
-      'maximumUnitPrice.amount': format.typed(price.amount),
-      'maximumUnitPrice.currency': price.currency,
-    }),
-  };
+function repeatEarlierWishes({ format }: Visit, { member: { demand }, quantity }: PaperAnswer) {
+  const fields: Record<string, string> = {};
+  const flexibleMaximum = demand?.flexibleMaximum;
+  if (flexibleMaximum && Number(flexibleMaximum.value) >= Number(quantity?.value)) {
+    fields['flexibleMaximum.value'] = format.typed(flexibleMaximum.value);
+    fields['flexibleMaximum.unit'] = flexibleMaximum.unit;
+  }
+  const maximumPrice = demand?.maximumUnitPrice;
+  if (maximumPrice) {
+    fields['maximumUnitPrice.amount'] = format.typed(maximumPrice.amount);
+    fields['maximumUnitPrice.currency'] = maximumPrice.currency;
+  }
+  return fields;
 }
