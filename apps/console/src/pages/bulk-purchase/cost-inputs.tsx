@@ -22,25 +22,25 @@ interface CostInputsProps {
   readonly currency: string;
 }
 
-function labelOf({ t }: Visit, kind: CostKind, currency: string): string {
+function buildLabel({ t }: Visit, kind: CostKind, currency: string): string {
   if (kind === 'GOODS') return t('purchase.fields.goods', { currency });
   if (kind === 'FREIGHT') return t('purchase.fields.freight', { currency });
-  return kind === 'OTHER'
-    ? t('tender.bid.otherCharges', { currency })
-    : `${t(`saving.costKinds.${kind}`)} (${currency})`;
+  if (kind === 'OTHER') return t('tender.bid.otherCharges', { currency });
+  return `${t(`saving.costKinds.${kind}`)} (${currency})`;
 }
 
 /** The charges of an offer or the lines of an invoice. A line keeps its description and its rate of tax. */
 export function CostInputs({ list, kinds, costs = [], currency }: CostInputsProps) {
   const visit = useVisit();
-  const usual = kinds.map((kind): Cost => costs.find((cost) => cost.kind === kind) ?? { kind });
-  const rows = [...usual, ...costs.filter((cost) => !usual.includes(cost))];
+  const standardRows = kinds.map((kind): Cost => costs.find((cost) => cost.kind === kind) ?? { kind });
+  const furtherRows = costs.filter((cost) => !standardRows.includes(cost));
+  const rows = [...standardRows, ...furtherRows];
   return rows.map(({ kind, amount, description, taxRate }, row) => (
     <>
       <Hidden values={{ [`${list}.${row}.kind`]: kind, [`${list}.${row}.description`]: description ?? undefined }} />
       <Input
         name={`${list}.${row}.amount`}
-        label={labelOf(visit, kind, currency)}
+        label={buildLabel(visit, kind, currency)}
         currency={currency}
         value={amount && withoutSign(amount)}
         expected={null}

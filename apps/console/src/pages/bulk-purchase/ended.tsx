@@ -10,6 +10,6 @@ interface EndedProps {
 export function Ended({ purchase: { phase, endReason } }: EndedProps) {
   const { t } = useVisit();
   if (phase !== 'CANCELLED' && phase !== 'FAILED') return null;
-  // The reason of a failure is a code.
+  // The reason of a failure is a code and no text for people, so only the reason of a cancellation is shown.
   return <Notice title={t(`purchase.outcomes.${phase}`)}>{phase === 'CANCELLED' && endReason}</Notice>;
 }

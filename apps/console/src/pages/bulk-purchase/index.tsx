@@ -16,10 +16,10 @@ import { correctRequest } from './mending/request';
 import { editTerms } from './mending/terms';
 import { withdrawInspection, withdrawRecord } from './mending/withdraw';
 
-type Part = (visit: MemberVisit, id: string, recordId?: string) => Promise<PageContent | undefined>;
+type Subpage = (visit: MemberVisit, id: string, recordId?: string) => Promise<PageContent | undefined>;
 
 /** The pages below a purchase, by the last part of their path. */
-const parts = new Map<string, Part>([
+const subpages = new Map<string, Subpage>([
   ['answers', onPaper],
   ['hand-out', handOut],
   ['list', listToSign],
@@ -39,7 +39,7 @@ const parts = new Map<string, Part>([
 export const purchase = route({ '': purchaseList, new: forOfficersOfBook(openPurchase) }, onePurchase);
 
 function onePurchase(visit: MemberVisit, id: string, part?: string, recordId?: string) {
-  if (part) return parts.get(part)?.(visit, id, recordId);
+  if (part) return subpages.get(part)?.(visit, id, recordId);
   const { firm } = visit;
   return firm && !isStaff(visit) ? memberPurchase(visit, firm, id) : staffPurchase(visit, id);
 }

@@ -33,8 +33,10 @@ const document = graphql(`
   }
 `);
 
-export const purchaseList = jointActionList('purchases', 'truck', document, (one, visit) => ({
-  ...toListRow(visit, one, purchaseProgress(one, visit)),
-  isCalledOff: one.phase === 'CANCELLED' && !unlessWithheld(() => one.confirmation),
-  supplier: unlessWithheld(() => (one.award?.approvalsOutstanding === 0 ? one.award.supplier?.name : undefined)),
+export const purchaseList = jointActionList('purchases', 'truck', document, (purchase, visit) => ({
+  ...toListRow(visit, purchase, purchaseProgress(purchase, visit)),
+  isCalledOff: purchase.phase === 'CANCELLED' && !unlessWithheld(() => purchase.confirmation),
+  supplier: unlessWithheld(() =>
+    purchase.award?.approvalsOutstanding === 0 ? purchase.award.supplier?.name : undefined,
+  ),
 }));

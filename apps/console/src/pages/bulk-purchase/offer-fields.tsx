@@ -7,7 +7,7 @@ import { type Offer } from './staff/data';
 interface OfferFieldsProps {
   readonly currency: string;
   readonly unit: string;
-  /** Suppliers are never told this. */
+  /** The price with which typed prices are compared, to catch mistakes. Suppliers are never told it. */
   readonly expectedPrice?: GivenFigure;
   /** The offer that is being corrected. */
   readonly offer?: Offer | undefined;

@@ -45,12 +45,12 @@ interface Purchase {
 }
 
 /** The invoices and credit notes that members got for a purchase, or only those of `firm`. */
-export const loadInvoices = async (visit: MemberVisit, { id, phase }: Purchase, firm: string | null = null) =>
-  phase === 'SETTLING' || phase === 'CLOSED'
-    ? loadAll(async (after) => (await visit.query(invoicesDocument, { id, firm, after })).memberInvoices)
-    : [];
+export async function loadInvoices(visit: MemberVisit, { id, phase }: Purchase, firm: string | null = null) {
+  if (phase !== 'SETTLING' && phase !== 'CLOSED') return [];
+  return loadAll(async (after) => (await visit.query(invoicesDocument, { id, firm, after })).memberInvoices);
+}
 
-/** Whether a member's parts of the costs ask for anything. Those of a withdrawn invoice add up to nothing. */
+/** Whether a member's shares of the costs add up to more than zero. Those of a withdrawn invoice cancel out. */
 export const hasBill = (allocations: readonly { readonly amount: Money }[]): boolean =>
   isAboveZero(sum(allocations.map(({ amount }) => amount)));
 

@@ -1,10 +1,11 @@
-// Compares the quantity that a member asks for or orders with the plan, and never with an answer that it corrects.
+// Catches mistyped quantities, such as 5000 for 500. `PlannedQuantity` puts the largest plausible quantity into hidden
+// fields of a form. When the form is sent, `askAboutQuantities` asks the person to confirm a quantity above it.
 import { Hidden } from '../../components';
 import { Expected } from '../../components/expected';
 import type { Ask } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { question } from '../../forms/questions';
-import { useVisit } from '../../visit';
+import { useVisit, type Visit } from '../../visit';
 
 interface Quantity {
   readonly value: string;
@@ -20,39 +21,48 @@ interface PlannedQuantityProps {
   readonly member: { readonly demand: Answer; readonly commitment: Answer } | null;
 }
 
-/** One member rarely takes more than this multiple of what all need together. */
+/** One member rarely takes more than this multiple of the whole purchase's minimum. */
 const usualMultiple = 2;
 
-/** A quantity is unusual far above the purchase's minimum. An order is also compared with a usual request. */
+/** The hidden fields with which a member's quantity is checked. An order is also compared with the member's request. */
 export function PlannedQuantity({ row = '', label, purchase: { phase, threshold }, member }: PlannedQuantityProps) {
   const { format } = useVisit();
-  const usual = usualMultiple * Number(threshold.quantity.value);
-  const [requested = 0, ordered = 0] = [member?.demand, member?.commitment].map((answer) =>
-    Number(answer?.quantity.value ?? 0),
-  );
-  // What the member has answered before was asked about then.
-  const plan = { most: Math.max(usual, requested, ordered), minimum: format.quantity(threshold.quantity), label };
-  const request = phase === 'COMMITTING' && requested <= usual ? member?.demand?.quantity : null;
+  const usualMaximum = usualMultiple * Number(threshold.quantity.value);
+  const requested = Number(member?.demand?.quantity.value ?? 0);
+  const ordered = Number(member?.commitment?.quantity.value ?? 0);
+  const plan = {
+    // A larger quantity that the member has answered before was confirmed then, so it is not asked about again.
+    [`${row}plan.most`]: Math.max(usualMaximum, requested, ordered),
+    [`${row}plan.minimum`]: format.quantity(threshold.quantity),
+    [`${row}plan.label`]: label,
+  };
+  const expected = phase === 'COMMITTING' && requested <= usualMaximum ? member?.demand?.quantity : null;
   return (
     <>
-      <Hidden values={Object.fromEntries(Object.entries(plan).map(([name, value]) => [`${row}plan.${name}`, value]))} />
-      <Expected name={`${row}quantity.value`} label={label} unit={threshold.quantity.unit} figure={request} />
+      <Hidden values={plan} />
+      <Expected name={`${row}quantity.value`} label={label} unit={threshold.quantity.unit} figure={expected} />
     </>
   );
 }
 
-export const askAboutQuantities: Ask = (form, { format }) =>
-  [...form.keys()].flatMap((name) => {
-    const row = /^(.*)plan\.most$/.exec(name)?.[1];
-    if (row === undefined) return [];
-    const read = (field: string) => readText(form, `${row}${field}`);
-    const unit = read('quantity.unit');
-    const value = format.read(read('quantity.value'), { unit });
-    if (typeof value !== 'string' || !(Number(value) > Number(read('plan.most')))) return [];
-    const values = {
-      label: read('plan.label'),
-      figure: format.quantity({ value, unit }),
-      minimum: read('plan.minimum'),
-    };
-    return [question('ABOVE_PURCHASE_MINIMUM', `${row}quantity=${value}`, values, `${row}quantity.value`)];
-  });
+/** Asks about each quantity of the form that is above the plausible maximum of its row. */
+export const askAboutQuantities: Ask = (form, visit) => {
+  const maximumFields = [...form.keys()].filter((name) => name.endsWith('plan.most'));
+  const rows = maximumFields.map((name) => name.slice(0, -'plan.most'.length));
+  return rows.flatMap((row) => askAboutRow(form, visit, row));
+};
+
+/** @param row what stands before the names of the row's fields */
+function askAboutRow(form: FormData, { format }: Visit, row: string) {
+  const readField = (field: string) => readText(form, `${row}${field}`);
+  const unit = readField('quantity.unit');
+  const value = format.read(readField('quantity.value'), { unit });
+  const isAboveMaximum = typeof value === 'string' && Number(value) > Number(readField('plan.most'));
+  if (!isAboveMaximum) return [];
+  const values = {
+    label: readField('plan.label'),
+    figure: format.quantity({ value, unit }),
+    minimum: readField('plan.minimum'),
+  };
+  return [question('ABOVE_PURCHASE_MINIMUM', `${row}quantity=${value}`, values, `${row}quantity.value`)];
+}

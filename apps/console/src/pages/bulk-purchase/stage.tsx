@@ -26,14 +26,18 @@ interface Staged {
   readonly commitmentsCloseAt: string;
 }
 
-/** The stages of a purchase, and its current one. Only the first and the third end at a fixed time. */
-export const purchaseProgress = (
-  { phase, demandClosesAt, commitmentsCloseAt }: Staged,
-  { t }: Visit,
-): StageProgress => ({
+/** The deadline of the current stage. Only the stages of requests and of orders end at a fixed time. */
+function getDeadline({ phase, demandClosesAt, commitmentsCloseAt }: Staged): string | undefined {
+  if (stages[phase] === stages.OPEN) return demandClosesAt;
+  if (stages[phase] === stages.COMMITTING) return commitmentsCloseAt;
+  return undefined;
+}
+
+/** The stages of a purchase, and its current one. */
+export const purchaseProgress = (purchase: Staged, { t }: Visit): StageProgress => ({
   stages: Object.values(t.labels('purchase.stages', ['demand', 'offers', 'order', 'delivery', 'payment'])),
-  current: stages[phase],
-  dueAt: [demandClosesAt, undefined, commitmentsCloseAt][stages[phase]],
+  current: stages[purchase.phase],
+  dueAt: getDeadline(purchase),
 });
 
 /** The stages, with the deadline of the current one. */
@@ -56,10 +60,10 @@ export function ExpectedDelivery({ purchase }: { readonly purchase: Staged & { r
 export const isOver = (phase: Phase): boolean => phase === 'CLOSED' || failedOrWasCancelled(phase);
 
 /** Requests are closed, and officers collect offers and choose one. */
-export const comparesOffers = (phase: Phase): boolean => stages[phase] === 1;
+export const comparesOffers = (phase: Phase): boolean => stages[phase] === stages.TENDERING;
 
 /** Whether members can answer now: at first how much they need, and after the award whether they order. */
 export const membersCanAnswer = ({ phase }: Staged): boolean => phase === 'OPEN' || phase === 'COMMITTING';
 
 /** Whether the purchase failed or was cancelled. */
-const failedOrWasCancelled = (phase: Phase): boolean => stages[phase] === -1;
+const failedOrWasCancelled = (phase: Phase): boolean => phase === 'FAILED' || phase === 'CANCELLED';

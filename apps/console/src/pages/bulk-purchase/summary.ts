@@ -9,6 +9,8 @@ import type { MemberVisit, Visit } from '../../visit';
 import { purchaseProgress } from './stage';
 import { purchaseDocument, membersDocument, type Purchase } from './summary.query';
 
+// The summary of a purchase: its stage, its main figures, and lists of its members, prices, deliveries and invoices.
+
 type Tiers = NonNullable<Purchase['offers']>[number]['tiers'];
 
 function listFigures({ t }: Visit, purchase: Purchase): Some<SummaryFigure> {
@@ -26,32 +28,32 @@ function listFigures({ t }: Visit, purchase: Purchase): Some<SummaryFigure> {
 
 async function listMembers(visit: MemberVisit, id: string) {
   const { t } = visit;
-  const ask = async (after: string | null) => (await visit.query(membersDocument, { id, after })).bulkPurchase;
-  const invited = await loadAll(async (after) => (await ask(after))?.participants);
-  const sum = { total: true, place: 'brief' } as const;
+  const loadPage = async (after: string | null) => (await visit.query(membersDocument, { id, after })).bulkPurchase;
+  const invited = await loadAll(async (after) => (await loadPage(after))?.participants);
+  const totalledColumn = { total: true, place: 'brief' } as const;
   return listOf(
     t('common.members'),
     invited.filter(({ demand, commitment }) => demand ?? commitment),
     {
       member: nameColumn(visit),
-      requested: { label: t('purchase.figures.requested'), value: ({ demand }) => demand?.quantity, ...sum },
+      requested: { label: t('purchase.figures.requested'), value: ({ demand }) => demand?.quantity, ...totalledColumn },
       ordered: {
         label: t('purchase.figures.ordered'),
         value: ({ commitment }) => (commitment?.status === 'BINDING' ? commitment.quantity : null),
-        ...sum,
+        ...totalledColumn,
       },
-      share: { label: t('purchase.handOut.share'), value: 'acceptedQuantity', ...sum },
+      share: { label: t('purchase.handOut.share'), value: 'acceptedQuantity', ...totalledColumn },
       billed: {
         label: t('round.phase.BILLED'),
         value: ({ allocations }) => sumValues(allocations.map(({ amount }) => amount)),
-        ...sum,
+        ...totalledColumn,
       },
     },
   );
 }
 
 function listPrices({ t, format }: Visit, { offers, baselines, item: { unit } }: Purchase) {
-  const inWords = (tiers: Tiers | null) =>
+  const describeTiers = (tiers: Tiers | null) =>
     tiers
       ?.map(({ from, unitPrice }) =>
         t('purchase.offers.tier', {
@@ -60,20 +62,28 @@ function listPrices({ t, format }: Visit, { offers, baselines, item: { unit } }:
         }),
       )
       .join('; ');
-  const rows = [
-    ...baselines
-      .filter(({ status, schedule }) => status === 'VERIFIED' && schedule)
-      .map(({ id, source, schedule }) => ({
-        id,
-        name: `${t('purchase.offers.alone')}: ${source}`,
-        prices: inWords(schedule),
-      })),
-    ...(offers ?? []).map(({ id, supplier, tiers }) => ({ id, name: format.name(supplier), prices: inWords(tiers) })),
-  ];
+  const baselineRows = baselines
+    .filter(({ status, schedule }) => status === 'VERIFIED' && schedule)
+    .map(({ id, source, schedule }) => ({
+      id,
+      name: `${t('purchase.offers.alone')}: ${source}`,
+      prices: describeTiers(schedule),
+    }));
+  const offerRows = (offers ?? []).map(({ id, supplier, tiers }) => ({
+    id,
+    name: format.name(supplier),
+    prices: describeTiers(tiers),
+  }));
+  const rows = [...baselineRows, ...offerRows];
   return listOf(t('purchase.offers.title'), rows, {
     supplier: { label: t('common.supplier'), value: 'name' },
     prices: { label: t('purchase.offers.priceList', { unit }), value: 'prices', place: 'full' },
   });
+}
+
+function getInvoiceStatus({ voided, awaitsApproval }: NonNullable<Purchase['invoices']>[number]) {
+  if (voided) return 'VOIDED';
+  return awaitsApproval ? 'WAITING' : 'COUNTED';
 }
 
 const listPapers = ({ t }: Visit, { deliveries, invoices }: Purchase) => [
@@ -88,8 +98,7 @@ const listPapers = ({ t }: Visit, { deliveries, invoices }: Purchase) => [
     },
     status: {
       label: t('common.status'),
-      value: ({ voided, awaitsApproval }) =>
-        t(`campaign.costStatuses.${voided ? 'VOIDED' : awaitsApproval ? 'WAITING' : 'COUNTED'}`),
+      value: (invoice) => t(`campaign.costStatuses.${getInvoiceStatus(invoice)}`),
     },
     total: { label: t('round.sum.total'), value: 'total', place: 'key' },
   }),

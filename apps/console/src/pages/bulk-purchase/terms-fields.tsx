@@ -51,7 +51,8 @@ export function MinimumFields({ terms }: TermsProps) {
 export function TermsFields(props: TermsProps) {
   const { t, format } = useVisit();
   const { demandClosesAt, commitmentsCloseAt, packSize, prepayment } = props.terms ?? {};
-  const deadline = (value: string | undefined, usualDays: number) =>
+  // A deadline begins with its saved value or, in a new purchase, with a day that is `usualDays` from today.
+  const buildDeadlineProps = (value: string | undefined, usualDays: number) =>
     value ? { value } : { text: format.fieldInDays(usualDays) };
   return (
     <>
@@ -61,13 +62,13 @@ export function TermsFields(props: TermsProps) {
           name="terms.demandClosesAt"
           day="end"
           label={t('purchase.open.demandUntil')}
-          {...deadline(demandClosesAt, 14)}
+          {...buildDeadlineProps(demandClosesAt, 14)}
         />
         <Input
           name="terms.commitmentsCloseAt"
           day="end"
           label={t('purchase.open.orderUntil')}
-          {...deadline(commitmentsCloseAt, 28)}
+          {...buildDeadlineProps(commitmentsCloseAt, 28)}
         />
       </FieldGroup>
       <Input

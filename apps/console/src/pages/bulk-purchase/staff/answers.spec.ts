@@ -51,7 +51,7 @@ describe('The members on the officers’ page of a purchase', () => {
     expect(askedNotOrdered({ participants: [declined] } as never)).toBe(0);
   });
 
-  it('add to the unordered total only with their demand, and only if they have not ordered', () => {
+  it('count towards the requested but unordered total only if they have a request and no order', () => {
     const participants = [
       member('Mill', { demand: { quantity: kg('350') } }),
       member('Press', { demand: { quantity: kg('210') }, ...ordered('160') }),

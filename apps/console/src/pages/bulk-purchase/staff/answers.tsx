@@ -5,7 +5,7 @@ import { plus, isAboveZero } from '../../../parts/money/amounts';
 import { InvoiceLinks } from '../invoice-links';
 import { type MemberInvoice, hasBill } from '../outcome.query';
 import { isBound, type OfPurchase, type Participant, type StaffPurchase } from './data';
-import { useMemberVisit } from '../../../visit';
+import { useMemberVisit, type Visit } from '../../../visit';
 import { sumValues } from '../../../components/table/columns';
 import { memberColumn } from '../../../parts/members/member-column';
 import { mayMoveOrder, MoveOrder } from '../mending/move';
@@ -14,22 +14,24 @@ import { isDemandFixed } from '../mending/terms';
 import { comparesOffers } from '../stage';
 
 /** Whether the member has asked for goods, and has neither ordered nor declined. */
-const hasOnlyRequested = (one: Participant): boolean =>
-  Boolean(one.demand) && !isBound(one) && !one.isTakenOut && one.response !== 'DECLINED';
+const hasOnlyRequested = (member: Participant): boolean =>
+  Boolean(member.demand) && !isBound(member) && !member.isTakenOut && member.response !== 'DECLINED';
 
 /** The quantity requested by members who have not ordered. For viewers who see only totals, requested minus ordered. */
 export function askedNotOrdered({ participants, demanded, committed }: StaffPurchase): number {
-  if (participants.some(({ demand }) => demand))
-    return Number(
-      participants.filter(hasOnlyRequested).reduce((sum, { demand }) => plus(sum, demand!.quantity.value), '0'),
-    );
-  return Math.max(0, Number(demanded?.quantity.value) - Number(committed?.quantity.value));
+  const seesRequests = participants.some(({ demand }) => demand);
+  if (!seesRequests) return Math.max(0, Number(demanded?.quantity.value) - Number(committed?.quantity.value));
+  let total = '0';
+  for (const member of participants) {
+    if (member.demand && hasOnlyRequested(member)) total = plus(total, member.demand.quantity.value);
+  }
+  return Number(total);
 }
 
 /** What the member has to pay: the payment before the order, or else all its open bills. */
-function dueFrom(one: Participant) {
-  if (isBound(one) && one.prepayment?.settled === false) return one.prepayment.amount;
-  const openBills = one.allocations.filter(({ settled, amount }) => !settled && isAboveZero(amount));
+function calculateAmountDue(member: Participant) {
+  if (isBound(member) && member.prepayment?.settled === false) return member.prepayment.amount;
+  const openBills = member.allocations.filter(({ settled, amount }) => !settled && isAboveZero(amount));
   return sumValues(openBills.map(({ charge, amount }) => charge?.open ?? amount));
 }
 
@@ -48,32 +50,40 @@ const tones = {
 type Status = keyof typeof tones;
 const statuses = Object.keys(tones) as Status[];
 
-function getStatus(one: Participant, { phase, answersCountFrom }: StaffPurchase): Status {
-  if (dueFrom(one)) return 'unpaid';
-  if (one.isTakenOut) return 'takenOut';
-  if (hasBill(one.allocations)) return 'paid';
-  if (isBound(one)) return 'ordered';
-  if (hasOnlyRequested(one) && phase === 'OPEN' && one.demand!.termsVersion < answersCountFrom) return 'outdated';
-  if (hasOnlyRequested(one)) return phase === 'COMMITTING' ? 'notOrdered' : 'requested';
-  return one.response === 'NONE' ? 'noAnswer' : 'declined';
+function getStatus(member: Participant, { phase, answersCountFrom }: StaffPurchase): Status {
+  if (calculateAmountDue(member)) return 'unpaid';
+  if (member.isTakenOut) return 'takenOut';
+  if (hasBill(member.allocations)) return 'paid';
+  if (isBound(member)) return 'ordered';
+  if (member.demand && hasOnlyRequested(member)) {
+    // A request no longer counts once the terms have become worse for members.
+    if (phase === 'OPEN' && member.demand.termsVersion < answersCountFrom) return 'outdated';
+    return phase === 'COMMITTING' ? 'notOrdered' : 'requested';
+  }
+  return member.response === 'NONE' ? 'noAnswer' : 'declined';
 }
 
 /** What the member gets, once that is shared out; until then what it wants. */
-const getQuantity = (one: Participant) =>
-  one.acceptedQuantity ?? (isBound(one) ? one.commitment : hasOnlyRequested(one) ? one.demand : undefined)?.quantity;
+function getQuantity(member: Participant) {
+  if (member.acceptedQuantity) return member.acceptedQuantity;
+  if (isBound(member)) return member.commitment?.quantity;
+  return hasOnlyRequested(member) ? member.demand?.quantity : undefined;
+}
 
-/** After the order, only those who buy or were taken out are listed. The largest quantities come first. */
+/**
+ * The rows are sorted by status, and then with the largest quantity first. Once the goods are ordered, the only members
+ * listed are those who buy, have a bill, or were taken out of the order by a correction.
+ */
 function buildRows(purchase: StaffPurchase) {
   const isOrdered = ['ORDERED', 'DELIVERING', 'SETTLING', 'CLOSED'].includes(purchase.phase);
-  return purchase.participants
-    .filter(
-      (participant) => !isOrdered || isBound(participant) || participant.isTakenOut || hasBill(participant.allocations),
-    )
+  const isBuyer = (member: Participant) => isBound(member) || member.isTakenOut || hasBill(member.allocations);
+  const listedMembers = isOrdered ? purchase.participants.filter(isBuyer) : purchase.participants;
+  return listedMembers
     .map((participant) => ({
       ...participant,
       status: getStatus(participant, purchase),
       quantity: getQuantity(participant),
-      due: dueFrom(participant),
+      due: calculateAmountDue(participant),
     }))
     .sort(
       (a, b) =>
@@ -83,17 +93,41 @@ function buildRows(purchase: StaffPurchase) {
 }
 type Row = ReturnType<typeof buildRows>[number];
 
+/** A table with more rows than this gets a search field and filters. */
+const maxRowsWithoutSearch = 8;
+
+/** A filter for each status that occurs. Its label has the number of rows, as in "Ordered (12)". */
+function buildStatusFilters({ t, format }: Visit, rows: readonly Row[]) {
+  const filters: Record<string, { label: string; keeps: (row: Row) => boolean }> = {};
+  for (const [status, rowsWithStatus] of groupBy(rows, (row) => row.status)) {
+    const label = `${t(`purchase.status.${status}`)} (${format.number(rowsWithStatus.length)})`;
+    filters[status] = { label, keeps: (row) => row.status === status };
+  }
+  return filters;
+}
+
+/** The links that correct a member's quantity, or move it to another member. */
+function CorrectionLinks({ purchase, member }: OfPurchase & { readonly member: Participant }) {
+  return (
+    <div>
+      <div class="row ends">
+        <CorrectQuantity purchase={purchase} member={member} />
+        <MoveOrder purchase={purchase} member={member} />
+      </div>
+    </div>
+  );
+}
+
 export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices: readonly MemberInvoice[] }) {
   const visit = useMemberVisit();
-  const { t, format, linkTo } = visit;
+  const { t, linkTo } = visit;
   const rows = buildRows(purchase);
   const isShared = rows.some((row) => row.acceptedQuantity);
   const invoicesByMember = groupBy(invoices, ({ enterprise }) => enterprise?.id ?? '');
-  const filters = [...groupBy(rows, ({ status }) => status)].map(([status, { length }]) => {
-    const label = `${t(`purchase.status.${status}`)} (${format.number(length)})`;
-    return [status, { label, keeps: (row: Row) => row.status === status }] as const;
-  });
-  const counts = filters.map(([, { label }]) => label).join(' · ');
+  const filters = buildStatusFilters(visit, rows);
+  const counts = Object.values(filters)
+    .map(({ label }) => label)
+    .join(' · ');
   const areRequestsFixed = comparesOffers(purchase.phase) && isDemandFixed(purchase);
   return (
     <Table
@@ -104,9 +138,9 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
         invoices.length > 0 && <a href={`${linkTo('invoices')}?action=${purchase.id}`}>{t('purchase.allInvoices')}</a>
       }
       rows={rows}
-      {...(rows.length > 8 && {
+      {...(rows.length > maxRowsWithoutSearch && {
         hasSearch: true,
-        filters: { all: t('jointActions.all'), ...Object.fromEntries(filters) },
+        filters: { all: t('jointActions.all'), ...filters },
       })}
       download={isShared ? 'participants.shared' : 'participants'}
       empty={false}
@@ -114,7 +148,7 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
       columns={{
         name: {
           ...memberColumn(visit),
-          note: ({ declineReason: why }) => why && why !== 'OTHER' && t(`purchase.declineReasons.${why}`),
+          note: ({ declineReason: reason }) => reason && reason !== 'OTHER' && t(`purchase.declineReasons.${reason}`),
         },
         status: {
           label: t('purchase.status.label'),
@@ -141,14 +175,7 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
         },
         correct: rows.some((row) => findQuantityForm(visit, purchase, row) ?? mayMoveOrder(purchase, row)) && {
           label: t('mend.correct'),
-          cell: (row) => (
-            <div>
-              <div class="row ends">
-                <CorrectQuantity purchase={purchase} member={row} />
-                <MoveOrder purchase={purchase} member={row} />
-              </div>
-            </div>
-          ),
+          cell: (row) => <CorrectionLinks purchase={purchase} member={row} />,
           place: 'end',
         },
       }}

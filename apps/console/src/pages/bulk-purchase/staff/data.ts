@@ -30,11 +30,13 @@ export interface OfPurchase {
   readonly purchase: StaffPurchase;
 }
 
+/** Whether the member has placed a binding order. */
 export const isBound = ({ commitment }: Participant): boolean => commitment?.status === 'BINDING';
 
 /** Answers from a signed paper, which count only once a second person has approved them. */
 export const waitingAnswers = ({ waiting }: StaffPurchase) => waiting.filter(({ kind }) => kind === 'WORD');
 
+/** Whether a record of what members really took still waits for a second person's approval. */
 export const isHandOutWaiting = ({ waiting }: StaffPurchase): boolean =>
   waiting.some(({ kind }) => kind === 'HAND_OUT');
 

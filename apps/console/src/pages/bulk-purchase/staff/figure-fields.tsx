@@ -9,6 +9,7 @@ import { OfferFields } from '../offer-fields';
 import { Prices } from '../prices';
 import type { Baseline, Delivery, Offer, OfPurchase, StaffData } from './data';
 
+/** A baseline is the price list against which members' savings are measured. */
 export function BaselineFields({
   purchase: { currency, item },
   baseline,
@@ -31,10 +32,12 @@ export function BaselineFields({
   );
 }
 
+/** The fields of an offer that an officer enters. A link in `Exchange` chooses another currency through the address. */
 export function RecordedOfferFields({ purchase, suppliers, offer }: StaffData & { readonly offer?: Offer }) {
   const { currency: ownCurrency, item, previous, baselines } = purchase;
-  const currency =
-    useVisit().address.searchParams.get('currency') ?? offer?.tiers?.[0]?.unitPrice.currency ?? ownCurrency;
+  const chosenCurrency = useVisit().address.searchParams.get('currency');
+  const offerCurrency = offer?.tiers?.[0]?.unitPrice.currency;
+  const currency = chosenCurrency ?? offerCurrency ?? ownCurrency;
   const supplier = offer?.supplier;
   // The list has only the first suppliers, or those that were searched for.
   const options = supplier && !suppliers.some(({ id }) => id === supplier.id) ? [supplier, ...suppliers] : suppliers;
@@ -53,16 +56,21 @@ export function RecordedOfferFields({ purchase, suppliers, offer }: StaffData & 
   );
 }
 
-/** The quantity is compared with what is missing of the order, without the delivery that is being corrected. */
+/** The part of the order that has not arrived yet. The delivery that is being corrected does not count. */
+function calculateMissingQuantity({ confirmation, deliveries }: OfPurchase['purchase'], corrected?: Delivery): Decimal {
+  let missing = new Decimal(confirmation?.quantity?.value ?? 0);
+  for (const { id, quantity, inspection } of deliveries ?? []) {
+    const received = inspection?.accepted ?? quantity;
+    if (id !== corrected?.id) missing = missing.minus(received.value);
+  }
+  return missing;
+}
+
+/** The typed quantity is compared with what is still missing of the order. */
 export function DeliveryFields({ purchase, delivery }: OfPurchase & { readonly delivery?: Delivery }) {
   const { t, format } = useVisit();
-  const { item, confirmation, deliveries, collection } = purchase;
-  const missing = (deliveries ?? [])
-    .filter(({ id }) => id !== delivery?.id)
-    .reduce(
-      (rest, { quantity, inspection }) => rest.minus((inspection?.accepted ?? quantity).value),
-      new Decimal(confirmation?.quantity?.value ?? 0),
-    );
+  const { item, collection } = purchase;
+  const missing = calculateMissingQuantity(purchase, delivery);
   const expected = missing.gt(0) ? missing.toFixed() : null;
   const timeHint = delivery
     ? t('purchase.correct.keepsTime', { time: format.dayAndTime(delivery.recordedAt) })
@@ -90,6 +98,7 @@ const rejectionReasons = ['DAMAGED', 'WRONG_SPECIFICATION', 'QUALITY', 'SHORT_WE
 export function InspectionFields({ purchase, delivery }: OfPurchase & { readonly delivery: Delivery | undefined }) {
   const { t } = useVisit();
   const { unit } = purchase.item;
+  // A new inspection begins with everything accepted.
   const { accepted = delivery?.quantity, rejected = '0', rejectionReason, remark } = delivery?.inspection ?? {};
   return (
     <>

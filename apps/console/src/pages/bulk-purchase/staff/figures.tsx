@@ -1,4 +1,5 @@
 // The figures at the top of a purchase's page for officers.
+import { orThrow } from '@jointly/kernel';
 import Decimal from 'decimal.js';
 import { Meter, Stat, Stats } from '../../../components';
 import { keepsBooks, useVisit, useMemberVisit } from '../../../visit';
@@ -16,26 +17,30 @@ export function BeforeOrder({ purchase }: OfPurchase) {
   const isOrdering = phase === 'COMMITTING';
   const reached = isOrdering ? committed : demanded;
   if (!reached || phase === 'DRAFT' || isOver(phase)) return null;
-  const inUnits = (value: Decimal.Value) => format.quantity({ value: new Decimal(value).toFixed(), unit: item.unit });
+  const formatQuantity = (value: Decimal.Value) =>
+    format.quantity({ value: new Decimal(value).toFixed(), unit: item.unit });
   const value = Number(reached.quantity.value);
   const minimum = Number(threshold.quantity.value);
   const missing = new Decimal(threshold.quantity.value).minus(reached.quantity.value);
   const missingMembers = threshold.members - reached.members;
   const unanswered = participants.filter(({ response }) => response === 'NONE').length;
-  const enough = isOrdering && findHoldingBack(purchase).length > 0 ? 'heldBack' : 'reached';
+  // Enough may be ordered and still not count, if the maximum prices of some members are too low.
+  const reachedText = isOrdering && findHoldingBack(purchase).length > 0 ? 'heldBack' : 'reached';
   return (
     <Stats>
       <Stat
         label={t(isOrdering ? 'purchase.figures.ordered' : 'purchase.figures.requested')}
         value={format.quantity(reached.quantity)}
-        note={t(missing.gt(0) ? 'purchase.figures.missing' : `purchase.figures.${enough}`, {
-          missing: inUnits(missing),
-          minimum: inUnits(minimum),
+        note={t(missing.gt(0) ? 'purchase.figures.missing' : `purchase.figures.${reachedText}`, {
+          missing: formatQuantity(missing),
+          minimum: formatQuantity(minimum),
         })}
       >
         <Meter value={value} of={Math.max(value, minimum)} tone="gold" />
       </Stat>
-      {isOrdering && <Stat label={t('purchase.figures.notOrderedYet')} value={inUnits(askedNotOrdered(purchase))} />}
+      {isOrdering && (
+        <Stat label={t('purchase.figures.notOrderedYet')} value={formatQuantity(askedNotOrdered(purchase))} />
+      )}
       <Stat
         label={t('common.members')}
         value={reached.members}
@@ -54,7 +59,7 @@ export function AfterOrder({ purchase, saving }: OfPurchase & { readonly saving:
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   const { confirmation, acceptedQuantity, award, item } = purchase;
-  const { quantity, landedCost, unitPrice } = confirmation!;
+  const { quantity, landedCost, unitPrice } = orThrow(confirmation, 'the confirmation of an ordered purchase');
   if (!quantity) return null;
   return (
     <Stats>

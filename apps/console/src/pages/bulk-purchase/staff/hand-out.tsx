@@ -1,3 +1,4 @@
+import { orThrow } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
 import { Field, Form, Hidden, Input, LinkButton, Notice, rowsPerForm, Table } from '../../../components';
 import { KeepingTyped } from '../../../parts/lists/list-preview';
@@ -5,7 +6,7 @@ import { RecordedFigure } from '../../../parts/corrections/compared-figures';
 import { readText } from '../../../forms/form-text';
 import type { PageContent } from '../../../frame';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
-import { loadStaffData, type OfPurchase, type StaffPurchase, isHandOutWaiting } from './data';
+import { isHandOutWaiting, loadStaffData, type OfPurchase, type Participant, type StaffPurchase } from './data';
 import { withHeader } from '../../../parts/page-content';
 import { chunk } from 'es-toolkit';
 
@@ -45,32 +46,38 @@ export async function handOut(visit: MemberVisit, id: string): Promise<PageConte
   );
 }
 
-/** A hand-out replaces the earlier one, so the quantities of that one are filled in. */
-function buildRows(visit: MemberVisit, purchase: StaffPurchase) {
-  const { form, format } = visit;
-  return purchase.participants
-    .filter(({ acceptedQuantity }) => acceptedQuantity)
-    .map(({ enterprise, acceptedQuantity, commitment, isHandedOut }, place) => {
-      const field = `members.${place}`;
-      // After a hand-out, the accepted quantity is the figure that may be wrong.
-      const planned = isHandedOut ? commitment?.quantity : acceptedQuantity;
-      const earlier = isHandedOut ? format.typed(acceptedQuantity!.value) : '';
-      const isFilled = Boolean(earlier || (form && readText(form, `${field}.quantity.value`)));
-      return {
-        name: format.name(enterprise),
-        id: enterprise?.id,
-        share: acceptedQuantity,
-        planned,
-        field,
-        earlier,
-        isFilled,
-      };
-    });
+/** A row for each member with a share. A hand-out replaces the earlier one, so the earlier quantities are filled in. */
+function buildRows({ form, format }: MemberVisit, purchase: StaffPurchase) {
+  const recipients = purchase.participants.filter(hasShare);
+  return recipients.map(({ enterprise, acceptedQuantity, commitment, isHandedOut }, index) => {
+    const field = `members.${index}`;
+    // A typed quantity is compared with the member's share. After a hand-out, the share is the figure that may be
+    // wrong, so the order is used instead.
+    const planned = isHandedOut ? commitment?.quantity : acceptedQuantity;
+    const earlier = isHandedOut ? format.typed(acceptedQuantity.value) : '';
+    const typed = form && readText(form, `${field}.quantity.value`);
+    return {
+      name: format.name(enterprise),
+      id: enterprise?.id,
+      share: acceptedQuantity,
+      planned,
+      field,
+      earlier,
+      isFilled: Boolean(earlier || typed),
+    };
+  });
 }
+
+type Recipient = Participant & { readonly acceptedQuantity: NonNullable<Participant['acceptedQuantity']> };
+
+const hasShare = (member: Participant): member is Recipient => Boolean(member.acceptedQuantity);
 
 type Row = ReturnType<typeof buildRows>[number];
 
-/** A hand-out is saved as a whole. So its pages are turned inside the form, which carries what was typed on the others. */
+/**
+ * The table of what each member took. A hand-out is saved as a whole, so a long table is paged inside the form. The
+ * filled rows of the other pages are carried along as hidden inputs.
+ */
 function Taken({ purchase }: OfPurchase) {
   const visit = useMemberVisit();
   const { t, form } = visit;
@@ -130,9 +137,16 @@ function TakenInput({
   );
 }
 
+/** Names a page by its first and its last member, as in "Abebe – Kebede". */
+function describeNameRange(rows: readonly Row[]): string {
+  const first = orThrow(rows[0], 'the first row of a page');
+  const last = orThrow(rows.at(-1), 'the last row of a page');
+  return `${first.name} – ${last.name}`;
+}
+
 function TurnPage({ pages, shown }: { readonly pages: readonly (readonly Row[])[]; readonly shown: number }) {
   const { t } = useVisit();
-  const options = Object.fromEntries(pages.map((rows, page) => [page, `${rows[0]!.name} – ${rows.at(-1)!.name}`]));
+  const options = Object.fromEntries(pages.map((rows, page) => [page, describeNameRange(rows)]));
   return (
     <div class="inline">
       <Field

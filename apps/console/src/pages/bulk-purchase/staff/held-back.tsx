@@ -4,6 +4,9 @@ import { Notice } from '../../../components';
 import { useVisit } from '../../../visit';
 import type { StaffPurchase, OfPurchase } from './data';
 
+// Each member orders with a maximum price. An order whose maximum is below the member's price does not count towards
+// the purchase's minimum, and can so "hold back" the whole purchase.
+
 const pricesByMember = oncePerState(
   ({ orderPrices }: StaffPurchase) => new Map(orderPrices?.map((price) => [price.enterprise?.id, price])),
 );
@@ -18,7 +21,7 @@ export function priceToSign(purchase: StaffPurchase, enterpriseId: string | unde
   return price && { ...price, amount: new Decimal(price.amount).toFixed(2, Decimal.ROUND_UP) };
 }
 
-const highest = (amounts: readonly (string | undefined)[]): string =>
+const findHighest = (amounts: readonly (string | undefined)[]): string =>
   Decimal.max(0, ...amounts.map((amount) => amount ?? 0)).toFixed();
 
 /** The members whose maximum prices keep the purchase from going ahead. */
@@ -31,11 +34,11 @@ export function HeldBack({ purchase }: OfPurchase) {
   const { phase, committed, currency, item } = purchase;
   const members = findHoldingBack(purchase);
   if (!committed || members.length === 0 || (phase !== 'COMMITTING' && phase !== 'FAILED')) return null;
-  const inWords = (amount: string): string => format.perUnit({ amount, currency }, item.unit);
-  const most = inWords(highest(members.map(({ commitment }) => commitment?.maximumLandedUnitPrice.amount)));
-  const price = inWords(
-    highest(members.map(({ enterprise }) => priceToAgree(purchase, enterprise?.id)?.unitPrice.amount)),
-  );
+  const formatPrice = (amount: string): string => format.perUnit({ amount, currency }, item.unit);
+  const maximums = members.map(({ commitment }) => commitment?.maximumLandedUnitPrice.amount);
+  const neededPrices = members.map(({ enterprise }) => priceToAgree(purchase, enterprise?.id)?.unitPrice.amount);
+  const highestMaximum = formatPrice(findHighest(maximums));
+  const neededPrice = formatPrice(findHighest(neededPrices));
   return (
     <Notice tone="bad">
       <p>
@@ -43,12 +46,12 @@ export function HeldBack({ purchase }: OfPurchase) {
           members: committed.members,
           quantity: format.quantity(committed.quantity),
           tooLow: members.length,
-          most,
+          most: highestMaximum,
         })}
       </p>
       <p>
         {t(phase === 'FAILED' ? 'purchase.heldBack.adviceAfterFailure' : 'purchase.heldBack.adviceWhileOpen', {
-          price,
+          price: neededPrice,
         })}
       </p>
       <small>{members.map(({ enterprise }) => format.name(enterprise)).join(', ')}</small>

@@ -44,7 +44,7 @@ describe('A supplier’s invoice', () => {
     expect(linksBeside([{ ...invoice, voided: true }])).toEqual([]);
   });
 
-  it('has no such links while a credit note builds on it', () => {
+  it('has no links to correct or withdraw it while a credit note refers to it', () => {
     const note = { ...invoice, id: 'invoice_2', number: 'C-1', creditsId: invoice.id };
     expect(linksBeside([invoice, note])).toEqual(['Correct: Credit note C-1', 'Withdraw: Credit note C-1']);
   });

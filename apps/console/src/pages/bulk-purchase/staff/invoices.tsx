@@ -16,10 +16,11 @@ export function NewInvoice({ purchase }: OfPurchase) {
   const { currency: ownCurrency, award, offers, uninvoiced } = purchase;
   const { t, address } = useVisit();
   // An invoice is usually in the currency of the offer.
-  const quoted = offers?.find(({ id }) => id === award?.offerId)?.tiers?.[0]?.unitPrice.currency ?? ownCurrency;
-  const currency = address.searchParams.get('currency') === ownCurrency ? ownCurrency : quoted;
+  const winningOffer = offers?.find(({ id }) => id === award?.offerId);
+  const offerCurrency = winningOffer?.tiers?.[0]?.unitPrice.currency ?? ownCurrency;
+  const currency = address.searchParams.get('currency') === ownCurrency ? ownCurrency : offerCurrency;
   const agreed = currency === ownCurrency ? uninvoiced : [];
-  const earlier = validInvoices(purchase)
+  const creditableInvoices = validInvoices(purchase)
     .filter(({ creditsId }) => !creditsId)
     .map(({ id, number }) => [id, t('purchase.fields.creditsInvoice', { number })] as const);
   return (
@@ -27,17 +28,17 @@ export function NewInvoice({ purchase }: OfPurchase) {
       <SellerWarning missing={purchase.missingSellerDetails} />
       <Hidden values={{ supplierId: award?.supplier?.id }} />
       <AgreedTotal of={sum(agreed.map(({ amount }) => amount))} />
-      {quoted !== ownCurrency && <Currencies all={[quoted, ownCurrency]} named={currency} />}
+      {offerCurrency !== ownCurrency && <Currencies all={[offerCurrency, ownCurrency]} named={currency} />}
       <Input name="number" label={t('common.invoiceNumber')} />
       <Input name="invoicedAt" day="start" />
       <FieldGroup label={t('purchase.fields.amounts')}>
         <CostInputs list="lines" kinds={['GOODS', 'FREIGHT', 'OTHER']} costs={agreed} currency={currency} />
       </FieldGroup>
-      {earlier.length > 0 && (
+      {creditableInvoices.length > 0 && (
         <Input
           name="credits"
           label={t('purchase.fields.credits')}
-          options={{ '': t('purchase.fields.creditsNothing'), ...Object.fromEntries(earlier) }}
+          options={{ '': t('purchase.fields.creditsNothing'), ...Object.fromEntries(creditableInvoices) }}
         />
       )}
       <Input name="evidence" />
@@ -55,10 +56,10 @@ export const AgreedTotal = ({ of }: { readonly of: Money | undefined }) => (
 
 /** The sum of the typed lines without tax. Undefined while one of them is unclear. */
 export function readTotal(form: FormData, { format }: Visit, currency: string): Money | undefined {
-  const typed = [...form.keys()].filter(
-    (name) => /^lines\.\d+\.amount\.amount$/.test(name) && readText(form, name).trim(),
-  );
-  const amounts = typed.map((name) => format.read(readText(form, name), { currency }));
+  // The field of a line's amount has a name such as `lines.0.amount.amount`.
+  const amountFields = [...form.keys()].filter((name) => /^lines\.\d+\.amount\.amount$/.test(name));
+  const typedTexts = amountFields.map((name) => readText(form, name)).filter((text) => text.trim());
+  const amounts = typedTexts.map((text) => format.read(text, { currency }));
   const areClear = amounts.every((amount) => typeof amount === 'string');
   return areClear ? sum(amounts.map((amount) => priced({ amount, currency }))) : undefined;
 }
@@ -66,8 +67,10 @@ export function readTotal(form: FormData, { format }: Visit, currency: string): 
 /** Members are billed as soon as an invoice is saved, so any difference from the agreed sum is asked about. */
 export const askAboutTotal: Ask = (form, visit) => {
   const agreed = { amount: readText(form, 'agreed.amount'), currency: readText(form, 'agreed.currency') };
-  const isKnown = /^\d+(\.\d+)?$/.test(agreed.amount) && agreed.currency !== '';
-  const typed = isKnown && !readText(form, 'credits') && readTotal(form, visit, agreed.currency);
+  const isDecimalNumber = /^\d+(\.\d+)?$/.test(agreed.amount);
+  const isCreditNote = Boolean(readText(form, 'credits'));
+  if (!isDecimalNumber || agreed.currency === '' || isCreditNote) return [];
+  const typed = readTotal(form, visit, agreed.currency);
   if (!typed || isZero(subtract(typed, agreed))) return [];
   const amounts = { typed, agreed, difference: withoutSign(subtract(typed, agreed)) };
   const values = mapValues(amounts, (amount) => visit.format.money(amount));

@@ -10,9 +10,9 @@ type Cost = NonNullable<StaffPurchase['offerComparison']>['offers'][number];
 
 /** The valid offers with their suppliers, the cheapest in total first. */
 export const offersByCost = ({ offerComparison, offers }: StaffPurchase) =>
-  (offerComparison?.offers ?? []).map((one) => ({
-    ...one,
-    supplier: offers.find(({ id }) => id === one.offerId)?.supplier?.name,
+  (offerComparison?.offers ?? []).map((cost) => ({
+    ...cost,
+    supplier: offers.find(({ id }) => id === cost.offerId)?.supplier?.name,
   }));
 
 interface Row {
@@ -20,7 +20,8 @@ interface Row {
   readonly note?: string;
   readonly tiers?: Offer['tiers'] | null;
   readonly terms?: readonly string[];
-  readonly badge?: readonly [text: string, tone: Tone | undefined] | undefined;
+  readonly badge?: { readonly text: string; readonly tone: Tone | undefined } | undefined;
+  /** The address of the signed offer. */
   readonly paper?: string | null | undefined;
   /** The id of the offer or baseline, if the viewer may correct it. */
   readonly correctable?: string | false;
@@ -36,15 +37,17 @@ export function Offers({ purchase }: OfPurchase) {
   const { t } = visit;
   const { currency, item, phase } = purchase;
   // Null for viewers who may not see how much all members want.
-  const compared = comparesOffers(phase) && purchase.offers.length > 0 ? purchase.offerComparison : null;
-  const rows = [...offerRows(visit, purchase, compared), ...aloneRows(visit, purchase, compared)].sort(byCost);
+  const comparison = comparesOffers(phase) && purchase.offers.length > 0 ? purchase.offerComparison : null;
+  const offerRows = buildOfferRows(visit, purchase, comparison);
+  const baselineRows = buildBaselineRows(visit, purchase, comparison);
+  const rows = [...offerRows, ...baselineRows].sort(byCost);
   if (rows.length === 0) return null;
   return (
     <>
       {phase === 'AWARDED' && listWarnings(visit, purchase).map((warning) => <Notice tone="bad">{warning}</Notice>)}
       <Table
         title={t('purchase.offers.title')}
-        note={describeOffers(visit, purchase, compared)}
+        note={describeOffers(visit, purchase, comparison)}
         rows={rows}
         pageSize={Infinity}
         columns={{
@@ -63,13 +66,13 @@ export function Offers({ purchase }: OfPurchase) {
             cell: (row) => <Terms {...row} />,
             place: 'full',
           },
-          unitPrice: !!compared && {
+          unitPrice: !!comparison && {
             label: t('purchase.offers.allIn', { currency, unit: item.unit }),
             value: ({ cost }) => (cost?.canBeOrdered && cost.unitPrice ? Number(cost.unitPrice.amount) : undefined),
             cell: ({ cost }) => cost && <UnitPrices {...cost} />,
             place: 'full',
           },
-          total: !!compared && { label: t('table.total'), value: ({ cost }) => cost?.total, place: 'key' },
+          total: !!comparison && { label: t('table.total'), value: ({ cost }) => cost?.total, place: 'key' },
           correct: rows.some(({ correctable }) => correctable) && {
             label: t('mend.correct'),
             cell: ({ correctable, name }) =>
@@ -86,79 +89,92 @@ export function Offers({ purchase }: OfPurchase) {
 function describeOffers(
   { t, format }: MemberVisit,
   purchase: StaffPurchase,
-  compared: StaffPurchase['offerComparison'],
+  comparison: StaffPurchase['offerComparison'],
 ) {
   if (purchase.confirmation) return t('purchase.offers.finalAfterOrder');
   const hasBids = purchase.offers.some(({ receivedAt, isOnPaper, expired }) => receivedAt && !isOnPaper && !expired);
   return present([
-    compared && t('purchase.offers.compared', { quantity: format.quantity(compared.quantity) }),
+    comparison && t('purchase.offers.compared', { quantity: format.quantity(comparison.quantity) }),
     hasBids && t('purchase.offers.finalBids'),
   ]).join(' ');
 }
 
-/** What can't be ordered, because members want less than the smallest order, comes last. */
-const byCost = ({ cost: a }: Row, { cost: b }: Row): number =>
-  Number(b?.canBeOrdered ?? 0) - Number(a?.canBeOrdered ?? 0) ||
-  Number(a?.total?.amount ?? 0) - Number(b?.total?.amount ?? 0);
-
-function offerRows(
-  { t, format }: MemberVisit,
-  purchase: StaffPurchase,
-  compared: StaffPurchase['offerComparison'],
-): Row[] {
-  const { offers, award, phase } = purchase;
-  const cheapest =
-    (compared?.offers.length ?? 0) > 1 ? compared!.offers.find((offer) => offer.canBeOrdered) : undefined;
-  const correctableIds = offers.filter((offer) => mayCorrectOffer(purchase, offer)).map(({ id }) => id);
-  const badgeOf = (id: string): Row['badge'] => {
-    if (id !== award?.offerId) return id === cheapest?.offerId ? [t('purchase.offers.lowest'), 'good'] : undefined;
-    return phase === 'AWARDED' ? [t('purchase.offers.proposed'), 'wait'] : [t('purchase.offers.chosen'), 'good'];
-  };
-  return offers
-    .filter(({ expired }) => !expired)
-    .map(({ id, supplier, tiers, expiresAt, paper, evidence, charges, deliveryDays, minimumOrder, payment }) => ({
-      name: format.name(supplier),
-      note: t('purchase.offers.validUntil', { day: format.lastDay(expiresAt) }),
-      tiers,
-      terms: present([
-        ...charges.map(({ kind, amount }) => `${t(`saving.costKinds.${kind}`)}: ${format.money(amount)}`),
-        minimumOrder && t('purchase.offers.minimumOrder', { quantity: format.quantity(minimumOrder) }),
-        deliveryDays ? t('purchase.offers.deliveryDays', { count: deliveryDays }) : undefined,
-        payment && t('purchase.offers.payment', { when: t(`tender.bid.paymentTerms.${payment}`) }),
-      ]),
-      badge: badgeOf(id),
-      correctable: correctableIds.includes(id) && id,
-      // The signed offer is the `paper` if it came with a sealed bid, and the `evidence` otherwise.
-      paper: (paper ?? evidence)?.path,
-      cost: compared?.offers.find(({ offerId }) => offerId === id),
-    }));
+/** Sorts the cheapest first. Offers that can't be ordered, because members want less than their minimum, come last. */
+function byCost({ cost: a }: Row, { cost: b }: Row): number {
+  if (a?.canBeOrdered && !b?.canBeOrdered) return -1;
+  if (b?.canBeOrdered && !a?.canBeOrdered) return 1;
+  return Number(a?.total?.amount ?? 0) - Number(b?.total?.amount ?? 0);
 }
 
-/** A baseline is a price list for members that buy alone. The cost of several has a row of its own. */
-function aloneRows({ t }: MemberVisit, purchase: StaffPurchase, compared: StaffPurchase['offerComparison']): Row[] {
+function buildOfferRows(
+  visit: MemberVisit,
+  purchase: StaffPurchase,
+  comparison: StaffPurchase['offerComparison'],
+): Row[] {
+  const { t, format } = visit;
+  const costs = comparison?.offers ?? [];
+  // A single offer is not marked as the cheapest.
+  const cheapest = costs.length > 1 ? costs.find((offer) => offer.canBeOrdered) : undefined;
+  const validOffers = purchase.offers.filter(({ expired }) => !expired);
+  return validOffers.map((offer) => ({
+    name: format.name(offer.supplier),
+    note: t('purchase.offers.validUntil', { day: format.lastDay(offer.expiresAt) }),
+    tiers: offer.tiers,
+    terms: listTerms(visit, offer),
+    badge: chooseBadge(visit, purchase, offer.id, cheapest?.offerId),
+    correctable: mayCorrectOffer(purchase, offer) && offer.id,
+    // The signed offer is the `paper` if it came with a sealed bid, and the `evidence` otherwise.
+    paper: (offer.paper ?? offer.evidence)?.path,
+    cost: costs.find(({ offerId }) => offerId === offer.id),
+  }));
+}
+
+function listTerms({ t, format }: MemberVisit, { charges, minimumOrder, deliveryDays, payment }: Offer): string[] {
+  return present([
+    ...charges.map(({ kind, amount }) => `${t(`saving.costKinds.${kind}`)}: ${format.money(amount)}`),
+    minimumOrder && t('purchase.offers.minimumOrder', { quantity: format.quantity(minimumOrder) }),
+    deliveryDays ? t('purchase.offers.deliveryDays', { count: deliveryDays }) : undefined,
+    payment && t('purchase.offers.payment', { when: t(`tender.bid.paymentTerms.${payment}`) }),
+  ]);
+}
+
+function chooseBadge({ t }: MemberVisit, purchase: StaffPurchase, offerId: string, cheapestId?: string): Row['badge'] {
+  const isAwarded = offerId === purchase.award?.offerId;
+  if (isAwarded && purchase.phase === 'AWARDED') return { text: t('purchase.offers.proposed'), tone: 'wait' };
+  if (isAwarded) return { text: t('purchase.offers.chosen'), tone: 'good' };
+  return offerId === cheapestId ? { text: t('purchase.offers.lowest'), tone: 'good' } : undefined;
+}
+
+/** A baseline is a price list for members that buy alone. With several baselines, their cost has a row of its own. */
+function buildBaselineRows(
+  { t }: MemberVisit,
+  purchase: StaffPurchase,
+  comparison: StaffPurchase['offerComparison'],
+): Row[] {
   const name = t('purchase.offers.alone');
   const rows = purchase.baselines.map((baseline): Row => {
     const { id, schedule, source, status, isAfterOffer } = baseline;
-    const badge = [t(`purchase.offers.baseline.${status}`), status === 'VERIFIED' ? undefined : 'wait'] as const;
+    const tone = status === 'VERIFIED' ? undefined : 'wait';
     return {
       name,
       note: source,
       tiers: schedule,
-      badge,
+      badge: { text: t(`purchase.offers.baseline.${status}`), tone },
       isMarked: isAfterOffer,
       correctable: mayCorrectBaseline(purchase, baseline) && id,
     };
   });
-  if (!compared?.alone) return rows;
-  const cost = { total: compared.alone, unitPrice: compared.aloneUnitPrice, canBeOrdered: true };
-  return rows.length === 1 ? [{ ...rows[0]!, cost }] : [...rows, { name, cost }];
+  if (!comparison?.alone) return rows;
+  const cost = { total: comparison.alone, unitPrice: comparison.aloneUnitPrice, canBeOrdered: true };
+  if (rows.length === 1) return rows.map((row) => ({ ...row, cost }));
+  return [...rows, { name, cost }];
 }
 
 function NameWithBadges({ name, badge, isMarked }: Row) {
   const { t } = useVisit();
   return (
     <>
-      {name} {badge && <Badge tone={badge[1]}>{badge[0]}</Badge>}{' '}
+      {name} {badge && <Badge tone={badge.tone}>{badge.text}</Badge>}{' '}
       {isMarked && <Badge tone="wait">{t('change.field.isAfterOffer')}</Badge>}
     </>
   );
@@ -199,15 +215,16 @@ function listWarnings({ t, format }: MemberVisit, purchase: StaffPurchase): stri
   const { offerComparison, award } = purchase;
   const offers = offersByCost(purchase);
   const chosenOffer = offers.find(({ offerId }) => offerId === award?.offerId);
-  if (!chosenOffer) return [];
+  const [cheapest] = offers;
+  if (!chosenOffer || !cheapest) return [];
   const chosen = format.name(chosenOffer.supplier);
-  const cheapest = offers[0]!;
-  const [overOffer, overAlone] = [cheapest.canBeOrdered ? cheapest.total : null, offerComparison?.alone].map(
-    (other) => {
-      const extraCost = other && subtract(chosenOffer.total, other);
-      return extraCost && isAboveZero(extraCost) && `${format.whole(extraCost, 'ceil')} ${extraCost.currency}`;
-    },
-  );
+  const describeExtraCost = (alternative: Cost['total'] | null | undefined) => {
+    const extraCost = alternative && subtract(chosenOffer.total, alternative);
+    if (!extraCost || !isAboveZero(extraCost)) return undefined;
+    return `${format.whole(extraCost, 'ceil')} ${extraCost.currency}`;
+  };
+  const overOffer = cheapest.canBeOrdered && describeExtraCost(cheapest.total);
+  const overAlone = describeExtraCost(offerComparison?.alone);
   return present([
     overOffer && t('purchase.offers.dearerThan', { chosen, more: overOffer, other: format.name(cheapest.supplier) }),
     overAlone && t('purchase.offers.dearerThanAlone', { chosen, more: overAlone }),

@@ -43,5 +43,7 @@ function describeGoods({ t, format }: MemberVisit, { item, offers, award, confir
     return `${t(label, { currency: amount.currency })}: ${format.exact(amount)}`;
   });
   const days = offer?.deliveryDays;
-  return [goods, ...charges, ...(days ? [`${t('tender.bid.deliveryDays')}: ${format.number(days)}`] : [])].join('\n');
+  const lines = [goods, ...charges];
+  if (days) lines.push(`${t('tender.bid.deliveryDays')}: ${format.number(days)}`);
+  return lines.join('\n');
 }

@@ -18,8 +18,8 @@ export function PurchaseRecord({ purchase }: OfPurchase) {
   const { t, format, linkTo } = visit;
   const { deliveries, confirmation, award, openedAt, previous } = purchase;
   const supplier = format.name(award?.supplier);
-  const billed = validInvoices(purchase).map((invoice) => invoiceEntry(visit, purchase, invoice));
-  const delivered = (deliveries ?? []).map((delivery) => deliveryEntry(visit, purchase, delivery));
+  const billed = validInvoices(purchase).map((invoice) => buildInvoiceEntry(visit, purchase, invoice));
+  const delivered = (deliveries ?? []).map((delivery) => buildDeliveryEntry(visit, purchase, delivery));
   const opened = {
     text: t('purchase.history.opened'),
     at: openedAt,
@@ -33,8 +33,9 @@ export function PurchaseRecord({ purchase }: OfPurchase) {
   );
 }
 
-function invoiceEntry({ t, format }: MemberVisit, purchase: StaffPurchase, invoice: Invoice) {
+function buildInvoiceEntry({ t, format }: MemberVisit, purchase: StaffPurchase, invoice: Invoice) {
   const { id, number, total, allocationId, awaitsApproval, creditsId } = invoice;
+  const sharingNote = t(allocationId ? 'purchase.history.shared' : 'purchase.history.notShared');
   const name = t(creditsId ? 'purchase.history.creditNote' : 'purchase.history.invoice', { number });
   return {
     text: (
@@ -49,13 +50,11 @@ function invoiceEntry({ t, format }: MemberVisit, purchase: StaffPurchase, invoi
         />
       </>
     ),
-    note: awaitsApproval
-      ? t('common.awaitingApproval')
-      : t(allocationId ? 'purchase.history.shared' : 'purchase.history.notShared'),
+    note: awaitsApproval ? t('common.awaitingApproval') : sharingNote,
   };
 }
 
-function deliveryEntry(visit: MemberVisit, purchase: StaffPurchase, delivery: Delivery) {
+function buildDeliveryEntry(visit: MemberVisit, purchase: StaffPurchase, delivery: Delivery) {
   const { t, format } = visit;
   const { id: recordId, quantity, recordedAt, inspection } = delivery;
   const delivered = t('purchase.history.delivered', { quantity: format.quantity(quantity) });

@@ -67,27 +67,29 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
   );
 }
 
-/** What has a page of its own. */
+/** The buttons in the header. They lead to the actions that have a page of their own. */
 function Actions({ purchase }: OfPurchase) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
-  const to = (part: string): string => linkTo('purchases', purchase.id, part);
+  const linkToSubpage = (part: string): string => linkTo('purchases', purchase.id, part);
   return (
     <>
       {membersCanAnswer(purchase) && isCoordinator(visit) && (
-        <LinkButton href={to('answers')} icon="paper">
+        <LinkButton href={linkToSubpage('answers')} icon="paper">
           {t('purchase.onPaper.title')}
         </LinkButton>
       )}
       {maySend(purchase, 'recordHandOut') && (
-        <LinkButton href={to('hand-out')}>{t('purchase.handOut.title')}</LinkButton>
+        <LinkButton href={linkToSubpage('hand-out')}>{t('purchase.handOut.title')}</LinkButton>
       )}
       {(isOver(purchase.phase) || purchase.phase === 'SETTLING') && isCoordinator(visit) && (
-        <LinkButton href={to('again')} icon="add">
+        <LinkButton href={linkToSubpage('again')} icon="add">
           {t('purchase.again.title')}
         </LinkButton>
       )}
-      {maySend(purchase, 'changeTerms') && <LinkButton href={to('terms')}>{t('purchase.editTerms.title')}</LinkButton>}
+      {maySend(purchase, 'changeTerms') && (
+        <LinkButton href={linkToSubpage('terms')}>{t('purchase.editTerms.title')}</LinkButton>
+      )}
     </>
   );
 }

@@ -1,4 +1,5 @@
 // The fields of the forms by which officers move a purchase on.
+import { orThrow } from '@jointly/kernel';
 import { Checkbox, Hidden, Input, Notice, ReasonField } from '../../../components';
 import { useVisit } from '../../../visit';
 import { Invite } from '../tender/invite';
@@ -26,19 +27,19 @@ export const amountsAboveReserve = ({ viewerActions }: StaffPurchase) =>
     ?.refusal?.values;
 
 /** A list with more names than this is folded. */
-const mostUnfolded = 12;
+const maxUnfoldedNames = 12;
 
 /** The fields of each step. A step without fields is only a button. */
 export const fields: Readonly<Partial<Record<TitledStep, FunctionComponent<StaffData>>>> = {
   inviteEnterprises: (data) => {
     const { t, format } = useVisit();
-    const all = uninvitedMembers(data);
+    const uninvited = uninvitedMembers(data);
     return (
-      <details open={all.length <= mostUnfolded}>
-        <summary>{t('purchase.notInvitedCount', { count: all.length })}</summary>
-        {all.map(({ id, name }, place) => (
+      <details open={uninvited.length <= maxUnfoldedNames}>
+        <summary>{t('purchase.notInvitedCount', { count: uninvited.length })}</summary>
+        {uninvited.map(({ id, name }, index) => (
           // `splitIntoRequests` makes the list `enterpriseIds` from the ticked members. "=" marks a plain value.
-          <Checkbox name={`each.enterpriseIds.${place}.`} value={`=${id}`} checked>
+          <Checkbox name={`each.enterpriseIds.${index}.`} value={`=${id}`} checked>
             {format.name(name)}
           </Checkbox>
         ))}
@@ -86,12 +87,15 @@ export const fields: Readonly<Partial<Record<TitledStep, FunctionComponent<Staff
     const { t, format } = useVisit();
     const amounts = amountsAboveReserve(purchase);
     if (!amounts) return null;
-    const amount = (named: string) => format.money(amounts.find(({ name }) => name === named)!.money!);
+    const formatAmount = (valueName: string) => {
+      const money = amounts.find(({ name }) => name === valueName)?.money;
+      return format.money(orThrow(money, `the amount "${valueName}" of the refusal`));
+    };
     return (
       <>
         <Hidden values={{ asLoss: 'true' }} />
         <Notice tone="bad">
-          {t('purchase.aboveReserve', { excess: amount('excess'), reserve: amount('reserve') })}
+          {t('purchase.aboveReserve', { excess: formatAmount('excess'), reserve: formatAmount('reserve') })}
         </Notice>
       </>
     );

@@ -40,7 +40,7 @@ const stepsByPhase: Readonly<Partial<Record<Phase, readonly Step[]>>> = {
   SETTLING: ['recordInvoice', 'recordDelivery', 'absorbExcessCost'],
 };
 
-/** What only some purchases need, or what also happens by itself. It is never the next step. */
+/** The steps that only some purchases need. None of them is ever the next step. */
 const rareSteps: readonly Step[] = [
   'answerBidder',
   'withdrawInvitation',
@@ -64,16 +64,15 @@ const isEnoughAskedFor = ({ demanded, threshold }: StaffPurchase): boolean =>
 /** Whether the step is done already or needed only sometimes. It is then listed below the next steps. */
 function comesLater(step: Step, { purchase, suppliers }: StaffData): boolean {
   const { phase, baselines, tender } = purchase;
-  return (
-    rareSteps.includes(step) ||
-    (step === 'closeDemand' && !isEnoughAskedFor(purchase)) ||
-    // After the first invoice, members pay. Most purchases have only one.
-    (step === 'recordInvoice' && (phase !== 'SETTLING' || validInvoices(purchase).length > 0)) ||
-    (step === 'recordDelivery' && (phase === 'SETTLING' || uninspectedDelivery(purchase) !== undefined)) ||
-    (step === 'declareBaseline' && baselines.length > 0) ||
-    (step === 'recordOffer' && tender?.isSealed === true) ||
-    (step === 'registerSupplier' && suppliers.length > 0)
-  );
+  if (rareSteps.includes(step)) return true;
+  if (step === 'closeDemand') return !isEnoughAskedFor(purchase);
+  // After the first invoice, members pay. Most purchases have only one.
+  if (step === 'recordInvoice') return phase !== 'SETTLING' || validInvoices(purchase).length > 0;
+  if (step === 'recordDelivery') return phase === 'SETTLING' || uninspectedDelivery(purchase) !== undefined;
+  if (step === 'declareBaseline') return baselines.length > 0;
+  if (step === 'recordOffer') return tender?.isSealed === true;
+  if (step === 'registerSupplier') return suppliers.length > 0;
+  return false;
 }
 
 function isOffered(visit: MemberVisit, step: Step, data: StaffData): boolean {
@@ -81,7 +80,7 @@ function isOffered(visit: MemberVisit, step: Step, data: StaffData): boolean {
   if (step === 'inviteEnterprises' && uninvitedMembers(data).length === 0) return false;
   if (step === 'recordLinksSent' && purchase.tender?.linksToBeSentBy.length === 0) return false;
   if (step === 'remindSuppliers' && maySend(purchase, 'recordBidDeadlineTold')) return false;
-  // A second price alone would be a correction, which stands beside the first.
+  // A purchase has one price for buying alone. That price is corrected from its row in the table of offers.
   if (step === 'declareBaseline' && purchase.baselines.some(({ basis }) => basis === 'STANDALONE')) return false;
   // Suppliers belong to the association, so the purchase's `viewerActions` don't contain this step.
   if (step === 'registerSupplier') return isCoordinator(visit);
@@ -95,13 +94,14 @@ function isOffered(visit: MemberVisit, step: Step, data: StaffData): boolean {
 export function Steps({ data, areRare = false }: StepsProps) {
   const visit = useMemberVisit();
   const { id, phase } = data.purchase;
-  const all = [...(stepsByPhase[phase] ?? []), 'cancelBulkPurchase' as const].filter(
+  const stepsOfPhase: Step[] = [...(stepsByPhase[phase] ?? []), 'cancelBulkPurchase'];
+  const offeredSteps = stepsOfPhase.filter(
     (step) => rareSteps.includes(step) === areRare && isOffered(visit, step, data),
   );
   return (
     <NextSteps
-      steps={all.filter((step) => !comesLater(step, data))}
-      also={all.filter((step) => comesLater(step, data))}
+      steps={offeredSteps.filter((step) => !comesLater(step, data))}
+      also={offeredSteps.filter((step) => comesLater(step, data))}
       values={{ purchaseId: id, ...bookValue(visit) }}
       fieldsOf={(step) => {
         const Fields = fields[step];

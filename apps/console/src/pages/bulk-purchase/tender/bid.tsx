@@ -26,26 +26,34 @@ import { withCookie } from '../../../cookies/cookies';
  */
 export async function bidPage(
   request: Request,
-  asked: Visit,
+  anonymousVisit: Visit,
   server: Server,
   [association = '', purchaseId = '', half = '']: readonly string[],
   form: FormData | undefined,
 ): Promise<Response> {
-  const { halves, cookie } = readHalves(asked.address, half, request.headers.get('cookie'));
+  const { halves, cookie } = readHalves(anonymousVisit.address, half, request.headers.get('cookie'));
   const link = { association, purchaseId, halves };
   const invitation = await server.invitation(link);
   // A supplier reads times in the association's time zone.
-  const format = asked.format.inZone(invitation?.timeZone ?? 'UTC');
-  // Without a form, the server withdraws the bid.
-  const answer =
-    invitation && form && (await server.bid(link, form.has('withdraw') ? undefined : form, readerFor(format)));
-  const [reasons, receipt] = Array.isArray(answer) ? [answer as readonly Refusal[]] : [undefined, answer as Receipt];
-  const visit = { ...asked, format, refused: reasons && { form: form!, reasons } };
+  const format = anonymousVisit.format.inZone(invitation?.timeZone ?? 'UTC');
+  let receipt: Receipt | undefined;
+  let refused: Visit['refused'];
+  if (invitation && form) {
+    // Without a form, the server withdraws the bid.
+    const bid = form.has('withdraw') ? undefined : form;
+    const answer = await server.bid(link, bid, readerFor(format));
+    if (isRefused(answer)) refused = { form, reasons: answer };
+    else receipt = answer;
+  }
+  const visit = { ...anonymousVisit, format, refused };
   const content = invitation ? invitationPage(visit, invitation, receipt) : otherHalfPage(visit);
-  // The server's metrics count answers by status. So all have the same one, and nobody learns whether a bid was taken.
+  // The server's metrics count responses by their HTTP status. Every response here has the same status, so that the
+  // metrics don't reveal whether a bid was taken.
   const page = renderPage(visit, content);
   return withCookie(page, cookie);
 }
+
+const isRefused = (answer: Receipt | readonly Refusal[]): answer is readonly Refusal[] => Array.isArray(answer);
 
 /**
  * Asks for the other half of the secret, since one alone opens nothing. The hidden field `of` is the end of the
@@ -67,7 +75,7 @@ const otherHalfPage = ({ t, address }: Visit): PageContent => ({
   ),
 });
 
-/** What is wanted, and the form for a bid as long as the server `takes` bids. Afterwards it says what became of them. */
+/** Shows what is wanted. While bids are taken (`takes`), it has the form for a bid, and afterwards the result. */
 function invitationPage({ t, format }: Visit, invitation: Invitation, receipt: Receipt | undefined): PageContent {
   const { title, item, association, restoredAt, answers, takes, result, winningPrice } = invitation;
   return withHeader(
@@ -91,7 +99,7 @@ function invitationPage({ t, format }: Visit, invitation: Invitation, receipt: R
         </Notice>
       )}
       <Wanted {...invitation} />
-      {answers.length > 0 && <Answers all={answers} />}
+      {answers.length > 0 && <Answers answers={answers} />}
       {takes && <Bid {...invitation} />}
     </>,
   );
@@ -120,9 +128,10 @@ function Wanted({ item, about, packSize, specification, delivery, closesAt, take
   );
 }
 
-export const Answers = ({ all }: { readonly all: Invitation['answers'] }) => (
+/** Suppliers' questions, with the answers to them. */
+export const Answers = ({ answers }: { readonly answers: Invitation['answers'] }) => (
   <TaskCard title={useVisit().t('tender.questions')}>
-    {all.map(({ question, answer }) => (
+    {answers.map(({ question, answer }) => (
       <Task title={question} note={answer} />
     ))}
   </TaskCard>
@@ -131,8 +140,8 @@ export const Answers = ({ all }: { readonly all: Invitation['answers'] }) => (
 function Bid({ currency: buyersCurrency, currencies = [], item }: Invitation) {
   const { t, address } = useVisit();
   const chosenCurrency = address.searchParams.get('currency');
-  const all = [buyersCurrency, ...currencies.map((one) => one.currency)];
-  const currency = all.find((one) => one === chosenCurrency) ?? buyersCurrency;
+  const allowedCurrencies = [buyersCurrency, ...currencies.map((foreign) => foreign.currency)];
+  const currency = allowedCurrencies.find((code) => code === chosenCurrency) ?? buyersCurrency;
   const withdraw = (
     <form method="post" encType="multipart/form-data">
       <button class="danger" name="withdraw" value="true">
@@ -142,7 +151,7 @@ function Bid({ currency: buyersCurrency, currencies = [], item }: Invitation) {
   );
   return (
     <Card title={t('tender.bid.title')} note={t('tender.bid.replaceHelp')} footer={withdraw}>
-      {currencies.length > 0 && <Currencies all={all} named={currency} />}
+      {currencies.length > 0 && <Currencies all={allowedCurrencies} named={currency} />}
       <form method="post" encType="multipart/form-data" class="form">
         <MutationContext.Provider value="recordOffer">
           <OfferFields currency={currency} unit={item.unit} />

@@ -5,59 +5,76 @@ import { Send } from '../../../parts/members/send';
 import { Answers } from './bid';
 import { nameOfBook, useMemberVisit } from '../../../visit';
 
+type TenderProps = OfPurchase & { readonly tender: NonNullable<OfPurchase['purchase']['tender']> };
+
 /**
- * While bids are sealed: who is invited, and the viewer's half of each link to send. Another person sends the other
- * half, and suppliers need both to bid. Afterwards: who sent no bid.
+ * The suppliers that are invited to send sealed bids. While the bids are sealed, each has a link to be sent.
+ * After they are opened, it says who sent no bid.
  */
 export function Invited({ purchase }: OfPurchase) {
-  const visit = useMemberVisit();
-  const { t, format, address, who } = visit;
-  const { tender, title } = purchase;
+  const { tender } = purchase;
   if (!tender) return null;
-  if (!tender.isSealed) {
-    const bidders = purchase.offers.map(({ supplier }) => supplier?.id);
-    const withoutBid = tender.invited.filter(({ supplier }) => !bidders.includes(supplier?.id));
-    return withoutBid.length > 0 ? (
-      <Notice>
-        {t('tender.noBid', { names: format.list(withoutBid.map(({ supplier }) => format.name(supplier))) })}
-      </Notice>
-    ) : null;
-  }
-  const otherSenders = tender.linksToBeSentBy.filter(({ id }) => id !== who.me?.person?.id);
-  const closes = format.dayAndTime(tender.closesAt);
-  const about = { association: nameOfBook(visit), title, time: closes };
+  if (tender.isSealed) return <SealedTender purchase={purchase} tender={tender} />;
+  return <SuppliersWithoutBid purchase={purchase} tender={tender} />;
+}
+
+function SuppliersWithoutBid({ purchase, tender }: TenderProps) {
+  const { t, format } = useMemberVisit();
+  const bidderIds = purchase.offers.map(({ supplier }) => supplier?.id);
+  const withoutBid = tender.invited.filter(({ supplier }) => !bidderIds.includes(supplier?.id));
+  if (withoutBid.length === 0) return null;
+  const names = format.list(withoutBid.map(({ supplier }) => format.name(supplier)));
+  return <Notice>{t('tender.noBid', { names })}</Notice>;
+}
+
+/**
+ * The invited suppliers, each with a message that contains the viewer's half of its link. Another person sends the
+ * other half, and a supplier needs both to bid.
+ */
+function Invitations({ purchase, tender }: TenderProps) {
+  const visit = useMemberVisit();
+  const { t, format, address } = visit;
+  const { title } = purchase;
+  const deadline = format.dayAndTime(tender.closesAt);
   const canSendLinks = tender.closesAt > format.now && tender.invited.some(({ link }) => link);
-  const message = maySend(purchase, 'remindSuppliers') ? 'tender.reminderMessage' : 'tender.invitationMessage';
+  const usualKey = maySend(purchase, 'remindSuppliers') ? 'tender.reminderMessage' : 'tender.invitationMessage';
+  const messageKey = tender.restoredAt ? 'tender.restored.message' : usualKey;
+  const messageValues = { association: nameOfBook(visit), title, time: deadline };
+  return (
+    <TaskCard
+      title={tender.approvedBy ? t('tender.deadline', { time: deadline }) : t('tender.awaitingApproval')}
+      note={canSendLinks && `${t('tender.sendLinksHelp')} ${t('tender.biddersHidden')}`}
+    >
+      {tender.invited.map(({ supplier, link, ...contacts }) => (
+        <Task title={format.name(supplier)}>
+          {canSendLinks && link && (
+            <Send to={contacts} text={`${t(messageKey, messageValues)} ${address.origin}${link}`} subject={title} />
+          )}
+        </Task>
+      ))}
+    </TaskCard>
+  );
+}
+
+function SealedTender({ purchase, tender }: TenderProps) {
+  const { t, format, who } = useMemberVisit();
+  const otherSenders = tender.linksToBeSentBy.filter(({ id }) => id !== who.me?.person?.id);
   return (
     <>
+      {/* Bids may have been lost if the data was restored from a backup. */}
       {tender.restoredAt && (
         <Notice tone="bad" role="status">
           {t('tender.restored.officers', { time: format.dayAndTime(tender.restoredAt) })}{' '}
           {tender.closesAt <= format.now && t('tender.restored.pastDeadline')}
         </Notice>
       )}
-      {tender.openedBy.map((one) => (
-        <Notice tone="wait">{t('tender.awaitingSecondOpener', { name: format.name(one) })}</Notice>
+      {tender.openedBy.map((opener) => (
+        <Notice tone="wait">{t('tender.awaitingSecondOpener', { name: format.name(opener) })}</Notice>
       ))}
       {otherSenders.length > 0 && (
         <Notice tone="wait">{t('tender.linksNotSent', { names: format.list(otherSenders.map(format.name)) })}</Notice>
       )}
-      <TaskCard
-        title={tender.approvedBy ? t('tender.deadline', { time: closes }) : t('tender.awaitingApproval')}
-        note={canSendLinks && `${t('tender.sendLinksHelp')} ${t('tender.biddersHidden')}`}
-      >
-        {tender.invited.map(({ supplier, link, ...contacts }) => (
-          <Task title={format.name(supplier)}>
-            {canSendLinks && link && (
-              <Send
-                to={contacts}
-                text={`${t(tender.restoredAt ? 'tender.restored.message' : message, about)} ${address.origin}${link}`}
-                subject={title}
-              />
-            )}
-          </Task>
-        ))}
-      </TaskCard>
+      <Invitations purchase={purchase} tender={tender} />
       {maySend(purchase, 'moveBidDeadline') && (
         <FoldedForm
           title={`${t('mend.moveDate')}: ${t('tender.invite.closesAt')}`}
@@ -75,7 +92,7 @@ export function Invited({ purchase }: OfPurchase) {
         </FoldedForm>
       )}
       {maySend(purchase, 'answerBidder') && <small>{t('tender.isFinal')}</small>}
-      {tender.answers.length > 0 && <Answers all={tender.answers} />}
+      {tender.answers.length > 0 && <Answers answers={tender.answers} />}
     </>
   );
 }

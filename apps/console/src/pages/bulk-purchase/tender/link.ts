@@ -1,18 +1,37 @@
 import { uniq } from 'es-toolkit';
 
-/** A browser keeps the halves for 120 days, the most between the invitation and the award. */
-const secondsKept = 120 * 86_400;
+// A supplier gets two links from two people, and each link has one half of a secret. The supplier needs both halves to
+// bid. So the browser keeps the half of the first link in a cookie until the second link is opened.
+
+/** A browser keeps the halves for 120 days, the longest time between the invitation and the award. */
+const cookieSeconds = 120 * 86_400;
+
+/** The parameter `of` is the end of the supplier's id. It names the cookie, since suppliers may share a phone. */
+function readSupplierTag({ searchParams }: URL): string {
+  const tag = searchParams.get('of') ?? '';
+  return /^\w{1,8}$/.test(tag) ? tag : '';
+}
+
+/** The halves that earlier links left in the cookie, whose value is `<half>` or `<half>.<half>`. */
+function readStoredHalves(cookies: string | null, cookieName: string): string[] {
+  const value = new RegExp(`(?:^|; )${cookieName}=([\\w.-]+)`).exec(cookies ?? '')?.[1] ?? '';
+  return value.split('.').filter(Boolean);
+}
+
+/** The half of a link that was pasted into the field `other`. It is the last twenty characters of the link's path. */
+function readPastedHalf({ searchParams }: URL): string | undefined {
+  const pastedLink = searchParams.get('other')?.trim() ?? '';
+  return /([\w-]{20})(?:\?.*)?$/.exec(pastedLink)?.[1];
+}
 
 /**
- * The halves of a link that a browser has: the one in its address, and the one that another link brought before or that
- * was pasted. The parameter `of` of a link says whose half it is, since several suppliers may share a phone.
+ * Returns up to two halves that the browser has, and the cookie that keeps them.
+ * @param half the half in the present address
  */
-export function readHalves({ searchParams }: URL, half: string, cookies: string | null) {
-  const whose = /^\w{1,8}$/.exec(searchParams.get('of') ?? '')?.[0] ?? '';
-  const [, knownHalves = ''] = new RegExp(`(?:^|; )bid-${whose}=([\\w.-]+)`).exec(cookies ?? '') ?? [];
-  // A half has twenty characters and is the last part of a link's path.
-  const pastedHalf = /([\w-]{20})(?:\?.*)?$/.exec(searchParams.get('other')?.trim() ?? '')?.[1];
-  const halves = uniq([half, pastedHalf ?? [], knownHalves.split('.').filter(Boolean)].flat()).slice(0, 2);
-  const cookie = `bid-${whose}=${halves.join('.')}; Path=/enter/bid; Max-Age=${secondsKept}; HttpOnly; SameSite=Lax`;
+export function readHalves(address: URL, half: string, cookies: string | null) {
+  const cookieName = `bid-${readSupplierTag(address)}`;
+  const candidates = [half, readPastedHalf(address), ...readStoredHalves(cookies, cookieName)];
+  const halves = uniq(candidates.filter((candidate) => candidate !== undefined)).slice(0, 2);
+  const cookie = `${cookieName}=${halves.join('.')}; Path=/enter/bid; Max-Age=${cookieSeconds}; HttpOnly; SameSite=Lax`;
   return { halves, cookie };
 }

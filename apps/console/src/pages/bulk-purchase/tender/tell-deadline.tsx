@@ -3,7 +3,7 @@ import { Send } from '../../../parts/members/send';
 import { nameOfBook, useMemberVisit } from '../../../visit';
 import type { OfPurchase } from '../staff/data';
 
-/** The suppliers that don't know the moved deadline yet, each with the message to send. It has no link. */
+/** Lists the suppliers that don't know the moved deadline yet, each with a message. The message has no link to bid. */
 export function TellDeadline({ purchase: { tender, title } }: OfPurchase) {
   const visit = useMemberVisit();
   const { t, format } = visit;
