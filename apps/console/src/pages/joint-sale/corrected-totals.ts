@@ -46,34 +46,59 @@ const document = graphql(
   [totalFields],
 );
 
-/** Undefined if a figure is unclear. The API then says what is wrong with it. */
+const maxPrices = 20;
+
+/** Matches the field of a grade's price, such as `prices.0.unitPrice.amount`. */
+const priceField = /^prices\.\d+\.unitPrice\.amount$/;
+
+/** Matches an empty text, or a number with up to nine digits before the point and six after it. */
+const emptyOrNumber = /^(\d{1,9}(\.\d{1,6})?)?$/;
+
+/**
+ * Reads the typed prices and the exchange rate. Returns undefined if one of them is unclear. The API then says what is
+ * wrong with it.
+ */
 function readPrices(form: FormData, { format }: MemberVisit, currency: string) {
-  const read = (path: string, measure: Parameters<typeof format.read>[1]): string => {
+  const readFigure = (path: string, measure: Parameters<typeof format.read>[1]): string => {
     const typed = readText(form, path).trim();
     const figure = typed && format.read(typed, measure);
     return typeof figure === 'string' ? figure : typed;
   };
-  const paths = [...form.keys()].filter((name) => /^prices\.\d+\.unitPrice\.amount$/.test(name)).slice(0, 20);
-  const prices = paths.map((path) => read(path, { currency, isPrice: true }));
-  const rate = read('exchange.rate', {});
-  const areClear = [...prices, rate].every((figure) => /^(\d{1,9}(\.\d{1,6})?)?$/.test(figure));
+  const paths = [...form.keys()].filter((name) => priceField.test(name)).slice(0, maxPrices);
+  const prices = paths.map((path) => readFigure(path, { currency, isPrice: true }));
+  const rate = readFigure('exchange.rate', {});
+  const areClear = [...prices, rate].every((figure) => emptyOrNumber.test(figure));
   return areClear ? { prices, rate: rate || null } : undefined;
 }
 
-export const showCorrectedTotals: Ask = async (form, visit) => {
-  const { t, format, query } = visit;
+/** Loads the totals before and after the correction. Returns undefined unless the form corrects the contract. */
+async function loadCorrection(form: FormData, visit: MemberVisit) {
   const id = readText(form, 'saleId');
   const currency = readText(form, 'prices.0.unitPrice.currency');
-  const typed = id && currency && readText(form, 'corrects') && readPrices(form, visit, currency);
-  const { contract, contractCorrection } = (typed ? (await query(document, { id, ...typed })).jointSale : null) ?? {};
-  if (contract?.buyer?.id !== readText(form, 'corrects') || contract.prices[0]?.unitPrice.currency !== currency)
-    return [];
-  const sentences = (['billed', 'advances'] as const).flatMap((name) => {
-    const total = contractCorrection?.[name];
-    return total
-      ? t(`sale.correct.totals.${name}`, { before: format.money(total.before), after: format.money(total.after) })
-      : [];
-  });
+  // An offer is named by its buyer.
+  const buyerId = readText(form, 'corrects');
+  if (!id || !currency || !buyerId) return undefined;
+  const typed = readPrices(form, visit, currency);
+  if (!typed) return undefined;
+
+  const { jointSale } = await visit.query(document, { id, ...typed });
+  if (!jointSale) return undefined;
+  const { contract, contractCorrection } = jointSale;
+  const correctsContract = contract?.buyer?.id === buyerId && contract.prices[0]?.unitPrice.currency === currency;
+  return correctsContract ? contractCorrection : undefined;
+}
+
+/** Asks the officer to confirm how the buyer's bills and the members' advances change. */
+export const showCorrectedTotals: Ask = async (form, visit) => {
+  const { t, format } = visit;
+  const correction = await loadCorrection(form, visit);
+  const sentences: string[] = [];
+  for (const name of ['billed', 'advances'] as const) {
+    const total = correction?.[name];
+    if (!total) continue;
+    const amounts = { before: format.money(total.before), after: format.money(total.after) };
+    sentences.push(t(`sale.correct.totals.${name}`, amounts));
+  }
   const totals = sentences.join(' ');
   return totals ? [question('SALE_TOTALS_CORRECTED', totals, { totals })] : [];
 };

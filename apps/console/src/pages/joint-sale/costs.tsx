@@ -1,7 +1,7 @@
-// What selling cost.
+// The costs of a joint sale, such as transport, with the forms that record, correct and withdraw them.
 import { uniqBy } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
-import { FoldedForm, Input, Table } from '../../components';
+import { FoldedForm, Input, present, Table } from '../../components';
 import { FormsInCell } from '../../parts/corrections/row-forms';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { useMemberVisit, useVisit } from '../../visit';
@@ -38,10 +38,8 @@ export function Costs({ sale, suppliers }: StaffData) {
 /** The fields of a new cost, or of the one that is corrected. */
 export function CostFields({ sale, suppliers, cost }: Omit<CostProps, 'cost'> & Partial<CostProps>) {
   const { t, book } = useMemberVisit();
-  const creditors = uniqBy(
-    [...(cost?.supplier ? [cost.supplier] : []), ...onlyActive(suppliers?.nodes)],
-    ({ id }) => id,
-  );
+  // The cost's own supplier stays in the list, even if it is not among the active ones.
+  const creditors = uniqBy(present([cost?.supplier, ...onlyActive(suppliers?.nodes)]), ({ id }) => id);
   return (
     <>
       <Input name="what" label={t('sale.fields.costPurpose')} value={cost?.what} />
@@ -78,7 +76,8 @@ function MendCost({ sale, suppliers, cost }: CostProps) {
   const { t, format } = useVisit();
   const { id, what, amount, borneBy, supplier } = cost;
   const form = { mutation: 'recordSaleCost', look: 'plain' } as const;
-  const nothing = { 'amount.amount': '0', 'amount.currency': sale.currency };
+  // A cost is withdrawn by recording it again with an amount of zero.
+  const zeroAmount = { 'amount.amount': '0', 'amount.currency': sale.currency };
   return (
     <>
       <FoldedForm
@@ -92,7 +91,7 @@ function MendCost({ sale, suppliers, cost }: CostProps) {
       <FoldedForm
         {...form}
         title={t('mend.withdraw')}
-        values={{ saleId: sale.id, costId: id, what, borneBy, supplierId: supplier?.id, ...nothing }}
+        values={{ saleId: sale.id, costId: id, what, borneBy, supplierId: supplier?.id, ...zeroAmount }}
         submit={t('sale.withdraw.cost', { amount: format.money(amount) })}
         done={t('sale.withdraw.costDone')}
       />

@@ -21,14 +21,19 @@ export type Delivery = ReturnType<typeof listDeliveries>[number];
 export const describeDelivery = ({ format }: Visit, { enterprise, quantity, weighedAt }: Delivery): string =>
   [format.name(enterprise), format.quantity(quantity), format.day(weighedAt)].join(', ');
 
+/** Whether the viewer acts for this enterprise. */
 export const actsFor = ({ who }: MemberVisit, enterpriseId: string | undefined): boolean =>
   who.me?.enterprises.some(({ id }) => id === enterpriseId) ?? false;
 
-/** A former member still hands over what it promised. Nobody records the goods of a member for which they act. */
-export const listDeliverers = (visit: MemberVisit, { sale, members }: Pick<StaffData, 'sale' | 'members'>) =>
-  uniqBy([...sale.parts.flatMap(({ enterprise }) => enterprise ?? []), ...members], ({ id }) => id).filter(
-    ({ id }) => !actsFor(visit, id),
-  );
+/**
+ * The members whose deliveries the viewer can record. Former members with a part in the sale are included, since they
+ * still hand over what they promised. Nobody records the goods of a member for which they act.
+ */
+export function listDeliverers(visit: MemberVisit, { sale, members }: Pick<StaffData, 'sale' | 'members'>) {
+  const sellers = sale.parts.flatMap(({ enterprise }) => enterprise ?? []);
+  const candidates = uniqBy([...sellers, ...members], ({ id }) => id);
+  return candidates.filter(({ id }) => !actsFor(visit, id));
+}
 
 export const listGrades = ({ contract }: StaffSale) =>
   contract?.prices.map(({ grade }) => ({ id: grade, name: grade })) ?? [];
@@ -70,7 +75,7 @@ export function Deliveries(data: StaffData) {
   );
 }
 
-/** What follows from a correction, beside the delivery itself. */
+/** Says what else a correction of the delivery changes: its advance, its lot, and the members' shares. */
 function Consequences({ sale, delivery: { advance, lot } }: OfSale & { readonly delivery: Delivery }) {
   const { t, format } = useVisit();
   const sentences = [
@@ -90,6 +95,7 @@ function MendDelivery({ data, delivery }: { readonly data: StaffData; readonly d
   const { unit } = sale.item;
   const form = { mutation: 'recordSaleDelivery', look: 'plain', done: t('sale.correct.deliveryDone') } as const;
   const values = { saleId: sale.id, corrects };
+  // A delivery is withdrawn by correcting its quantity to zero.
   const removal = {
     ...values,
     enterpriseId: enterprise?.id,
@@ -98,7 +104,7 @@ function MendDelivery({ data, delivery }: { readonly data: StaffData; readonly d
     'quantity.value': '0',
     'quantity.unit': unit,
   };
-  const slip = <Input name="evidence" label={t('sale.fields.deliveryNote')} required />;
+  const deliveryNoteInput = <Input name="evidence" label={t('sale.fields.deliveryNote')} required />;
   return (
     <>
       <FoldedForm {...form} title={t('mend.correct')} values={values} submit={t('mend.saveCorrection')}>
@@ -107,11 +113,11 @@ function MendDelivery({ data, delivery }: { readonly data: StaffData; readonly d
         <Input name="grade" options={listGrades(sale)} value={grade} />
         <CorrectedQuantity name="quantity" label={t('sale.fields.weight', { unit })} recorded={quantity} />
         <Input name="weighedAt" day="start" value={weighedAt} />
-        {slip}
+        {deliveryNoteInput}
       </FoldedForm>
       <FoldedForm {...form} title={t('mend.withdraw')} values={removal} submit={t('sale.withdraw.delivery')}>
         <Consequences sale={sale} delivery={delivery} />
-        {slip}
+        {deliveryNoteInput}
       </FoldedForm>
     </>
   );

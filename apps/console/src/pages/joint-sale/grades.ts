@@ -1,3 +1,7 @@
-/** The price or the promise for one grade. */
-export const inGrade = <One extends { readonly grade: string }>(all: readonly One[] | undefined, grade: string) =>
-  all?.find((one) => one.grade === grade);
+/** Finds the price or the promise for one grade, which is a class of quality such as "Grade A". */
+export function inGrade<Entry extends { readonly grade: string }>(
+  entries: readonly Entry[] | undefined,
+  grade: string,
+) {
+  return entries?.find((entry) => entry.grade === grade);
+}

@@ -20,7 +20,7 @@ const document = graphql(`
   }
 `);
 
-export const saleList = jointActionList('sales', 'tag', document, (one, visit) => ({
-  ...toListRow(visit, one, saleProgress(one, visit)),
-  isCalledOff: one.phase === 'CANCELLED',
+export const saleList = jointActionList('sales', 'tag', document, (sale, visit) => ({
+  ...toListRow(visit, sale, saleProgress(sale, visit)),
+  isCalledOff: sale.phase === 'CANCELLED',
 }));

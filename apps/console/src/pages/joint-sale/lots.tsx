@@ -1,4 +1,5 @@
-// What was sent to the buyer, and what the buyer accepted.
+// What was sent to the buyer, and what the buyer accepted. A lot is one shipment, made of members' deliveries of one
+// grade. Its result is the quantity that the buyer accepted, and the amount that the buyer owes for it.
 import { maySend } from '../../api/mutations';
 import { Checkbox, FoldedForm, Hidden, Input, Table } from '../../components';
 import { FormsInCell } from '../../parts/corrections/row-forms';
@@ -48,20 +49,24 @@ export function Lots({ sale }: OfSale) {
   );
 }
 
-/** The deliveries of the lot, and the unsent ones of its grade. A lot that the buyer has judged keeps its deliveries. */
+/**
+ * A checkbox for each delivery of the lot, and for each unsent delivery of its grade. A lot with a result keeps its
+ * deliveries, so they are sent as hidden fields.
+ */
 function LotContents({ sale, lot }: OfLot) {
   const visit = useVisit();
   const deliveries = new Map(listDeliveries(sale).map((delivery) => [delivery.id, delivery]));
-  const unsent = lot.result
-    ? []
-    : [...deliveries.values()].filter((delivery) => !delivery.lot && delivery.grade === lot.grade);
-  return [...lot.deliveries, ...unsent].map(({ id, quantity }, place) => {
+  const unsent = [...deliveries.values()].filter((delivery) => !delivery.lot && delivery.grade === lot.grade);
+  const choices = lot.result ? lot.deliveries : [...lot.deliveries, ...unsent];
+  return choices.map(({ id, quantity }, index) => {
     const delivery = deliveries.get(id);
+    // Goods may be weighed again when the lot is sent. That weight is sent again if it differs from the first.
     const secondWeight = quantity.value !== delivery?.quantity.value && {
       'quantity.value': visit.format.typed(quantity.value),
       'quantity.unit': quantity.unit,
     };
-    const name = `each.deliveries.${place}.`;
+    // One field holds all values of a delivery, written like a query string. `splitIntoRequests` unpacks it.
+    const name = `each.deliveries.${index}.`;
     const value = new URLSearchParams({ deliveryId: id, ...secondWeight }).toString();
     return delivery && !lot.result ? (
       <Checkbox name={name} value={value} checked={delivery.lot !== undefined}>
@@ -108,14 +113,15 @@ function MendLot({ sale, lot }: OfLot) {
   );
 }
 
-/** The fields of a result beside the accepted quantity. */
+/** The fields of a result other than the accepted quantity. `wrong` is the recorded result, in a correction. */
 export function ResultFields({
   sale: { contract, currency: ownCurrency },
   wrong,
 }: OfSale & { readonly wrong?: Lot['result'] }) {
   const { t } = useVisit();
   // A contract has an exchange rate if its prices are in another currency.
-  const currency = (contract?.exchange && contract.prices[0]?.unitPrice.currency) ?? ownCurrency;
+  const foreignCurrency = contract?.exchange && contract.prices[0]?.unitPrice.currency;
+  const currency = foreignCurrency ?? ownCurrency;
   return (
     <>
       <Input
@@ -152,6 +158,7 @@ export function NewBillFields({ sale, lot: { id: lotId, reference, result } }: O
   );
 }
 
+/** The forms that correct or withdraw a lot's result. The person who sent the lot may not use them. */
 function MendResult({ sale, lot: { id: lotId, result, sentBy } }: OfLot) {
   const { t, format, who } = useMemberVisit();
   const { unit } = sale.item;

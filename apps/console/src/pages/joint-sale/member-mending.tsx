@@ -10,6 +10,7 @@ import type { OfSale, StaffData, StaffSale } from './staff.query';
 
 type PartProps = OfSale & { readonly part: StaffSale['parts'][number] };
 
+/** The forms on one member's row. `isShort` says that the member has delivered less than it promised. */
 export function MendPart({ sale, part, isShort }: PartProps & { readonly isShort: boolean }) {
   if (actsFor(useMemberVisit(), part.enterprise?.id)) return null;
   return (
@@ -24,8 +25,9 @@ export function MendPart({ sale, part, isShort }: PartProps & { readonly isShort
 export function PromiseOnPaper({ sale, members }: Pick<StaffData, 'sale' | 'members'>) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const promising = new Set(sale.parts.flatMap(({ enterprise, promised }) => promised.map(() => enterprise?.id)));
-  const options = members.filter(({ id }) => !promising.has(id) && !actsFor(visit, id));
+  const partsWithPromise = sale.parts.filter(({ promised }) => promised.length > 0);
+  const idsWithPromise = new Set(partsWithPromise.map(({ enterprise }) => enterprise?.id));
+  const options = members.filter(({ id }) => !idsWithPromise.has(id) && !actsFor(visit, id));
   const mutation = sale.contract ? 'correctSalePromise' : 'promiseToSell';
   if (!isCoordinator(visit) || options.length === 0 || !maySend(sale, mutation)) return null;
   return (
@@ -58,10 +60,10 @@ function CorrectPromise({ sale, part }: PartProps) {
     >
       <small>{t('sale.correct.promiseHelp')}</small>
       <PromiseFields sale={sale} promised={part.promised} />
-      {sale.terms.grades.map((grade, place) => (
+      {sale.terms.grades.map((grade, index) => (
         <RecordedFigure
           of={inGrade(part.promised, grade)?.quantity}
-          path={`promised.${place}.quantity.value`}
+          path={`promised.${index}.quantity.value`}
           unit={sale.item.unit}
         />
       ))}

@@ -2,7 +2,7 @@ import Decimal from 'decimal.js';
 import { maySend } from '../../api/mutations';
 import { Card, Figure, Meter, Table } from '../../components';
 import type { PageContent } from '../../frame';
-import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
+import { useMemberVisit, useVisit, type MemberVisit, type Visit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { ChangedBills, loadBillChanges } from '../../parts/money/bill-changes';
 import { Gain, realisedGain } from '../../parts/money/gain';
@@ -61,12 +61,12 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
   );
 }
 
-interface Parts {
+interface SaleProps {
   readonly sale: Sale;
 }
 
 /** What the member was credited for its deliveries. */
-function Credited({ sale: { id, part } }: Parts) {
+function Credited({ sale: { id, part } }: SaleProps) {
   const { t, format, linkAs, firm } = useMemberVisit();
   if (!part || part.deliveries.length === 0) return null;
   const { credited, share } = part;
@@ -83,7 +83,7 @@ function Credited({ sale: { id, part } }: Parts) {
   );
 }
 
-function Deliveries({ sale: { part } }: Parts) {
+function Deliveries({ sale: { part } }: SaleProps) {
   const { t } = useVisit();
   return (
     part && (
@@ -110,29 +110,37 @@ function Deliveries({ sale: { part } }: Parts) {
   );
 }
 
-/** For each grade: the promised quantity, and its price alone and together. */
-function Grades({ sale: { contract, gatePrices, part, terms, currency, item } }: Parts) {
-  const { t, format } = useVisit();
-  const alone = gatePrices.at(-1)?.prices;
-  if (!alone) return null;
-  // The buyer may pay in another currency. `rate` converts its prices.
-  const priceIn = (all: typeof alone, rate = '1') => {
-    const value = (grade: string) => {
-      const price = inGrade(all, grade)?.unitPrice;
-      return price && { amount: new Decimal(price.amount).times(rate).toFixed(), currency };
-    };
-    const cell = (grade: string) => value(grade) && format.quoted(value(grade)!);
-    return { value, cell };
+type GradePrices = Sale['gatePrices'][number]['prices'];
+
+/** A column of prices by grade. The buyer may pay in another currency, and `rate` converts its prices. */
+function buildPriceColumn({ format }: Visit, prices: GradePrices, currency: string, rate = '1') {
+  const value = (grade: string) => {
+    const price = inGrade(prices, grade)?.unitPrice;
+    return price && { amount: new Decimal(price.amount).times(rate).toFixed(), currency };
   };
+  const cell = (grade: string) => {
+    const converted = value(grade);
+    return converted && format.quoted(converted);
+  };
+  return { value, cell };
+}
+
+/** For each grade: the promised quantity, and its price alone and together. */
+function Grades({ sale: { contract, gatePrices, part, terms, currency, item } }: SaleProps) {
+  const visit = useVisit();
+  const { t } = visit;
+  // Gate prices are those that traders pay a member that sells alone.
+  const latestGatePrices = gatePrices.at(-1);
+  if (!latestGatePrices?.prices) return null;
+  const hasUnsettledPromise = contract && part && part.promised.length > 0 && !part.share;
+  const notes = [
+    latestGatePrices.isCorrectedAfterOffer && t('sale.gateCorrected'),
+    hasUnsettledPromise && t('sale.wrongPromise'),
+  ];
   return (
     <Table
       title={t('sale.pricePerUnit', { unit: item.unit })}
-      note={[
-        gatePrices.at(-1)?.isCorrectedAfterOffer && t('sale.gateCorrected'),
-        contract && part?.promised.length && !part.share && t('sale.wrongPromise'),
-      ]
-        .filter(Boolean)
-        .join(' ')}
+      note={notes.filter(Boolean).join(' ')}
       rows={terms.grades}
       pageSize={Infinity}
       columns={{
@@ -141,10 +149,10 @@ function Grades({ sale: { contract, gatePrices, part, terms, currency, item } }:
           label: t('sale.myPromise'),
           value: (grade) => inGrade(part.promised, grade)?.quantity,
         },
-        alone: { label: t('sale.alone'), ...priceIn(alone) },
+        alone: { label: t('sale.alone'), ...buildPriceColumn(visit, latestGatePrices.prices, currency) },
         together: contract !== null && {
           label: t('sale.together'),
-          ...priceIn(contract.prices, contract.exchange?.rate),
+          ...buildPriceColumn(visit, contract.prices, currency, contract.exchange?.rate),
         },
       }}
     />

@@ -1,4 +1,5 @@
 import Decimal from 'decimal.js';
+import { partition } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { Table } from '../../components';
 import { FormsInCell } from '../../parts/corrections/row-forms';
@@ -12,11 +13,12 @@ import { inGrade } from './grades';
 import { MendPart } from './member-mending';
 import { MovePromise } from './move';
 
-export const sumQuantities = (all: readonly { readonly quantity: Quantity }[], unit: string): Quantity => ({
-  value: all.reduce((sum, { quantity }) => sum.plus(quantity.value), new Decimal(0)).toFixed(),
+export const sumQuantities = (entries: readonly { readonly quantity: Quantity }[], unit: string): Quantity => ({
+  value: entries.reduce((sum, { quantity }) => sum.plus(quantity.value), new Decimal(0)).toFixed(),
   unit,
 });
 
+/** The colour of each status of a member. */
 const tones = {
   missing: 'wait',
   short: undefined,
@@ -27,37 +29,55 @@ const tones = {
   noPromise: undefined,
 } as const;
 
+type Status = keyof typeof tones;
+type Part = StaffSale['parts'][number];
+
 /**
- * A row for each member. Under a contract, a promise binds only if the buyer pays at least the member's lowest price.
- * Those who still have to deliver come first.
+ * Under a contract, a promise binds only if the buyer takes goods of its grade, and pays at least the member's lowest
+ * price. Until there is a contract, every promise counts.
  */
+function isBinding({ grade, leastPrice }: Part['promised'][number], contract: StaffSale['contract']): boolean {
+  if (!contract) return true;
+  const buyersPrice = inGrade(contract.prices, grade)?.unitPrice;
+  if (!buyersPrice) return false;
+  // Members state their lowest price in the sale's currency, so the buyer's price is converted.
+  const convertedPrice = Number(buyersPrice.amount) * Number(contract.exchange?.rate ?? 1);
+  return convertedPrice >= Number(leastPrice?.amount ?? 0);
+}
+
+/** The status of a member that has delivered less than it owes. It is `missing` as long as it can still deliver. */
+function getShortfallStatus({ isExcused, dateStanding }: Part, canStillDeliver: boolean): Status {
+  if (isExcused) return 'excused';
+  if (dateStanding === 'WITHDRAWN') return 'withdrawn';
+  return canStillDeliver ? 'missing' : 'short';
+}
+
+/** The status of a member that has no goods left to deliver. */
+function getSettledStatus({ promised, deliveries }: Part, hasBindingPromise: boolean): Status {
+  if (hasBindingPromise || deliveries.length > 0) return 'complete';
+  return promised.length > 0 ? 'notBound' : 'noPromise';
+}
+
+/** A row for each member, with what it owes and what it has delivered. Those who still have to deliver come first. */
 export function listMembers({ parts, contract, item, dueAt }: StaffSale, now: string) {
-  // The buyer's price in the sale's currency, in which members state their least price. If the buyer takes no goods of
-  // this grade, the price is -1, and no promise of it is binding.
-  const priceFor = (grade: string) =>
-    Number(inGrade(contract?.prices, grade)?.unitPrice.amount ?? -1) * Number(contract?.exchange?.rate ?? 1);
   // A sale has no deadline any more once its deliveries are complete.
-  const withShortfall = dueAt && dueAt > now ? 'missing' : 'short';
-  return parts
-    .map((part) => {
-      const { enterprise, isExcused, dateStanding, promised, deliveries } = part;
-      const binding = promised.filter(
-        ({ grade, leastPrice }) => !contract || priceFor(grade) >= Number(leastPrice?.amount ?? 0),
-      );
-      const owed = sumQuantities(binding, item.unit);
-      const delivered = sumQuantities(deliveries, item.unit);
-      const isShort = Number(delivered.value) < Number(owed.value);
-      const withoutGoods = promised.length > 0 ? 'notBound' : 'noPromise';
-      const withoutShortfall = binding.length + deliveries.length > 0 ? 'complete' : withoutGoods;
-      const release = isExcused ? 'excused' : dateStanding === 'WITHDRAWN' && 'withdrawn';
-      const status: keyof typeof tones = isShort ? release || withShortfall : withoutShortfall;
-      return { enterprise, part, owed, delivered, status };
-    })
-    .sort((a, b) => Number(b.status === 'missing') - Number(a.status === 'missing'));
+  const canStillDeliver = Boolean(dueAt && dueAt > now);
+  const rows = parts.map((part) => {
+    const bindingPromises = part.promised.filter((promise) => isBinding(promise, contract));
+    const owed = sumQuantities(bindingPromises, item.unit);
+    const delivered = sumQuantities(part.deliveries, item.unit);
+    const isShort = Number(delivered.value) < Number(owed.value);
+    const status = isShort
+      ? getShortfallStatus(part, canStillDeliver)
+      : getSettledStatus(part, bindingPromises.length > 0);
+    return { enterprise: part.enterprise, part, owed, delivered, status };
+  });
+  const [missingRows, otherRows] = partition(rows, ({ status }) => status === 'missing');
+  return [...missingRows, ...otherRows];
 }
 
 /** Once the proceeds are shared out, a promise can be neither corrected nor excused. A delivery can be corrected. */
-const isMendedByDeliveries = (sale: StaffSale): boolean =>
+const canOnlyCorrectDeliveries = (sale: StaffSale): boolean =>
   maySend(sale, 'recordSaleDelivery') &&
   sale.viewerActions.some(
     ({ command, refusal }) => command === 'correctSalePromise' && refusal?.code === 'ALREADY_DECIDED',
@@ -70,15 +90,12 @@ export function Members({ sale }: OfSale) {
   const rows = listMembers(sale, format.now);
   const hasContract = sale.contract !== null;
   const missing = rows.filter(({ status }) => status === 'missing').length;
+  const missingNote = hasContract && missing > 0 && t('sale.notDeliveredCount', { count: missing });
   return (
     <Table
       id="members"
       title={t('common.members')}
-      note={
-        isMendedByDeliveries(sale)
-          ? t('sale.promisesStay')
-          : hasContract && missing > 0 && t('sale.notDeliveredCount', { count: missing })
-      }
+      note={canOnlyCorrectDeliveries(sale) ? t('sale.promisesStay') : missingNote}
       rows={rows}
       hasSearch={rows.length > 8}
       download={hasContract ? 'sellers.contracted' : 'sellers'}
@@ -120,18 +137,18 @@ type Share = Pick<StaffSale['shares'][number], 'quantity' | 'proceeds' | 'costs'
 };
 
 export function shareColumns(visit: Visit, shares: readonly Share[]): TableColumns<Share> {
-  const column = (name: 'quantity' | 'proceeds' | 'costs' | 'due' | 'amount') => ({
+  const buildTotalColumn = (name: 'quantity' | 'proceeds' | 'costs' | 'due' | 'amount') => ({
     label: visit.t(`sale.shares.${name}`),
     value: name,
     total: true as const,
   });
   return {
     name: nameColumn(visit),
-    quantity: column('quantity'),
-    proceeds: column('proceeds'),
-    costs: column('costs'),
-    due: { ...column('due'), place: 'key' },
-    amount: shares.some(({ amount }) => Number(amount.amount)) && column('amount'),
+    quantity: buildTotalColumn('quantity'),
+    proceeds: buildTotalColumn('proceeds'),
+    costs: buildTotalColumn('costs'),
+    due: { ...buildTotalColumn('due'), place: 'key' },
+    amount: shares.some(({ amount }) => Number(amount.amount)) && buildTotalColumn('amount'),
   };
 }
 
@@ -142,22 +159,21 @@ const isEmptyShare = ({ quantity, proceeds, costs, due, amount }: Share): boolea
 export const sharesToShow = <Row extends Share>(shares: readonly Row[]): readonly Row[] =>
   shares.some(({ proceeds }) => isAboveZero(proceeds)) ? shares.filter((share) => !isEmptyShare(share)) : [];
 
+/** Whether the member is credited more than its proceeds less its costs. */
 const isOvercredited = ({ proceeds, costs, due }: Share): boolean =>
   Decimal.sub(proceeds.amount, costs.amount).lt(due.amount);
 
 /** Who gets how much of what the buyer has paid, before the proceeds are shared and afterwards. */
 export function Shares({ sale: { shares, phase } }: OfSale) {
   const visit = useMemberVisit();
+  const rows = sharesToShow(shares);
+  const warnsOfOvercredit = ['COLLECTING', 'DELIVERED'].includes(phase) && rows.some(isOvercredited);
   return (
     <Table<Share>
       id="shares"
       title={visit.t('sale.shares.title')}
-      note={
-        ['COLLECTING', 'DELIVERED'].includes(phase) &&
-        sharesToShow(shares).some(isOvercredited) &&
-        visit.t('sale.shares.overcredited')
-      }
-      rows={sharesToShow(shares)}
+      note={warnsOfOvercredit && visit.t('sale.shares.overcredited')}
+      rows={rows}
       download="saleShares"
       empty={false}
       columns={shareColumns(visit, shares)}

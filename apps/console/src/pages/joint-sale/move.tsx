@@ -24,13 +24,14 @@ export async function movePromisePage(visit: MemberVisit, saleId: string, fromEn
   const { t, format, linkTo } = visit;
   const data = keepsBooks(visit) ? await loadStaffData(visit, saleId) : undefined;
   if (!data || !mayMovePromises(visit, data.sale)) return undefined;
-  const sellers = data.sale.parts.flatMap(({ enterprise, promised }) => (promised.length > 0 && enterprise) || []);
-  const wrong = sellers.find(({ id }) => id === fromEnterpriseId);
-  if (!wrong) return undefined;
+  const partsWithPromise = data.sale.parts.filter(({ promised }) => promised.length > 0);
+  const sellers = partsWithPromise.flatMap(({ enterprise }) => enterprise ?? []);
+  const wrongMember = sellers.find(({ id }) => id === fromEnterpriseId);
+  if (!wrongMember) return undefined;
   const excluded = new Set(sellers.map(({ id }) => id));
   const receivers = data.members.filter(({ id }) => !excluded.has(id));
   const salePage = linkTo('sales', saleId);
-  const title = t('purchase.move.title', { name: format.name(wrong) });
+  const title = t('purchase.move.title', { name: format.name(wrongMember) });
   return formPage(
     { title, note: t('sale.move.note'), back: [salePage, data.sale.title] },
     receivers.length === 0 ? (

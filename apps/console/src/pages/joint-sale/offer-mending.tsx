@@ -37,8 +37,9 @@ export function MendOffer({
   const { t } = visit;
   const { buyer, deliveryDueAt, expiresAt, evidence } = offer;
   const isContracted = sale.contract?.buyer?.id === buyer?.id;
-  const mayBeChosen = isContracted || sale.proposals.some(({ kind }) => kind === 'AWARD');
-  if (!buyer || !maySend(sale, 'recordSaleOffer') || (mayBeChosen && !isCoordinator(visit))) return null;
+  // Only a coordinator may change an offer that is under contract, or any offer while a contract awaits approval.
+  const affectsContract = isContracted || sale.proposals.some(({ kind }) => kind === 'AWARD');
+  if (!buyer || !maySend(sale, 'recordSaleOffer') || (affectsContract && !isCoordinator(visit))) return null;
   const form = { mutation: 'recordSaleOffer', look: 'plain' } as const;
   const values = { saleId: sale.id, corrects: buyer.id };
   return (
@@ -50,7 +51,7 @@ export function MendOffer({
         submit={t('mend.saveCorrection')}
         done={t('sale.correct.offerDone')}
       >
-        {mayBeChosen && <small>{t('sale.correct.offerHelp')}</small>}
+        {affectsContract && <small>{t('sale.correct.offerHelp')}</small>}
         {isContracted && sale.lots.some(({ result }) => result) && <small>{t('sale.correct.billedLots')}</small>}
         <OfferFields sale={sale} suppliers={suppliers} wrong={offer} />
       </FoldedForm>
@@ -70,6 +71,7 @@ export function MendOffer({
   );
 }
 
+/** Gate prices are those that traders pay a member that sells alone. */
 export function CorrectGatePrices({ sale, noted }: OfSale & { readonly noted: GatePrices }) {
   const { t } = useVisit();
   if (!maySend(sale, 'noteGatePrices')) return null;

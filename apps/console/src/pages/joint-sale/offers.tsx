@@ -21,13 +21,13 @@ interface Row {
 
 /** The offers with the highest value first. */
 export const rankOffers = (offers: StaffSale['offers']) =>
-  orderBy(offers, [(one) => Number(one.value?.amount ?? 0)], ['desc']);
+  orderBy(offers, [(offer) => Number(offer.value?.amount ?? 0)], ['desc']);
 
 /** The contract, then the offers, and at the end the prices that members would get alone, the latest first. */
 function buildRows(visit: MemberVisit, { sale, suppliers }: StaffData): Row[] {
   const { t, format } = visit;
   const { offers, contract, gatePrices, currency } = sale;
-  const rowOf = ({ buyer, prices, exchange }: NonNullable<StaffSale['contract']>, date: string) => ({
+  const buildBuyerCells = ({ buyer, prices, exchange }: NonNullable<StaffSale['contract']>, date: string) => ({
     name: format.name(buyer),
     note: joinWithDots(
       date,
@@ -38,12 +38,12 @@ function buildRows(visit: MemberVisit, { sale, suppliers }: StaffData): Row[] {
   return present<Row>([
     // A later offer of the same buyer does not change the contract.
     contract && {
-      ...rowOf(contract, t('sale.deliverBy', { day: format.lastDay(contract.deliveryDueAt) })),
+      ...buildBuyerCells(contract, t('sale.deliverBy', { day: format.lastDay(contract.deliveryDueAt) })),
       badge: <Badge tone="good">{t('sale.contract')}</Badge>,
       forms: <MoveDate sale={sale} />,
     },
     ...rankOffers(offers).map((offer) => ({
-      ...rowOf(offer, t('purchase.offers.validUntil', { day: format.lastDay(offer.expiresAt) })),
+      ...buildBuyerCells(offer, t('purchase.offers.validUntil', { day: format.lastDay(offer.expiresAt) })),
       value: offer.value,
       forms: <MendOffer sale={sale} suppliers={suppliers} offer={offer} />,
     })),
@@ -63,12 +63,12 @@ export function Offers(data: StaffData) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const rows = buildRows(visit, data);
-  const grades = sale.terms.grades.map((grade, place): [string, Column<Row>] => {
+  const gradeColumns = sale.terms.grades.map((grade, index): [string, Column<Row>] => {
     const cell = ({ prices }: Row) => {
       const price = inGrade(prices, grade)?.unitPrice;
       return price && `${format.quoted(price)} ${price.currency}`;
     };
-    return [`grade${place}`, { label: grade, cell }];
+    return [`grade${index}`, { label: grade, cell }];
   });
   return (
     <Table
@@ -87,7 +87,7 @@ export function Offers(data: StaffData) {
           ),
           note: ({ note }) => note,
         },
-        ...Object.fromEntries(grades),
+        ...Object.fromEntries(gradeColumns),
         value: rows.some(({ value }) => value) && {
           label: t('sale.offerValue'),
           value: 'value',

@@ -19,12 +19,12 @@ export async function openSale(visit: MemberVisit): Promise<PageContent> {
     >
       <ItemFields clusters={await loadClusters(visit)} />
       <FieldGroup label={t('sale.open.grades')}>
-        {[1, 2, 3].map((place) => (
+        {[1, 2, 3].map((position) => (
           <Input
-            name={`terms.grades.${place}`}
-            label={`${t('sale.fields.grade')} ${place}`}
-            required={place === 1}
-            value={place === 1 ? t('sale.open.usualGrade') : ''}
+            name={`terms.grades.${position}`}
+            label={`${t('sale.fields.grade')} ${position}`}
+            required={position === 1}
+            value={position === 1 ? t('sale.open.usualGrade') : ''}
           />
         ))}
       </FieldGroup>

@@ -1,6 +1,7 @@
 // The fields of a buyer's offer and of traders' prices, empty or filled for a correction.
-import { sortBy, uniqBy } from 'es-toolkit';
-import { FieldGroup, Hidden, Input } from '../../components';
+// In a correction, the prop `wrong` is the record that is being corrected.
+import { partition, uniqBy } from 'es-toolkit';
+import { FieldGroup, Hidden, Input, present } from '../../components';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { Exchange } from '../../parts/money/exchange';
 import { RecordedFigure } from '../../parts/corrections/compared-figures';
@@ -14,34 +15,35 @@ export type GatePrices = StaffSale['gatePrices'][number];
 
 interface PricesProps extends OfSale {
   readonly currency: string;
-  readonly present: readonly GradePrice[] | undefined;
+  /** The prices that are being corrected. */
+  readonly recorded: readonly GradePrice[] | undefined;
+  /** The prices with which typed ones are compared, to catch mistakes. */
   readonly expected: readonly GradePrice[] | undefined;
 }
 
 /** A price for each grade. */
-function Prices({ sale: { terms, item }, currency, present, expected }: PricesProps) {
+function Prices({ sale: { terms, item }, currency, recorded, expected }: PricesProps) {
   const { t } = useVisit();
   return (
     <FieldGroup label={t('sale.fields.prices')}>
-      {terms.grades.map((grade, place) => (
-        <>
-          <Hidden values={{ [`prices.${place}.grade`]: grade }} />
-          <Input
-            name={`prices.${place}.unitPrice`}
-            label={`${grade} (${t('common.currencyPerUnit', { currency, unit: item.unit })})`}
-            currency={currency}
-            value={inGrade(present, grade)?.unitPrice}
-            expected={inGrade(expected, grade)?.unitPrice ?? null}
-          />
-          {inGrade(present, grade)?.unitPrice.currency === currency && (
-            <RecordedFigure
-              of={inGrade(present, grade)?.unitPrice}
-              path={`prices.${place}.unitPrice.amount`}
+      {terms.grades.map((grade, index) => {
+        const recordedPrice = inGrade(recorded, grade)?.unitPrice;
+        return (
+          <>
+            <Hidden values={{ [`prices.${index}.grade`]: grade }} />
+            <Input
+              name={`prices.${index}.unitPrice`}
+              label={`${grade} (${t('common.currencyPerUnit', { currency, unit: item.unit })})`}
               currency={currency}
+              value={recordedPrice}
+              expected={inGrade(expected, grade)?.unitPrice ?? null}
             />
-          )}
-        </>
-      ))}
+            {recordedPrice?.currency === currency && (
+              <RecordedFigure of={recordedPrice} path={`prices.${index}.unitPrice.amount`} currency={currency} />
+            )}
+          </>
+        );
+      })}
     </FieldGroup>
   );
 }
@@ -52,7 +54,7 @@ export function GatePriceFields({ sale, wrong }: OfSale & { readonly wrong?: Gat
   const latest = sale.gatePrices.findLast((noted) => noted !== wrong);
   return (
     <>
-      <Prices sale={sale} currency={sale.currency} present={wrong?.prices} expected={latest?.prices} />
+      <Prices sale={sale} currency={sale.currency} recorded={wrong?.prices} expected={latest?.prices} />
       <Input name="notedAt" day="start" label={t('purchase.fields.quotedOn')} value={wrong?.notedAt ?? format.now} />
       <EarlierPaper of={wrong?.evidence} />
     </>
@@ -61,18 +63,16 @@ export function GatePriceFields({ sale, wrong }: OfSale & { readonly wrong?: Gat
 
 type OfferProps = Pick<StaffData, 'sale' | 'suppliers'> & { readonly wrong?: Offer };
 
-/** A supplier can buy too, but only the one buyer of an association is chosen in advance. */
+/** The choice of the buyer. Suppliers can buy too, and are listed last. A sole buyer is preselected. */
 function Buyer({ suppliers, wrong }: OfferProps) {
   const { t } = useVisit();
   const active = onlyActive(suppliers?.nodes);
-  const buyers = active.filter(({ isBuyer }) => isBuyer);
-  const chosen = wrong?.buyer ?? (buyers.length === 1 ? buyers[0] : undefined);
-  const options = uniqBy(
-    [...(chosen ? [chosen] : []), ...sortBy(active, [({ isBuyer }) => Number(!isBuyer)])],
-    ({ id }) => id,
-  );
+  const [buyers, otherSuppliers] = partition(active, ({ isBuyer }) => Boolean(isBuyer));
+  const onlyBuyer = buyers.length === 1 ? buyers[0] : undefined;
+  const chosen = wrong?.buyer ?? onlyBuyer;
+  const options = uniqBy(present([chosen, ...buyers, ...otherSuppliers]), ({ id }) => id);
   const blank = chosen ? undefined : t('sale.fields.chooseBuyer');
-  // The only option of a required list would be chosen.
+  // A required list preselects its only option. So the list is optional if that option is a mere supplier.
   const required = chosen !== undefined || options.length > 1;
   return <Input name="buyerId" options={options} value={chosen?.id ?? ''} blank={blank} required={required} />;
 }
@@ -87,7 +87,7 @@ export function OfferFields(props: OfferProps) {
     <>
       <Buyer {...props} />
       <Exchange of={sale.currency} named={currency} stated={wrong?.exchange} />
-      <Prices sale={sale} currency={currency} present={wrong?.prices} expected={expected} />
+      <Prices sale={sale} currency={currency} recorded={wrong?.prices} expected={expected} />
       <Input name="deliveryDueAt" day="end" label={t('sale.fields.deliverUntil')} value={wrong?.deliveryDueAt} />
       <Input name="expiresAt" day="end" label={t('purchase.fields.validUntil')} value={wrong?.expiresAt} />
       <EarlierPaper of={wrong?.evidence} />

@@ -16,7 +16,7 @@ interface PromiseFieldsProps {
     | undefined;
 }
 
-/** The quantity and the lowest price for each grade. They are compared with the sale, and never with an earlier promise. */
+/** The fields of a promise: for each grade, the quantity to deliver and the lowest price that the member accepts. */
 export function PromiseFields({ sale: { item, terms, currency, gatePrices }, promised }: PromiseFieldsProps) {
   const { t } = useVisit();
   const { unit } = item;
@@ -78,23 +78,24 @@ export function MyPromise({ firm, sale }: PromiseProps) {
   );
 }
 
+/** Tells the member that the last day for deliveries has moved, and lets it keep or withdraw its promise. */
 export function MovedDate({ firm, sale }: PromiseProps) {
   const { t, format } = useVisit();
   const standing = sale.part?.dateStanding;
   if (!standing || !sale.contract) return null;
   const text = t(`sale.moved.${standing}`, { day: format.lastDay(sale.contract.deliveryDueAt) });
   if (!maySend(sale, 'answerSaleDate')) return standing === 'WITHDRAWN' && <Notice>{text}</Notice>;
-  const answer = (keepsPromise: string) => ({ saleId: sale.id, enterpriseId: firm.id, keepsPromise });
+  const buildValues = (keepsPromise: string) => ({ saleId: sale.id, enterpriseId: firm.id, keepsPromise });
   return (
     <Card title={t('sale.moved.title')} note={text}>
       {standing !== 'MAY_WITHDRAW' && (
-        <Form mutation="answerSaleDate" values={answer('true')} submit={t('sale.moved.agree')} />
+        <Form mutation="answerSaleDate" values={buildValues('true')} submit={t('sale.moved.agree')} />
       )}
       {standing !== 'WITHDRAWN' && (
         <FoldedForm
           title={t('mend.withdraw')}
           mutation="answerSaleDate"
-          values={answer('false')}
+          values={buildValues('false')}
           submit={t('sale.moved.withdraw')}
           look="plain"
         />

@@ -29,31 +29,45 @@ const document = graphql(`
 /** The sum of the form's quantities, and the first of their fields. The API says what is wrong with an unclear one. */
 function readQuantities(form: FormData, { format }: MemberVisit) {
   const paths = [...form.keys()].filter((name) => name.endsWith('quantity.value') && readText(form, name).trim());
-  const figures = paths.map((path) =>
-    format.read(readText(form, path), { unit: readText(form, path.replace(/value$/, 'unit')) }),
-  );
-  const clear = figures.filter((figure) => typeof figure === 'string' && Number.isFinite(Number(figure)));
-  return { path: paths[0], total: Decimal.sum(0, ...clear.map(String)) };
+  const figures = paths.map((path) => {
+    // The unit of `promised.0.quantity.value` is in the field `promised.0.quantity.unit`.
+    const unit = readText(form, path.replace(/value$/, 'unit'));
+    return format.read(readText(form, path), { unit });
+  });
+  const readableFigures = figures.filter((figure) => typeof figure === 'string' && Number.isFinite(Number(figure)));
+  return { path: paths[0], total: Decimal.sum(0, ...readableFigures.map(String)) };
 }
 
-/** @param isKnown whether the member's present promise shows that the quantity is meant, so that nobody is asked twice */
-const askAboveTarget =
-  (isKnown: (total: Decimal, promised: Decimal) => boolean): Ask =>
-  async (form, visit) => {
-    const { path, total } = readQuantities(form, visit);
-    const id = readText(form, 'saleId');
-    const member = readText(form, 'enterpriseId');
-    const sale = path && id && member ? (await visit.query(document, { id, member })).jointSale : null;
-    if (!sale) return [];
-    const { target } = sale.terms;
-    const promised = Decimal.sum(0, ...(sale.part?.promised.map(({ quantity }) => quantity.value) ?? []));
-    if (total.lte(target.value) || isKnown(total, promised)) return [];
-    const values = {
-      figure: visit.format.quantity({ ...target, value: total.toFixed() }),
-      target: visit.format.quantity(target),
-    };
-    return [question('ABOVE_SALE_TARGET', `${member}:${total.toFixed()}`, values, path)];
-  };
+/**
+ * Asks the person to confirm the form's quantity if it is above the sale's target.
+ * @param isCoveredByPromise says whether the member's saved promise shows that the quantity is meant. Nobody is then
+ * asked a second time.
+ */
+async function askAboveTarget(
+  form: FormData,
+  visit: MemberVisit,
+  isCoveredByPromise: (total: Decimal, promised: Decimal) => boolean,
+) {
+  const { path, total } = readQuantities(form, visit);
+  const id = readText(form, 'saleId');
+  const member = readText(form, 'enterpriseId');
+  if (!path || !id || !member) return [];
+  const { jointSale: sale } = await visit.query(document, { id, member });
+  if (!sale) return [];
 
-export const askAboutPromise = askAboveTarget((total, promised) => total.eq(promised));
-export const askAboutDelivery = askAboveTarget((total, promised) => total.lte(promised));
+  const { target } = sale.terms;
+  const promisedValues = sale.part?.promised.map(({ quantity }) => quantity.value) ?? [];
+  const promised = Decimal.sum(0, ...promisedValues);
+  if (total.lte(target.value) || isCoveredByPromise(total, promised)) return [];
+  const values = {
+    figure: visit.format.quantity({ ...target, value: total.toFixed() }),
+    target: visit.format.quantity(target),
+  };
+  return [question('ABOVE_SALE_TARGET', `${member}:${total.toFixed()}`, values, path)];
+}
+
+export const askAboutPromise: Ask = (form, visit) =>
+  askAboveTarget(form, visit, (total, promised) => total.eq(promised));
+
+export const askAboutDelivery: Ask = (form, visit) =>
+  askAboveTarget(form, visit, (total, promised) => total.lte(promised));

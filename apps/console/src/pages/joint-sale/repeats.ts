@@ -31,29 +31,33 @@ const deliveriesDocument = graphql(
   [changeFields],
 );
 
-/** Empty for a proposal that is no delivery. */
-function toDelivery(changes: readonly Change[] | null) {
-  const valueOf = (name: string) => changes?.find(({ field }) => field === name)?.after[0];
-  const weighedAt = valueOf('weighedAt')?.at;
-  const quantity = valueOf('quantity')?.quantity;
-  return weighedAt && quantity ? [{ grade: valueOf('grade')?.text, weighedAt, quantity }] : [];
+/** Returns a list with the delivery that a proposal would record. The list is empty for other proposals. */
+function readProposedDelivery(changes: readonly Change[] | null) {
+  const findProposedValue = (name: string) => changes?.find(({ field }) => field === name)?.after[0];
+  const weighedAt = findProposedValue('weighedAt')?.at;
+  const quantity = findProposedValue('quantity')?.quantity;
+  return weighedAt && quantity ? [{ grade: findProposedValue('grade')?.text, weighedAt, quantity }] : [];
 }
 
 /** A delivery that still waits for confirmation counts too. */
 export const askAboutSecondDelivery: Ask = async (form, visit) => {
   const { format, query } = visit;
   const ids = { id: readText(form, 'saleId'), member: readText(form, 'enterpriseId') };
-  const sale = ids.id && ids.member && !isCorrection(form) ? (await query(deliveriesDocument, ids)).jointSale : null;
+  if (!ids.id || !ids.member || isCorrection(form)) return [];
+  const { jointSale: sale } = await query(deliveriesDocument, ids);
   if (!sale) return [];
-  const waiting = sale.proposals.filter(({ enterprise }) => enterprise?.id === ids.member);
-  const same = [...(sale.part?.deliveries ?? []), ...waiting.flatMap(({ changes }) => toDelivery(changes))].filter(
+  const proposals = sale.proposals.filter(({ enterprise }) => enterprise?.id === ids.member);
+  const recorded = sale.part?.deliveries ?? [];
+  const waiting = proposals.flatMap(({ changes }) => readProposedDelivery(changes));
+  const duplicates = [...recorded, ...waiting].filter(
     ({ grade, weighedAt, quantity }) =>
       grade === readText(form, 'grade') &&
       format.field(weighedAt) === readText(form, 'weighedAt.start') &&
       hasFigure(form, visit, 'quantity.value', quantity.value),
   );
-  const [first] = same;
-  return first ? askAboutRepeated(same.length, format.quantity(first.quantity), format.day(first.weighedAt)) : [];
+  const [first] = duplicates;
+  if (!first) return [];
+  return askAboutRepeated(duplicates.length, format.quantity(first.quantity), format.day(first.weighedAt));
 };
 
 const costsDocument = graphql(`
@@ -76,11 +80,13 @@ const costsDocument = graphql(`
 
 export const askAboutSecondCost: Ask = async (form, visit) => {
   const id = readText(form, 'saleId');
-  const sale = id && !isCorrection(form) ? (await visit.query(costsDocument, { id })).jointSale : null;
-  const same = (sale?.costs ?? []).filter(
+  if (!id || isCorrection(form)) return [];
+  const { jointSale: sale } = await visit.query(costsDocument, { id });
+  const duplicates = (sale?.costs ?? []).filter(
     ({ supplier, amount }) =>
       (supplier?.id ?? '') === readText(form, 'supplierId') && hasFigure(form, visit, 'amount.amount', amount.amount),
   );
-  const [first] = same;
-  return first ? askAboutRepeated(same.length, first.what, first.supplier?.name, visit.format.money(first.amount)) : [];
+  const [first] = duplicates;
+  if (!first) return [];
+  return askAboutRepeated(duplicates.length, first.what, first.supplier?.name, visit.format.money(first.amount));
 };

@@ -21,7 +21,7 @@ const pageOf = (more: object, visit: object = {}) => {
   return shown(visitBy(['COORDINATOR'], answer, visit), 'sales', 'sale_1');
 };
 
-it('The form for a delivery begins with the rest of the first member whose delivery does not wait for approval', async () => {
+it('The form for a delivery suggests what a member still owes, and skips members whose delivery awaits approval', async () => {
   const part = (id: string, delivered: string) => ({
     ...{ enterprise: { id, name: id }, isExcused: false, promised: [{ grade: 'fermented', quantity: kg('400') }] },
     deliveries: [{ id, grade: 'fermented', weighedAt: '2026-02-02T08:00:00Z', quantity: kg(delivered), advance }],

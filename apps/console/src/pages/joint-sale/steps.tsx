@@ -1,7 +1,8 @@
+import { orThrow } from '@jointly/kernel';
 import Decimal from 'decimal.js';
 import { maySend } from '../../api/mutations';
 import { Checkbox, Input, ReasonField } from '../../components';
-import { isViewer, keepsBooks, useMemberVisit, useVisit } from '../../visit';
+import { isViewer, keepsBooks, useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { bookValue } from '../../parts/joint-actions/book';
 import { ownSteps } from '../../parts/tasks/due';
 import { NextSteps } from '../../parts/tasks/next-steps';
@@ -14,102 +15,116 @@ import { GatePriceFields, OfferFields } from './price-fields';
 import type { StaffData, StaffSale } from './staff.query';
 
 /** The unsent deliveries that have the same grade as the first one, since a lot contains only one grade. */
-function nextLot(sale: StaffSale): Delivery[] {
+function listNextLot(sale: StaffSale): Delivery[] {
   const unsent = listDeliveries(sale).filter(({ lot }) => !lot);
   return unsent.filter(({ grade }) => grade === unsent[0]?.grade);
+}
+
+function ContractFields({ sale: { offers } }: StaffData) {
+  return (
+    <>
+      <Input name="buyerId" options={rankOffers(offers).flatMap(({ buyer }) => buyer ?? [])} />
+      <ReasonField />
+    </>
+  );
+}
+
+/** The form begins with the first member that still has to deliver, and with the rest of that member's promise. */
+function DeliveryFields(data: StaffData) {
+  const { sale } = data;
+  const { unit } = sale.item;
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  const rows = listMembers(sale, format.now);
+  // A delivery that waits for approval is not asked for again.
+  const awaitsApproval = (memberId?: string) => sale.proposals.some(({ enterprise }) => enterprise?.id === memberId);
+  const nextMember = rows.find(
+    ({ enterprise, status }) =>
+      status === 'missing' && !actsFor(visit, enterprise?.id) && !awaitsApproval(enterprise?.id),
+  )?.enterprise;
+  const expectedByMember = Object.fromEntries(
+    rows.map(({ enterprise, owed, delivered, status }) => {
+      const expected = status === 'missing' ? Decimal.sub(owed.value, delivered.value).toFixed() : owed;
+      return [enterprise?.id ?? '', expected] as const;
+    }),
+  );
+  return (
+    <>
+      <Input name="enterpriseId" options={listDeliverers(visit, data)} value={nextMember?.id} />
+      <Input name="grade" options={listGrades(sale)} />
+      <Input
+        name="quantity"
+        label={t('sale.fields.weight', { unit })}
+        unit={unit}
+        value={nextMember && expectedByMember[nextMember.id]}
+        expected={{ by: 'enterpriseId', of: expectedByMember }}
+      />
+      <Input name="weighedAt" day="start" value={format.now} />
+      <Input name="evidence" label={t('sale.fields.deliveryNote')} required />
+    </>
+  );
+}
+
+function LotFields({ sale }: StaffData) {
+  const visit = useVisit();
+  const deliveries = listNextLot(sale);
+  const { grade } = orThrow(deliveries[0], 'the first delivery of the next lot');
+  return (
+    <>
+      <fieldset>
+        <legend>{grade}</legend>
+        {deliveries.map((delivery, index) => (
+          <Checkbox name={`deliveries.${index}.deliveryId`} value={delivery.id} checked>
+            {describeDelivery(visit, delivery)}
+          </Checkbox>
+        ))}
+      </fieldset>
+      <Input name="reference" label={visit.t('sale.fields.waybill')} />
+    </>
+  );
+}
+
+/** The fields for what the buyer accepted of a lot. Nobody records this for a lot that they sent themselves. */
+function LotResultFields({ sale }: StaffData) {
+  const { t, who } = useMemberVisit();
+  const { lots, item } = sale;
+  const openLots = lots.filter(({ result, sentBy }) => !result && !isViewer(who, sentBy));
+  const lotToBillAgain = lots.find(({ awaitsNewBill, sentBy }) => awaitsNewBill && !isViewer(who, sentBy));
+  if (lotToBillAgain && openLots.length === 0) return <NewBillFields sale={sale} lot={lotToBillAgain} />;
+  const sentByLot = Object.fromEntries(
+    openLots.map(({ id, deliveries }) => [id, sumQuantities(deliveries, item.unit)]),
+  );
+  // The quantity is filled in only for a single lot. With a choice of lots, it could be that of another one.
+  const onlyLot = openLots.length === 1 ? openLots[0] : undefined;
+  const filledIn = onlyLot && onlyLot.deliveries.length > 0 ? sentByLot[onlyLot.id] : undefined;
+  return (
+    <>
+      <Input
+        name="lotId"
+        label={t('sale.fields.lot')}
+        options={openLots.map(({ id, reference, grade }) => ({ id, name: `${reference}, ${grade}` }))}
+      />
+      <Input
+        name="accepted"
+        label={t('purchase.fields.accepted', { unit: item.unit })}
+        unit={item.unit}
+        value={filledIn}
+        expected={{ by: 'lotId', of: sentByLot }}
+        required
+      />
+      <ResultFields sale={sale} />
+    </>
+  );
 }
 
 /** The fields of each step. A step without fields is only a button. */
 const fields = {
   noteGatePrices: GatePriceFields,
   recordSaleOffer: OfferFields,
-  proposeSaleContract: ({ sale: { offers } }: StaffData) => (
-    <>
-      <Input name="buyerId" options={rankOffers(offers).flatMap(({ buyer }) => buyer ?? [])} />
-      <ReasonField />
-    </>
-  ),
-  recordSaleDelivery: (data: StaffData) => {
-    const { sale } = data;
-    const { item } = sale;
-    const visit = useMemberVisit();
-    const { t, format } = visit;
-    const rows = listMembers(sale, format.now);
-    // A delivery that waits for approval is not asked for again.
-    const next = rows.find(
-      ({ enterprise, status }) =>
-        status === 'missing' &&
-        !actsFor(visit, enterprise?.id) &&
-        !sale.proposals.some((proposal) => proposal.enterprise?.id === enterprise?.id),
-    );
-    const expected = Object.fromEntries(
-      rows.map(({ enterprise, owed, delivered, status }) => [
-        enterprise?.id ?? '',
-        status === 'missing' ? Decimal.sub(owed.value, delivered.value).toFixed() : owed,
-      ]),
-    );
-    return (
-      <>
-        <Input name="enterpriseId" options={listDeliverers(visit, data)} value={next?.enterprise?.id} />
-        <Input name="grade" options={listGrades(sale)} />
-        <Input
-          name="quantity"
-          label={t('sale.fields.weight', { unit: item.unit })}
-          unit={item.unit}
-          value={next?.enterprise && expected[next.enterprise.id]}
-          expected={{ by: 'enterpriseId', of: expected }}
-        />
-        <Input name="weighedAt" day="start" value={format.now} />
-        <Input name="evidence" label={t('sale.fields.deliveryNote')} required />
-      </>
-    );
-  },
-  sendSaleLot: ({ sale }: StaffData) => {
-    const visit = useVisit();
-    return (
-      <>
-        <fieldset>
-          <legend>{nextLot(sale)[0]!.grade}</legend>
-          {nextLot(sale).map((delivery, place) => (
-            <Checkbox name={`deliveries.${place}.deliveryId`} value={delivery.id} checked>
-              {describeDelivery(visit, delivery)}
-            </Checkbox>
-          ))}
-        </fieldset>
-        <Input name="reference" label={visit.t('sale.fields.waybill')} />
-      </>
-    );
-  },
-  recordSaleLotResult: ({ sale }: StaffData) => {
-    const { t, who } = useMemberVisit();
-    const { lots, item } = sale;
-    const offeredLots = lots.filter(({ result, sentBy }) => !result && !isViewer(who, sentBy));
-    const toBill = lots.find(({ awaitsNewBill, sentBy }) => awaitsNewBill && !isViewer(who, sentBy));
-    if (toBill && offeredLots.length === 0) return <NewBillFields sale={sale} lot={toBill} />;
-    // With a choice of lots, a figure that is filled in could be that of another one.
-    const onlyLot = offeredLots.length === 1 && offeredLots[0]!.deliveries.length > 0 ? offeredLots[0] : undefined;
-    const sent = Object.fromEntries(
-      offeredLots.map(({ id, deliveries }) => [id, sumQuantities(deliveries, item.unit)]),
-    );
-    return (
-      <>
-        <Input
-          name="lotId"
-          label={t('sale.fields.lot')}
-          options={offeredLots.map(({ id, reference, grade }) => ({ id, name: `${reference}, ${grade}` }))}
-        />
-        <Input
-          name="accepted"
-          label={t('purchase.fields.accepted', { unit: item.unit })}
-          unit={item.unit}
-          value={onlyLot && sent[onlyLot.id]}
-          expected={{ by: 'lotId', of: sent }}
-          required
-        />
-        <ResultFields sale={sale} />
-      </>
-    );
-  },
+  proposeSaleContract: ContractFields,
+  recordSaleDelivery: DeliveryFields,
+  sendSaleLot: LotFields,
+  recordSaleLotResult: LotResultFields,
   recordSaleCost: CostFields,
   registerSupplier: () => <Input name="name" />,
   cancelJointSale: ReasonField,
@@ -119,30 +134,38 @@ const fields = {
 
 type Step = keyof typeof fields;
 
-const afterDelivery = ['sendSaleLot', 'recordSaleLotResult', 'recordSaleCost'] as const;
-const whileSelling = [
-  ...(['recordSaleDelivery', 'noteGatePrices', 'recordSaleOffer', 'registerSupplier', 'proposeSaleContract'] as const),
-  ...afterDelivery,
+const stepsAfterDelivery: readonly Step[] = ['sendSaleLot', 'recordSaleLotResult', 'recordSaleCost'];
+const stepsWhileSelling: readonly Step[] = [
+  'recordSaleDelivery',
+  'noteGatePrices',
+  'recordSaleOffer',
+  'registerSupplier',
+  'proposeSaleContract',
+  ...stepsAfterDelivery,
   'cancelJointSale',
-] as const;
+];
+
+function mayTakeStep(visit: MemberVisit, sale: StaffSale, step: Step): boolean {
+  if (step === 'registerSupplier') return keepsBooks(visit);
+  if (!maySend(sale, step)) return false;
+  // An inspector does not see members' deliveries, and so can't choose those of a lot.
+  if (step === 'sendSaleLot') return listNextLot(sale).length > 0;
+  // A recorded result is corrected on the row of its lot.
+  if (step === 'recordSaleLotResult') return sale.lots.some((lot) => !lot.result || lot.awaitsNewBill);
+  return true;
+}
 
 /** What is due to the viewer, and below it what can be added or corrected in this phase. */
 export function Steps(data: StaffData) {
   const { sale } = data;
   const visit = useMemberVisit();
   const isSelling = ['OPEN', 'CONTRACTED', 'COLLECTING'].includes(sale.phase);
-  // An inspector does not see members' deliveries, and so can't choose those of a lot.
-  const isBlind = (step: Step) => step === 'sendSaleLot' && nextLot(sale).length === 0;
-  // A recorded result is corrected on the row of its lot.
-  const isDone = (step: Step) =>
-    step === 'recordSaleLotResult' && sale.lots.every((lot) => lot.result && !lot.awaitsNewBill);
-  const mayTake = (step: Step) =>
-    step === 'registerSupplier' ? keepsBooks(visit) : maySend(sale, step) && !isBlind(step) && !isDone(step);
+  const mayTake = (step: Step) => mayTakeStep(visit, sale, step);
   // An offer needs a buyer, so the first one is added before it.
   const due = ownSteps(visit, sale, fields)
     .map((step) => (step === 'recordSaleOffer' && !mayTake(step) ? 'registerSupplier' : step))
     .filter(mayTake);
-  const possible: readonly Step[] = isSelling ? whileSelling : afterDelivery;
+  const possible = isSelling ? stepsWhileSelling : stepsAfterDelivery;
   return (
     <NextSteps
       steps={due}
@@ -153,11 +176,10 @@ export function Steps(data: StaffData) {
         const Fields = fields[step];
         return <Fields {...data} />;
       }}
-      textOf={(step, name) =>
-        visit.t.optional(
-          due.includes(step) || step === 'registerSupplier' ? `sale.step.${step}.${name}` : `stepAgain.${step}.${name}`,
-        )
-      }
+      textOf={(step, name) => {
+        const isRepeated = !due.includes(step) && step !== 'registerSupplier';
+        return visit.t.optional(isRepeated ? `stepAgain.${step}.${name}` : `sale.step.${step}.${name}`);
+      }}
     />
   );
 }

@@ -7,7 +7,7 @@ import { shareColumns, sharesToShow, sumQuantities } from './members';
 import { saleProgress } from './stage';
 import { document, type Sale } from './summary.query';
 
-function listSale(visit: Visit, sale: Sale, parts: Sale['parts']['nodes']) {
+function buildLists(visit: Visit, sale: Sale, parts: Sale['parts']['nodes']) {
   const { t, format } = visit;
   const { unit } = sale.item;
   return [
@@ -40,10 +40,11 @@ function listSale(visit: Visit, sale: Sale, parts: Sale['parts']['nodes']) {
 
 export const saleSummary: LoadSummary = async (visit, id) => {
   const { t } = visit;
-  const ask = async (after: string | null) => (await visit.query(document, { id, after })).jointSale;
-  const sale = await ask(null);
+  const loadPage = async (after: string | null) => (await visit.query(document, { id, after })).jointSale;
+  const sale = await loadPage(null);
   if (!sale) return undefined;
-  const parts = await loadAll(async (after) => (after ? await ask(after) : sale)?.parts);
+  // The sale came with the first page of members' parts, so only the later pages are loaded here.
+  const parts = await loadAll(async (after) => (after ? await loadPage(after) : sale)?.parts);
   return {
     stage: stageName(visit, saleProgress(sale, visit)),
     saving: { label: t('results.sale.saved'), of: sale.results },
@@ -54,6 +55,6 @@ export const saleSummary: LoadSummary = async (visit, id) => {
       [t('sale.deliveredTotal'), sale.contract && sale.handedOver],
       [t('sale.sold'), sumValues(sale.lots.map(({ result }) => result?.amount))],
     ],
-    lists: listSale(visit, sale, parts),
+    lists: buildLists(visit, sale, parts),
   };
 };

@@ -12,24 +12,24 @@ import type { OfSale } from './staff.query';
 
 type Terms = Sale['terms'];
 
-/** Only programs can choose other terms than these, which are then shown. */
+/** The console's forms always use these terms. Other values can be set only through the API, and are then shown. */
 const usualTerms = { advancesFrom: 'BUYER', overpaid: 'OWED', rejectsBorneBy: 'DELIVERERS', countedWeight: 'FIRST' };
 
 export function TermFacts({ terms }: { readonly terms: Terms }) {
   const { t, format } = useVisit();
   const { target, grades, advance, priceAlone } = terms;
-  const unusual = (Object.keys(usualTerms) as (keyof typeof usualTerms)[])
+  const unusualTerms = (Object.keys(usualTerms) as (keyof typeof usualTerms)[])
     .filter((term) => terms[term] !== usualTerms[term])
     .map((term) => [t(`change.field.${term}`), t.optional(`code.${term}.${terms[term]}`)] as const);
-  const share = advance && format.number(advance, { style: 'percent' });
+  const advancePercent = advance && format.number(advance, { style: 'percent' });
   return (
     <Facts
       of={[
         [t('sale.open.target'), format.quantity(target)],
         [t('sale.open.grades'), grades.join(', ')],
-        [t('sale.terms.advance'), share ?? t('sale.terms.noAdvance')],
+        [t('sale.terms.advance'), advancePercent ?? t('sale.terms.noAdvance')],
         [t('sale.open.priceAlone'), priceAlone],
-        ...unusual,
+        ...unusualTerms,
       ]}
     />
   );
@@ -76,10 +76,12 @@ function MeasureFields({ sale: { item, terms, parts, offers, gatePrices } }: OfS
   const { t, format } = useVisit();
   const { unit, unitDecimals } = item;
   const hasFigures = parts.some(({ promised }) => promised.length > 0) || offers.length + gatePrices.length > 0;
+  // The smallest step of a quantity, by its number of decimals: 2 stands for 0.01. The present step is always offered.
   const steps: Record<string, string> = {
     ...quantitySteps(format),
     [unitDecimals]: format.number(new Decimal(10).pow(-unitDecimals).toFixed(), { maximumFractionDigits: 6 }),
   };
+  // Once figures exist, the step can only become finer.
   const possibleSteps = Object.entries(steps).filter(([decimals]) => !hasFigures || Number(decimals) >= unitDecimals);
   const target = { name: 'target', label: t('sale.open.target'), value: terms.target.value, expected: null };
   return (
@@ -108,21 +110,23 @@ function MeasureFields({ sale: { item, terms, parts, offers, gatePrices } }: OfS
 export const dropEmptiedGrades: Check = (form) => {
   const isEmptied = (field: string) =>
     field.endsWith('.formerName') && !readText(form, field.replace(/formerName$/, 'name')).trim();
-  const kept = new FormData();
-  for (const [field, value] of form) if (!isEmptied(field)) kept.append(field, value);
-  return kept;
+  const result = new FormData();
+  for (const [field, value] of form) if (!isEmptied(field)) result.append(field, value);
+  return result;
 };
 
 function GradeFields({ grades, mayAdd }: { readonly grades: readonly string[]; readonly mayAdd: boolean }) {
   const { t } = useVisit();
+  // An empty last row takes a new grade.
+  const rows = mayAdd ? [...grades, undefined] : grades;
   return (
     <FieldGroup label={t('sale.open.grades')}>
-      {[...grades, ...(mayAdd ? [undefined] : [])].map((grade, place) => (
+      {rows.map((grade, index) => (
         <>
-          {grade && <Hidden values={{ [`grades.${place}.formerName`]: grade }} />}
+          {grade && <Hidden values={{ [`grades.${index}.formerName`]: grade }} />}
           <Input
-            name={`grades.${place}.name`}
-            label={`${t('sale.fields.grade')} ${place + 1}`}
+            name={`grades.${index}.name`}
+            label={`${t('sale.fields.grade')} ${index + 1}`}
             value={grade}
             required={!mayAdd}
           />
