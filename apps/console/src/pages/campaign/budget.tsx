@@ -23,10 +23,16 @@ import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { FormLinks, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
 
-export const sumAmounts = (
+// A campaign's budget: its figures, its table, and the form that proposes or corrects it. A budget consists of named
+// lines, such as "Stand" or "Printing". Lines have no ids, so each cost refers to its line by name.
+
+export function sumAmounts(
   { currency }: Pick<Campaign, 'currency'>,
-  all: readonly { readonly amount: Money }[],
-): Money => priced({ amount: all.reduce((sum, { amount }) => plus(sum, amount.amount), '0'), currency });
+  entries: readonly { readonly amount: Money }[],
+): Money {
+  const total = entries.reduce((sum, { amount }) => plus(sum, amount.amount), '0');
+  return priced({ amount: total, currency });
+}
 
 interface Budgeted extends Pick<Campaign, 'currency'> {
   readonly budget: { readonly lines: readonly { readonly amount: Money }[] } | null;
@@ -35,11 +41,11 @@ interface Budgeted extends Pick<Campaign, 'currency'> {
 }
 
 /** What was spent on one budget line, or on all. */
-export const spentOn = (campaign: Budgeted, name?: string): Money =>
-  sumAmounts(
-    campaign,
-    campaign.costs.filter(({ line, status }) => status === 'COUNTED' && line === (name ?? line)),
-  );
+export function spentOn(campaign: Budgeted, lineName?: string): Money {
+  const counted = campaign.costs.filter(({ status }) => status === 'COUNTED');
+  const costs = lineName === undefined ? counted : counted.filter(({ line }) => line === lineName);
+  return sumAmounts(campaign, costs);
+}
 
 /** The figures at the top of a campaign's page. */
 export function budgetFigures({ t }: Visit, campaign: Budgeted): (readonly [label: string, value: Money])[] {
@@ -60,6 +66,19 @@ interface BudgetProps extends CampaignProps {
   readonly fields?: ComponentChildren;
 }
 
+function buildCorrectionForm(visit: Visit, { campaign, fields }: BudgetProps): RowForm | undefined {
+  const { t } = visit;
+  if (!fields || !maySend(campaign, 'proposeCampaignBudget')) return undefined;
+  return {
+    ...mendingWords(visit, 'correct', t('campaign.budget')),
+    mutation: 'proposeCampaignBudget',
+    note: campaign.costs.length > 0 ? t('campaign.correctionHelp') : undefined,
+    values: { campaignId: campaign.id, isCorrection: 'true' },
+    fields,
+    submit: t('common.sendForApproval'),
+  };
+}
+
 /** Each budget line with what was spent. Until a budget is approved, the proposed one. */
 export function Budget({ campaign, fields }: BudgetProps) {
   const visit = useVisit();
@@ -67,17 +86,7 @@ export function Budget({ campaign, fields }: BudgetProps) {
   const { budget, proposedBudget } = campaign;
   const lines = (budget ?? proposedBudget)?.lines.map((line) => ({ ...line, spent: spentOn(campaign, line.name) }));
   if (!lines) return null;
-  const forms: Some<RowForm> = [
-    Boolean(fields) &&
-      maySend(campaign, 'proposeCampaignBudget') && {
-        ...mendingWords(visit, 'correct', t('campaign.budget')),
-        mutation: 'proposeCampaignBudget',
-        note: campaign.costs.length > 0 ? t('campaign.correctionHelp') : undefined,
-        values: { campaignId: campaign.id, isCorrection: 'true' },
-        fields,
-        submit: t('common.sendForApproval'),
-      },
-  ];
+  const forms: Some<RowForm> = [buildCorrectionForm(visit, { campaign, fields })];
   return (
     <>
       <OpenedForm rows={[campaign]} formsOf={() => forms} />
@@ -122,57 +131,76 @@ export function Budget({ campaign, fields }: BudgetProps) {
   );
 }
 
-/** A line with costs is renamed if its field has a name that no line with costs had, and its old name is gone. */
+/** The trimmed texts of the fields whose names match. */
+function readTexts(form: FormData, fieldPattern: RegExp): string[] {
+  const fields = [...form.keys()].filter((field) => fieldPattern.test(field));
+  return fields.map((field) => readText(form, field).trim());
+}
+
+/**
+ * Tells the API which lines with costs were renamed, so that their costs follow them. The form has the saved name of
+ * each such line in `renamed.<index>.formerName`. If the line was renamed, this adds `renamed.<index>.name`, and
+ * otherwise it drops the field.
+ *
+ * A line counts as renamed if its former name is gone from the budget, and no line with costs had its new name. So
+ * lines that only changed places are not renamed.
+ */
 export const noteRenamedLines: Check = (form) => {
-  const textsOf = (fields: RegExp) =>
-    [...form.keys()].filter((field) => fields.test(field)).map((field) => readText(form, field).trim());
-  const names = textsOf(/^lines\.\d+\.name$/);
-  const formerNames = textsOf(/\.formerName$/);
-  const noted = new FormData();
+  const typedNames = readTexts(form, /^lines\.\d+\.name$/);
+  const formerNames = readTexts(form, /\.formerName$/);
+  const result = new FormData();
   for (const [field, value] of form) {
-    const place = /^renamed\.(\d+)\./.exec(field)?.[1];
-    const name = place && readText(form, `lines.${place}.name`).trim();
-    const isRenamed = name && value && !formerNames.includes(name) && !names.includes(readText(form, field));
-    if (isRenamed) noted.append(`renamed.${place}.name`, name);
-    if (isRenamed || !place) noted.append(field, value);
+    const lineIndex = /^renamed\.(\d+)\./.exec(field)?.[1];
+    if (lineIndex === undefined) {
+      result.append(field, value);
+      continue;
+    }
+    const newName = readText(form, `lines.${lineIndex}.name`).trim();
+    const hasNewName = newName !== '' && !formerNames.includes(newName);
+    const isFormerNameGone = value !== '' && !typedNames.includes(readText(form, field));
+    if (hasNewName && isFormerNameGone) {
+      result.append(`renamed.${lineIndex}.name`, newName);
+      result.append(field, value);
+    }
   }
-  return noted;
+  return result;
 };
 
-const mostLines = 50;
-const newLines = 12;
+/** The form has the saved lines and some empty rows, up to a limit. */
+const maxLines = 50;
+const emptyRows = 12;
 
 /** A new budget replaces the whole of the last one. So the form shows all of that, and begins with its values. */
 export function BudgetFields({ data }: { readonly data: CampaignData }) {
   const { t } = useVisit();
-  const { currency, budget, proposedBudget, costs } = data.campaign!;
+  const { currency, budget, proposedBudget, costs } = data.campaign;
   const { lines = [], assets = [], evidence } = proposedBudget ?? budget ?? {};
   const bookable = [...assets, ...(data.sharedAssets?.nodes ?? [])].map(({ id, title }) => ({ id, name: title }));
-  const rows = Array.from({ length: Math.min(mostLines, lines.length + newLines) }, (_, place) => lines[place]);
-  // A budget that waits may have renamed the line in this place already.
-  const formerNameAt = (place: number) =>
-    [lines[place]?.name, budget?.lines[place]?.name].find((name) => costs.some(({ line }) => line === name));
+  const rows = Array.from({ length: Math.min(maxLines, lines.length + emptyRows) }, (_, index) => lines[index]);
+  // Finds the name under which costs were recorded for this row. A proposed budget may have renamed the line already.
+  const findFormerName = (index: number) =>
+    [lines[index]?.name, budget?.lines[index]?.name].find((name) => costs.some(({ line }) => line === name));
   return (
     <>
-      {rows.map((line, place) => (
-        <FieldGroup label={t('campaign.lineNumber', { number: place + 1 })}>
-          <Hidden values={{ [`renamed.${place}.formerName`]: formerNameAt(place) }} />
+      {rows.map((line, index) => (
+        <FieldGroup label={t('campaign.lineNumber', { number: index + 1 })}>
+          <Hidden values={{ [`renamed.${index}.formerName`]: findFormerName(index) }} />
           <Input
-            name={`lines.${place}.name`}
+            name={`lines.${index}.name`}
             label={t('campaign.line')}
             value={line?.name}
             placeholder={showsNextRow}
-            required={place === 0}
+            required={index === 0}
           />
           <CorrectedInput
-            name={`lines.${place}.amount`}
+            name={`lines.${index}.amount`}
             currency={currency}
             value={line?.amount}
             expected={null}
-            required={place === 0}
+            required={index === 0}
           />
           <CorrectedInput
-            name={`lines.${place}.alone`}
+            name={`lines.${index}.alone`}
             label={t('campaign.aloneOptional')}
             currency={currency}
             value={line?.alone}

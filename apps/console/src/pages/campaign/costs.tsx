@@ -20,7 +20,7 @@ export function Costs({ campaign, suppliers }: CostsProps) {
   const visit = useVisit();
   const { t, format } = visit;
   const rows = withoutReplaced(campaign.costs).toReversed();
-  const formsOf = (cost: Cost): Some<RowForm> => {
+  const buildForms = (cost: Cost): Some<RowForm> => {
     if (cost.status === 'VOIDED' || !maySend(campaign, 'recordCampaignCost')) return [];
     const name = `${cost.line}, ${format.money(cost.amount)}`;
     const values = { campaignId: campaign.id, corrects: cost.id };
@@ -38,7 +38,7 @@ export function Costs({ campaign, suppliers }: CostsProps) {
   };
   return (
     <>
-      <OpenedForm rows={rows} formsOf={formsOf} />
+      <OpenedForm rows={rows} formsOf={buildForms} />
       <Table
         id="costs"
         title={t('campaign.costs')}
@@ -48,7 +48,7 @@ export function Costs({ campaign, suppliers }: CostsProps) {
         columns={{
           line: { label: t('campaign.line'), value: 'line', note: (cost) => cost.supplier?.name },
           ...costColumns(visit),
-          actions: linksColumn(visit, rows, formsOf),
+          actions: linksColumn(visit, rows, buildForms),
         }}
       />
     </>
@@ -60,9 +60,12 @@ export function CostFields({ campaign, suppliers, wrong }: CostsProps & { readon
   const { t } = useVisit();
   const { currency, budget, costs } = campaign;
   const lines = budget?.lines ?? [];
-  const unspent = lines.find(({ name }) => !costs.some(({ line, status }) => line === name && status !== 'VOIDED'));
-  const planned = { by: 'line', of: Object.fromEntries(lines.map(({ name, amount }) => [name, amount])) };
-  const follows = t(isOver(campaign) ? 'funding.follows.costAfterEnd' : 'funding.follows.cost');
+  const firstUnspentLine = lines.find(
+    ({ name }) => !costs.some(({ line, status }) => line === name && status !== 'VOIDED'),
+  );
+  // A typed amount is compared with the budget of the line that is chosen in the field `line`.
+  const plannedAmounts = { by: 'line', of: Object.fromEntries(lines.map(({ name, amount }) => [name, amount])) };
+  const consequence = t(isOver(campaign) ? 'funding.follows.costAfterEnd' : 'funding.follows.cost');
   return (
     <>
       {/* Budget lines have no ids: a cost names its line. */}
@@ -70,12 +73,12 @@ export function CostFields({ campaign, suppliers, wrong }: CostsProps & { readon
         name="line"
         label={t('campaign.line')}
         options={lines.map(({ name }) => ({ id: name, name }))}
-        value={wrong?.line ?? unspent?.name}
+        value={wrong?.line ?? firstUnspentLine?.name}
       />
       {wrong ? (
-        <CorrectedInput name="amount" currency={currency} value={wrong.amount} follows={follows} />
+        <CorrectedInput name="amount" currency={currency} value={wrong.amount} follows={consequence} />
       ) : (
-        <Input name="amount" currency={currency} value={unspent?.amount} expected={planned} />
+        <Input name="amount" currency={currency} value={firstUnspentLine?.amount} expected={plannedAmounts} />
       )}
       <CreditorField suppliers={suppliers} recorded={wrong?.supplier} />
       <EarlierPaper of={wrong?.evidence} label={t('funding.invoice')} />

@@ -13,7 +13,7 @@ import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplie
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import { Waiting } from '../../parts/tasks/due';
 import { Budget, BudgetFields, budgetFigures, sumAmounts } from './budget';
-import { campaignDocument, type CampaignData, type CampaignProps } from './query';
+import { campaignDocument, hasCampaign, type CampaignData, type CampaignProps } from './query';
 import { Costs } from './costs';
 import { Sales, SalesReport } from './sales';
 import { campaignProgress, isOver } from './stage';
@@ -37,18 +37,18 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
     runs: firm === undefined,
     supplier: searchedSupplier(visit),
   });
-  if (!data.campaign) return undefined;
-  const found = data.campaign;
+  if (!hasCampaign(data)) return undefined;
+  const { campaign } = data;
   const { t, linkTo } = visit;
-  const phase = needsMoney(found) ? 'FUNDING' : found.phase;
+  const phase = needsMoney(campaign) ? 'FUNDING' : campaign.phase;
   const { stages, current } = campaignProgress(phase, visit);
-  const callOff = [!firm && callOffForm(visit, found)];
+  const headerForms = [!firm && buildCallOffForm(visit, campaign)];
   return withHeader(
     {
       back: [linkTo('campaigns'), t('navigation.to.campaigns')],
-      title: found.title,
-      note: found.purpose,
-      actions: <FormLinks row={found} forms={callOff} />,
+      title: campaign.title,
+      note: campaign.purpose,
+      actions: <FormLinks row={campaign} forms={headerForms} />,
       badge: (phase === 'CANCELLED' || phase === 'CLOSED') && (
         <Badge tone={phase === 'CLOSED' ? 'good' : 'bad'}>{t(`campaign.ended.${phase}`)}</Badge>
       ),
@@ -56,51 +56,54 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
     },
     <>
       {phase !== 'CANCELLED' && <Steps steps={stages} current={current} />}
-      <OpenedForm rows={[found]} formsOf={() => callOff} />
-      <Saved campaign={found} />
+      <OpenedForm rows={[campaign]} formsOf={() => headerForms} />
+      <Saved campaign={campaign} />
       <ChangedBills of={await loadBillChanges(visit, id, firm?.id)} />
-      {!firm && <Figures campaign={found} />}
+      {!firm && <Figures campaign={campaign} />}
       <ProposalsToDecide all={proposalsAbout(id, data.proposals)} />
-      <RejectedPapers of={found} />
-      <Waiting of={found} />
-      {firm ? <ForMember campaign={found} firm={firm} /> : await forOfficers(visit, data)}
+      <RejectedPapers of={campaign} />
+      <Waiting of={campaign} />
+      {firm ? <ForMember campaign={campaign} firm={firm} /> : await forOfficers(visit, data)}
     </>,
   );
 }
 
-const callOffForm = (visit: MemberVisit, found: CampaignProps['campaign']): RowForm | false =>
-  !isOver(found) &&
-  maySend(found, 'endCampaign') && {
-    ...mendingWords(visit, 'callOff', found.title),
+function buildCallOffForm(visit: MemberVisit, campaign: CampaignProps['campaign']): RowForm | undefined {
+  if (isOver(campaign) || !maySend(campaign, 'endCampaign')) return undefined;
+  const hasRaisedMoney = isFunded(campaign) && !isOpen(campaign);
+  return {
+    ...mendingWords(visit, 'callOff', campaign.title),
     mutation: 'endCampaign',
     note: visit.t('campaign.callOffHelp'),
-    values: { campaignId: found.id },
+    values: { campaignId: campaign.id },
     fields: <ReasonField />,
-    done: visit.t(isFunded(found) && !isOpen(found) ? 'frame.saved' : 'campaign.calledOff'),
+    done: visit.t(hasRaisedMoney ? 'frame.saved' : 'campaign.calledOff'),
   };
+}
 
-function ForMember({ campaign: found, firm }: CampaignProps & { readonly firm: Firm }) {
+function ForMember({ campaign, firm }: CampaignProps & { readonly firm: Firm }) {
   return (
     <>
-      <Contribution firm={firm} action={found} />
-      <SalesReport firm={firm} campaign={found} />
-      <Raised action={found} />
-      <Budget campaign={found} />
-      <Contributors action={found} />
+      <Contribution firm={firm} action={campaign} />
+      <SalesReport firm={firm} campaign={campaign} />
+      <Raised action={campaign} />
+      <Budget campaign={campaign} />
+      <Contributors action={campaign} />
     </>
   );
 }
 
 async function forOfficers(visit: MemberVisit, data: CampaignData) {
-  const found = data.campaign!;
-  const members = await membersToPledgeFor(visit, found);
-  const target = found.budget ? sumAmounts(found, found.budget.lines).amount : undefined;
-  const isAboutMoney = needsMoney(found) || isOpen(found);
+  const { campaign } = data;
+  const members = await membersToPledgeFor(visit, campaign);
+  const target = campaign.budget ? sumAmounts(campaign, campaign.budget.lines).amount : undefined;
+  // While money is being raised, its steps come first. At other times, they stand in the side column.
+  const isRaisingMoney = needsMoney(campaign) || isOpen(campaign);
   const fundingSteps = (
     <FundingSteps
-      action={found}
+      action={campaign}
       members={members}
-      needsMoney={needsMoney(found)}
+      needsMoney={needsMoney(campaign)}
       target={target}
       suppliers={data.suppliers?.nodes}
     />
@@ -108,26 +111,26 @@ async function forOfficers(visit: MemberVisit, data: CampaignData) {
   return (
     <Columns hasAside>
       <Stack>
-        {isOpen(found) && <Raised action={found} />}
-        {isAboutMoney && fundingSteps}
+        {isOpen(campaign) && <Raised action={campaign} />}
+        {isRaisingMoney && fundingSteps}
         <CampaignSteps data={data} show="next" />
-        <Budget campaign={found} fields={<BudgetFields data={data} />} />
-        <Contributors action={found} options={await loadFormOptions(visit)} />
-        <Costs campaign={found} suppliers={data.suppliers?.nodes} />
-        <Sales campaign={found} />
+        <Budget campaign={campaign} fields={<BudgetFields data={data} />} />
+        <Contributors action={campaign} options={await loadFormOptions(visit)} />
+        <Costs campaign={campaign} suppliers={data.suppliers?.nodes} />
+        <Sales campaign={campaign} />
       </Stack>
       <Stack>
-        {!isOpen(found) && <Raised action={found} />}
+        {!isOpen(campaign) && <Raised action={campaign} />}
         <FindSupplier of={data.suppliers} />
         <CampaignSteps data={data} show="others" />
-        {!isAboutMoney && fundingSteps}
+        {!isRaisingMoney && fundingSteps}
       </Stack>
     </Columns>
   );
 }
 
-function Figures({ campaign: found }: CampaignProps) {
-  const figures = budgetFigures(useVisit(), found);
+function Figures({ campaign }: CampaignProps) {
+  const figures = budgetFigures(useVisit(), campaign);
   if (figures.length === 0) return null;
   return (
     <Stats>

@@ -22,7 +22,7 @@ const document = graphql(`
   }
 `);
 
-export const campaignList = jointActionList('campaigns', 'campaign', document, (listed, visit) => ({
-  ...toListRow(visit, listed, campaignProgress(listed.phase, visit)),
-  isCalledOff: listed.phase === 'CANCELLED' && listed.costs.length === 0,
+export const campaignList = jointActionList('campaigns', 'campaign', document, (campaign, visit) => ({
+  ...toListRow(visit, campaign, campaignProgress(campaign.phase, visit)),
+  isCalledOff: campaign.phase === 'CANCELLED' && campaign.costs.length === 0,
 }));

@@ -128,8 +128,12 @@ export const campaignDocument = graphql(
   [budgetFields, earlierPaperFields, dueFields, rejectedPaperFields, fundingFields, savingFields, proposalFields],
 );
 
-export type CampaignData = ResultOf<typeof campaignDocument>;
-export type Campaign = NonNullable<CampaignData['campaign']>;
+type QueryResult = ResultOf<typeof campaignDocument>;
+export type Campaign = NonNullable<QueryResult['campaign']>;
+/** The result of the query for a campaign that exists. */
+export type CampaignData = QueryResult & { readonly campaign: Campaign };
+
+export const hasCampaign = (data: QueryResult): data is CampaignData => Boolean(data.campaign);
 
 /** What most parts of a campaign's page get. */
 export interface CampaignProps {

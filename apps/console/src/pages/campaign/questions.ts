@@ -26,14 +26,14 @@ const document = graphql(`
 /** Without a supplier, only the budget line says that two costs are for the same thing. */
 export const askAboutSecondCost: Ask = async (form, visit) => {
   const id = readText(form, 'campaignId');
-  const campaign = id && !isCorrection(form) ? (await visit.query(document, { id })).campaign : null;
-  const same = (campaign?.costs ?? []).filter(
-    ({ line, status, supplier, amount }) =>
-      status !== 'VOIDED' &&
-      (supplier?.id ?? '') === readText(form, 'supplierId') &&
-      (supplier !== null || line === readText(form, 'line')) &&
-      hasFigure(form, visit, 'amount.amount', amount.amount),
-  );
-  const [first] = same;
-  return first ? askAboutRepeated(same.length, first.line, first.supplier?.name, visit.format.money(first.amount)) : [];
+  if (!id || isCorrection(form)) return [];
+  const { campaign } = await visit.query(document, { id });
+  const duplicates = (campaign?.costs ?? []).filter(({ line, status, supplier, amount }) => {
+    const hasSameSupplier = (supplier?.id ?? '') === readText(form, 'supplierId');
+    const isForSameThing = hasSameSupplier && (supplier !== null || line === readText(form, 'line'));
+    return status !== 'VOIDED' && isForSameThing && hasFigure(form, visit, 'amount.amount', amount.amount);
+  });
+  const [first] = duplicates;
+  if (!first) return [];
+  return askAboutRepeated(duplicates.length, first.line, first.supplier?.name, visit.format.money(first.amount));
 };

@@ -11,7 +11,7 @@ export function Sales({ campaign: { id: campaignId, sales, salesRule } }: Campai
   const visit = useMemberVisit();
   const { t, format } = visit;
   const rows = sales.map((report) => ({ ...report, id: report.enterprise?.id ?? '' }));
-  const formsOf = ({ enterprise, amount }: (typeof rows)[number]): Some<RowForm> => [
+  const buildForms = ({ enterprise, amount }: (typeof rows)[number]): Some<RowForm> => [
     enterprise &&
       isCoordinator(visit) && {
         ...mendingWords(visit, 'correct', format.name(enterprise)),
@@ -23,7 +23,7 @@ export function Sales({ campaign: { id: campaignId, sales, salesRule } }: Campai
   ];
   return (
     <>
-      <OpenedForm rows={rows} formsOf={formsOf} />
+      <OpenedForm rows={rows} formsOf={buildForms} />
       <Table
         id="sales"
         title={t('campaign.sales')}
@@ -39,7 +39,7 @@ export function Sales({ campaign: { id: campaignId, sales, salesRule } }: Campai
             tone: ({ isVerified }) => (isVerified ? 'good' : 'wait'),
           },
           amount: { label: t('common.amount'), value: 'amount', total: true, place: 'key' },
-          actions: linksColumn(visit, rows, formsOf),
+          actions: linksColumn(visit, rows, buildForms),
         }}
       />
     </>

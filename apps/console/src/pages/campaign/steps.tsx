@@ -19,24 +19,24 @@ export const needsMoney = ({ dueSteps }: Campaign): boolean =>
 /** What the people who run a campaign can do: what is due to them, or all the rest. */
 export function CampaignSteps({ data, show }: { readonly data: CampaignData; readonly show: 'next' | 'others' }) {
   const visit = useMemberVisit();
-  const campaign = data.campaign!;
+  const campaign = data.campaign;
   const fields = {
     proposeCampaignBudget: <BudgetFields data={data} />,
     recordCampaignCost: <CostFields campaign={campaign} suppliers={data.suppliers?.nodes} />,
     endCampaign: <EndFields campaign={campaign} />,
   };
-  // A correction that is open has the same mutation, and its refusal would show in both forms.
-  const due = ownSteps(visit, campaign, fields).filter((step) => !isOpened(visit, step));
-  const others = offered({
+  // A step is hidden while a correction with the same mutation is open, since a refusal would show in both forms.
+  const dueSteps = ownSteps(visit, campaign, fields).filter((step) => !isOpened(visit, step));
+  const otherSteps = offered({
     recordCampaignCost: campaign.budget !== null,
     // A budget that exists is corrected from its table.
     proposeCampaignBudget: !isOver(campaign) && !campaign.budget && !campaign.proposedBudget,
-    // It can be repeated, to name other members or to include what the accounts have lost.
+    // A campaign can be ended again, to name other members or to include what the accounts have lost.
     endCampaign: campaign.budget !== null,
-  }).filter((step) => maySend(campaign, step) && !due.includes(step) && !isOpened(visit, step));
+  }).filter((step) => maySend(campaign, step) && !dueSteps.includes(step) && !isOpened(visit, step));
   return (
     <NextSteps
-      {...(show === 'next' ? { steps: due } : { also: others })}
+      {...(show === 'next' ? { steps: dueSteps } : { also: otherSteps })}
       values={{ campaignId: campaign.id }}
       fieldsOf={(step) => fields[step]}
       textOf={(step, name) => (isOver(campaign) ? visit.t.optional(`stepAgain.${step}.${name}`) : undefined)}
@@ -45,15 +45,17 @@ export function CampaignSteps({ data, show }: { readonly data: CampaignData; rea
 }
 
 /**
- * Only members who had what each would otherwise have paid for alone, such as a stand at a fair, saved something. Usually
- * all who contributed did. When the shares are calculated again, those named before are ticked.
+ * The fields that end a campaign. The officer ticks the members who got something that they would otherwise have paid
+ * for alone, such as a stand at a fair, since only these members saved money. At first, all contributors are ticked.
+ * When the campaign is ended again, the members that were named before are ticked.
  */
 function EndFields({ campaign }: CampaignProps) {
   const { t } = useVisit();
   const { budget, fundings, participants } = campaign;
-  const named = participants.flatMap(({ enterprise }) => enterprise ?? []);
-  const called = fundings.flatMap(({ pledges }) => pledges.filter((pledge) => pledge.called && counts(pledge)));
-  const members = uniqBy([...called.flatMap(({ enterprise }) => enterprise ?? []), ...named], ({ id }) => id);
+  const namedBefore = participants.flatMap(({ enterprise }) => enterprise ?? []);
+  const calledPledges = fundings.flatMap(({ pledges }) => pledges.filter((pledge) => pledge.called && counts(pledge)));
+  const contributors = calledPledges.flatMap(({ enterprise }) => enterprise ?? []);
+  const members = uniqBy([...contributors, ...namedBefore], ({ id }) => id);
   return (
     <>
       {members.length > 0 && budget?.lines.some(({ alone }) => alone) && (
@@ -61,7 +63,7 @@ function EndFields({ campaign }: CampaignProps) {
           name="enterpriseIds"
           label={t('campaign.membersWithOwnStand')}
           options={members}
-          ticked={isOver(campaign) ? named : members}
+          ticked={isOver(campaign) ? namedBefore : members}
         />
       )}
       {isOver(campaign) && <Input name="reason" label={t('campaign.cancelReason')} hint={t('campaign.cancelHelp')} />}

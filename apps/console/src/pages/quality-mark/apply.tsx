@@ -8,19 +8,21 @@ interface OfMark {
   readonly mark: Mark;
 }
 
-/** Versions are numbered from 1, so the number of versions is the latest one. */
-const valuesOf = ({ id, criteria }: Mark) => ({ markId: id, criteriaVersion: criteria.length });
+/** Names the mark and the latest version of its criteria. Versions are numbered from 1, so that is their number. */
+const buildMarkValues = ({ id, criteria }: Mark) => ({ markId: id, criteriaVersion: criteria.length });
+
+const emptyProductRows = 10;
 
 function ProductFields({ products = [] }: { readonly products?: readonly string[] | undefined }) {
   const { t } = useVisit();
-  return [...products, ...Array<undefined>(10)].map((product, place) => (
+  return [...products, ...Array<undefined>(emptyProductRows)].map((product, index) => (
     <fieldset>
       <Input
-        name={`products.${place}`}
-        label={t('qualityMark.product', { number: place + 1 })}
+        name={`products.${index}`}
+        label={t('qualityMark.product', { number: index + 1 })}
         value={product}
         placeholder={showsNextRow}
-        required={place === 0}
+        required={index === 0}
       />
     </fieldset>
   ));
@@ -32,11 +34,11 @@ export function Apply({ mark }: OfMark) {
   if (!firm || !maySend(mark, 'applyForMark')) return null;
   const holder = mark.holders.find(({ enterprise }) => enterprise?.id === firm.id);
   const application = holder?.application;
-  const values = { ...valuesOf(mark), enterpriseId: firm.id };
+  const values = { ...buildMarkValues(mark), enterpriseId: firm.id };
   const isHeld = holder?.standing === 'VALID' || holder?.standing === 'SUSPENDED';
-  const notice = holder && openNotice(holder, format.now);
-  const applying = isHeld ? 'qualityMark.apply.renew' : 'qualityMark.apply.title';
-  const ending = t(application ? 'qualityMark.apply.withdraw' : 'qualityMark.apply.giveUp');
+  const notice = holder && findOpenNotice(holder, format.now);
+  const newApplicationTitle = isHeld ? 'qualityMark.apply.renew' : 'qualityMark.apply.title';
+  const withdrawalTitle = t(application ? 'qualityMark.apply.withdraw' : 'qualityMark.apply.giveUp');
   return (
     <>
       {application && (
@@ -45,7 +47,7 @@ export function Apply({ mark }: OfMark) {
         </Notice>
       )}
       {notice && maySend(mark, 'answerMarkNotice') && (
-        <Card title={t('qualityMark.answer.title', { day: format.day(notice.decidableAt!) })}>
+        <Card title={t('qualityMark.answer.title', { day: format.day(notice.decidableAt) })}>
           <p>{notice.findings}</p>
           <Form
             mutation="answerMarkNotice"
@@ -57,7 +59,7 @@ export function Apply({ mark }: OfMark) {
         </Card>
       )}
       <FoldedForm
-        title={t(application ? 'qualityMark.apply.edit' : applying)}
+        title={t(application ? 'qualityMark.apply.edit' : newApplicationTitle)}
         isOpen={!holder}
         mutation="applyForMark"
         values={values}
@@ -71,10 +73,10 @@ export function Apply({ mark }: OfMark) {
       {/* Without products, the mutation withdraws the application or gives the licence up. */}
       {(isHeld || application) && (
         <FoldedForm
-          title={ending}
+          title={withdrawalTitle}
           mutation="applyForMark"
           values={values}
-          submit={ending}
+          submit={withdrawalTitle}
           done={t(application ? 'qualityMark.apply.withdrawn' : 'qualityMark.apply.givenUp')}
           look="danger"
         />
@@ -83,7 +85,7 @@ export function Apply({ mark }: OfMark) {
   );
 }
 
-/** @param members those for which the viewer can apply, with their signed paper */
+/** The form by which a coordinator applies for one of `members`, with that member's signed paper. */
 export function ApplyOnPaper({ mark, members }: OfMark & { readonly members: readonly Named[] }) {
   const { t } = useVisit();
   if (members.length === 0) return null;
@@ -91,7 +93,7 @@ export function ApplyOnPaper({ mark, members }: OfMark & { readonly members: rea
     <FoldedForm
       title={t('qualityMark.apply.onPaper')}
       mutation="applyForMark"
-      values={{ ...valuesOf(mark), form: 'paper' }}
+      values={{ ...buildMarkValues(mark), form: 'paper' }}
       submit={t('qualityMark.apply.submit')}
     >
       <small>{t('qualityMark.apply.help')}</small>
@@ -113,7 +115,7 @@ export function EditOnPaper({ mark, enterpriseId, products }: EditProps) {
     <FoldedForm
       title={t('mend.edit')}
       mutation="applyForMark"
-      values={{ ...valuesOf(mark), enterpriseId, form: 'edit' }}
+      values={{ ...buildMarkValues(mark), enterpriseId, form: 'edit' }}
       submit={t('mend.saveCorrection')}
       done={t('qualityMark.apply.edited')}
       look="plain"
@@ -124,10 +126,17 @@ export function EditOnPaper({ mark, enterpriseId, products }: EditProps) {
   );
 }
 
-/** Findings against the member whose answer it can still give or edit, which is possible until `decidableAt`. */
-const openNotice = ({ audits }: Holder, now: string) =>
-  audits?.find(
-    ({ decision, decidableAt, isOpen }) => isAgainst(decision) && isOpen && decidableAt && decidableAt > now,
-  );
-
-const isAgainst = (decision: string | null): boolean => decision === 'SUSPEND' || decision === 'REVOKE';
+/**
+ * A notice is an audit after which the licence may be suspended or revoked. Finds one to which the member can still
+ * reply, which is possible until `decidableAt`.
+ */
+function findOpenNotice({ audits }: Holder, now: string) {
+  for (const audit of audits ?? []) {
+    const { decision, isOpen, decidableAt } = audit;
+    const isAgainstMember = decision === 'SUSPEND' || decision === 'REVOKE';
+    if (isAgainstMember && isOpen && decidableAt && decidableAt > now) {
+      return { findings: audit.findings, reply: audit.reply, decidableAt };
+    }
+  }
+  return undefined;
+}

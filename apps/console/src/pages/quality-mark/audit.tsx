@@ -13,25 +13,29 @@ interface OfMark {
 
 type RecordedAudit = NonNullable<Holder['audits']>[number] & Pick<Holder, 'enterprise'>;
 
-/** `viewerActions` are about the viewer's own firm, which they may never check. */
+/** This uses `actionsOnOthers`, since `viewerActions` are about the viewer's own firm, which they never check. */
 const mayAudit = ({ actionsOnOthers }: Mark) => maySend({ viewerActions: actionsOnOthers }, 'recordMarkAudit');
 
 /** Nobody checks a member for which they act. Applications that wait for a check come first. */
 function findCandidates({ who }: MemberVisit, mark: Mark) {
-  const others = mark.holders.filter(({ enterprise }) => !who.me?.enterprises.some(({ id }) => id === enterprise?.id));
-  const applied = others.filter(({ application }) => application?.isChecked === false);
-  const licensed = others.filter(({ standing }) => ['VALID', 'SUSPENDED', 'REVOKED'].includes(standing ?? ''));
+  const otherFirms = mark.holders.filter(
+    ({ enterprise }) => !who.me?.enterprises.some(({ id }) => id === enterprise?.id),
+  );
+  const applicants = otherFirms.filter(({ application }) => application?.isChecked === false);
+  const licensed = otherFirms.filter(({ standing }) => ['VALID', 'SUSPENDED', 'REVOKED'].includes(standing ?? ''));
   return {
-    hasApplicants: applied.length > 0,
-    members: uniq([...applied, ...licensed]).flatMap(({ enterprise }) => enterprise ?? []),
+    hasApplicants: applicants.length > 0,
+    members: uniq([...applicants, ...licensed]).flatMap(({ enterprise }) => enterprise ?? []),
   };
 }
 
+/** The fields of a new audit or, in a correction, of the `wrong` one. */
 function AuditFields({ mark, wrong }: OfMark & { readonly wrong?: RecordedAudit }) {
   const visit = useMemberVisit();
   const { t } = visit;
   const { hasApplicants, members } = findCandidates(visit, mark);
-  // A decision on dangerous products need not wait for the member's answer.
+  // A decision on dangerous products need not wait for the member's answer. So a failed audit that could be decided at
+  // once was marked as dangerous.
   const endangers = wrong?.passed === false && wrong.decidableAt === wrong.auditedAt;
   return (
     <>

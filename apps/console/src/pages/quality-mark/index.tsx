@@ -23,23 +23,23 @@ export const marks = route({ '': markList, new: forCoordinators(createMark) }, m
 
 async function markList(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
-  const all = (await visit.query(document)).qualityMarks?.nodes.filter(({ calledOffAt }) => !calledOffAt) ?? [];
-  const create = isCoordinator(visit) && (
+  const activeMarks = (await visit.query(document)).qualityMarks?.nodes.filter(({ calledOffAt }) => !calledOffAt) ?? [];
+  const createButton = isCoordinator(visit) && (
     <LinkButton href={linkTo('marks', 'new')} look="primary" icon="add">
       {t('qualityMark.create.title')}
     </LinkButton>
   );
   return withHeader(
-    { title: t('qualityMark.listTitle'), actions: all.length > 0 && create },
+    { title: t('qualityMark.listTitle'), actions: activeMarks.length > 0 && createButton },
     <TaskCard
       empty={
-        <EmptyState icon="audit" title={t('qualityMark.empty')} action={create}>
+        <EmptyState icon="audit" title={t('qualityMark.empty')} action={createButton}>
           {t('qualityMark.help')}
         </EmptyState>
       }
     >
-      {all.map((one) => (
-        <Task icon="audit" title={one.title} href={linkTo('marks', one.id)} />
+      {activeMarks.map((activeMark) => (
+        <Task icon="audit" title={activeMark.title} href={linkTo('marks', activeMark.id)} />
       ))}
     </TaskCard>,
   );

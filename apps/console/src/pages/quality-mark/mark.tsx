@@ -1,3 +1,4 @@
+import { orThrow } from '@jointly/kernel';
 import { loadAll } from '../../api/all';
 import { Badge, EmptyState, LinkButton, Notice, Row, Table, type Column } from '../../components';
 import type { PageContent } from '../../frame';
@@ -19,36 +20,37 @@ import { nameColumn } from '../../parts/members/member-column';
 /** A quality mark: who has it and until when, with the forms to apply for it, to check products, and to give it up. */
 export async function mark(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, linkTo, firm } = visit;
-  const ask = (after: string | null) => visit.query(markDocument, { id, firm: firm?.id ?? null, after });
-  const { qualityMark, proposals, waiting } = await ask(null);
+  const loadPage = (after: string | null) => visit.query(markDocument, { id, firm: firm?.id ?? null, after });
+  const { qualityMark, proposals, waiting } = await loadPage(null);
   if (!qualityMark) return undefined;
-  const holders = await loadAll(async (after) => (after ? (await ask(after)).qualityMark : qualityMark)?.holders);
-  const found = { ...qualityMark, holders };
-  const { requirements, evidence } = found.criteria.at(-1)!;
+  // The mark came with the first page of its holders, so only the later pages are loaded here.
+  const holders = await loadAll(async (after) => (after ? (await loadPage(after)).qualityMark : qualityMark)?.holders);
+  const loadedMark = { ...qualityMark, holders };
+  const { requirements, evidence } = orThrow(loadedMark.criteria.at(-1), 'the latest criteria of the mark');
   // Coordinators can apply for any member that signed a paper.
-  const members = found.calledOffAt ? [] : await membersOnPaper(visit);
+  const members = loadedMark.calledOffAt ? [] : await membersOnPaper(visit);
   const actions = evidence.path && (
     <LinkButton href={evidence.path} icon="paper">
       {t('qualityMark.create.paper')}
     </LinkButton>
   );
   return withHeader(
-    { back: [linkTo('marks'), t('qualityMark.listTitle')], title: found.title, note: requirements, actions },
+    { back: [linkTo('marks'), t('qualityMark.listTitle')], title: loadedMark.title, note: requirements, actions },
     <>
-      {found.calledOffAt && <Notice title={t('qualityMark.calledOff')} />}
+      {loadedMark.calledOffAt && <Notice title={t('qualityMark.calledOff')} />}
       <ProposalsToDecide all={proposalsAbout(id, proposals)} />
-      <Audit mark={found} />
-      <Apply mark={found} />
-      <ApplyOnPaper mark={found} members={members} />
-      <Holders mark={found} members={members} />
-      <Audits mark={found} />
-      <Criteria mark={found} waiting={waiting ?? []} />
-      <CallOff mark={found} />
+      <Audit mark={loadedMark} />
+      <Apply mark={loadedMark} />
+      <ApplyOnPaper mark={loadedMark} members={members} />
+      <Holders mark={loadedMark} members={members} />
+      <Audits mark={loadedMark} />
+      <Criteria mark={loadedMark} waiting={waiting ?? []} />
+      <CallOff mark={loadedMark} />
     </>,
   );
 }
 
-/** The last day of the latest licence, which ends at the first moment after it. */
+/** The last day of the latest licence. A licence's `endsAt` is the first moment after that day. */
 function getLastDay({ licences, standing }: ListedHolder) {
   const end = standing === 'WITHDRAWN' ? undefined : licences.at(-1)?.endsAt;
   return end && { at: lastMomentBefore(end) };
@@ -106,10 +108,10 @@ function Holders({ mark, members }: { readonly mark: Mark; readonly members: rea
   const holders = mark.holders.filter(isListed);
   const visit = useMemberVisit();
   const { t } = visit;
-  const isOnPaper = ({ application, enterprise }: Holder) =>
+  const mayEditApplication = ({ application, enterprise }: Holder) =>
     application !== null && members.some(({ id }) => id === enterprise?.id);
   const hasForms = (holder: Holder) =>
-    isOnPaper(holder) || mayEditLicence(visit, mark, holder) || mayWithdrawLicence(visit, mark, holder);
+    mayEditApplication(holder) || mayEditLicence(visit, mark, holder) || mayWithdrawLicence(visit, mark, holder);
   return (
     <Table<Holder>
       name={title}
@@ -127,7 +129,7 @@ function Holders({ mark, members }: { readonly mark: Mark; readonly members: rea
               <EditLicence mark={mark} holder={holder} />
               <MoveLicenceEnd mark={mark} holder={holder} />
               <WithdrawLicence mark={mark} holder={holder} />
-              {holder.application && holder.enterprise && isOnPaper(holder) && (
+              {holder.application && holder.enterprise && mayEditApplication(holder) && (
                 <>
                   <EditOnPaper mark={mark} enterpriseId={holder.enterprise.id} products={holder.application.products} />
                   <WithdrawOnPaper mark={mark} enterpriseId={holder.enterprise.id} />

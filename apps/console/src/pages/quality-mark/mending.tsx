@@ -1,4 +1,5 @@
-// The forms by which a coordinator changes a mark, calls it off, or withdraws an application from paper.
+// The forms by which a coordinator changes a mark or a licence, calls the mark off, or withdraws an application that
+// was made on paper.
 import { maySend } from '../../api/mutations';
 import { Card, FoldedForm, Input, Notice, ReasonField, SignedPaperInput } from '../../components';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
@@ -11,11 +12,12 @@ interface OfMark {
 
 /** The corrected words for a version of the requirements, while they wait for approval. */
 function findWaitingWording(waiting: WaitingChanges, version: number): string | undefined {
-  const proposed = waiting.map(({ changes }) => new Map(changes?.map(({ field, after }) => [field, after[0]?.text])));
-  const correction = proposed.find(
-    (values) => values.has('requirements') && values.get('criteriaVersion') === String(version),
-  );
-  return correction?.get('requirements') ?? undefined;
+  for (const { changes } of waiting) {
+    const proposedTexts = new Map(changes?.map(({ field, after }) => [field, after[0]?.text]));
+    const isForVersion = proposedTexts.get('criteriaVersion') === String(version);
+    if (isForVersion && proposedTexts.has('requirements')) return proposedTexts.get('requirements') ?? undefined;
+  }
+  return undefined;
 }
 
 export function Criteria({ mark, waiting }: OfMark & { readonly waiting: WaitingChanges }) {
@@ -44,7 +46,7 @@ export function Criteria({ mark, waiting }: OfMark & { readonly waiting: Waiting
   );
 }
 
-/** Unlike new requirements, this reaches the licences that were given under a version. */
+/** Corrects the wording of one version. Unlike a new version, this also applies to the licences given under it. */
 function EditWording({ mark, criteria }: OfMark & { readonly criteria: Mark['criteria'][number] }) {
   const { t } = useVisit();
   const { version, requirements } = criteria;
@@ -99,10 +101,10 @@ export function EditLicence({ mark, holder }: OfMark & { readonly holder: Holder
       look="plain"
     >
       <small>{t('qualityMark.editLicence.help')}</small>
-      {holder.licences.at(-1)?.products.map((product, place) => (
+      {holder.licences.at(-1)?.products.map((product, index) => (
         <Input
-          name={`products.${place}`}
-          label={t('qualityMark.product', { number: place + 1 })}
+          name={`products.${index}`}
+          label={t('qualityMark.product', { number: index + 1 })}
           value={product}
           required={false}
         />
@@ -116,7 +118,7 @@ export function MoveLicenceEnd({ mark, holder }: OfMark & { readonly holder: Hol
   const { t } = visit;
   const licence = holder.licences.at(-1);
   if (!holder.enterprise || !licence || !mayEditLicence(visit, mark, holder)) return null;
-  const products = Object.fromEntries(licence.products.map((product, place) => [`products.${place}`, product]));
+  const products = Object.fromEntries(licence.products.map((product, index) => [`products.${index}`, product]));
   return (
     <FoldedForm
       title={t('mend.moveDate')}

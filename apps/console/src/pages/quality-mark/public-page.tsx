@@ -38,8 +38,9 @@ export function markPage(request: Request, result: Licence | NoLicence): Respons
 
 function LicenceDetails({ licence }: { readonly licence: Licence }) {
   const { t, format, address } = useVisit();
-  /** An address with a date shows the licence at that time, which may have changed since. */
+  // An address with a date shows the licence at that time. It may have changed since, so it is not shown in green.
   const isToday = !address.searchParams.has('at');
+  const validTone = isToday ? 'good' : undefined;
   const { mark, givenBy, requirements, holder, standing, products, decidedAt, endsAt, at } = licence;
   if (standing === 'WITHDRAWN')
     return (
@@ -53,7 +54,7 @@ function LicenceDetails({ licence }: { readonly licence: Licence }) {
       <PageHeader title={mark} note={t('qualityMark.check.givenBy', { association: givenBy })} />
       <Card>
         <p>{t('qualityMark.check.statusOn', { day: format.day(at) })}</p>
-        <Notice tone={standing === 'VALID' ? (isToday ? 'good' : undefined) : 'bad'}>
+        <Notice tone={standing === 'VALID' ? validTone : 'bad'}>
           <b>{t(`qualityMark.standings.${standing}`)}</b>
         </Notice>
         <p>{t('qualityMark.check.validity', { day: format.day(decidedAt), end: format.lastDay(endsAt) })}</p>

@@ -91,8 +91,8 @@ export const markDocument = graphql(
   [earlierPaperFields, proposalFields],
 );
 
-type Found = ResultField<typeof markDocument, 'qualityMark'>;
-export type Holder = Found['holders']['nodes'][number];
+type QueriedMark = ResultField<typeof markDocument, 'qualityMark'>;
+export type Holder = QueriedMark['holders']['nodes'][number];
 export type WaitingChanges = ResultField<typeof markDocument, 'waiting'>;
-/** With the holders of all pages. */
-export type Mark = Omit<Found, 'holders'> & { readonly holders: readonly Holder[] };
+/** A mark with the holders of all pages in one list. */
+export type Mark = Omit<QueriedMark, 'holders'> & { readonly holders: readonly Holder[] };

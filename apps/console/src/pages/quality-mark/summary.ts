@@ -34,10 +34,11 @@ const document = graphql(`
 
 export const markSummary: LoadSummary = async (visit, id) => {
   const { t } = visit;
-  const ask = async (after: string | null) => (await visit.query(document, { id, after })).qualityMark;
-  const mark = await ask(null);
+  const loadPage = async (after: string | null) => (await visit.query(document, { id, after })).qualityMark;
+  const mark = await loadPage(null);
   if (!mark) return undefined;
-  const holders = await loadAll(async (after) => (after ? await ask(after) : mark)?.holders);
+  // The mark came with the first page of its holders, so only the later pages are loaded here.
+  const holders = await loadAll(async (after) => (after ? await loadPage(after) : mark)?.holders);
   return {
     stage: t(mark.calledOffAt ? 'audit.replay.endedEarly' : 'qualityMark.standings.VALID'),
     figures: [],
