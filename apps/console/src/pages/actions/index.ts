@@ -1,4 +1,4 @@
-// `/actions/<id>/<command>` was the address of a rare command's form. It leads to the page that has the form now.
+// Redirects old links of the form `/actions/<id>/<command>` to the page that has the command's form.
 import { graphql } from '../../api/graphql';
 import type { Page } from '../../page';
 import { folders } from '../../parts/joint-actions/folders';
@@ -15,8 +15,11 @@ const document = graphql(`
 const hasFolder = (type: string): type is keyof typeof folders => Object.hasOwn(folders, type);
 
 export const actions: Page = async (visit, id, command = '') => {
-  const type = id && (await visit.query(document, { id })).node?.__typename;
-  if (!id || !type || !hasFolder(type)) return undefined;
-  const path = Object.hasOwn(movedForms, command) && movedForms[command];
-  return { title: '', body: null, movedTo: visit.linkTo(folders[type], id, ...(path ? [path] : [])) };
+  if (!id) return undefined;
+  const { node } = await visit.query(document, { id });
+  const type = node?.__typename;
+  if (!type || !hasFolder(type)) return undefined;
+  const subpage = Object.hasOwn(movedForms, command) ? movedForms[command] : undefined;
+  const movedTo = subpage ? visit.linkTo(folders[type], id, subpage) : visit.linkTo(folders[type], id);
+  return { title: '', body: null, movedTo };
 };

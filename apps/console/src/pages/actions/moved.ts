@@ -1,6 +1,6 @@
 /**
- * The commands that had a form at `/actions/<id>/<command>`. Each has the part of the joint action's page that offers it
- * now: the path after `/<folder>/<id>`, or `''` for the page itself.
+ * Says where an old link of the form `/actions/<id>/<command>` leads. Each command maps to the part of the joint
+ * action's page that has its form: the path after `/<folder>/<id>`, or `''` for the page itself.
  */
 export const movedForms: Readonly<Record<string, string>> = {
   // Bulk purchases

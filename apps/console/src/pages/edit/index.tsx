@@ -21,7 +21,7 @@ const fields = {
   TERRITORY: { name: 'territory' },
 } as const satisfies Record<EditedText, object>;
 
-/** The first part of the address of a thing's page, by the beginning of its id. */
+/** Maps the prefix of an id, such as `purchase` in `purchase_123`, to the first part of its page's address. */
 const folders = new Map([
   ['purchase', 'purchases'],
   ['round', 'rounds'],
@@ -35,8 +35,12 @@ const folders = new Map([
   ['network', 'members'],
 ]);
 
-/** Runs and maintenance are on the page of their asset, and the association's name is in the settings. */
-function linkToShown({ linkTo }: MemberVisit, { entry, part }: Texts): string {
+/**
+ * The address of the page that shows the texts. `entry` is the id of what is edited, and `part` of something within
+ * it. A part without a page, such as a run or a maintenance, is on the page of its asset. The association's name is in
+ * the settings.
+ */
+function linkToEditedPage({ linkTo }: MemberVisit, { entry, part }: Texts): string {
   for (const id of [part ?? entry, entry]) {
     const folder = folders.get(id.slice(0, id.indexOf('_')));
     if (folder) return linkTo(folder, id);
@@ -46,17 +50,17 @@ function linkToShown({ linkTo }: MemberVisit, { entry, part }: Texts): string {
 
 function TextFields({ of: { texts } }: { readonly of: Texts }) {
   const { t } = useVisit();
-  const present = new Map(texts.map(({ edited, text }) => [edited, text]));
-  // Goods may have been entered without their quality.
-  const isOffered = (edited: EditedText) => present.has(edited === 'SPECIFICATION' ? 'GOODS' : edited);
+  const savedTexts = new Map(texts.map(({ edited, text }) => [edited, text]));
+  // Goods may have been entered without a specification. Its field is offered all the same, so that one can be added.
+  const isOffered = (edited: EditedText) => savedTexts.has(edited === 'SPECIFICATION' ? 'GOODS' : edited);
   return (Object.keys(fields) as EditedText[])
     .filter(isOffered)
     .map((edited) => (
       <Input
         {...fields[edited]}
         label={t(`edit.labels.${edited}`)}
-        value={present.get(edited)}
-        required={present.has(edited)}
+        value={savedTexts.get(edited)}
+        required={savedTexts.has(edited)}
       />
     ));
 }
@@ -69,8 +73,8 @@ interface ClusterProps {
 
 function CorrectCluster({ of: { entry, cluster }, clusters, then }: ClusterProps) {
   const { t } = useVisit();
-  const present = clusters.find(({ id }) => id === cluster?.id);
-  if (!present || clusters.length < 2) return null;
+  const currentCluster = clusters.find(({ id }) => id === cluster?.id);
+  if (!currentCluster || clusters.length < 2) return null;
   return (
     <FoldedForm
       title={t('edit.cluster.title')}
@@ -80,11 +84,11 @@ function CorrectCluster({ of: { entry, cluster }, clusters, then }: ClusterProps
       then={then}
       look="plain"
     >
-      <small>{t('edit.cluster.help', { name: present.name ?? '' })}</small>
+      <small>{t('edit.cluster.help', { name: currentCluster.name ?? '' })}</small>
       <Input
         name="clusterId"
         label={t('common.cluster')}
-        options={clusters.filter((other) => other !== present)}
+        options={clusters.filter((option) => option !== currentCluster)}
         required
       />
     </FoldedForm>
@@ -95,21 +99,26 @@ export async function edit(visit: MemberVisit, id: string): Promise<PageContent 
   const { t } = visit;
   const texts = await loadTexts(visit, id);
   if (!texts?.mayEdit) return undefined;
-  const shownAt = linkToShown(visit, texts);
+  const editedPage = linkToEditedPage(visit, texts);
   const title = titleIn(texts);
   return formPage(
-    { back: [shownAt, title], title: t('edit.title', { title }), note: t('edit.help'), children: <Edits of={texts} /> },
+    {
+      back: [editedPage, title],
+      title: t('edit.title', { title }),
+      note: t('edit.help'),
+      children: <Edits of={texts} />,
+    },
     <Stack>
       <Form
         mutation="correctEntry"
         values={{ id: texts.entry, partId: texts.part ?? undefined }}
         submit={t('common.save')}
-        then={shownAt}
-        cancel={shownAt}
+        then={editedPage}
+        cancel={editedPage}
       >
         <TextFields of={texts} />
       </Form>
-      <CorrectCluster of={texts} clusters={texts.cluster ? await loadClusters(visit) : []} then={shownAt} />
+      <CorrectCluster of={texts} clusters={texts.cluster ? await loadClusters(visit) : []} then={editedPage} />
     </Stack>,
   );
 }

@@ -22,7 +22,9 @@ export async function loadAchievements({ t, query, linkTo }: MemberVisit) {
   const results = unlessWithheld(() => data.results);
   if (!results) return null;
   const { saved, participants, kept } = results.total;
-  if (isZero(saved) && participants.k + kept.n === 0) return null;
+  // These are ratios, "k of n": the members who took part, and the commitments that were kept.
+  const hasActivity = participants.k + kept.n > 0;
+  if (isZero(saved) && !hasActivity) return null;
   const label = t('home.inTwelveMonths', { what: t('results.saving') });
   return <Headline of={results} savedLabel={label} href={linkTo('results')} isUnfinished />;
 }

@@ -31,31 +31,35 @@ const document = graphql(`
   }
 `);
 
-const shownMs = days(14);
+/** A use is shown for this long after it was entered. */
+const shownForMs = days(14);
 
-/** Those that were entered lately and are not disputed, the latest use first. */
+/** Loads the firm's uses that were entered lately and are not disputed. The latest use comes first. */
 export async function loadEnteredUses(visit: MemberVisit, firm: Firm): Promise<ToDo[]> {
-  const { format, linkAs } = visit;
+  const { t, format, linkAs } = visit;
   const { myBookings } = await visit.query(document, {});
-  return (myBookings?.nodes ?? []).toReversed().flatMap(({ asset, enterprise, enteredAt, dispute, ...time }) => {
-    const isNew = enteredAt && Date.parse(format.now) - Date.parse(enteredAt) < shownMs;
-    if (!isNew || dispute || !asset || enterprise?.id !== firm.id) return [];
-    const local = format.inZone(asset.timeZone);
-    return {
-      title: joinWithCommas(asset.title, local.day(time.start), local.span(time)),
-      about: visit.t('home.enteredUses.help'),
+  const latestFirst = (myBookings?.nodes ?? []).toReversed();
+  const uses: ToDo[] = [];
+  for (const { asset, enterprise, enteredAt, dispute, start, end } of latestFirst) {
+    const isRecent = enteredAt && Date.parse(format.now) - Date.parse(enteredAt) < shownForMs;
+    if (!isRecent || dispute || !asset || enterprise?.id !== firm.id) continue;
+    const localFormat = format.inZone(asset.timeZone);
+    uses.push({
+      title: joinWithCommas(asset.title, localFormat.day(start), localFormat.span({ start, end })),
+      about: t('home.enteredUses.help'),
       href: linkAs(firm.id, 'equipment', asset.id, 'uses'),
-      icon: 'equipment' as const,
-    };
-  });
+      icon: 'equipment',
+    });
+  }
+  return uses;
 }
 
-export function EnteredUses({ all }: { readonly all: readonly ToDo[] }) {
+export function EnteredUses({ uses }: { readonly uses: readonly ToDo[] }) {
   const { t } = useMemberVisit();
-  if (all.length === 0) return null;
+  if (uses.length === 0) return null;
   return (
     <Card title={t('home.enteredUses.title')} isFlush>
-      <ToDos all={all} />
+      <ToDos all={uses} />
     </Card>
   );
 }

@@ -58,48 +58,59 @@ interface Step {
 export async function firstSteps(visit: MemberVisit): Promise<readonly Step[]> {
   const { t, linkTo, query, who } = visit;
   if (!isCoordinator(visit)) return [];
-  const has = await query(document);
+  const setup = await query(document);
   // A role has no effect as long as it waits for a second person.
-  const officers = new Set(
-    has.association?.roles.flatMap(({ awaits, person }) => (awaits || !person ? [] : [person.id])),
-  );
+  const confirmedRoles = setup.association?.roles.filter(({ awaits }) => !awaits) ?? [];
+  const officers = new Set(confirmedRoles.flatMap(({ person }) => person?.id ?? []));
+  const hasMembers = Boolean(setup.enterprises?.totalCount);
+  const hasOwnFirm = Boolean(who.me?.enterprises.length);
+  const hasJointAction = Boolean(setup.jointActions?.nodes.length);
   const steps = [
-    { isDone: has.enterprises?.totalCount, title: t('firstSteps.members'), href: linkTo('members', 'import') },
+    { isDone: hasMembers, title: t('firstSteps.members'), href: linkTo('members', 'import') },
     { isDone: officers.size > 1, title: t('firstSteps.officers'), href: linkTo('people') },
     // An officer may have no firm, so this step also ends with the first joint action.
     {
-      isDone: !has.enterprises?.totalCount || who.me?.enterprises.length || has.jointActions?.nodes.length,
+      isDone: !hasMembers || hasOwnFirm || hasJointAction,
       title: t('firstSteps.ownFirms'),
       href: linkTo('members'),
     },
     {
-      isDone: has.suppliers?.nodes.some(({ status }) => status === 'ACTIVE'),
+      isDone: setup.suppliers?.nodes.some(({ status }) => status === 'ACTIVE'),
       title: t('common.addSupplier'),
       href: linkTo('members', 'suppliers'),
     },
-    { isDone: has.jointActions?.nodes.length, title: t('firstSteps.round'), href: linkTo('rounds') },
+    { isDone: hasJointAction, title: t('firstSteps.round'), href: linkTo('rounds') },
     {
-      isDone: who.association?.paymentAccount ?? has.association?.proposedPaymentAccount,
+      isDone: who.association?.paymentAccount ?? setup.association?.proposedPaymentAccount,
       title: t('firstSteps.account'),
       href: linkTo('money', 'details'),
     },
   ];
-  return [...steps.filter(({ isDone }) => !isDone), ...missingContacts(visit, has)];
+  return [...steps.filter(({ isDone }) => !isDone), ...listMissingContacts(visit, setup)];
 }
 
-/** An officer whom no message reaches hears of no task, and others wait for their approvals. */
-function missingContacts({ t, linkTo }: MemberVisit, { association, myMessages }: ResultOf<typeof document>): Step[] {
-  const offered = myMessages?.offered ?? [];
-  if (offered.length === 0) return [];
-  const ways = offered.length > 1 ? 'BOTH' : offered.join();
-  const keepers = (association?.roles ?? []).flatMap(({ role, person }) =>
-    person && (role === 'COORDINATOR' || role === 'TREASURER') ? person : [],
-  );
-  return uniqBy(keepers, ({ id }) => id).flatMap(({ id, name, phone, email, newPhone, newEmail }) => {
+/**
+ * A step for each coordinator or treasurer whom no message reaches. Such an officer hears of no task, and others wait
+ * for their approvals.
+ */
+function listMissingContacts(
+  { t, linkTo }: MemberVisit,
+  { association, myMessages }: ResultOf<typeof document>,
+): Step[] {
+  // These are the channels by which the server can send messages: PHONE, EMAIL or both.
+  const channels = myMessages?.offered ?? [];
+  if (channels.length === 0) return [];
+  const ways = channels.length > 1 ? 'BOTH' : channels.join();
+  const roles = (association?.roles ?? []).filter(({ role }) => role === 'COORDINATOR' || role === 'TREASURER');
+  const officers = roles.flatMap(({ person }) => person ?? []);
+  const steps: Step[] = [];
+  for (const { id, name, phone, email, newPhone, newEmail } of uniqBy(officers, (officer) => officer.id)) {
     const contacts = { PHONE: phone ?? newPhone, EMAIL: email ?? newEmail };
-    if (!name || offered.some((way) => contacts[way])) return [];
-    return { title: t('firstSteps.contact', { name, ways }), href: linkTo('members', id) };
-  });
+    const isReachable = channels.some((channel) => contacts[channel]);
+    if (name && !isReachable)
+      steps.push({ title: t('firstSteps.contact', { name, ways }), href: linkTo('members', id) });
+  }
+  return steps;
 }
 
 export function FirstSteps({ steps }: { readonly steps: readonly Step[] }) {

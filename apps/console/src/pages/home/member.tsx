@@ -62,8 +62,8 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
     { title: firm.name, note: format.weekday(format.now), isNarrow: true },
     <>
       <FirstSteps steps={steps} />
-      <OwnTasks all={[...toDos, ...toCollect(visit, props)]} />
-      <EnteredUses all={uses} />
+      <OwnTasks toDos={[...toDos, ...listGoodsToCollect(visit, props)]} />
+      <EnteredUses uses={uses} />
       <Owed {...props} waiting={waiting} />
       {data.enterprise && (
         <WorthInBrief
@@ -87,7 +87,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
 }
 
 /** Where and when to collect what the member ordered. */
-const toCollect = ({ t, linkAs }: MemberVisit, { firm, data }: Props): ToDo[] =>
+const listGoodsToCollect = ({ t, linkAs }: MemberVisit, { firm, data }: Props): ToDo[] =>
   (data.bulkPurchases?.nodes ?? [])
     .filter(({ collection, part }) => collection && part?.commitment?.status === 'BINDING')
     .map(({ id, title, collection }) => ({
@@ -103,15 +103,17 @@ const toCollect = ({ t, linkAs }: MemberVisit, { firm, data }: Props): ToDo[] =>
  */
 function Owed({ firm, data, waiting }: Props & { readonly waiting: readonly Waiting[] }) {
   const { t, linkAs } = useMemberVisit();
-  const bills = waiting.flatMap(({ command, subject, enterprise }) =>
-    !command && subject?.__typename === 'AccountItem' && !subject.book && enterprise?.id === firm.id ? [subject] : [],
-  );
-  if (bills.length === 0) return null;
+  const bills = waiting.flatMap(({ command, subject, enterprise }) => {
+    if (command || subject?.__typename !== 'AccountItem') return [];
+    return !subject.book && enterprise?.id === firm.id ? [subject] : [];
+  });
+  const [firstBill] = bills;
+  if (!firstBill) return null;
   const amount = bills.map(({ open }) => open.amount).reduce(plus);
   return (
     <>
       <Card title={t('money.youOwe')}>
-        <Figure value={{ amount, currency: bills[0]!.open.currency }} />
+        <Figure value={{ amount, currency: firstBill.open.currency }} />
         <Row>
           <LinkButton href={linkAs(firm.id, 'money')}>{t('home.seeBills', { count: bills.length })}</LinkButton>
         </Row>

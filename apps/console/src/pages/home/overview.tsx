@@ -40,8 +40,8 @@ const document = graphql(
 
 type Running = ResultRow<typeof document, 'running'>;
 
-/** The others are under "Order rounds". */
-const mostNextRounds = 3;
+/** The home page shows this many of the next rounds. The others are on the page "Order rounds". */
+const maxNextRounds = 3;
 
 export async function overview(visit: MemberVisit): Promise<PageContent> {
   const { t, format, who, linkTo } = visit;
@@ -53,32 +53,33 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
     isCoordinator(visit) && loadNextRounds(visit),
     loadBackup(visit),
   ]);
-  const start = isCoordinator(visit) && steps.length === 0 && uses(visit, 'purchases') && (
+  const canStartPurchase = isCoordinator(visit) && steps.length === 0 && uses(visit, 'purchases');
+  const startButton = canStartPurchase && (
     <LinkButton href={linkTo('purchases', 'new')} look="primary" icon="add">
       {t('jointActions.start.purchases')}
     </LinkButton>
   );
   return withHeader(
-    { title: who.association?.name ?? '', note: format.weekday(format.now), actions: start },
+    { title: who.association?.name ?? '', note: format.weekday(format.now), actions: startButton },
     <>
       <BackupWarning of={backup} />
       <FirstSteps steps={steps} />
       <Stack>
         {achievements}
         <Columns leadsOnPhone>
-          <OwnTasks all={toDos} />
-          <RunningNow all={unlessWithheld(() => data.running?.nodes) ?? []} />
+          <OwnTasks toDos={toDos} />
+          <RunningNow actions={unlessWithheld(() => data.running?.nodes) ?? []} />
         </Columns>
-        {rounds && <NextRounds all={rounds.next.slice(0, mostNextRounds)} />}
+        {rounds && <NextRounds all={rounds.next.slice(0, maxNextRounds)} />}
       </Stack>
       {data.bookSummary && <Money of={data.bookSummary} />}
     </>,
   );
 }
 
-function RunningNow({ all }: { readonly all: readonly Running[] }) {
+function RunningNow({ actions }: { readonly actions: readonly Running[] }) {
   const { t, format, linkTo } = useMemberVisit();
-  const row = ({ __typename: kind, id, title, stage, dueAt }: Running) => {
+  const renderAction = ({ __typename: kind, id, title, stage, dueAt }: Running) => {
     const page = folders[kind];
     const deadline = dueAt && dueAt > format.now && t('home.nextDeadline', { day: format.lastDay(dueAt) });
     return (
@@ -91,12 +92,12 @@ function RunningNow({ all }: { readonly all: readonly Running[] }) {
   };
   return (
     <TaskCard title={t('home.running')} empty={<EmptyState icon="truck" title={t('home.nothingRunning')} />}>
-      {all.map(row)}
+      {actions.map(renderAction)}
     </TaskCard>
   );
 }
 
-/** While members owe something, the treasurer's next step is the bank's list. */
+/** The form that uploads a bank statement. While members owe something, this is the treasurer's next step. */
 function BankList() {
   const { t, linkTo } = useMemberVisit();
   return (
@@ -114,13 +115,9 @@ function Money({ of }: { readonly of: ResultOf<typeof balanceFields> }) {
   return (
     <>
       <Stats>
-        {(['money', 'receivables', 'payables'] as const).map((name) => (
-          <BalanceStat
-            of={of}
-            name={name}
-            href={linkTo('money', ...{ money: [], receivables: ['receive'], payables: ['pay'] }[name])}
-          />
-        ))}
+        <BalanceStat of={of} name="money" href={linkTo('money')} />
+        <BalanceStat of={of} name="receivables" href={linkTo('money', 'receive')} />
+        <BalanceStat of={of} name="payables" href={linkTo('money', 'pay')} />
       </Stats>
       {who.me?.roles.includes('TREASURER') && isAboveZero(of.receivables) && <BankList />}
       <NegativeBalance of={of.money} />

@@ -18,11 +18,14 @@ function Member({ of }: { readonly of: Subject<'Enterprise'> }) {
   );
 }
 
-/** A supplier's page is its row in the list. */
+const maxFilterLength = 100;
+
+/** A supplier has no page of its own, so the link leads to the list of suppliers, filtered by its name. */
 function Supplier({ of }: { readonly of: Subject<'Supplier'> }) {
   const { format, linkAs } = useMemberVisit();
   const list = linkAs(undefined, 'members', of.isBuyer ? 'buyers' : 'suppliers');
-  return <Task title={format.name(of)} href={`${list}?${new URLSearchParams({ q: of.name?.slice(0, 100) ?? '' })}`} />;
+  const filter = new URLSearchParams({ q: of.name?.slice(0, maxFilterLength) ?? '' });
+  return <Task title={format.name(of)} href={`${list}?${filter}`} />;
 }
 
 function Invoice({ of }: { readonly of: Subject<'MemberInvoice'> }) {
@@ -38,7 +41,10 @@ function Invoice({ of }: { readonly of: Subject<'MemberInvoice'> }) {
   );
 }
 
-/** An item's own page is for people who see its book. A member gets the receipt, or its statement from that day on. */
+/**
+ * An item is an entry on an account, such as a bill or a payment. Its own page is only for people who see its book. So
+ * a member is led to the receipt, or to its statement from the item's day on.
+ */
 function linkForMember({ linkAs, format }: MemberVisit, item: Subject<'AccountItem'>, firmId: string): string {
   if (item.status !== 'POSTED') return linkAs(firmId, 'money');
   if (item.paidAt && !isZero(item.amount)) return linkAs(firmId, 'print', 'receipt', item.id);
@@ -60,8 +66,10 @@ function Item({ of, isSeenAsMember }: { readonly of: Subject<'AccountItem'>; rea
   const { id, party, kind, reference, reason, amount, originalAmount } = of;
   const name = entryName(t, { kind, item: of });
   const isReduced = !isZero(amount) && amount.amount !== originalAmount.amount;
+  // The party is the row's title, so the item's name moves to the details. An invoice's number is enough of a name.
+  const isNumberedInvoice = kind === 'INVOICE' && of.invoiceNumber;
   const details = joinWithCommas(
-    party && !(kind === 'INVOICE' && of.invoiceNumber) && name,
+    party && !isNumberedInvoice && name,
     billFor(visit, of),
     reference,
     reason !== reference && reason,

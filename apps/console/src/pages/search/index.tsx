@@ -19,7 +19,7 @@ const groups: readonly Group[] = [
 ];
 
 /** The API takes no longer text. */
-const mostLetters = 100;
+const maxTextLength = 100;
 
 interface GroupProps {
   readonly group: Group;
@@ -31,11 +31,11 @@ function GroupCard({ group, hits, hasLinkToAll }: GroupProps) {
   const visit = useMemberVisit();
   const { t } = visit;
   const count = hits.totalCount ?? hits.nodes.length;
-  const all = hasLinkToAll && hits.pageInfo.hasNextPage && (
+  const linkToAll = hasLinkToAll && hits.pageInfo.hasNextPage && (
     <a href={withParameter(visit, 'group', group)}>{t('search.showAll', { count })}</a>
   );
   return (
-    <TaskCard title={t(`search.groups.${group}`)} count={count} footer={all}>
+    <TaskCard title={t(`search.groups.${group}`)} count={count} footer={linkToAll}>
       {hits.nodes.map((hit) => (
         <HitRow hit={hit} />
       ))}
@@ -55,9 +55,9 @@ function NoHits({ title }: { readonly title: string }) {
 }
 
 async function overviewPage({ t, query }: MemberVisit, text: string): Promise<PageContent> {
-  const found = await query(overviewDocument, { text });
+  const hitsByGroup = await query(overviewDocument, { text });
   const cards = groups.flatMap((group) => {
-    const hits = found[group];
+    const hits = hitsByGroup[group];
     return hits?.nodes.length ? [<GroupCard group={group} hits={hits} hasLinkToAll />] : [];
   });
   const header = { title: t('search.resultsFor', { text }), isNarrow: true };
@@ -67,7 +67,9 @@ async function overviewPage({ t, query }: MemberVisit, text: string): Promise<Pa
 async function groupPage(visit: MemberVisit, text: string, group: Group): Promise<PageContent> {
   const { t, address, query } = visit;
   const { search: hits } = await query(groupDocument, { text, group, after: address.searchParams.get('after') });
-  const overview = new URLSearchParams([...address.searchParams].filter(([name]) => ['text', 'for'].includes(name)));
+  // The link back to the overview keeps the text and the firm, and drops the group and the page.
+  const keptParameters = [...address.searchParams].filter(([name]) => name === 'text' || name === 'for');
+  const overview = new URLSearchParams(keptParameters);
   const next = hits && linkToNextPage(visit, hits);
   return withHeader(
     { title: t('search.resultsFor', { text }), back: [`?${overview}`, t('search.allResults')], isNarrow: true },
@@ -85,7 +87,9 @@ async function groupPage(visit: MemberVisit, text: string, group: Group): Promis
 export const search: Page = (visit, rest) => {
   const { t, address } = visit;
   if (rest !== undefined) return undefined;
-  const text = [...(address.searchParams.get('text') ?? '').trim()].slice(0, mostLetters).join('');
+  const typed = (address.searchParams.get('text') ?? '').trim();
+  // The text is cut by code points, so that no character is split.
+  const text = [...typed].slice(0, maxTextLength).join('');
   if (!text) return withHeader({ title: t('search.label'), isNarrow: true }, <NoHits title={t('search.prompt')} />);
   const group = groups.find((name) => name === address.searchParams.get('group'));
   return group ? groupPage(visit, text, group) : overviewPage(visit, text);

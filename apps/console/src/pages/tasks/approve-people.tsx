@@ -1,4 +1,5 @@
 // What one person entered about people, for the second person to check.
+import { orThrow } from '@jointly/kernel';
 import { partition } from 'es-toolkit';
 import { unlessWithheld } from '../../api/withheld';
 import { Form, Hidden } from '../../components';
@@ -8,37 +9,38 @@ import { ApproveTogether, enteredTogether, type Proposal } from '../../parts/app
 import type { Sheet } from '../../parts/approvals/approve-codes';
 import type { Named } from '../../parts/pickers/parties';
 
-type Waiting = Proposal & {
+type PersonProposal = Proposal & {
   readonly person: Named | null;
   readonly samePaper: { readonly total: number; readonly open: number } | null;
 };
 
 const kinds = ['MANDATE', 'ROLE', 'LOGIN', 'CONTACT', 'CORRECTION'] as const;
 
-export const isAboutPerson = ({ kind }: Pick<Proposal, 'kind'>): boolean => kinds.some((one) => one === kind);
+export const isAboutPerson = ({ kind }: Pick<Proposal, 'kind'>): boolean =>
+  kinds.some((personKind) => personKind === kind);
 
 interface PeopleProps {
-  readonly all: readonly Waiting[];
+  readonly proposals: readonly PersonProposal[];
   /** The codes that people got or will get. */
   readonly sheets: readonly Sheet[];
 }
 
 /** New delegates, roles, logins, names and contacts. Those that were entered together are approved together. */
-export function ApprovePeople({ all, sheets }: PeopleProps) {
+export function ApprovePeople({ proposals, sheets }: PeopleProps) {
   const visit = useMemberVisit();
   const { t } = visit;
-  return enteredTogether(all).map((group) => {
-    const first = group[0]!;
+  return enteredTogether(proposals).map((group) => {
+    const first = orThrow(group[0], 'the first proposal of a group');
     const kind = first.kind as (typeof kinds)[number];
-    const codes = kind === 'ROLE' && keepsBooks(visit) && <CodesFirst all={group} sheets={sheets} />;
+    const codes = kind === 'ROLE' && keepsBooks(visit) && <CodesFirst proposals={group} sheets={sheets} />;
     return group.length === 1 ? (
       <ApprovalCard proposal={first} aside={codes} />
     ) : (
       <ApproveTogether
-        all={ownHandoverLast(visit, group)}
+        all={putOwnHandoverLast(visit, group)}
         title={t(`people.confirm.kinds.${kind}`, { count: group.length })}
         progress={unlessWithheld(() => first.samePaper)}
-        nameOf={(one) => (one.person ?? one.supplier ?? one.enterprise)?.name}
+        nameOf={(proposal) => (proposal.person ?? proposal.supplier ?? proposal.enterprise)?.name}
       >
         {codes}
       </ApproveTogether>
@@ -46,23 +48,28 @@ export function ApprovePeople({ all, sheets }: PeopleProps) {
   });
 }
 
-/** Rows are approved in order, and an officer who has handed over their own role may not approve the rest. */
-function ownHandoverLast({ who }: MemberVisit, all: readonly Waiting[]): Waiting[] {
-  const replacesViewer = ({ changes }: Waiting): boolean =>
+/**
+ * Moves a proposal that hands the viewer's own role to somebody else to the end. Rows are approved in order, and the
+ * viewer may not approve the rest without the role.
+ */
+function putOwnHandoverLast({ who }: MemberVisit, proposals: readonly PersonProposal[]): PersonProposal[] {
+  const replacesViewer = ({ changes }: PersonProposal): boolean =>
     changes?.find(({ field }) => field === 'predecessorId')?.after[0]?.text === who.me?.person?.name;
-  return partition(all, (one) => !replacesViewer(one)).flat();
+  const [ownHandovers, otherProposals] = partition(proposals, replacesViewer);
+  return [...otherProposals, ...ownHandovers];
 }
 
 /**
  * Asks for sign-in codes for new officers before their roles are confirmed. Two officers each send one half of a code.
  * An officer whose role passes to the new one can't do this any more after the confirmation.
  */
-function CodesFirst({ all, sheets }: PeopleProps) {
+function CodesFirst({ proposals, sheets }: PeopleProps) {
   const { t, format, linkTo } = useMemberVisit();
   const peopleWithCode = new Set(sheets.flatMap(({ persons }) => persons.map(({ id }) => id)));
-  const people = all.flatMap(({ person }) => (person && !peopleWithCode.has(person.id) ? [person] : []));
+  const newOfficers = proposals.flatMap(({ person }) => person ?? []);
+  const people = newOfficers.filter(({ id }) => !peopleWithCode.has(id));
   if (people.length === 0) return null;
-  const isHandover = all.some(({ changes }) => changes?.some(({ field }) => field === 'predecessorId'));
+  const isHandover = proposals.some(({ changes }) => changes?.some(({ field }) => field === 'predecessorId'));
   const names = format.list(people.map(format.name));
   return (
     <Form mutation="prepareSignInSheet" then={linkTo('people', 'codes')} submit={t('people.codes.submit')} look="plain">

@@ -48,11 +48,11 @@ export async function decidedRequests(visit: MemberVisit) {
   const { t, format, linkTo } = visit;
   const rows = await loadPage(visit, async ({ first, after }, { show }) => {
     // The cursor is the number of requests before the page. One more is read to see whether a page follows.
-    const skip = Number(/^\d{1,9}$/.exec(after ?? ''));
-    const found = (await visit.query(document, { first: first + 1, skip, mine: show === 'mine' })).proposals ?? [];
+    const skip = after && /^\d{1,9}$/.test(after) ? Number(after) : 0;
+    const requests = (await visit.query(document, { first: first + 1, skip, mine: show === 'mine' })).proposals ?? [];
     return {
-      nodes: found.slice(0, first),
-      pageInfo: { hasNextPage: found.length > first, endCursor: `${skip + first}` },
+      nodes: requests.slice(0, first),
+      pageInfo: { hasNextPage: requests.length > first, endCursor: `${skip + first}` },
     };
   });
   return (
@@ -63,11 +63,13 @@ export async function decidedRequests(visit: MemberVisit) {
       columns={{
         request: {
           label: t('tasks.request'),
-          value: (one) => t(`approval.question.${getQuestion(one)}`),
-          href: (one) => getDecisionPath(one).length > 1 && linkTo(...getDecisionPath(one)),
-          note: (one) => joinWithCommas(titleAbout(one), (one.person ?? one.enterprise ?? one.supplier)?.name),
+          value: (request) => t(`approval.question.${getQuestion(request)}`),
+          // A path with only one part leads back to the page of tasks, so it gets no link.
+          href: (request) => getDecisionPath(request).length > 1 && linkTo(...getDecisionPath(request)),
+          note: (request) =>
+            joinWithCommas(titleAbout(request), (request.person ?? request.enterprise ?? request.supplier)?.name),
         },
-        by: { label: t('tasks.requestedBy'), value: (one) => format.name(one.proposedBy) },
+        by: { label: t('tasks.requestedBy'), value: (request) => format.name(request.proposedBy) },
         at: { label: t('tasks.requestedOn'), day: 'proposedAt' },
         amount: { label: t('change.field.amount'), value: 'amount' },
         status: {
@@ -78,9 +80,9 @@ export async function decidedRequests(visit: MemberVisit) {
         },
         again: {
           label: t('ownEntries.mistake'),
-          cell: (entry) => {
-            const href =
-              entry.status === 'REJECTED' && isViewer(visit.who, entry.proposedBy) && linkToForm(visit, entry);
+          cell: (request) => {
+            const isOwnAndRejected = request.status === 'REJECTED' && isViewer(visit.who, request.proposedBy);
+            const href = isOwnAndRejected && linkToForm(visit, request);
             return href && <a href={href}>{t('ownEntries.again')}</a>;
           },
         },

@@ -73,41 +73,62 @@ const othersDocument = graphql(
 
 type Proposal = ResultRow<typeof document, 'proposals'>;
 
-/** The API lists no more at once. Beyond them, only the number of those from the same papers is known. */
-const mostProposals = 200;
+/** The API lists no more proposals than this at once. */
+const maxProposals = 200;
 
-export const tasks = route({ '': forViewer, done, others: ofOthers });
+/** The same number as `first` in `othersDocument`. */
+const maxProposalsOfOthers = 50;
+const maxNamedApprovers = 5;
+
+export const tasks = route({ '': ownTasksPage, done: decidedPage, others: othersTasksPage });
 
 /** A role or a mandate that can only be rejected has a card of its own, which says why. */
 const isPersonToApprove = (proposal: Proposal) => isAboutPerson(proposal) && !proposal.obstacle;
 
-async function forViewer(visit: MemberVisit): Promise<PageContent> {
+/** The number of the viewer's own entries on earlier pages, from the address. It is 0 without a valid number. */
+function readSkippedEntries({ address }: MemberVisit): number {
+  const text = address.searchParams.get('entries') ?? '';
+  return /^\d{1,6}$/.test(text) ? Number(text) : 0;
+}
+
+interface TaskCounts {
+  readonly approvals: readonly Proposal[];
+  readonly otherTasks: number;
+  /** Whether more proposals may wait than the API has listed. */
+  readonly isCut: boolean;
+}
+
+/** Says how many approvals and other tasks wait for the viewer. */
+function summarise({ t }: MemberVisit, { approvals, otherTasks, isCut }: TaskCounts): string {
+  if (approvals.length === 0) return t('tasks.count', { count: otherTasks });
+  if (!isCut) return t('tasks.summary', { approvals: approvals.length, others: otherTasks });
+  // Each proposal knows how many from the same paper are open, and that can be more than are listed.
+  const openByPaper = approvals.map((proposal) => unlessWithheld(() => proposal.samePaper)?.open ?? 0);
+  return t('tasks.summaryAtLeast', { approvals: Math.max(approvals.length, ...openByPaper), others: otherTasks });
+}
+
+async function ownTasksPage(visit: MemberVisit): Promise<PageContent> {
   const { t } = visit;
   const { proposals, signInSheets } = await visit.query(document);
-  const all = (proposals ?? []).filter(hasCard);
-  const shown = new Set(all.map(({ id }) => id));
-  const { toDos, waiting } = await loadOwnTasks(visit, ({ subject }) => !shown.has(subject?.id ?? ''));
+  const approvals = (proposals ?? []).filter(hasCard);
+  const approvalIds = new Set(approvals.map(({ id }) => id));
+  // A proposal with a card is not listed among the other tasks again.
+  const { toDos, waiting } = await loadOwnTasks(visit, ({ subject }) => !approvalIds.has(subject?.id ?? ''));
   const sheets = signInSheets ?? [];
-  const skip = Number(/^\d{1,6}$/.exec(visit.address.searchParams.get('entries') ?? ''));
+  const skip = readSkippedEntries(visit);
   const entries = await loadOwnEntries(visit, { skip });
-  const isCut = proposals?.length === mostProposals;
-  const openByPaper = isCut ? all.map((one) => unlessWithheld(() => one.samePaper)?.open ?? 0) : [];
-  const counts = { approvals: Math.max(all.length, ...openByPaper), others: toDos.length };
-  const summary =
-    all.length > 0
-      ? t(isCut ? 'tasks.summaryAtLeast' : 'tasks.summary', counts)
-      : t('tasks.count', { count: toDos.length });
+  const isCut = proposals?.length === maxProposals;
   const body = (
     <>
-      <Header note={summary} />
-      <ApprovePeople all={all.filter(isPersonToApprove)} sheets={sheets} />
-      <ApproveCodes all={all} sheets={sheets} />
+      <Header note={summarise(visit, { approvals, otherTasks: toDos.length, isCut })} />
+      <ApprovePeople proposals={approvals.filter(isPersonToApprove)} sheets={sheets} />
+      <ApproveCodes all={approvals} sheets={sheets} />
       <ProposalsToDecide
-        all={all.filter((one) => !isPersonToApprove(one) && one.kind !== 'SIGN_IN')}
-        asideOf={(one) => <About proposal={one} waiting={waiting} />}
+        all={approvals.filter((proposal) => !isPersonToApprove(proposal) && proposal.kind !== 'SIGN_IN')}
+        asideOf={(proposal) => <About proposal={proposal} waiting={waiting} />}
       />
-      {(toDos.length > 0 || all.length === 0) && (
-        <Card title={all.length > 0 && t('tasks.others')} isFlush>
+      {(toDos.length > 0 || approvals.length === 0) && (
+        <Card title={approvals.length > 0 && t('tasks.others')} isFlush>
           <ToDos all={toDos} />
         </Card>
       )}
@@ -117,39 +138,51 @@ async function forViewer(visit: MemberVisit): Promise<PageContent> {
   return { title: t('navigation.to.tasks'), body };
 }
 
-async function ofOthers(visit: MemberVisit): Promise<PageContent> {
+async function othersTasksPage(visit: MemberVisit): Promise<PageContent> {
   const { t } = visit;
   const { stuck, proposals } = await visit.query(othersDocument);
-  // The list has only officers' tasks. These requests wait for nobody, or for a member's contact person.
-  const listed = new Set([visit.who.me?.person?.id, ...(stuck ?? []).map(({ subject }) => subject?.id)]);
-  const stuckRequests = (proposals ?? []).filter(
-    (one) => one.noApprover ?? (one.waitsFor.length > 0 && ![one, ...one.waitsFor].some(({ id }) => listed.has(id))),
-  );
+  // `stuck` has only the tasks of officers. Requests that wait for nobody, or for a member's contact person, are shown
+  // as notices above them.
+  const listedIds = new Set(stuck?.map(({ subject }) => subject?.id));
+  // Requests that wait for the viewer are on the viewer's own list.
+  listedIds.add(visit.who.me?.person?.id);
+  const stuckRequests = (proposals ?? []).filter(({ id, noApprover, waitsFor }) => {
+    const isListedElsewhere = listedIds.has(id) || waitsFor.some((person) => listedIds.has(person.id));
+    return noApprover ?? (waitsFor.length > 0 && !isListedElsewhere);
+  });
   const othersTasks = listOthersTasks(visit, stuck);
   const body = (
     <>
       <Header note={t('tasks.ofOthersHelp')} />
-      {stuckRequests.map(({ id, kind, enterprise, noApprover, mayReject, waitsFor }) => (
-        <>
-          <Notice
-            tone={noApprover ? 'bad' : 'wait'}
-            title={joinWithCommas(enterprise?.name, t(`approval.question.${kind}`))}
-          >
-            {noApprover
-              ? t('frame.noApprover')
-              : t('tasks.approvers', { names: joinWithCommas(...waitsFor.slice(0, 5).map(({ name }) => name)) })}
-          </Notice>
-          {noApprover && mayReject && <RejectForm id={id} title={t('decision.reject')} />}
-        </>
+      {stuckRequests.map((request) => (
+        <StuckRequest request={request} />
       ))}
-      {proposals?.length === 50 && <Notice>{t('tasks.onlyNewest')}</Notice>}
-      {(othersTasks.length > 0 || stuckRequests.length === 0) && <OthersTasks all={othersTasks} />}
+      {proposals?.length === maxProposalsOfOthers && <Notice>{t('tasks.onlyNewest')}</Notice>}
+      {(othersTasks.length > 0 || stuckRequests.length === 0) && <OthersTasks rows={othersTasks} />}
     </>
   );
   return { title: t('tasks.ofOthers'), body };
 }
 
-async function done(visit: MemberVisit): Promise<PageContent> {
+/** Says whom a request waits for, or that nobody can approve it. In that case, the viewer may be able to reject it. */
+function StuckRequest({ request }: { readonly request: ResultRow<typeof othersDocument, 'proposals'> }) {
+  const { t } = useVisit();
+  const { id, kind, enterprise, noApprover, mayReject, waitsFor } = request;
+  const approvers = waitsFor.slice(0, maxNamedApprovers).map(({ name }) => name);
+  return (
+    <>
+      <Notice
+        tone={noApprover ? 'bad' : 'wait'}
+        title={joinWithCommas(enterprise?.name, t(`approval.question.${kind}`))}
+      >
+        {noApprover ? t('frame.noApprover') : t('tasks.approvers', { names: joinWithCommas(...approvers) })}
+      </Notice>
+      {noApprover && mayReject && <RejectForm id={id} title={t('decision.reject')} />}
+    </>
+  );
+}
+
+async function decidedPage(visit: MemberVisit): Promise<PageContent> {
   const body = (
     <>
       <Header note={visit.t('tasks.doneHelp')} />
@@ -183,12 +216,12 @@ interface AboutProps {
 function About({ proposal, waiting }: AboutProps) {
   const { t, linkTo } = useMemberVisit();
   const task = waiting.find(({ subject }) => subject?.id === proposal.id)?.subject;
-  const about = task?.__typename === 'Proposal' && getDecisionPath(task).length > 1 && task;
+  const path = task?.__typename === 'Proposal' ? getDecisionPath(task) : [];
+  // A path with only one part leads back to this page of tasks, so it gets no link.
+  const hasOwnPage = task?.__typename === 'Proposal' && path.length > 1;
   return (
     <>
-      {about && (
-        <LinkButton href={linkTo(...getDecisionPath(about))}>{titleAbout(about) ?? t('tasks.open')}</LinkButton>
-      )}
+      {hasOwnPage && <LinkButton href={linkTo(...path)}>{titleAbout(task) ?? t('tasks.open')}</LinkButton>}
       <SupplierRecord of={proposal.supplier} />
     </>
   );

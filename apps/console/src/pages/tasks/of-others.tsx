@@ -1,6 +1,6 @@
 // What other officers have to do, since when, and whom to call.
 import type { ResultOf } from 'gql.tada';
-import { groupBy } from '@jointly/kernel';
+import { groupBy, orThrow } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
 import { EmptyState, Table } from '../../components';
 import { joinWithCommas } from '../../texts/join';
@@ -27,38 +27,43 @@ export const othersTaskFields = graphql(
  * The tasks of other officers as rows. Tasks with the same title, page and people, such as waiting payments, are one row
  * with their number.
  */
-export function listOthersTasks(visit: MemberVisit, all: readonly ResultOf<typeof othersTaskFields>[] | null) {
-  const rows = (all ?? []).flatMap((task) => listToDos(visit, [task]).map((toDo) => ({ ...task, ...toDo })));
+export function listOthersTasks(visit: MemberVisit, tasks: readonly ResultOf<typeof othersTaskFields>[] | null) {
+  // `listToDos` gives tasks their title and link.
+  const rows = (tasks ?? []).flatMap((task) => listToDos(visit, [task]).map((toDo) => ({ ...task, ...toDo })));
   const groups = groupBy(rows, ({ title, href, persons }) => JSON.stringify([title, href, persons]));
   return [...groups.values()].map((group) => {
-    const one = { ...group[0]!, ...listToDos(visit, group)[0] };
+    const firstTask = orThrow(group[0], 'the first task of a group');
+    // Given a whole group, it merges the tasks and adds their number.
+    const [mergedToDo] = listToDos(visit, group);
+    const row = { ...firstTask, ...mergedToDo };
     // Only people who keep the accounts can open the pages on which payments are entered and years are closed.
-    const isInBooks = one.command === 'enterPayments' || one.command === 'closeYear';
-    return { ...one, href: !isInBooks || keepsBooks(visit) ? one.href : undefined };
+    const leadsToBooks = row.command === 'enterPayments' || row.command === 'closeYear';
+    const mayOpen = !leadsToBooks || keepsBooks(visit);
+    return { ...row, href: mayOpen ? row.href : undefined };
   });
 }
 
 type Row = ReturnType<typeof listOthersTasks>[number] & { readonly association?: string | undefined };
 
-export function OthersTasks({ all, title }: { readonly all: readonly Row[]; readonly title?: string }) {
+export function OthersTasks({ rows, title }: { readonly rows: readonly Row[]; readonly title?: string }) {
   const { t } = useVisit();
-  const whom = ({ persons }: Row) =>
+  const renderPersons = ({ persons }: Row) =>
     persons.map(({ name, phone }) => <div>{phone ? <a href={`tel:${phone}`}>{name}</a> : name}</div>);
   return (
     <Table
       name={t('tasks.ofOthers')}
       title={title}
-      rows={all}
+      rows={rows}
       sort="since"
       sortable={['since']}
       columns={{
         task: {
           label: t('tasks.task'),
           value: 'title',
-          href: (one) => one.href,
-          note: (one) => joinWithCommas(one.as, one.association),
+          href: (row) => row.href,
+          note: (row) => joinWithCommas(row.as, row.association),
         },
-        persons: { label: t('tasks.waitingFor'), cell: whom },
+        persons: { label: t('tasks.waitingFor'), cell: renderPersons },
         since: { label: t('tasks.since'), day: 'beganAt' },
       }}
       empty={<EmptyState icon="check" title={t('tasks.noneOfOthers')} />}

@@ -48,32 +48,34 @@ export async function myDay(visit: Visit, server: Server): Promise<PageContent> 
   const { t } = visit;
   // Any moment in the quarter selects it.
   const quarter = visit.format.noonOf(readDay(visit));
-  const members = await Promise.all(
-    (await server.everywhere()).map(({ association, ask }) => loadMember({ ...server, ask }, visit, association)),
+  const signIns = await server.everywhere();
+  // Each association gets a visit of its own, with the person's rights in that association.
+  const visits = await Promise.all(
+    signIns.map(({ association, ask }) => loadMember({ ...server, ask }, visit, association)),
   );
   const groups = await Promise.all(
-    members.filter(takesPart).map(async (member) => ({
-      member,
-      name: member.who.association?.name,
-      ...(await member.query(document, { quarter })),
+    visits.filter(takesPart).map(async (associationVisit) => ({
+      member: associationVisit,
+      name: associationVisit.who.association?.name,
+      ...(await associationVisit.query(document, { quarter })),
     })),
   );
-  const ofOthers = groups.flatMap(({ member, name: association, stuck }) =>
-    listOthersTasks(member, stuck).map((task) => ({ ...task, association })),
+  const othersTasks = groups.flatMap(({ member: associationVisit, name: association, stuck }) =>
+    listOthersTasks(associationVisit, stuck).map((task) => ({ ...task, association })),
   );
   return withHeader(
     { title: t('myDay.title') },
     <>
       <TaskCard title={t('myDay.associations')} action={<a href="/enter">{t('myDay.signInElsewhere')}</a>}>
-        {groups.map(({ member, name, me }) => (
+        {groups.map(({ member: associationVisit, name, me }) => (
           <Task
             title={name}
-            href={member.linkTo()}
-            note={t('myDay.taskCount', { count: listToDos(member, me?.toDo ?? []).length })}
+            href={associationVisit.linkTo()}
+            note={t('myDay.taskCount', { count: listToDos(associationVisit, me?.toDo ?? []).length })}
           />
         ))}
       </TaskCard>
-      <OthersTasks title={t('tasks.ofOthers')} all={ofOthers} />
+      <OthersTasks title={t('tasks.ofOthers')} rows={othersTasks} />
       <Totals groups={groups} />
     </>,
   );

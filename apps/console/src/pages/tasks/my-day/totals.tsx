@@ -9,7 +9,7 @@ interface Group {
   readonly member: MemberVisit;
   readonly totals: {
     readonly participants: { readonly k: number; readonly n: number };
-    /** With later corrections. A programme gets only `saved`, which never changes. */
+    /** The saving with later corrections. A programme's staff see only `saved`, which never changes. */
     readonly achieved: Money | null;
     readonly saved: Money | null;
   } | null;
@@ -17,9 +17,9 @@ interface Group {
 
 /** A day in the quarter that the address names, or in the last one that is over. */
 export function readDay({ address, format }: Visit): string {
-  const named = address.searchParams.get('day');
+  const typedDay = address.searchParams.get('day');
   // Read in UTC, the first day of a quarter would be the day before in the Americas.
-  const start = named && format.moment(named.slice(0, 10), 'start');
+  const start = typedDay && format.moment(typedDay.slice(0, 10), 'start');
   if (start && typeof start === 'string') return format.field(start);
   // Three months ago, on the 15th, since not every month has a 31st.
   const earlier = new Date(format.now);
@@ -27,50 +27,70 @@ export function readDay({ address, format }: Visit): string {
   return format.field(earlier.toISOString());
 }
 
-/** The totals of several associations side by side, and added up in one currency at rates that the person states. */
-export function Totals({ groups }: { readonly groups: readonly Group[] }) {
+/** A row for each association that has totals. */
+function buildRows(groups: readonly Group[]) {
+  return groups.flatMap(({ member, totals }) => {
+    if (!totals) return [];
+    return {
+      // `participants` is a ratio: `k` of `n` members took part.
+      members: totals.participants.n,
+      takingPart: totals.participants.k,
+      saved: unlessWithheld(() => totals.achieved) ?? totals.saved,
+      name: member.who.association?.name,
+    };
+  });
+}
+
+const getTypedRate = ({ address }: Visit, currency: string) => address.searchParams.get(`rate-${currency}`) ?? '';
+
+/** Converts an amount at the rate that the person typed. The result is NaN while that rate is missing or unclear. */
+function convert(visit: Visit, { amount, currency }: Money, commonCurrency: string): number {
+  if (currency === commonCurrency) return Number(amount);
+  const rate = visit.format.read(getTypedRate(visit, currency), {});
+  return rate && typeof rate === 'string' ? Number(amount) * Number(rate) : NaN;
+}
+
+interface SettingsFormProps {
+  readonly commonCurrency: string;
+  readonly otherCurrencies: readonly string[];
+}
+
+/** The form that chooses the quarter and the exchange rates. */
+function SettingsForm({ commonCurrency, otherCurrencies }: SettingsFormProps) {
   const visit = useVisit();
-  const { t, format, address } = visit;
-  const groupsWithTotals = groups.flatMap(({ member, totals }) =>
-    totals
-      ? [
-          {
-            members: totals.participants.n,
-            takingPart: totals.participants.k,
-            saved: unlessWithheld(() => totals.achieved) ?? totals.saved,
-            name: member.who.association?.name,
-          },
-        ]
-      : [],
-  );
-  // Amounts in other currencies are converted to the first one.
-  const [commonCurrency = '', ...others] = new Set(groupsWithTotals.flatMap(({ saved }) => saved?.currency ?? []));
-  const typedRate = (currency: string) => address.searchParams.get(`rate-${currency}`) ?? '';
-  const rateOf = (currency: string) =>
-    currency === commonCurrency ? 1 : Number(format.read(typedRate(currency), {}) || NaN);
-  const totalSaved = sumBy(groupsWithTotals, ({ saved }) =>
-    saved ? Number(saved.amount) * rateOf(saved.currency) : 0,
-  );
-  const form = (
+  const { t } = visit;
+  return (
     <form class="inline">
       <Field type="date" name="day" label={t('totals.dayInQuarter')} value={readDay(visit)} />
-      {others.map((currency) => (
+      {otherCurrencies.map((currency) => (
         <Field
           name={`rate-${currency}`}
           type="decimal"
           label={t('totals.exchangeRate', { one: currency, other: commonCurrency })}
-          value={typedRate(currency)}
+          value={getTypedRate(visit, currency)}
         />
       ))}
       <button>{t('totals.show')}</button>
     </form>
   );
+}
+
+/** The totals of several associations side by side, and added up in one currency at rates that the person states. */
+export function Totals({ groups }: { readonly groups: readonly Group[] }) {
+  const visit = useVisit();
+  const { t, format } = visit;
+  const rows = buildRows(groups);
+  const savings = rows.flatMap(({ saved }) => saved ?? []);
+  // Amounts in other currencies are converted to the first one.
+  const [commonCurrency = '', ...otherCurrencies] = new Set(savings.map(({ currency }) => currency));
+  const totalSaved = sumBy(savings, (saved) => convert(visit, saved, commonCurrency));
+  const form = <SettingsForm commonCurrency={commonCurrency} otherCurrencies={otherCurrencies} />;
   return (
     <Card title={t('totals.title')} isFlush footer={form}>
       <Table
         name={t('totals.title')}
         isBare
-        rows={groupsWithTotals}
+        rows={rows}
         pageSize={Infinity}
         columns={{
           name: { label: t('totals.association'), value: 'name' },
