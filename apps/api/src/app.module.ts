@@ -46,12 +46,15 @@ import { BackupsModule } from './features/backups/backups.module';
 import { DemoClockModule, OperationsModule } from './features/operations/operations.module';
 
 /**
- * The whole API. Each feature has a folder with its module, `*.mutations.ts` and `*.fields.ts`. A mutation is made from
- * a command in libs/domain, which says who may send it. A field answers with what its `Viewer` may see.
+ * The root module of the API. Each feature has a folder under features/ with its module.
+ *
+ * Features have no hand-written resolver classes. Two functions generate them, and the modules list them as providers:
+ * - `mutation()`, in `*.mutations.ts`, makes a mutation from a command of libs/domain, which says who may send it.
+ * - `defineField()`, in `*.fields.ts`, declares a query or a field. It answers with what its `Viewer` may see.
  */
 @Module({
   imports: [
-    // The core, which every feature can use and which knows none of them
+    // The core, which every feature can use and which imports no feature
     CqrsModule.forRoot(),
     HttpModule,
     AuthModule,
@@ -65,7 +68,7 @@ import { DemoClockModule, OperationsModule } from './features/operations/operati
     NetworkModule,
     ProgrammeModule,
 
-    // What the kinds share
+    // What all kinds of joint action share
     JointActionsModule,
     ProposalsModule,
     AccountsModule,
@@ -112,16 +115,14 @@ import { DemoClockModule, OperationsModule } from './features/operations/operati
   ],
 })
 export class AppModule {
-  /** Adds the modules that depend on the opened installation and its settings. */
+  /**
+   * Adds the modules that depend on the settings and on the installation: the opened event log, keys and read models.
+   */
   static forRoot(environment: Environment): DynamicModule {
     const { settings, installation } = environment;
-    return {
-      module: AppModule,
-      imports: [
-        InstallationModule.forRoot(environment),
-        GraphqlModule.forRoot(settings),
-        ...(installation.clock ? [DemoClockModule.forRoot(installation.clock)] : []),
-      ],
-    };
+    const imports = [InstallationModule.forRoot(environment), GraphqlModule.forRoot(settings)];
+    // Only demonstrations and tests have a clock that can be moved.
+    if (installation.clock) imports.push(DemoClockModule.forRoot(installation.clock));
+    return { module: AppModule, imports };
   }
 }

@@ -1,5 +1,7 @@
-// Starts the server.
-// Loaded first: from then on, the process can be stopped.
+// The entry point of the server. It reads the settings, starts the server and stops it on a signal. The Nest
+// application is put together in serve.ts, from the modules in app.module.ts.
+
+// This import comes first, so that the process can be stopped while the other modules are still loading.
 import { onStop } from './stopping';
 import { isAbsolute, resolve } from 'node:path';
 import { isLogReadOnly, logWritable } from '@jointly/installation';
@@ -8,8 +10,8 @@ import { CannotListen, serve, type RunningServer } from './serve';
 import { ignoreErrorsOfAbandonedRows } from './core/graphql/execution/abandoned-rows';
 import { InvalidSettings, readSettings, type Settings } from './core/settings/settings';
 
-/** Faults that an operator can mend. Their message is enough, and a stack trace would only hide it. */
-const mendable = new Set([
+/** The names of errors that an operator can fix. Their message is enough, and a stack trace would only hide it. */
+const fixableErrors = new Set([
   'SqliteDriverMissing',
   'UnusableDataDirectory',
   'BucketRefused',
@@ -40,29 +42,34 @@ const mendable = new Set([
   'NoOperator',
 ]);
 
-async function main(): Promise<void> {
+async function bootstrap(): Promise<void> {
   ignoreErrorsOfAbandonedRows();
   const settings = readSettings(process.env);
   if (!isAbsolute(settings.dataDir)) settings.dataDir = resolve(settings.dataDir);
   const startedReadOnly = isLogReadOnly(settings);
   const server = await serve(settings);
-  // A line that scripts can wait for. It is printed at every log level.
-  process.stdout.write(`${JSON.stringify({ listening: server.url, graphql: `${server.url}/graphql`, version })}\n`);
+  printAddress(server);
   onStop(() => void stop(server));
-  if (startedReadOnly) await startOnceWritable(server, settings);
+  if (startedReadOnly) await restartOnceWritable(server, settings);
+}
+
+/** Prints a line that scripts can wait for. It is printed at every log level. */
+function printAddress({ url }: RunningServer): void {
+  const line = JSON.stringify({ listening: url, graphql: `${url}/graphql`, version });
+  process.stdout.write(`${line}\n`);
 }
 
 /**
  * Starts the server again on the same port when the log's disk can be written. SQLite keeps a log that it opened on a
  * read-only disk read-only until this process has closed all its connections to it.
  */
-async function startOnceWritable(server: RunningServer, settings: Settings): Promise<void> {
+async function restartOnceWritable(server: RunningServer, settings: Settings): Promise<void> {
   await logWritable(settings);
   onStop(() => process.exit(0));
   const port = settings.port || Number(new URL(server.url).port);
   await server.close();
-  const again = await serve({ ...settings, port });
-  onStop(() => void stop(again));
+  const restartedServer = await serve({ ...settings, port });
+  onStop(() => void stop(restartedServer));
 }
 
 /**
@@ -77,10 +84,13 @@ async function stop(server: RunningServer): Promise<void> {
   process.exit(0);
 }
 
-main().catch((error: unknown) => {
-  const isExpected =
-    error instanceof InvalidSettings ||
-    (error instanceof Error && (mendable.has(error.name) || error instanceof CannotListen));
-  process.stderr.write(`${isExpected ? error.message : error instanceof Error ? error.stack : String(error)}\n`);
+function describeStartError(error: unknown): string | undefined {
+  if (!(error instanceof Error)) return String(error);
+  const isFixable = error instanceof InvalidSettings || error instanceof CannotListen || fixableErrors.has(error.name);
+  return isFixable ? error.message : error.stack;
+}
+
+bootstrap().catch((error: unknown) => {
+  process.stderr.write(`${describeStartError(error)}\n`);
   process.exit(1);
 });

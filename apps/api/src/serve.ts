@@ -1,6 +1,8 @@
-// Starts and stops all parts of the server.
+// Starts and stops all parts of the server: the installation (the event log, the keys, the read models and the
+// background processes), the Nest application on top of it, and the separate port for health checks.
 import type { Provider } from '@nestjs/common';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
+import { noop } from 'es-toolkit';
 import type { Logger } from 'pino';
 import { localIssuerName } from '@jointly/privacy';
 import { NamedError } from '@jointly/kernel';
@@ -19,6 +21,7 @@ import { Backups } from './features/backups/backups.service';
 import { Messenger } from './features/messages/messenger.service';
 import { verifyKey } from './core/auth/program-keys';
 import { createLogger } from './core/http/log';
+import type { Environment } from './core/installation/installation.module';
 import { createServer } from './server';
 import { digestOfSettings } from './core/settings/digest';
 import type { Settings } from './core/settings/settings';
@@ -26,8 +29,8 @@ import type { Settings } from './core/settings/settings';
 /** The port is taken, or the user may not use it. */
 export class CannotListen extends NamedError {
   constructor(host: string, port: number, setting: string, cause: unknown) {
-    const why = cause instanceof Error ? cause.message : String(cause);
-    super(`The server can't listen on ${host}, port ${port}: ${why}. Set ${setting} or JOINTLY_HOST.`, { cause });
+    const reason = cause instanceof Error ? cause.message : String(cause);
+    super(`The server can't listen on ${host}, port ${port}: ${reason}. Set ${setting} or JOINTLY_HOST.`, { cause });
   }
 }
 
@@ -36,60 +39,78 @@ export interface RunningServer {
   close(): Promise<void>;
 }
 
-/** Additions for benchmarks: data before the first request, and resolvers to compare with. */
+/**
+ * Lets a benchmark write data before the first request. It returns further providers, such as resolvers to compare
+ * with.
+ */
 export type Seed = (installation: Installation) => Promise<readonly Provider[]>;
 
-/** Opens an installation and answers requests until it is closed. @throws CannotListen and the errors of opening */
+/**
+ * Opens the installation and answers requests until it is closed.
+ * @throws CannotListen, and the errors of `openInstallation`
+ */
 export async function serve(settings: Settings, seed?: Seed): Promise<RunningServer> {
   const log = createLogger(settings.logLevel);
-  const outdated = outdatedTimeZones(process.versions['tz'], new Date());
-  if (outdated) log.warn(outdated);
-  // The processes start only once the server listens, since they may have much to catch up on.
-  let startProcesses!: () => void;
-  const listening = new Promise<void>((resolve) => (startProcesses = resolve));
-  const installation = await openInstallation(settings, log, listening);
-  const { executor, keys, verifier } = installation;
-  const issuer = settings.authIssuer ?? localIssuerName;
-  await appointFirstOperator(executor, keys.secrets, { issuer, subject: settings.operatorSubject });
-  const app = {
-    ...AppModule.forRoot({ installation, settings, log }),
-    providers: [...((await seed?.(installation)) ?? [])],
+  const timeZoneWarning = outdatedTimeZones(process.versions['tz'], new Date());
+  if (timeZoneWarning) log.warn(timeZoneWarning);
+
+  // The background processes start only once the server listens, since they may have much to catch up on.
+  let startProcesses: () => void = noop;
+  const processesMayStart = new Promise<void>((resolve) => {
+    startProcesses = resolve;
+  });
+  const installation = await openInstallation(settings, log, processesMayStart);
+  const operator = { issuer: settings.authIssuer ?? localIssuerName, subject: settings.operatorSubject };
+  await appointFirstOperator(installation.executor, installation.keys.secrets, operator);
+
+  const seededProviders = (await seed?.(installation)) ?? [];
+  const app = await createApp({ installation, settings, log }, seededProviders);
+  const closeAppAndInstallation = async (): Promise<void> => {
+    // The processes can only be stopped once they have started.
+    startProcesses();
+    await app.close();
+    await installation.close();
   };
-  const server = await createServer(app, {
+  const healthPort = await listen(app, settings).catch(async (error: unknown) => {
+    await closeAppAndInstallation();
+    throw error;
+  });
+
+  startProcesses();
+  app.get(Messenger).start();
+  app.get(Backups).start();
+
+  const url = await app.getUrl();
+  const removeAddressNote = writeAddressNote(settings, url, log);
+  return {
+    url,
+    async close() {
+      removeAddressNote?.();
+      await healthPort?.close();
+      await closeAppAndInstallation();
+    },
+  };
+}
+
+/** Creates the Nest application. It does not listen yet. */
+function createApp(environment: Environment, extraProviders: readonly Provider[]): Promise<NestFastifyApplication> {
+  const { installation, settings, log } = environment;
+  const rootModule = { ...AppModule.forRoot(environment), providers: [...extraProviders] };
+  return createServer(rootModule, {
     log,
-    verifier,
+    verifier: installation.verifier,
     verifyKey: (secret) => verifyKey(secret, installation.models),
     bodyLimit: settings.bodyLimit,
     behindProxy: settings.publicUrl !== undefined,
     origins: settings.corsOrigins ? settings.corsOrigins.split(',') : [],
   });
-  const close = async (): Promise<void> => {
-    // The processes can only be stopped once they have started.
-    startProcesses();
-    await server.close();
-    await installation.close();
-  };
-  const healthPort = await listen(server, settings).catch(async (error: unknown) => {
-    await close();
-    throw error;
-  });
-  startProcesses();
-  server.get(Messenger).start();
-  server.get(Backups).start();
-  const url = await server.getUrl();
-  const removeNote = leaveNote(settings, url, log);
-  return {
-    url,
-    async close() {
-      removeNote?.();
-      await healthPort?.close();
-      await close();
-    },
-  };
 }
 
-/** Tells the command line where the server is. The server also runs on a disk that is full or read-only. */
-function leaveNote(settings: Settings, localUrl: string, log: Logger): (() => void) | undefined {
+/**
+ * Notes the server's address in the data directory, where the command line finds it. Returns the function that removes
+ * the note. A failure is only logged, since the server also runs on a disk that is full or read-only.
+ */
+function writeAddressNote(settings: Settings, localUrl: string, log: Logger): (() => void) | undefined {
   const { dataDir, publicUrl } = settings;
   try {
     return noteRunningServer(dataDir, { localUrl, publicUrl, settingsDigest: digestOfSettings(settings) });
@@ -105,19 +126,23 @@ function leaveNote(settings: Settings, localUrl: string, log: Logger): (() => vo
  */
 const backlog = 4_096;
 
-/** @throws CannotListen */
+/**
+ * Listens on the main port, and opens the separate port for health checks if one is set.
+ * @throws CannotListen
+ */
 async function listen(
-  server: NestFastifyApplication,
+  app: NestFastifyApplication,
   { host, port, healthPort }: Settings,
 ): Promise<HealthPort | undefined> {
-  const cannotListen = (at: number, setting: string) => (error: unknown) => {
-    throw new CannotListen(host, at, setting, error);
-  };
-  await server.listen({ host, port, backlog }).catch(cannotListen(port, 'JOINTLY_PORT'));
+  await app.listen({ host, port, backlog }).catch((error: unknown) => {
+    throw new CannotListen(host, port, 'JOINTLY_PORT', error);
+  });
   if (healthPort === 0) return undefined;
-  const read = async (url: string): Promise<Page> => {
-    const { statusCode: status, headers, body } = await server.inject({ method: 'GET', url });
+  const readPage = async (url: string): Promise<Page> => {
+    const { statusCode: status, headers, body } = await app.inject({ method: 'GET', url });
     return { status, type: String(headers['content-type']), body };
   };
-  return openHealthPort({ host, port: healthPort }, read).catch(cannotListen(healthPort, 'JOINTLY_HEALTH_PORT'));
+  return openHealthPort({ host, port: healthPort }, readPage).catch((error: unknown) => {
+    throw new CannotListen(host, healthPort, 'JOINTLY_HEALTH_PORT', error);
+  });
 }

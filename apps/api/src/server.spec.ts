@@ -55,7 +55,7 @@ class ThingResolver {
   @Query(() => ThingConnection)
   things(@Args() args: Deep): Connection<Thing> {
     checkArguments(Deep, args);
-    return connection([], false, String, (thing: Thing) => thing);
+    return connection([], false, String, (node: Thing) => node);
   }
   @Query(() => Thing)
   broken(): Thing {

@@ -1,4 +1,4 @@
-// The HTTP server.
+// Creates the Nest application on Fastify, with the limits and the hooks that apply to every request.
 import 'reflect-metadata';
 import { randomUUID } from 'node:crypto';
 import compress from '@fastify/compress';
@@ -33,30 +33,32 @@ export interface ServerParts {
 }
 
 /** Creates the server. It does not listen yet. */
-export async function createServer(app: DynamicModule, parts: ServerParts): Promise<NestFastifyApplication> {
-  const http = httpServer(parts);
+export async function createServer(rootModule: DynamicModule, parts: ServerParts): Promise<NestFastifyApplication> {
+  const http = createFastify(parts);
   const adapter = new FastifyAdapter(http as never);
   // The adapter's hook for CORS has to come first. Otherwise a web app could not read that its token has expired.
   addHooks(http, parts);
-  const server = await NestFactory.create<NestFastifyApplication>(app, adapter, {
+  const app = await NestFactory.create<NestFastifyApplication>(rootModule, adapter, {
     logger: nestLogger(parts.log),
     bodyParser: false,
     abortOnError: false,
   });
   const { origins = [] } = parts;
   if (origins.length > 0)
-    server.enableCors({
+    app.enableCors({
       origin: [...origins],
       exposedHeaders: ['retry-after', 'etag', 'www-authenticate'],
       maxAge: 86_400,
     });
-  return server;
+  return app;
 }
 
-/** The milliseconds that a request may take to arrive. The largest document, 10 MB, needs this long at 35 kB per second. */
+/**
+ * The milliseconds that a request may take to arrive. The largest document, 10 MB, needs this long at 35 kB per second.
+ */
 const maxRequestMs = 300_000;
 
-function httpServer({ log, bodyLimit, behindProxy = false }: ServerParts): FastifyInstance {
+function createFastify({ log, bodyLimit, behindProxy = false }: ServerParts): FastifyInstance {
   const http = fastify({
     loggerInstance: log,
     logController: new LogController({ disableRequestLogging: true }),

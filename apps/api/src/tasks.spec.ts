@@ -125,7 +125,7 @@ it('The association still has to answer a dispute after the member has made two 
   expect([await waiting(delegate, delegate), await waiting(delegate, treasurer)]).toEqual([1, 0]);
 });
 
-it('An old campaign has its task behind any number of finished ones, and a voided cost does not count', async () => {
+it('The task of an old campaign is found however many finished ones follow it, and ignores a voided cost', async () => {
   const story = new CampaignStory().budgets(100);
   const budget = { lines: [{ name: 'Stand' }] };
   const old = { id: story.id, phase: 'UNDERWAY', budget, costs: [{ line: 'Stand', status: 'VOIDED' }], open: [] };

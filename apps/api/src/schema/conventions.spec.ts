@@ -35,7 +35,8 @@ const fieldsWhere = (
   );
 
 const named = ({ type }: GraphQLField<unknown, unknown>): string => getNamedType(type).name;
-const isA = (type: GraphQLObjectType, name: string): boolean => type.getInterfaces().some((one) => one.name === name);
+const isA = (type: GraphQLObjectType, name: string): boolean =>
+  type.getInterfaces().some((implemented) => implemented.name === name);
 
 /** What fields of all types, and their arguments, have in common. */
 interface Named {
@@ -50,7 +51,8 @@ describe('the conventions of the API', () => {
   });
 
   it('a field returns the entity, not only its id', () => {
-    // Which line of an invoice, which reading of a meter, which sharing of costs, what took an asset away: names within one thing.
+    // Which line of an invoice, which reading of a meter, which sharing of costs, what took an asset away: names within
+    // one thing.
     const within =
       /\.(id|lineId|readingId|allocationId|causeId|invoiceId|offerId|placeId|reportId|creditsId|insteadOf|undoes|corrects|lastMaintenanceId|reserve)$/;
     const bare = fieldsWhere(things, (field) => named(field) === 'ID');
@@ -74,7 +76,7 @@ describe('the conventions of the API', () => {
     const wrong = types.filter(isInputObjectType).filter((input) => {
       // A place to collect keeps its id from round to round, so it does not say which round is meant.
       const needed = Object.values(input.getFields()).filter(
-        (one) => isRequiredInputField(one) && one.name !== 'placeId',
+        (inputField) => isRequiredInputField(inputField) && inputField.name !== 'placeId',
       );
       const named = needed.filter(({ name }) => name.endsWith('Id')).map(({ name }) => findLink(name)?.type ?? 'part');
       return named.some((type) => actions.includes(type)) && !named.every((type) => whole.has(type));

@@ -16,7 +16,7 @@ const words = (byReason: Readonly<Record<string, string>>): string[] =>
     .flatMap((names) => names.split(' '))
     .sort();
 
-it('Every list of things can be paged, except those that are named as bounded', () => {
+it('Every list of objects can be paged, except those that are listed as bounded', () => {
   const unpaged = fields
     .filter(({ field, type }) => isListType(getNullableType(field.type)) && !isLeafType(type))
     // A payload has what one mutation did, a connection is a page, and a subscription can't be asked for its next page.
@@ -33,7 +33,7 @@ it('Every list of things can be paged, except those that are named as bounded', 
   );
 });
 
-it('Everything that a thing, a page or a payload holds has an id, except what is named as a value', () => {
+it('Every object within an entity, a page or a payload has an id, except the types that are listed as values', () => {
   const isThing = ({ description }: { description?: string | null | undefined }) =>
     !description?.startsWith('For caches');
   const withoutId = fields

@@ -7,13 +7,17 @@ import { completeObjectTypes } from '../core/graphql/types/output';
 import { completeSchema } from '../core/graphql/execution/complete-schema';
 import { listDerivedFields } from '../core/graphql/derived-fields';
 
-/** The classes among a module's imports or providers. Factories and values are left out, since they hold no resolvers. */
-const classesIn = (module: Type, list: 'imports' | 'providers'): Type[] =>
-  ((Reflect.getMetadata(list, module) ?? []) as unknown[]).filter((one): one is Type => typeof one === 'function');
+/**
+ * The classes among a module's imports or providers. Factories and values are left out, since they hold no resolvers.
+ */
+const listClasses = (module: Type, list: 'imports' | 'providers'): Type[] =>
+  ((Reflect.getMetadata(list, module) ?? []) as unknown[]).filter(
+    (entry): entry is Type => typeof entry === 'function',
+  );
 
 /** The schema, in an order that does not depend on the order of the code. */
 export async function buildSortedSchema(): Promise<GraphQLSchema> {
-  const providers = classesIn(AppModule, 'imports').flatMap((module) => classesIn(module, 'providers'));
+  const providers = listClasses(AppModule, 'imports').flatMap((module) => listClasses(module, 'providers'));
   providers.push(...listDerivedFields());
   const builder = await NestFactory.createApplicationContext(GraphQLSchemaBuilderModule, { logger: ['error'] });
   completeObjectTypes();
