@@ -38,14 +38,17 @@ export function requireBearer(
   server.addHook('onRequest', (request, reply, done) => {
     const { url, config } = request.routeOptions;
     // Before a cross-origin request, a browser asks for permission without its token.
-    if (request.method === 'OPTIONS' || !(url === graphqlPath || config.needsToken)) return done();
+    if (request.method === 'OPTIONS') return done();
+    const isProtected = url === graphqlPath || config.needsToken;
+    if (!isProtected) return done();
     const token = readBearerToken(request.headers.authorization);
     // A token that was verified before needs no asynchronous check.
-    const known = token === undefined ? undefined : verifier.known(token);
-    if (known) {
-      request.holder = known;
+    const verifiedHolder = token === undefined ? undefined : verifier.known(token);
+    if (verifiedHolder) {
+      request.holder = verifiedHolder;
       return done();
     }
+    // A program sends the secret of its key in place of a token. Only the GraphQL route accepts it.
     const isKey = verifyKey && url === graphqlPath && isKeySecret(token ?? '');
     admit(isKey ? { verify: verifyKey } : verifier, token, request).then(
       () => done(),

@@ -1,4 +1,5 @@
-// Finds the key with which a program sends a request. A key is no person: it opens the event feed, perhaps names, and nothing else.
+// Verifies the keys with which other programs send requests. A key does not stand for a person. It can read only the
+// event feed and, if it has that scope, the names of enterprises and suppliers.
 import { hash } from 'node:crypto';
 import {
   associationStream,
@@ -46,7 +47,7 @@ export async function loadKeys({ association, load, head, clock }: ReadModels): 
   return keys.map((key) => ({ ...key, association, status: keyStatusOf(key, known, clock.now()) }));
 }
 
-const whyNot: Readonly<Record<Exclude<KeyStatus, 'ACTIVE'>, string>> = {
+const inactiveKeyMessages: Readonly<Record<Exclude<KeyStatus, 'ACTIVE'>, string>> = {
   PROPOSED: 'This key waits for a second person to approve it.',
   SUSPENDED: 'This key is suspended, because the log was restored from a backup. Ask the association to resume it.',
   REVOKED: 'This key was revoked. Ask the association for a new one.',
@@ -59,9 +60,10 @@ const unknownKey = (): BadToken => new BadToken('This key is not valid here. Che
 /** @throws BadToken unless the holder's key works now */
 export async function requireActiveKey({ subject }: TokenHolder, models: AllReadModels): Promise<KeyWithStatus> {
   const [association, hashed] = subject.split(' ');
-  const key = (await loadKeys(models.of(association as AssociationId))).find(({ secretHash }) => secretHash === hashed);
+  const keys = await loadKeys(models.of(association as AssociationId));
+  const key = keys.find(({ secretHash }) => secretHash === hashed);
   if (!key) throw unknownKey();
-  if (key.status !== 'ACTIVE') throw new BadToken(whyNot[key.status]);
+  if (key.status !== 'ACTIVE') throw new BadToken(inactiveKeyMessages[key.status]);
   return key;
 }
 

@@ -40,7 +40,7 @@ export interface AssociationPerson extends SignedIn {
   readonly association: AssociationId;
 }
 
-const cachedStreams = 50_000;
+const maxCachedStreams = 50_000;
 
 /** The answer is the same for an association that does not exist and for one in which the sender has no part. */
 export const associationUnknown = (): Fault =>
@@ -59,7 +59,10 @@ const signedOut = ({ session }: TokenHolder): Fault =>
   );
 
 /** The login of a token, whenever it was issued and whether or not its session has ended. */
-const withoutTime = ({ issuer, subject }: TokenHolder): TokenHolder => ({ issuer, subject });
+const toLogin = ({ issuer, subject }: TokenHolder): TokenHolder => ({ issuer, subject });
+
+const wasIssuedBy = ({ issuedAt }: TokenHolder, time: string): boolean =>
+  issuedAt !== undefined && issuedAt <= Date.parse(time);
 
 /**
  * Finds the person behind a token in an association. This is read from the log and not from a read model: the identity
@@ -67,7 +70,7 @@ const withoutTime = ({ issuer, subject }: TokenHolder): TokenHolder => ({ issuer
  */
 @Injectable()
 export class Viewers {
-  private readonly streams = new LRUCache<string, StreamId>(upToEntries(cachedStreams));
+  private readonly streams = new LRUCache<string, StreamId>(upToEntries(maxCachedStreams));
 
   constructor(@Inject(INSTALLATION) private readonly installation: Installation) {}
 
@@ -75,29 +78,32 @@ export class Viewers {
    * The person and their association: the one that the request names, or the only one that the holder belongs to.
    * @throws Fault ASSOCIATION_UNKNOWN, also for an association to which the holder does not belong; UNAUTHENTICATED
    */
-  async identify({ holder: sender, association: named, written }: Sender): Promise<AssociationPerson> {
+  async identify({ holder: sender, association: requestedAssociation, written }: Sender): Promise<AssociationPerson> {
     // After a write, the token's time is ignored, so that a request that signs its own sender out is still answered.
-    const holder = written === undefined ? sender : withoutTime(sender);
+    const holder = written === undefined ? sender : toLogin(sender);
     const association =
-      named === undefined
+      requestedAssociation === undefined
         ? (sender.session?.association ?? (await this.findOnlyAssociation(holder)))
-        : readAssociation(named);
-    const signedIn = association && (await this.signedIn(holder, association));
+        : readAssociation(requestedAssociation);
+    const signedIn = association && (await this.findSignedIn(holder, association));
     if (signedIn) return { association, ...signedIn, sessionId: sender.session?.id };
     if (await this.wasSignedOut(holder, association)) throw signedOut(holder);
     throw associationUnknown();
   }
 
+  /** Whether the login itself is still known, so that only this token or its session has ended. */
   private async wasSignedOut(holder: TokenHolder, association: AssociationId | undefined): Promise<boolean> {
-    if (association) return (await this.personOf(withoutTime(holder), association)) !== undefined;
-    return (await this.associationsOf(withoutTime(holder))).length > (await this.associationsOf(holder)).length;
+    if (association) return (await this.personOf(toLogin(holder), association)) !== undefined;
+    const associationsOfLogin = await this.associationsOf(toLogin(holder));
+    const associationsOfToken = await this.associationsOf(holder);
+    return associationsOfLogin.length > associationsOfToken.length;
   }
 
   private async findOnlyAssociation(holder: TokenHolder): Promise<AssociationId | undefined> {
-    const [first, ...more] = await this.associationsOf(holder);
-    if (more.length === 0) return first;
-    const all = [first, ...more].join(', ');
-    throw new Fault('ASSOCIATION_UNKNOWN', `You act in ${all}. Name one of them in the header Jointly-Association.`);
+    const associations = await this.associationsOf(holder);
+    if (associations.length <= 1) return associations[0];
+    const ids = associations.join(', ');
+    throw new Fault('ASSOCIATION_UNKNOWN', `You act in ${ids}. Name one of them in the header Jointly-Association.`);
   }
 
   /** The associations that registered the holder. */
@@ -109,10 +115,10 @@ export class Viewers {
 
   /** Undefined if the holder does not belong to the association, or if there is no such association. */
   async personOf(holder: TokenHolder, association: AssociationId): Promise<PersonId | undefined> {
-    return (await this.signedIn(holder, association))?.person;
+    return (await this.findSignedIn(holder, association))?.person;
   }
 
-  private async signedIn(holder: TokenHolder, association: AssociationId): Promise<SignedIn | undefined> {
+  private async findSignedIn(holder: TokenHolder, association: AssociationId): Promise<SignedIn | undefined> {
     // A key is never a person, even if somebody has registered it as a login.
     if (holder.issuer === keyIssuer) throw keysOnlyRead();
     const stream = this.getIdentityStream(holder, association);
@@ -125,8 +131,7 @@ export class Viewers {
     const { state } = await executor.load<PersonState>(personStream(association, person), undefined, asOf);
     const { status, login, tokensEndedAt } = state;
     if (holder.session && hasSessionEnded(state, holder.session)) return undefined;
-    if (tokensEndedAt && holder.issuedAt !== undefined && holder.issuedAt <= Date.parse(tokensEndedAt))
-      return undefined;
+    if (tokensEndedAt && wasIssuedBy(holder, tokensEndedAt)) return undefined;
     // After a login was corrected, the old one still names the person for a moment. It has no `signInBy` then.
     const signInBy = codeFrom ?? (login?.identity === parseStreamId(stream).id ? login.by : undefined);
     return status === 'REGISTERED' && signInBy ? { person, signInBy, asOf } : undefined;

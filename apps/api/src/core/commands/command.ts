@@ -4,12 +4,15 @@ import type { CommandRequest, Outcome } from '@jointly/event-store';
 import type { Installation } from '@jointly/installation';
 import { INSTALLATION } from '../installation/tokens';
 
-/** A command on Nest's command bus. */
+/** Carries any command of the domain over Nest's CommandBus. `request.type` says which command it is. */
 export class DomainCommand {
   constructor(readonly request: CommandRequest) {}
 }
 
-/** Handles all commands: decides, records, and waits for the consequences. */
+/**
+ * The one handler for all commands. The rules of a command are pure functions in libs/domain, so the steps are always
+ * the same: the installation decides the command, records its events, and waits for their consequences.
+ */
 @CommandHandler(DomainCommand)
 export class DomainCommandHandler implements ICommandHandler<DomainCommand, Outcome> {
   constructor(@Inject(INSTALLATION) private readonly installation: Installation) {}

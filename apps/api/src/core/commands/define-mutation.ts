@@ -21,10 +21,11 @@ interface MutationRequest extends FieldRequest {
 }
 
 interface MutationField<Input, Services extends readonly Provided[]> {
-  /** Its payload, if that has more than the fields of every payload. */
+  /** The type of the payload. It is needed only if the payload has more than the fields that all payloads have. */
   readonly type?: Type;
   readonly cost?: number;
   readonly deprecationReason?: string | undefined;
+  /** The providers that Nest injects. `resolve` gets them after `request`, in this order. */
   readonly inject?: Services;
   resolve(input: Input, request: MutationRequest, ...services: Instances<Services>): Promise<Answer>;
 }
@@ -37,26 +38,24 @@ const writingCost = 500;
  * unless the mutation needs a provider or answers for a whole list.
  */
 export function defineMutation<Input extends Envelope, const Services extends readonly Provided[] = []>(
-  { type: name, description, input }: Pick<AnyCommandDefinition, 'type' | 'description' | 'input'>,
-  {
-    type = payloadType({ name }),
-    cost = writingCost,
-    deprecationReason,
-    inject,
-    resolve,
-  }: MutationField<Input, Services>,
+  command: Pick<AnyCommandDefinition, 'type' | 'description' | 'input'>,
+  field: MutationField<Input, Services>,
 ): Type {
+  const { type: name, description } = command;
+  const { type = payloadType({ name }), cost = writingCost, deprecationReason, inject, resolve } = field;
+  // The envelope has the input fields of every mutation, which is the idempotency key.
+  const inputSchema = Schema.Object({ ...envelope.properties, ...command.input.properties }, { description });
   const providers: readonly [typeof Mutations, ...Provided[]] = [Mutations, ...(inject ?? [])];
   return defineField('Mutation', fieldName(name), {
     description,
     ...ifSet({ deprecationReason }),
-    input: inputType(`${name}Input`, Schema.Object({ ...envelope.properties, ...input.properties }, { description })),
+    input: inputType(`${name}Input`, inputSchema),
     type,
     cost,
     inject: providers,
-    resolve(given: Input, request, mutations, ...services) {
-      const run: MutationRequest['run'] = (...steps) => mutations.run(request.context, ...steps);
-      return resolve(given, { ...request, run }, ...(services as Instances<Services>));
+    resolve(input: Input, request, mutations, ...services) {
+      const run: MutationRequest['run'] = (...args) => mutations.run(request.context, ...args);
+      return resolve(input, { ...request, run }, ...(services as Instances<Services>));
     },
   });
 }

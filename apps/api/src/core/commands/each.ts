@@ -17,7 +17,7 @@ interface List<Item> {
 }
 
 /** Carries out one item, with an idempotency key of its own and its path in the input. */
-type Take<Item> = (item: Item, envelope: Envelope, path: string) => Promise<Answer>;
+type CarryOutItem<Item> = (item: Item, envelope: Envelope, path: string) => Promise<Answer>;
 
 /**
  * Carries out each item of a list separately. Items of different groups are carried out at the same time, so that they
@@ -26,16 +26,15 @@ type Take<Item> = (item: Item, envelope: Envelope, path: string) => Promise<Answ
  */
 export async function carryOutEach<Item>(
   { field, items, idempotencyKey, nameOf, groupOf }: List<Item>,
-  take: Take<Item>,
+  carryOut: CarryOutItem<Item>,
 ): Promise<{ readonly answer: Answer; readonly created: readonly string[] }> {
-  const groups = groupBy(items.keys(), (index) => groupOf(items[index]!));
+  const groups = groupBy(items.entries(), ([, item]) => groupOf(item));
   const answers: Answer[] = [];
   await inParallel([...groups.values()], async (group) => {
-    for (const index of group) {
-      const item = items[index]!;
+    for (const [index, item] of group) {
       const key = JSON.stringify([idempotencyKey, nameOf(item, index)]);
       const itemEnvelope = { idempotencyKey: hash('sha256', key, 'base64url') };
-      answers[index] = await take(item, itemEnvelope, `${field}.${index}`);
+      answers[index] = await carryOut(item, itemEnvelope, `${field}.${index}`);
     }
   });
   const latestAnswer = maxBy(answers, ({ position }) => Number(position ?? -1));
@@ -52,21 +51,22 @@ export async function carryOutEach<Item>(
 const itemsAtOnce = 24;
 
 /**
- * Calls `take` for each item, for at most 24 at the same time. All workers take their items from one iterator.
- * After a failure no further item is begun, and it is thrown when the others have ended. So the answer knows all that
- * was recorded.
+ * Calls `carryOut` for each item, for at most 24 at the same time. All workers take their items from one iterator.
+ * After a failure, no further item is begun. The error is thrown only when the running items have ended, so that the
+ * answer can cover everything that was recorded.
  */
 export async function inParallel<Item>(
   items: readonly Item[],
-  take: (item: Item, index: number) => Promise<unknown>,
+  carryOut: (item: Item, index: number) => Promise<unknown>,
 ): Promise<void> {
   const remaining = items.entries();
   const failures: unknown[] = [];
   const worker = async (): Promise<void> => {
-    for (const [index, item] of remaining) if (failures.length === 0) await take(item, index);
+    for (const [index, item] of remaining) {
+      if (failures.length === 0) await carryOut(item, index);
+    }
   };
-  await Promise.all(
-    Array.from({ length: itemsAtOnce }, () => worker().catch((error: unknown) => failures.push(error))),
-  );
+  const workers = Array.from({ length: itemsAtOnce }, () => worker().catch((error: unknown) => failures.push(error)));
+  await Promise.all(workers);
   if (failures.length > 0) throw failures[0];
 }

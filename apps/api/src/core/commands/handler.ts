@@ -1,9 +1,11 @@
-// What the steps of a mutation get, and what they return.
+// The types and helpers for writing a `MutationHandler`. Most mutations send their input as one command and need no
+// handler. A handler is for those that look something up first, or that send several commands.
 import { refusal } from '@jointly/domain';
 import { MalformedCommand, type Outcome, type Position } from '@jointly/event-store';
 import type { TokenHolder } from '@jointly/installation';
 import {
   NamedError,
+  orThrow,
   type AnyCommandDefinition,
   type AssociationId,
   type CommandId,
@@ -34,6 +36,7 @@ export interface Answer {
   readonly decidedOn?: readonly string[];
 }
 
+/** What a mutation has written. The fields of its payload are read from this. */
 export interface ChangedEntity {
   /** The id in the name of the last command's stream. */
   readonly id: string;
@@ -50,23 +53,25 @@ export interface ChangedEntity {
 }
 
 /** Runs one command of a mutation. `part` distinguishes several commands of the same type. */
-export type SendCommand = (definition: Named, data: JsonObject, part?: string) => Promise<Outcome>;
+export type SendCommand = (definition: NamedCommand, data: JsonObject, part?: string) => Promise<Outcome>;
 
 /** A command definition; only its name is needed here. */
-type Named = Pick<AnyCommandDefinition, 'type'>;
+type NamedCommand = Pick<AnyCommandDefinition, 'type'>;
 
 /** Returns the id of the created thing, derived from the command's id or from its stream. */
 export type CreatedId = (command: CommandId, stream: StreamId) => string;
 
 /**
- * What a mutation does with its input. `data` is the input as commands need it, for example with amounts in minor units.
- * Resolves to the last outcome; undefined if there was nothing to do.
+ * What a mutation does with its input. `data` is the input as commands need it, for example with amounts in minor
+ * units. Resolves to the last outcome; undefined if there was nothing to do.
  */
-export type MutationHandler = (work: MutationContext, data: JsonObject) => Promise<Outcome | undefined>;
+export type MutationHandler = (context: MutationContext, data: JsonObject) => Promise<Outcome | undefined>;
 
 /** What the steps of a mutation can use. */
 export interface MutationContext {
+  /** Sends a command in the name of the actor. A refusal is thrown as `CommandRefused`, and ends the mutation. */
   readonly send: SendCommand;
+  /** Runs a query with the rights of the actor. */
   readonly ask: Ask;
   readonly association: AssociationId;
   readonly actor: PersonId;
@@ -75,44 +80,47 @@ export interface MutationContext {
   readonly idempotencyKey: string;
   /** For values that the log stores hashed or sealed. */
   readonly keys: Keys;
-  /** Returns the same with a `send` that only decides commands and records nothing. */
+  /** Returns a context for a dry run. Its `send` decides commands, but records nothing. */
   rehearsed(): MutationContext;
 }
 
 /** Runs all steps or none: if the last one is refused, the earlier ones are not recorded either. */
-export const allOrNothing =
-  (steps: MutationHandler): MutationHandler =>
-  async (work, data) => {
-    await steps(work.rehearsed(), data);
-    return steps(work, data);
+export function allOrNothing(steps: MutationHandler): MutationHandler {
+  return async (context, data) => {
+    // The dry run throws if any step is refused.
+    await steps(context.rehearsed(), data);
+    return steps(context, data);
   };
+}
 
-/** Whether this request has sent the command before. A repeat gets the first answer, whatever a check would find now. */
-export const isRepeat = (work: MutationContext, command: Named, data: JsonObject): Promise<boolean> =>
-  work
-    .rehearsed()
-    .send(command, data)
-    .then(
-      ({ repeated }) => repeated,
-      () => false,
-    );
+/**
+ * Whether the command was sent before with the same idempotency key. A repeat gets the first answer, whatever a check
+ * would find now.
+ */
+export function isRepeat(context: MutationContext, command: NamedCommand, data: JsonObject): Promise<boolean> {
+  const dryRun = context.rehearsed().send(command, data);
+  return dryRun.then(
+    ({ repeated }) => repeated,
+    () => false,
+  );
+}
 
 export interface RunOptions {
-  /** The id of the thing that the last command created. */
+  /** Derives the id of the thing that the last command created. */
   readonly created?: CreatedId | undefined;
   /** For operators: the input field with the id of the association that the mutation founds. */
   readonly founds?: string | undefined;
-  /** The path of this part in a larger input. */
+  /** The path of this entry in a larger input, such as "members.3". The paths of its errors begin with it. */
   readonly within?: string | undefined;
 }
 
 /** Thrown by a refused step, so that later steps do not run. */
 export class CommandRefused extends NamedError {
   constructor(readonly outcome: Outcome) {
-    super(outcome.refusal!.message);
+    super(orThrow(outcome.refusal, 'the refusal of a refused command').message);
   }
 }
 
 /** Refuses a mutation because the id in one of its fields names no such thing. */
-export const unknownId = (thing: string, field: string): MalformedCommand =>
-  new MalformedCommand([refusal('NOT_FOUND', { thing, field })]);
+export const unknownId = (entityName: string, field: string): MalformedCommand =>
+  new MalformedCommand([refusal('NOT_FOUND', { thing: entityName, field })]);

@@ -1,4 +1,7 @@
-// Makes a mutation of the API from a command.
+// Makes a GraphQL mutation from a command of the domain. The result is a resolver class, which a module lists among its
+// providers:
+//
+//   @Module({ providers: [mutation(PrepareSignInSheet, { creates: ['sheetId', newSheetId] })] })
 import type { Type } from '@nestjs/common';
 import { Type as Schema, type TObject, type TProperties } from '@sinclair/typebox';
 import { omit } from 'es-toolkit';
@@ -14,15 +17,18 @@ import type { Answer, CreatedId, MutationHandler, RunOptions } from './handler';
 
 /** `founds` is the input field with the id of the association that the mutation founds. */
 export interface MutationOptions extends Pick<RunOptions, 'founds'> {
-  /** What to use instead. */
+  /** Marks the mutation as deprecated, and says what to use instead. */
   readonly deprecationReason?: string;
   /** The things that clients can ask for in the payload. */
   readonly returns?: readonly PayloadField[];
   /** The payload's field with the id of the created thing, and how that id is derived from the command's. */
   readonly creates?: readonly [field: string, id: CreatedId];
-  /** The part that the input names, such as a delivery. It does not ask for what follows, such as the purchase. */
+  /** Set if the input names a part, such as a delivery. The server then looks up its whole, such as the purchase. */
   readonly part?: Part;
-  /** Fields of the command that the input leaves out, since `handle` derives them from it. By default, `foundByServer`. */
+  /**
+   * Fields of the command that the input leaves out, since `handle` fills them in. By default, these are the command's
+   * `foundByServer`.
+   */
   readonly omit?: readonly string[] | undefined;
   /** Fields that the input has besides the command's, or in another form. */
   readonly add?: TProperties;
@@ -48,58 +54,68 @@ export function mutation(
   command: Pick<AnyCommandDefinition, 'type' | 'description' | 'input' | 'mayBeRecordedLater' | 'foundByServer'>,
   options: MutationOptions = {},
 ): Type {
-  const { returns, creates, founds, deprecationReason } = options;
+  const { returns, founds, deprecationReason } = options;
+  const [createdIdField, toCreatedId] = options.creates ?? [];
   commandsWithMutation.add(command.type);
+
   const schema = changeFields(command.input, { omit: command.foundByServer, ...options });
   const part = options.part && resolvePart(schema, options.part);
-  const handleComplete = createHandler(command, schema, options);
-  const handleInput = part ? addingIds(part, handleComplete) : handleComplete;
-  const { properties } = part?.asked ?? schema;
-  const input = Schema.Object({ ...(command.mayBeRecordedLater && occurredAtField), ...properties });
+  const { properties } = part ? part.inputSchema : schema;
+  const inputSchema = Schema.Object({ ...(command.mayBeRecordedLater && occurredAtField), ...properties });
+
+  const commandHandler = createHandler(command, schema, options);
+  const handler = part ? withIdsFromPart(part, commandHandler) : commandHandler;
+
   return defineMutation(
-    { ...command, input },
+    { ...command, input: inputSchema },
     {
       deprecationReason,
-      type: payloadType({ name: command.type, returns, created: creates?.[0] }),
-      async resolve(given: Envelope, { run }): Promise<Answer> {
-        const answer = await run(given, domainData(schema, given), handleInput, { created: creates?.[1], founds });
-        return part
-          ? { ...answer, userErrors: answer.userErrors.map((error) => reportedForPart(part, error)) }
-          : answer;
+      type: payloadType({ name: command.type, returns, created: createdIdField }),
+      async resolve(input: Envelope, { run }): Promise<Answer> {
+        const answer = await run(input, domainData(schema, input), handler, { created: toCreatedId, founds });
+        if (!part) return answer;
+        return { ...answer, userErrors: answer.userErrors.map((error) => reportedForPart(part, error)) };
       },
     },
   );
 }
 
-const changeFields = (schema: TObject, { omit: omitted, add }: MutationOptions): TObject =>
-  omitted || add ? Schema.Object({ ...omit(schema.properties, omitted ?? []), ...add }) : schema;
+/** Applies the options `omit` and `add` to the schema of a command. */
+function changeFields(schema: TObject, { omit: omitted, add: added }: MutationOptions): TObject {
+  if (!omitted && !added) return schema;
+  return Schema.Object({ ...omit(schema.properties, omitted ?? []), ...added });
+}
 
-/** Without options, the input is sent as the command, which checks it. */
+/** Without `handle` and `normalize`, the input is sent as the command, which validates it. */
 function createHandler(
   command: Pick<AnyCommandDefinition, 'type'>,
   schema: TObject,
   { handle, normalize }: MutationOptions,
 ): MutationHandler {
   const sendCommand: MutationHandler = ({ send }, data) => send(command, data);
-  return handle || normalize ? checkedFirst(schema, handle ?? sendCommand, normalize) : sendCommand;
+  if (!handle && !normalize) return sendCommand;
+  return withValidation(schema, handle ?? sendCommand, normalize);
 }
 
-/** Adds the ids that the command needs and the input leaves out, since they follow from the part that it names. */
-const addingIds = (part: NamedPart, steps: MutationHandler): MutationHandler =>
-  checkedFirst(part.asked, async (work, data) =>
-    steps(work, { ...data, ...(await findFollowingFields(part, data[part.field] as string, work.ask)) }),
-  );
+/** Adds the ids that the command needs and the input leaves out, such as the id of a delivery's purchase. */
+function withIdsFromPart(part: NamedPart, handler: MutationHandler): MutationHandler {
+  return withValidation(part.inputSchema, async (context, data) => {
+    const partId = data[part.field] as string;
+    const ids = await findFollowingFields(part, partId, context.ask);
+    return handler(context, { ...data, ...ids });
+  });
+}
 
-/** Checks the whole input before the first command is sent, since each command only checks its own data. */
-function checkedFirst(
+/** Validates the whole input before the first command is sent, since each command only validates its own data. */
+function withValidation(
   schema: TObject,
-  steps: MutationHandler,
+  handler: MutationHandler,
   normalize?: MutationOptions['normalize'],
 ): MutationHandler {
-  return async (work, given) => {
-    const data = normalize ? await normalize(given, work.ask) : given;
+  return async (context, input) => {
+    const data = normalize ? await normalize(input, context.ask) : input;
     const refusals = inputRefusals(schema, data);
     if (refusals.length > 0) throw new MalformedCommand(refusals);
-    return steps(work, data);
+    return handler(context, data);
   };
 }

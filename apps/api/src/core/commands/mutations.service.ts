@@ -3,9 +3,10 @@ import { CommandBus } from '@nestjs/cqrs';
 import { Inject, Injectable } from '@nestjs/common';
 import {
   ifSet,
+  inputRefusals,
+  orThrow,
   parseStreamId,
   platform,
-  inputRefusals,
   type AssociationId,
   type CommandId,
   type JsonObject,
@@ -33,10 +34,10 @@ import {
   type SendCommand,
 } from './handler';
 
-/** The hash in a reference to a paper that is stored here. */
-const storedPaper = /(?<="uri":"evidence(?:-list)?:)[\da-f]{64}/g;
+/** Matches the hash in a reference to an uploaded photo or PDF (a "paper"), as in `"uri":"evidence:<hash>"`. */
+const paperHashPattern = /(?<="uri":"evidence(?:-list)?:)[\da-f]{64}/g;
 
-const paperOfOthers = refusal('NOT_PERMITTED', { who: 'somebody who has uploaded or opened the document' });
+const paperOfOthersRefusal = refusal('NOT_PERMITTED', { who: 'somebody who has uploaded or opened the document' });
 
 /** What every mutation does: check the input, find the person, send the commands, and return the result. */
 @Injectable()
@@ -60,29 +61,34 @@ export class Mutations {
     handle: MutationHandler,
     { created, founds, within }: RunOptions = {},
   ): Promise<Answer> {
-    const wrong = inputRefusals(envelope, domainData(envelope, input));
-    if (wrong.length > 0) return refused(wrong);
+    const envelopeRefusals = inputRefusals(envelope, domainData(envelope, input));
+    if (envelopeRefusals.length > 0) return toUndecidedAnswer(envelopeRefusals);
+
+    // An association is founded by an operator. Operators belong to `platform`, which stands for the installation.
     const sender = await this.viewers.identify(founds ? { ...context, association: platform } : context);
     const association = founds ? (data[founds] as AssociationId) : sender.association;
-    if (await this.citesPaperOfOthers(context, sender, data)) return refused([paperOfOthers], within);
+    if (await this.citesPaperOfOthers(context, sender, data)) return toUndecidedAnswer([paperOfOthersRefusal], within);
+
     const commands: CommandId[] = [];
     try {
-      const outcome = await handle(this.createContext(context, input, { ...sender, association }, commands), data);
+      const mutationContext = this.createContext(context, input, { ...sender, association }, commands);
+      const outcome = await handle(mutationContext, data);
       // Without an outcome there was nothing to do. The answer is then empty, and has no errors.
-      const answer = outcome ? this.toAnswer(context, association, outcome, data, created) : refused([]);
+      const answer = outcome ? this.toAnswer(context, association, outcome, data, created) : toUndecidedAnswer([]);
       // The operator who founds an association can't see its proposals, and there are none yet.
       return { ...answer, commands: founds ? [] : commands };
     } catch (error) {
       if (error instanceof CommandRefused)
         return this.toAnswer(context, association, error.outcome, data, undefined, within);
-      if (error instanceof MalformedCommand) return refused(error.refusals, within);
+      if (error instanceof MalformedCommand) return toUndecidedAnswer(error.refusals, within);
       throw error;
     }
   }
 
+  /** Whether the input refers to a paper that the sender has no right to. Knowing its hash gives no such right. */
   private async citesPaperOfOthers(context: RequestContext, sender: AssociationPerson, data: JsonObject) {
     const { association, person } = sender;
-    for (const sha256 of new Set(JSON.stringify(data).match(storedPaper))) {
+    for (const sha256 of new Set(JSON.stringify(data).match(paperHashPattern))) {
       // People mostly cite what they have just uploaded. That is known without waiting for a read model.
       if (await hasHadPaper(person, sha256, this.installation.models.of(association))) continue;
       if (!(await this.queries.ask(context, mayCite, { person, sha256 }))) return true;
@@ -90,39 +96,44 @@ export class Mutations {
     return false;
   }
 
-  /** What the steps can use. The ids of the commands that they send are added to `commands`. */
+  /** Creates the context for a mutation's handler. The ids of the commands that it sends are added to `commands`. */
   private createContext(
     context: RequestContext,
     input: Envelope,
     sender: AssociationPerson,
     commands: CommandId[],
   ): MutationContext {
-    const sendWith =
-      (execute: Execute): SendCommand =>
-      async ({ type }, data, part) => {
+    const createSend = (execute: Execute): SendCommand => {
+      return async ({ type }, data, part) => {
         const idempotencyKey = part === undefined ? input.idempotencyKey : `${input.idempotencyKey} ${part}`;
         const outcome = await execute(toCommandRequest(context, { ...input, idempotencyKey }, sender, type, data));
         if (outcome.refusal) throw new CommandRefused(outcome);
         return outcome;
       };
-    const work: MutationContext = {
+    };
+    const executeAndTrack: Execute = async (request) => {
+      const outcome = await this.carryOut(request);
+      commands.push(outcome.commandId);
+      noteWrite(context, outcome);
+      if (!outcome.refusal) context.tokenOfRecorded ??= () => this.encodeWritten(context, sender.association);
+      return outcome;
+    };
+    const mutationContext: MutationContext = {
       ask: (question, args) => this.queries.ask(context, question, args),
       association: sender.association,
       actor: sender.person,
       holder: context.holder,
       idempotencyKey: input.idempotencyKey,
       keys: this.installation.keys,
-      send: sendWith(async (request) => {
-        const outcome = await this.carryOut(request);
-        commands.push(outcome.commandId);
-        noteWrite(context, outcome);
-        if (!outcome.refusal)
-          context.tokenOfRecorded ??= () => this.installation.tokens.encode(sender.association, context.written!);
-        return outcome;
-      }),
-      rehearsed: () => ({ ...work, send: sendWith(this.installation.executor.rehearsal().execute) }),
+      send: createSend(executeAndTrack),
+      rehearsed: () => ({ ...mutationContext, send: createSend(this.installation.executor.rehearsal().execute) }),
     };
-    return work;
+    return mutationContext;
+  }
+
+  /** Returns the consistency token for everything that the request has written so far. */
+  private encodeWritten({ written }: RequestContext, association: AssociationId): string {
+    return this.installation.tokens.encode(association, orThrow(written, 'the position of the last write'));
   }
 
   private async carryOut(request: CommandRequest): Promise<Outcome> {
@@ -156,7 +167,10 @@ export class Mutations {
   }
 }
 
-/** Returns how far the request has written. Its commands may be done at the same time, and end in any order. */
+/**
+ * Notes in the context how far the request has written, and returns that position. The highest position counts, since
+ * the commands of a request may run at the same time and end in any order.
+ */
 function noteWrite(context: RequestContext, { position }: Outcome): Position {
   if (context.written === undefined || position > context.written) context.written = position;
   return context.written;
@@ -183,7 +197,8 @@ const toCommandRequest = (
   ...ifSet({ occurredAt }),
 });
 
-const refused = (refusals: readonly Refusal[], within?: string): Answer => ({
+/** The answer to a mutation for which no command was decided. */
+const toUndecidedAnswer = (refusals: readonly Refusal[], within?: string): Answer => ({
   consistencyToken: null,
   createdId: null,
   userErrors: refusals.map((refusal) => userError(refusal, within)),

@@ -1,7 +1,8 @@
-// Completes commands about a part, such as a booking, with the ids that follow from it.
+// Completes commands about a part of a joint action. For example, a command about a delivery needs a `deliveryId` and a
+// `purchaseId`. The client sends only the first, and the server looks up the second, which "follows" from it.
 import { Type, type TObject } from '@sinclair/typebox';
 import { omit } from 'es-toolkit';
-import { ifSet, type JsonObject } from '@jointly/kernel';
+import { ifSet, orThrow, type JsonObject } from '@jointly/kernel';
 import { history } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import type { UserError } from '../graphql/types/mutation-payload';
@@ -32,8 +33,8 @@ export interface Part {
 
 /** A part with the fields that follow from it in one command. */
 export interface NamedPart extends Part {
-  /** The remaining input fields. */
-  readonly asked: TObject;
+  /** The schema of the command without the fields that follow. This is what the client sends. */
+  readonly inputSchema: TObject;
 }
 
 /** @throws TypeError if the command does not require the part, or has no field that follows from it */
@@ -41,22 +42,31 @@ export function resolvePart(schema: TObject, part: Part): NamedPart {
   const follows = part.follows.filter((key) => key in schema.properties);
   if (!schema.required?.includes(part.field) || follows.length === 0)
     throw new TypeError(`A command about this part needs ${part.field} and one of ${part.follows.join(', ')}.`);
-  return { ...part, follows, asked: Type.Object(omit(schema.properties, follows)) };
+  return { ...part, follows, inputSchema: Type.Object(omit(schema.properties, follows)) };
 }
 
-/** The fields that follow from a part. @throws MalformedCommand if the person sees no such part */
-export async function findFollowingFields({ asked: _, ...part }: NamedPart, id: string, ask: Ask): Promise<JsonObject> {
+/**
+ * Looks up the fields that follow from a part.
+ * @throws MalformedCommand if the person sees no such part
+ */
+export async function findFollowingFields(namedPart: NamedPart, id: string, ask: Ask): Promise<JsonObject> {
+  const { inputSchema: _, ...part } = namedPart;
   const { field, ifUnknown } = part;
   const entity = part.entity?.title;
   const request = { ...part, entity, id };
-  const found = (await ask(fieldsOfPart, request)) ?? (await ask(latestFieldsOfPart(entity), request)) ?? ifUnknown;
-  if (!found) throw unknownId(field.slice(0, -'Id'.length), field);
-  return found;
+  let fields = await ask(fieldsOfPart, request);
+  fields ??= await ask(latestFieldsOfPart(entity), request);
+  if (fields) return fields;
+  if (ifUnknown) return ifUnknown;
+  const partName = field.slice(0, -'Id'.length);
+  throw unknownId(partName, field);
 }
 
 /** An error in a field that follows from a part is reported for the part, since a client can change only that. */
-export const reportedForPart = ({ field, follows }: NamedPart, error: UserError): UserError =>
-  follows.includes(error.path?.split('.')[0] ?? '') ? { ...error, path: field } : error;
+export function reportedForPart({ field, follows }: NamedPart, error: UserError): UserError {
+  const faultyField = error.path?.split('.')[0] ?? '';
+  return follows.includes(faultyField) ? { ...error, path: field } : error;
+}
 
 interface PartRequest extends Omit<Part, 'entity'> {
   /** The name of the entity's type. */
@@ -64,15 +74,17 @@ interface PartRequest extends Omit<Part, 'entity'> {
   readonly id: string;
 }
 
-/** Does not wait until the read models are up to date, since most parts were created long ago. */
+/** The first attempt. It does not wait until the read models are up to date, since most parts were created long ago. */
 const fieldsOfPart = defineQuery({
   waitsFor: [],
   async answer(viewer, request: PartRequest, models): Promise<JsonObject | null> {
     const { follows, entity, fieldsFromEvent, id } = request;
-    const [visible] = entity ? await getEntityQuery(entity).answer(viewer, [id], models) : [];
-    if (entity && !visible) return null;
-    const source = visible && !fieldsFromEvent ? visible : await firstEventNaming(request, models);
-    return source ? Object.fromEntries(Object.entries(source).filter(([name]) => follows.includes(name))) : null;
+    const [visibleEntity] = entity ? await getEntityQuery(entity).answer(viewer, [id], models) : [];
+    if (entity && !visibleEntity) return null;
+    const source = visibleEntity && !fieldsFromEvent ? visibleEntity : await findFirstEventData(request, models);
+    if (!source) return null;
+    const followingFields = Object.entries(source).filter(([name]) => follows.includes(name));
+    return Object.fromEntries(followingFields);
   },
 });
 
@@ -82,7 +94,8 @@ const fieldsOfPart = defineQuery({
  */
 const maxEvents = 10;
 
-async function firstEventNaming({ id, field, follows }: PartRequest, models: ReadModels) {
+/** Returns the data of the first event that names both the part and its whole. */
+async function findFirstEventData({ id, field, follows }: PartRequest, models: ReadModels) {
   // The search begins with the first event of the log (0).
   const mentions = await models.history.mentions('THING', [id], 0, maxEvents);
   const candidates = mentions.map(({ sequence }) => {
@@ -93,12 +106,17 @@ async function firstEventNaming({ id, field, follows }: PartRequest, models: Rea
   });
   // The id must be that of the part. If it is that of the whole, the command refuses it. An event found by another id,
   // such as a competitor's, would reveal where the competitor takes part.
-  const names = [field, follows[0]!];
-  const isNamed = (part: unknown): boolean => names.some((name) => (part as JsonObject | null)?.[name] === id);
-  return candidates.find((data) => follows[0]! in data && [data, ...Object.values(data).flat()].some(isNamed));
+  const wholeField = orThrow(follows[0], 'the field with the id of the whole');
+  const idFields = [field, wholeField];
+  const hasId = (value: unknown): boolean => idFields.some((name) => (value as JsonObject | null)?.[name] === id);
+  return candidates.find((data) => {
+    if (!(wholeField in data)) return false;
+    // The id can also be in a nested object, or in an entry of a list.
+    return hasId(data) || Object.values(data).flat().some(hasId);
+  });
 }
 
-/** Waits until the read models are up to date. Needed for a part that was created a moment ago. */
+/** The second attempt, for a part that was created a moment ago. It waits until the read models are up to date. */
 const latestFieldsOfPart = (entity: string | undefined) =>
   defineQuery({
     ...fieldsOfPart,

@@ -39,10 +39,16 @@ export const changedEntity = (
   type: shape,
   async read(written, ask) {
     const id = pickId(written);
-    return id === undefined ? null : (await ask(getEntityQuery(shape), [id]))[0]!;
+    if (id === undefined) return null;
+    const [entity] = await ask(getEntityQuery(shape), [id]);
+    return entity ?? null;
   },
 });
 
+/**
+ * Makes the class of a mutation's payload, such as `RegisterDemandPayload`. Its name and its fields are known only at
+ * run time, so Nest's decorators are called as functions.
+ */
 export function payloadType({ name, created, returns = [] }: PayloadShape): Type<MutationPayload> {
   class Payload extends MutationPayload {}
   const description = `The result of ${fieldName(name)}.`;

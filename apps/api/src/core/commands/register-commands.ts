@@ -8,20 +8,23 @@ import type { PayloadField } from './payload';
 const registered = new Map<string, { command: AnyCommandDefinition; returns: readonly PayloadField[] }>();
 
 /**
- * Offers every command of the aggregate that people send by itself. Its payload has the fields `returns`. A command
- * that needs further options, such as `creates`, is listed with `mutation()` in a module's providers.
+ * A decorator for a feature's module. It gives each command of the aggregate a mutation, whose payload has the fields
+ * `returns`. Commands that are only a step of another mutation, or that only the server sends, get none. A command that
+ * needs further options, such as `creates`, is listed with `mutation()` in a module's providers.
  */
-export const RegisterCommands =
-  ({ commands }: AnyAggregate, returns: readonly PayloadField[]): ClassDecorator =>
-  () => {
-    for (const command of commands)
-      if (!command.isStep && !command.policies.includes(systemOnly)) registered.set(command.type, { command, returns });
+export function RegisterCommands({ commands }: AnyAggregate, returns: readonly PayloadField[]): ClassDecorator {
+  return () => {
+    for (const command of commands) {
+      const isInternal = command.isStep || command.policies.includes(systemOnly);
+      if (!isInternal) registered.set(command.type, { command, returns });
+    }
   };
+}
 
 /** Whether the API has a mutation for this command. */
 export const isOffered = (command: string): boolean => hasMutation(command) || registered.has(command);
 
-/** The mutations for the registered commands that have none yet. Call it when all modules are loaded. */
+/** Makes the mutations for the registered commands that have none yet. Call it when all modules are loaded. */
 export const defineRemainingMutations = (): Type[] =>
   [...registered.values()]
     .filter(({ command }) => !hasMutation(command.type))

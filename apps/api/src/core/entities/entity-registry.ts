@@ -1,7 +1,7 @@
 // The types that have ids of their own. Each module registers its own with `@RegisterEntities`.
 import type { TObject } from '@sinclair/typebox';
 import type { ReadModels } from '@jointly/installation';
-import { indexBy } from '@jointly/kernel';
+import { indexBy, orThrow } from '@jointly/kernel';
 import type { Interface } from '../graphql/types/interfaces';
 import type { QueryDefinition, WaitsFor } from '../queries/query';
 import type { Viewer } from '../rights/viewer';
@@ -36,11 +36,12 @@ const typesByPrefix = new Map<string, string>();
 const typesByLink = new Map<string, string>();
 
 /** The name of its type in the API, such as "BulkPurchase". */
-export const typeName = (shape: EntityShape): string => (typeof shape === 'function' ? shape.name : shape.title!);
+export const typeName = (shape: EntityShape): string =>
+  typeof shape === 'function' ? shape.name : orThrow(shape.title, 'the title of a shape');
 
 /** @throws TypeError if its type, its prefix or one of its links is taken */
 export function addEntity(entity: Entity): void {
-  const { shape, idPrefix, linkedAs = [idPrefix!] } = entity;
+  const { shape, idPrefix, linkedAs = idPrefix ? [idPrefix] : [] } = entity;
   const type = typeName(shape);
   setOnce(byType, type, entity);
   if (idPrefix) setOnce(typesByPrefix, idPrefix, type);
@@ -52,7 +53,7 @@ function setOnce<Value>(map: Map<string, Value>, key: string, value: Value): voi
   map.set(key, value);
 }
 
-/** The registry is complete only when all modules are loaded. So call this and the following while answering. */
+/** The registry is complete only when all modules are loaded. So call the lookups below only while answering. */
 export const findEntityType = (type: string): Entity | undefined => byType.get(type);
 
 /** The query for the entities of a type. @throws TypeError if no module registers it */

@@ -10,18 +10,22 @@ import { entityQuery, getEntityQuery, typeOfId, type Entity, type Identified } f
 import { defineField } from '../fields/define-field';
 import type { Viewer } from '../rights/viewer';
 
-/** Things of any type, each with the name of its type. */
+/** Matches an id with at least two underscores. */
+const compoundId = /_.*_/;
+
+/** Loads the things with these ids that the viewer may see. Each has the name of its type in `__typename`. */
 export async function nodesShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels): Promise<Identified[]> {
   const load = async (__typename: string, idsOfType: readonly string[]): Promise<Identified[]> => {
     const loaded = await getEntityQuery(__typename).answer(viewer, idsOfType, models);
     return loaded.flatMap((entity) => (entity ? [{ __typename, ...entity }] : []));
   };
   const idsByType = [...groupBy(ids, typeOfId)];
-  const found = await flatMapAsync(idsByType, ([type, idsOfType]) => load(type, idsOfType));
-  // The id of an account item can begin with that of its cause, as in `consortium_…_held`.
-  const foundIds = new Set(idsOf(found));
-  const itemIds = ids.filter((id) => !foundIds.has(id) && typeOfId(id) !== 'AccountItem' && /_.*_/.test(id));
-  return itemIds.length > 0 ? [...found, ...(await load('AccountItem', itemIds))] : found;
+  const nodes = await flatMapAsync(idsByType, ([type, idsOfType]) => load(type, idsOfType));
+  // The id of an account item can begin with that of its cause, as in `consortium_…_held`. So such an id is
+  // tried again as an account item if nothing was found.
+  const foundIds = new Set(idsOf(nodes));
+  const itemIds = ids.filter((id) => !foundIds.has(id) && typeOfId(id) !== 'AccountItem' && compoundId.test(id));
+  return itemIds.length > 0 ? [...nodes, ...(await load('AccountItem', itemIds))] : nodes;
 }
 
 export const nodeEntity: Entity = {

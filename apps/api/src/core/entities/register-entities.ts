@@ -27,9 +27,12 @@ function defineFieldById({ shape, query }: Entity, description: string): Type {
     args: IdArgs,
     waitsFor: query.waitsFor,
     async answer(viewer, { id }, models): Promise<Identified> {
-      const [found] = await query.answer(viewer, [id], models);
-      if (!found) throw notFound(type.replace(/\B[A-Z]/g, ' $&').toLowerCase());
-      return found;
+      const [entity] = await query.answer(viewer, [id], models);
+      if (!entity) throw notFound(toWords(type));
+      return entity;
     },
   });
 }
+
+/** "BulkPurchase" becomes "bulk purchase". */
+const toWords = (type: string): string => type.replace(/\B[A-Z]/g, ' $&').toLowerCase();

@@ -11,29 +11,31 @@ export const Arg = (type: FieldType, description: string): PropertyDecorator => 
 export const OptionalArg = (type: FieldType, description: string): PropertyDecorator =>
   applyDecorators(declareArg(type, { description, nullable: true }), IsOptional());
 
-/** An optional argument whose job another has taken over. */
+/** An optional argument that another one has replaced. */
 export const DeprecatedArg = (type: FieldType, description: string, deprecationReason: string): PropertyDecorator =>
   applyDecorators(declareArg(type, { description, nullable: true, deprecationReason }), IsOptional());
+
+const idPattern = /^[A-Za-z0-9_-]{1,80}$/;
 
 function declareArg(type: FieldType, options: FieldOptions): PropertyDecorator {
   // Scalars and enums are the same in input and output.
   const apiType = toOutputType(type);
-  const checks =
-    type === ID ? [Matches(/^[A-Za-z0-9_-]{1,80}$/, { message: 'must be an id as this API gave it' })] : [];
+  const markClassAsArgs = (prototype: object) => ArgsType()(prototype.constructor);
+  const validators = type === ID ? [Matches(idPattern, { message: 'must be an id as this API gave it' })] : [];
   return applyDecorators(
-    (prototype: object) => ArgsType()(prototype.constructor),
+    markClassAsArgs,
     Field(() => apiType, options),
-    ...checks,
+    ...validators,
   );
 }
 
 /** A whole number within limits. */
-export const IntArg = (description: string, least: number, most: number): PropertyDecorator =>
+export const IntArg = (description: string, min: number, max: number): PropertyDecorator =>
   applyDecorators(
     Arg(Int, description),
     IsInt({ message: 'must be a whole number' }),
-    Min(least, { message: `must be ${least} or more` }),
-    Max(most, { message: `must be ${most} or less` }),
+    Min(min, { message: `must be ${min} or more` }),
+    Max(max, { message: `must be ${max} or less` }),
   );
 
 /** An optional text to search for. */

@@ -4,7 +4,11 @@ import { partId } from '@jointly/kernel';
 import { cacheIdText } from '../graphql/execution/part-ids';
 import { defineField } from './define-field';
 
-/** Declares the id of a thing that has none in the log, and that clients reach in several ways. */
+/**
+ * Declares the field `id` for a type that has no id in the log. Clients can reach the same object in several ways, and
+ * their caches need an id to recognise it.
+ * @param keyOf returns the two values from which the id is derived: that of the whole, and that of the part within it
+ */
 export const defineCacheId = <Document>(
   shape: TObject,
   prefix: string,

@@ -1,4 +1,9 @@
-// Declares the fields of the API.
+// Declares the fields of the API. `defineField` takes the place of a hand-written Nest resolver class with one method.
+// It returns such a class, which the feature's module lists among its providers.
+//
+// A field has one of two forms:
+// - With `waitsFor` and `answer`, it is a query. The server waits for the read models, and passes in the `Viewer`.
+// - With `resolve` and perhaps `inject`, it is a plain resolver. It gets the parent's document and Nest's providers.
 import type { Type } from '@nestjs/common';
 import type { Identified } from '../entities/entity-registry';
 import { PageArgs } from './general.args';
@@ -14,58 +19,61 @@ import {
   type Signature,
 } from './resolver';
 
-/** The query of a thing's field also gets the thing's `id`. */
-type QueryArgs<Owner, Args> = Owner extends string ? Args : Args & Identified;
+/** The arguments that `answer` gets. Unless the field is on a root type, they include the `id` of its parent. */
+type QueryArgs<ParentType, Args> = ParentType extends string ? Args : Args & Identified;
 
+/** Maps a list of provider classes to the list of their instances. */
 export type Instances<Classes> = {
   [Index in keyof Classes]: Classes[Index] extends Provided<infer Instance> ? Instance : never;
 };
 
-interface Computed<Source, Services extends readonly Provided[]> extends Signature<Source> {
+interface ResolvedField<Source, Services extends readonly Provided[]> extends Signature<Source> {
   /** The providers that `resolve` needs. */
   readonly inject?: Services;
   /** `source` is the parent's document. For a field of a root type it is the arguments, or a mutation's input. */
   resolve(source: Source, request: FieldRequest, ...services: Instances<Services>): unknown;
 }
 
-type Answered = Signature<object> & QueryDefinition<object, object | null>;
+type QueryField = Signature<object> & QueryDefinition<object, object | null>;
 
-/** The cost of a field with a query, unless it names one. */
+/** What a field with a query costs in the work budget, unless it sets its own `cost`. */
 const queryCost = 20;
 
 /** Declares a field that `resolve` computes, because it needs the parent's whole document or a provider. */
 export function defineField<Source, const Services extends readonly Provided[] = []>(
   parent: Parent,
   name: string,
-  field: Computed<Source, Services>,
+  field: ResolvedField<Source, Services>,
 ): Type;
 /**
  * Declares a field that a query answers, with the viewer's rights. The result is a provider for the feature's module.
  * It is also the query, so other queries can call its `answer`.
  */
-export function defineField<Owner extends Parent, Answer extends object | null, Args = object>(
-  parent: Owner,
+export function defineField<ParentType extends Parent, Answer extends object | null, Args = object>(
+  parent: ParentType,
   name: string,
-  field: Signature<Args> & QueryDefinition<QueryArgs<Owner, NoInfer<Args>>, Answer>,
-): Type & QueryDefinition<QueryArgs<Owner, Args>, Answer>;
-export function defineField(parent: Parent, name: string, field: Answered | Computed<object, Provided[]>): Type {
+  field: Signature<Args> & QueryDefinition<QueryArgs<ParentType, NoInfer<Args>>, Answer>,
+): Type & QueryDefinition<QueryArgs<ParentType, Args>, Answer>;
+export function defineField(parent: Parent, name: string, field: QueryField | ResolvedField<object, Provided[]>): Type {
   const isRoot = typeof parent === 'string';
-  if ('resolve' in field)
+  if ('resolve' in field) {
     return createResolver(parent, name, field, (document, args, request, services) =>
       field.resolve(isRoot ? args : document, request, ...services),
     );
-  const { waitsFor, latest, isAboutViewer, answer } = field;
+  }
   const resolve = isRoot ? askRootQuery(field) : askAboutParent(field);
   const resolver = createResolver(parent, name, { cost: queryCost, ...field }, withPaging(field, resolve));
+  // With these properties, the class is also a `QueryDefinition`.
+  const { waitsFor, latest, isAboutViewer, answer } = field;
   return Object.assign(resolver, { waitsFor, latest, isAboutViewer, answer });
 }
 
-function askRootQuery(query: Answered): Resolve {
+function askRootQuery(query: QueryField): Resolve {
   return (_root, args, { ask }) => ask(query, args);
 }
 
-/** The query also uses the roles that the viewer has only for the parent. */
-function askAboutParent(query: Answered): Resolve {
+/** Runs the query with the parent's id. Roles that the viewer has only for this parent count too. */
+function askAboutParent(query: QueryField): Resolve {
   const withinParent: QueryDefinition<Identified, unknown> = {
     ...query,
     answer: async (viewer, args, models) => query.answer(await viewer.within(args.id), args, models),
@@ -74,8 +82,9 @@ function askAboutParent(query: Answered): Resolve {
 }
 
 /** A field whose arguments extend `PageArgs` answers with one page. */
-function withPaging({ args: Args }: Answered, resolve: Resolve): Resolve {
-  if (Args !== PageArgs && !(Args?.prototype instanceof PageArgs)) return resolve;
+function withPaging({ args: Args }: QueryField, resolve: Resolve): Resolve {
+  const isPaged = Args === PageArgs || Args?.prototype instanceof PageArgs;
+  if (!isPaged) return resolve;
   return (parent, args, request, services) =>
     relayPage(args as PageArgs, (page) => resolve(parent, page, request, services) as Promise<null>);
 }

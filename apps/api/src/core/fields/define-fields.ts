@@ -17,7 +17,10 @@ export function defineFields<Answer extends object>(
   const fields = Object.keys(shape.properties).map((name) =>
     defineField(parent, name, {
       ...describeProperty(shape, name),
-      resolve: async ({ id }: Identified, { ask }) => (await ask(query, { id }))[name as keyof Answer],
+      async resolve({ id }: Identified, { ask }) {
+        const answer = await ask(query, { id });
+        return answer[name as keyof Answer];
+      },
     }),
   );
   return Object.assign(fields, query);

@@ -1,4 +1,5 @@
-// What a person says about a list that was not understood, and the columns that they decide by.
+// The arguments and types for importing a list, such as a spreadsheet of members. If the server misreads the list, a
+// person corrects it with "choices": what a column contains, what a cell should say, and which rows to leave out.
 import { Type } from '@sinclair/typebox';
 import { Value } from '@sinclair/typebox/value';
 import { columnChoiceSchema, listAnswerSchema, listSchema, mostListColumns } from '@jointly/domain';
@@ -41,23 +42,25 @@ export const listChoicesSchema = named(
 export const ChoicesArg = (): PropertyDecorator =>
   OptionalArg(nestedInputType(listChoicesSchema, 'choices'), 'What the person says about the list.');
 
-/** The choices in the arguments of a query. @throws Fault BAD_USER_INPUT */
-export function checkedChoices(given: object | null | undefined, meanings: readonly string[]): ListChoices {
-  const choices: ListChoices = domainData(listChoicesSchema, given ?? {});
-  const words = [...meanings, 'none'];
-  if (
-    Value.Check(listChoicesSchema, choices) &&
-    (choices.columns ?? []).every(({ meaning }) => words.includes(meaning))
-  )
-    return choices;
-  const message = `choices must name columns as "C" and cells as "C6", 500 at most. A meaning is one of: ${words.join(', ')}.`;
+/**
+ * Validates and returns the choices in the arguments of a query.
+ * @param meanings what a column of this kind of list can contain
+ * @throws Fault BAD_USER_INPUT
+ */
+export function checkedChoices(input: object | null | undefined, meanings: readonly string[]): ListChoices {
+  const choices: ListChoices = domainData(listChoicesSchema, input ?? {});
+  const allowedMeanings = [...meanings, 'none'];
+  const hasKnownMeanings = ({ columns = [] }: ListChoices) =>
+    columns.every(({ meaning }) => allowedMeanings.includes(meaning));
+  if (Value.Check(listChoicesSchema, choices) && hasKnownMeanings(choices)) return choices;
+  const message = `choices must name columns as "C" and cells as "C6", 500 at most. A meaning is one of: ${allowedMeanings.join(', ')}.`;
   throw badInput(message, { field: 'choices' });
 }
 
-/** Some questions have an argument of their own, such as `decimalMark`. It counts before an answer in the choices. */
+/** Some questions have an argument of their own, such as `decimalMark`. It overrides an answer in the choices. */
 export function withAnswers(choices: ListChoices, byQuestion: Record<string, string | null | undefined>): ListChoices {
-  const given = Object.entries(byQuestion).flatMap(([question, answer]) => (answer ? { question, answer } : []));
-  return { ...choices, answers: [...given, ...(choices.answers ?? [])] };
+  const answers = Object.entries(byQuestion).flatMap(([question, answer]) => (answer ? { question, answer } : []));
+  return { ...choices, answers: [...answers, ...(choices.answers ?? [])] };
 }
 
 /** The list in the arguments: a file as Base64, or else a text. */

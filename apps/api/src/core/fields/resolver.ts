@@ -1,4 +1,4 @@
-// Makes the class that Nest needs for a field. Features use `defineField`.
+// Generates the resolver class that Nest needs for a field. Features don't call this directly, but use `defineField`.
 import { Dependencies, UseGuards, type CanActivate, type Type } from '@nestjs/common';
 import * as nest from '@nestjs/graphql';
 import type { TObject } from '@sinclair/typebox';
@@ -12,13 +12,13 @@ import { READ_MODELS } from '../installation/tokens';
 import { Queries } from '../queries/queries.service';
 import type { Ask } from '../queries/query';
 
-/** What has the field: a root type, or another type by its shape or its class. */
+/** The type that gets the field: a root type, or another type by its shape or its class. */
 export type Parent = 'Query' | 'Mutation' | 'Subscription' | TObject | Interface;
 
-/** What a field is, apart from its value. */
+/** Everything in the declaration of a field, except how its value is found. */
 export interface Signature<Args> {
   readonly description: string;
-  /** What to use instead. */
+  /** Marks the field as deprecated, and says what to use instead. */
   readonly deprecationReason?: string;
   readonly type: FieldType;
   /** Fields of `Query` are always nullable: null stands for what the viewer may not see. */
@@ -31,7 +31,7 @@ export interface Signature<Args> {
   readonly cost?: number;
   /** For a plain list that is costly to answer whole: the default and the largest value of its argument `first`. */
   readonly pageSize?: number;
-  /** Set if the value is sealed. Clients get its plain text. */
+  /** Set if the value is stored encrypted. Clients get its plain text. */
   readonly sealed?: true | undefined;
   readonly guard?: Type<CanActivate>;
 }
@@ -39,8 +39,9 @@ export interface Signature<Args> {
 /** The request in which a field is resolved. */
 export interface FieldRequest {
   readonly context: RequestContext;
+  /** Runs a query with the rights of the viewer. */
   readonly ask: Ask;
-  /** Of all associations, without anybody’s rights. `ask` gives what the viewer may see. */
+  /** The read models of all associations. They check no rights, so prefer `ask`. */
   readonly models: AllReadModels;
 }
 
@@ -53,6 +54,7 @@ const resolvers = new Set<unknown>();
 
 export const isResolver = (value: unknown): value is Type => resolvers.has(value);
 
+/** Returns a resolver class with one method, which validates the arguments and calls `resolve`. */
 export function createResolver(
   parent: Parent,
   name: string,
@@ -61,15 +63,18 @@ export function createResolver(
 ): Type {
   const { args: Args, cost, sealed, pageSize, guard, inject = [] } = field;
   const parentType = typeof parent === 'string' ? undefined : (toOutputType(parent) as Type);
+  const resolverDecorator = parentType ? nest.Resolver(() => parentType) : nest.Resolver();
 
-  @(parentType ? nest.Resolver(() => parentType) : nest.Resolver())
+  @resolverDecorator
   @Dependencies(Queries, READ_MODELS, ...inject)
   class FieldResolver {
     readonly #resolve: (document: object, args: object, context: RequestContext) => unknown;
 
     constructor(queries: Queries, models: AllReadModels, ...services: unknown[]) {
-      this.#resolve = (document, args, context) =>
-        resolve(document, args, { context, models, ask: (query, args) => queries.ask(context, query, args) }, services);
+      this.#resolve = (document, args, context) => {
+        const ask: Ask = (query, queryArgs) => queries.ask(context, query, queryArgs);
+        return resolve(document, args, { context, models, ask }, services);
+      };
     }
 
     /** The class and its method have the field's name, so that stack traces show it. */
@@ -86,6 +91,7 @@ export function createResolver(
   return Object.defineProperty(FieldResolver, 'name', { value: upperFirst(name) });
 }
 
+/** Returns Nest's decorator `Query`, `Mutation`, `Subscription` or `ResolveField`, depending on the parent. */
 function fieldDecorator(parent: Parent, name: string, field: Signature<object>): MethodDecorator {
   const type = toOutputType(field.type);
   const options = {
@@ -96,9 +102,15 @@ function fieldDecorator(parent: Parent, name: string, field: Signature<object>):
   return typeof parent === 'string' ? nest[parent](() => type, options) : nest.ResolveField(() => type, options);
 }
 
-/** A method without decorated parameters gets those of GraphQL, and Nest calls it without a wrapper. */
+/**
+ * Decorates the parameters of the method as `(@Parent() document, @Args() args, @Context() context)`. A field without
+ * arguments needs none of this: Nest then passes on GraphQL's own parameters, and calls the method without a wrapper.
+ */
 function declareArguments(prototype: object, method: string, { args, input }: Signature<object>): void {
-  if (!args && !input) return;
-  const argsDecorator = input ? nest.Args('input', { type: () => input }) : nest.Args({ type: () => args! });
-  [nest.Parent(), argsDecorator, nest.Context()].forEach((decorate, index) => decorate(prototype, method, index));
+  const type = input ?? args;
+  if (!type) return;
+  const argsDecorator = input ? nest.Args('input', { type: () => type }) : nest.Args({ type: () => type });
+  nest.Parent()(prototype, method, 0);
+  argsDecorator(prototype, method, 1);
+  nest.Context()(prototype, method, 2);
 }
