@@ -1,3 +1,4 @@
+import { orThrow } from '@jointly/kernel';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { PastMoment } from '@jointly/console-contract';
 import type { Permit } from '@jointly/domain';
@@ -18,9 +19,9 @@ export interface RequestContext {
   readonly atLeast?: string | undefined;
   /** The header Accept-Language, for the messages of refusals. */
   readonly acceptLanguage?: string | undefined;
-  /** A person opens a page. It should show what others have just recorded. */
+  /** Set if the request comes from a page of the console. A page should show what others have just recorded. */
   readonly isPage?: true;
-  /** The page replays a joint action. */
+  /** Set if the page shows a joint action as it was at an earlier moment. */
   readonly past?: PastMoment | undefined;
   /**
    * The receiver of a message that the server is writing. The server reads with the rights of this person, who is not
@@ -52,17 +53,14 @@ const requestHeaders = { association: 'jointly-association', atLeast: 'jointly-a
 export function requestContext(request: FastifyRequest, reply: FastifyReply): RequestContext {
   const mediaType = negotiate(request.headers.accept) ?? graphqlResponse;
   void reply.type(`${mediaType}; charset=utf-8`).header('cache-control', 'private, no-cache');
-  const { [requestHeaders.association]: association, [requestHeaders.atLeast]: atLeast } = request.headers as Record<
-    string,
-    string
-  >;
+  const headers = request.headers as Record<string, string>;
   const parameters = request.method === 'POST' ? request.body : request.query;
   return {
     operationName: (parameters as Pick<RequestContext, 'operationName'> | undefined)?.operationName,
-    holder: request.holder!,
+    holder: orThrow(request.holder, 'the holder of the bearer token'),
     correlationId: request.id,
-    association,
-    atLeast,
+    association: headers[requestHeaders.association],
+    atLeast: headers[requestHeaders.atLeast],
     acceptLanguage: request.headers['accept-language'],
   };
 }

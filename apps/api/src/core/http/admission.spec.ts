@@ -1,7 +1,9 @@
 import fastify from 'fastify';
 import { takeInTurn } from './admission';
 
-/** What so many requests at once are answered, where each takes two seconds of the only core; and health, asked last. */
+/**
+ * What so many requests at once are answered, where each takes two seconds of the only core; and health, asked last.
+ */
 async function crowd(size: number): Promise<{ answers: number[]; answeredBeforeHealth: number }> {
   const server = fastify();
   let now = 0;
@@ -18,9 +20,9 @@ async function crowd(size: number): Promise<{ answers: number[]; answeredBeforeH
     return 'live';
   });
   await server.ready();
-  const all = Array.from({ length: size }, () => server.inject('/work'));
+  const requests = Array.from({ length: size }, () => server.inject('/work'));
   await server.inject('/health/live');
-  const answers = (await Promise.all(all)).map(({ statusCode }) => statusCode);
+  const answers = (await Promise.all(requests)).map(({ statusCode }) => statusCode);
   await server.close();
   return { answers, answeredBeforeHealth };
 }
@@ -41,7 +43,7 @@ describe('an overloaded server', () => {
 });
 
 /** The most requests that are started in one turn of the event loop, if each of 50 takes so many milliseconds. */
-async function mostInOneTurn(each: number): Promise<number> {
+async function mostInOneTurn(durationMs: number): Promise<number> {
   const server = fastify();
   let now = 0;
   let inTurn = 0;
@@ -49,7 +51,7 @@ async function mostInOneTurn(each: number): Promise<number> {
   let isOver = false;
   takeInTurn(server, () => now);
   server.get('/work', async () => {
-    now += each;
+    now += durationMs;
     most = Math.max(most, ++inTurn);
     return 'done';
   });
@@ -70,7 +72,7 @@ describe('a busy server', () => {
     [0, 32],
     [4, 3],
     [50, 1],
-  ])('starts requests of %d ms in groups of at most %d for each turn of the event loop', async (each, most) => {
-    expect(await mostInOneTurn(each)).toBe(most);
+  ])('starts requests of %d ms in groups of at most %d for each turn of the event loop', async (durationMs, most) => {
+    expect(await mostInOneTurn(durationMs)).toBe(most);
   });
 });

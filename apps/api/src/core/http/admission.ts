@@ -6,7 +6,7 @@ import { sendFault } from './respond';
 const maxWaitMs = 5_000;
 
 /** A turn starts at most this many requests. Their commands share a commit, and a batch of the processes. */
-const mostInTurn = 32;
+const maxRequestsInTurn = 32;
 
 /** A turn starts no request after this many milliseconds. */
 const turnMs = 10;
@@ -15,9 +15,9 @@ const turnMs = 10;
 const isForOperators = ({ routeOptions: { url = '' } }: FastifyRequest): boolean =>
   url.startsWith('/health/') || url === '/metrics';
 
-interface Waiting {
+interface WaitingRequest {
   readonly since: number;
-  readonly take: () => void;
+  readonly start: () => void;
   readonly refuse: () => void;
 }
 
@@ -27,30 +27,41 @@ interface Waiting {
  * waited too long is refused, because the server is overloaded.
  */
 export function takeInTurn(server: FastifyInstance, now: () => number = () => performance.now()): void {
-  const queue: Waiting[] = [];
-  let hasTurn = false;
-  const takeNext = (): void => {
-    while (queue.length > 0 && now() - queue[0]!.since > maxWaitMs) queue.shift()!.refuse();
-    queue.shift()?.take();
+  const queue: WaitingRequest[] = [];
+  let isTurnPlanned = false;
+  let turnEndsAt = 0;
+
+  const refuseOverdue = (): void => {
+    while (queue[0] && now() - queue[0].since > maxWaitMs) queue.shift()?.refuse();
   };
-  // Each step is a callback of its own, so a request has done what it can do at once before the next step looks at the time.
+  const startNext = (): void => {
+    refuseOverdue();
+    queue.shift()?.start();
+  };
+  const beginTurn = (): void => {
+    turnEndsAt = now() + turnMs;
+    startNext();
+  };
+  const continueTurn = (): void => {
+    if (now() < turnEndsAt) startNext();
+  };
+  // Each request is started in a callback of its own. So its synchronous work is done before the next callback reads
+  // the time.
   const planTurn = (): void => {
-    hasTurn = queue.length > 0;
-    if (!hasTurn) return;
-    let end: number;
-    setImmediate(() => {
-      end = now() + turnMs;
-      takeNext();
-    });
-    for (let step = 1; step < Math.min(queue.length, mostInTurn); step++) setImmediate(() => now() < end && takeNext());
+    isTurnPlanned = queue.length > 0;
+    if (!isTurnPlanned) return;
+    const requestsInTurn = Math.min(queue.length, maxRequestsInTurn);
+    setImmediate(beginTurn);
+    for (let step = 1; step < requestsInTurn; step++) setImmediate(continueTurn);
     setImmediate(planTurn);
   };
+
   server.addHook('onRequest', (request, reply, done) => {
     if (isForOperators(request)) return done();
     const refuse = () =>
       request.routeOptions.config.isPage ? done(overloaded) : sendFault(request, reply, overloaded);
-    queue.push({ since: now(), take: done, refuse });
-    if (!hasTurn) planTurn();
+    queue.push({ since: now(), start: done, refuse });
+    if (!isTurnPlanned) planTurn();
   });
 }
 

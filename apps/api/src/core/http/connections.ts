@@ -28,12 +28,17 @@ export function manageConnections(http: FastifyInstance): void {
   });
 }
 
-/** Browsers open connections before they need them. Node takes these for busy ones, and would wait for them at a stop. */
+/**
+ * Browsers open connections before they need them. Node takes these for busy ones, and would wait for them at a stop.
+ */
 function closeUnusedAtStop(http: FastifyInstance): void {
-  const open = new Set<Socket>();
-  http.server.on('connection', (socket) => open.add(socket.once('close', () => open.delete(socket))));
+  const openSockets = new Set<Socket>();
+  http.server.on('connection', (socket) => {
+    openSockets.add(socket);
+    socket.once('close', () => openSockets.delete(socket));
+  });
   http.addHook('preClose', (done) => {
-    for (const socket of open) if (socket.bytesRead === 0) socket.destroy();
+    for (const socket of openSockets) if (socket.bytesRead === 0) socket.destroy();
     done();
   });
 }

@@ -41,12 +41,14 @@ export class Fault extends IntrinsicException {
 }
 
 /** The same answer is given for things that do not exist and things that the viewer may not see. */
-export const notFound = (what: string): Fault =>
-  new Fault('NOT_FOUND', `This ${what} does not exist, or you may not see it. Check the id.`);
+export const notFound = (entityName: string): Fault =>
+  new Fault('NOT_FOUND', `This ${entityName} does not exist, or you may not see it. Check the id.`);
 
 export const forbidden = (message: string): Fault => new Fault('FORBIDDEN', message);
 
-/** `field` is the argument that the client has to correct. The status is 200, since GraphQL reports errors in the body. */
+/**
+ * `field` is the argument that the client has to correct. The status is 200, since GraphQL reports errors in the body.
+ */
 export const badInput = (message: string, extensions?: Fault['extensions']): Fault =>
   new Fault('BAD_USER_INPUT', message, 200, extensions);
 
@@ -103,11 +105,11 @@ const faultsByName: Readonly<Record<string, (error: Error & { retryAfterMs?: num
   AppendTooLarge: ({ message }) => new Fault('BAD_USER_INPUT', message),
   ProjectionBehind: (error) => {
     const { projection, lagEvents, percent, retryAfterMs = 1_000 } = error as typeof error & Record<string, unknown>;
-    const why =
+    const reason =
       percent === undefined ? 'The latest data is not visible yet.' : 'This server is still preparing its data.';
     return new Fault(
       'PROJECTION_BEHIND',
-      `${why} Try again in a moment, with the same token and idempotencyKey.`,
+      `${reason} Try again in a moment, with the same token and idempotencyKey.`,
       503,
       {
         retryAfter: seconds(retryAfterMs),
@@ -126,10 +128,12 @@ const diskNotWritable = new Fault(
 );
 
 /** Converts errors of our own libraries. Other transient ones come from a disk that can't be written at present. */
-export const readKnown: FaultReader = (error) =>
-  error instanceof Fault
-    ? error
-    : (faultsByName[error.name]?.(error) ?? (isTransient(error) ? diskNotWritable : undefined));
+export const readKnown: FaultReader = (error) => {
+  if (error instanceof Fault) return error;
+  const toFault = faultsByName[error.name];
+  if (toFault) return toFault(error);
+  return isTransient(error) ? diskNotWritable : undefined;
+};
 
 /** Whether an error only says that a read model is late. */
 export const isBehind = (error: unknown): boolean =>
@@ -148,7 +152,8 @@ const fastifyFaults: Readonly<Record<string, [FaultCode, string]>> = {
 
 /** For a body or a file with more than `maxBytes`. */
 export function tooLarge(maxBytes: number): Fault {
-  const size = maxBytes < 2 ** 20 ? `${maxBytes >> 10} kB` : `${maxBytes >> 20} MB`;
+  const kilobytes = Math.floor(maxBytes / 1_024);
+  const size = kilobytes < 1_024 ? `${kilobytes} kB` : `${Math.floor(kilobytes / 1_024)} MB`;
   const message = `This is larger than the limit of ${size}. Send a smaller file, or less at once.`;
   return new Fault('PAYLOAD_TOO_LARGE', message, 413, { maxBytes });
 }
@@ -157,8 +162,11 @@ export function tooLarge(maxBytes: number): Fault {
 export const readTransport = (error: Error, bodyLimit: number): Fault | undefined => {
   const { code = '', statusCode } = error as Error & { code?: string; statusCode?: number };
   if (code === 'FST_ERR_CTP_BODY_TOO_LARGE') return tooLarge(bodyLimit);
-  const [faultCode, message] = fastifyFaults[code] ?? [];
-  if (faultCode) return new Fault(faultCode, message!, statusCode ?? 400);
+  const fastifyFault = fastifyFaults[code];
+  if (fastifyFault) {
+    const [faultCode, message] = fastifyFault;
+    return new Fault(faultCode, message, statusCode ?? 400);
+  }
   if (error instanceof SyntaxError && statusCode === 400) return new Fault('BAD_REQUEST', 'The body is not JSON.', 400);
   if (statusCode === undefined || statusCode < 400 || statusCode >= 500) return undefined;
   return new Fault('BAD_REQUEST', 'The request is malformed.', statusCode);

@@ -6,9 +6,12 @@ import { tooLarge } from './fault';
 /** The start of a long Base64 text. Some programs write its slashes and line breaks with a backslash. */
 const base64Start = /"[A-Za-z0-9+/=\\]{1000}/;
 
-/** This is measured before the body is parsed, since parsing many small values takes much longer than parsing one text. */
+/**
+ * This is measured before the body is parsed, since parsing many small values takes much longer than parsing one text.
+ */
 function sizeWithoutFile(body: string): number {
-  const start = /\b(file|bankFile)\b/.test(body) ? body.search(base64Start) : -1;
+  const namesFileField = /\b(file|bankFile)\b/.test(body);
+  const start = namesFileField ? body.search(base64Start) : -1;
   const fileLength = start < 0 ? 0 : Math.max(0, body.indexOf('"', start + 1) - start);
   return Buffer.byteLength(body) - fileLength;
 }
@@ -20,9 +23,9 @@ export function allowFileInBody(server: FastifyInstance, path: string, bodyLimit
     if (route.url === path) route.bodyLimit = maxPaperBytes;
   });
   server.addContentTypeParser<string>('application/json', { parseAs: 'string' }, (request, body, done) => {
-    // A character has three bytes at most.
-    if (request.routeOptions.url === path && body.length * 3 > bodyLimit && sizeWithoutFile(body) > bodyLimit)
-      done(tooLarge(bodyLimit));
+    // A character has three bytes at most, so a short body need not be measured.
+    const mayBeTooLarge = request.routeOptions.url === path && body.length * 3 > bodyLimit;
+    if (mayBeTooLarge && sizeWithoutFile(body) > bodyLimit) done(tooLarge(bodyLimit));
     else void parseJson(request, body, done);
   });
   server.addHook('preValidation', (request, _reply, done) => {

@@ -28,7 +28,8 @@ if (token) {
     plain(input, { ...init, headers: { authorization: 'Bearer ' + token, ...init.headers } });
 }`;
 
-const inlineScripts = /<script>([\s\S]*?)<\/script>/g;
+/** Matches the code between `<script>` and `</script>`. */
+const inlineScripts = /(?<=<script>)[\s\S]*?(?=<\/script>)/g;
 
 /** Serves GraphiQL from the installed package. The page loads nothing from other hosts and is not allowed to. */
 @Controller()
@@ -44,10 +45,14 @@ export class GraphiqlController {
     this.page ??= render();
     const { html, packed, etag, policy } = await this.page;
     void reply.header('etag', etag).header('content-security-policy', policy);
-    if (headers['if-none-match'] === etag) return void (await reply.code(304).send());
+    if (headers['if-none-match'] === etag) {
+      await reply.code(304).send();
+      return;
+    }
     void reply.type('text/html; charset=utf-8');
-    if (!/\bgzip\b/.test(headers['accept-encoding'] ?? '')) return void (await reply.send(html));
-    await reply.header('content-encoding', 'gzip').send(packed);
+    const acceptsGzip = /\bgzip\b/.test(headers['accept-encoding'] ?? '');
+    if (acceptsGzip) await reply.header('content-encoding', 'gzip').send(packed);
+    else await reply.send(html);
   }
 }
 
@@ -71,7 +76,7 @@ async function render(): Promise<GraphiqlPage> {
 
 /** Allows only the scripts of this page, by their hashes. The editor creates its own styles and workers. */
 function contentSecurityPolicy(html: string): string {
-  const hashes = [...html.matchAll(inlineScripts)].map(([, script]) => `'sha256-${hash('sha256', script!, 'base64')}'`);
+  const hashes = [...html.matchAll(inlineScripts)].map(([script]) => `'sha256-${hash('sha256', script, 'base64')}'`);
   return [
     "default-src 'none'",
     `script-src ${hashes.join(' ')} blob:`,

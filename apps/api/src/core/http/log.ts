@@ -20,16 +20,25 @@ export const createLogger = (level: string, destination?: DestinationStream): Lo
     destination ?? pino.destination(1),
   );
 
-// Headers contain tokens and query strings contain variables, so neither is logged. Long parts of a path are replaced
-// too, since they may be secret, such as the address of a calendar feed. So are codes to sign in and links to bid.
-const requestLine = ({ method, url }: FastifyRequest): object => ({
-  method,
-  path: url.split('?', 1)[0]!.replace(/[^/]{64,}|(?<=\/enter\/).+/g, '(redacted)'),
-});
+/**
+ * Matches the parts of a path that may be secret: a segment of 64 characters or more, such as the address of a calendar
+ * feed, and everything after /enter/, which is a code to sign in or a link to bid.
+ */
+const secretInPath = /[^/]{64,}|(?<=\/enter\/).+/g;
 
-/** With 503, the server asks to come again. Its health says whether anything is wrong. */
-const levelForStatus = (status: number) =>
-  status === 503 ? 'warn' : status >= 500 ? 'error' : status >= 400 ? 'info' : 'debug';
+/** Headers contain tokens and query strings contain variables, so neither is logged. */
+function requestLine({ method, url }: FastifyRequest): object {
+  const queryStart = url.indexOf('?');
+  const path = queryStart < 0 ? url : url.slice(0, queryStart);
+  return { method, path: path.replace(secretInPath, '(redacted)') };
+}
+
+function levelForStatus(status: number) {
+  // 503 only asks the client to try again. The health report says whether anything is wrong.
+  if (status === 503) return 'warn';
+  if (status >= 500) return 'error';
+  return status >= 400 ? 'info' : 'debug';
+}
 
 /** Writes one line per answered request. Failures have a higher level. */
 export function logResponses(server: FastifyInstance): void {

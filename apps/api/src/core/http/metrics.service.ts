@@ -7,7 +7,7 @@ declare module 'fastify' {
   interface FastifyContextConfig {
     /** Set for a route whose use is a secret. */
     unmeasured?: boolean;
-    /** Its error handler answers with a page. */
+    /** Set for a route of the console, whose error handler answers with a page. */
     isPage?: true;
   }
 }
@@ -50,7 +50,7 @@ export class Metrics {
   async read(): Promise<string> {
     const report = await this.health.report();
     for (const { name, lag } of report.projections) this.lag.set({ projection: name }, lag);
-    for (const { name, error } of partsOf(report)) this.impaired.set({ part: name }, Number(error !== undefined));
+    for (const { name, error } of partsOf(report)) this.impaired.set({ part: name }, error === undefined ? 0 : 1);
     for (const [thread, bytes] of Object.entries(report.heaps)) this.heap.set({ thread }, bytes);
     return this.registry.metrics();
   }

@@ -31,7 +31,10 @@ export function removeNullExtensions(server: FastifyInstance, path: string): voi
   });
 }
 
-/** Gives a controller's route its limit, and our form of errors: a body is refused before a filter of Nest runs. */
+/**
+ * Gives each route with `@NeedsToken()` its body limit and our form of errors. An exception filter can't do that, since
+ * Fastify refuses a body before Nest sees the request.
+ */
 export function refuseUnreadableBodies(server: FastifyInstance): void {
   server.addHook('onRoute', (route) => {
     if (!route.config?.needsToken) return;
@@ -64,7 +67,7 @@ export const errorBody = ({ code, message, extensions }: Fault, { id }: FastifyR
   extensions: { code, correlationId: id, ...extensions },
 });
 
-/** Headers that belong to a fault. */
+/** Sets the headers that belong to a fault. */
 export function faultHeaders({ code, extensions }: Fault, reply: FastifyReply): void {
   if (code === 'UNAUTHENTICATED') void reply.header('www-authenticate', 'Bearer');
   if (typeof extensions.retryAfter === 'number') void reply.header('retry-after', String(extensions.retryAfter));

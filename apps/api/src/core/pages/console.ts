@@ -38,10 +38,14 @@ async function toPayload({ request, log }: FastifyReply, page: Response): Promis
 
 export function asRequest({ method, url, headers, body }: FastifyRequest, origin: string): Request {
   const forwardedHeaders = ['accept-language', 'content-type', 'cookie'] as const;
-  const shown = forwardedHeaders.flatMap((name) => (headers[name] ? [[name, headers[name]] as [string, string]] : []));
+  const headerEntries: [name: string, value: string][] = [];
+  for (const name of forwardedHeaders) {
+    const value = headers[name];
+    if (value) headerEntries.push([name, value]);
+  }
   return new Request(new URL(url, origin), {
     method,
-    headers: shown,
+    headers: headerEntries,
     body: (body as Uint8Array<ArrayBuffer> | undefined) ?? null,
   });
 }

@@ -6,7 +6,8 @@ export type Values = Readonly<Record<string | symbol, unknown>>;
 export type Field = GraphQLField<Values, RequestContext, Values>;
 
 /**
- * Passes what a field answers through `change`, unless it is null. A field that answers at once still does.
+ * Wraps a field's resolver, so that its result is passed through `change` unless it is null. A synchronous resolver
+ * stays synchronous.
  * @param isNeeded whether the request needs the change
  */
 export function changeResult<Result>(
@@ -18,7 +19,7 @@ export function changeResult<Result>(
   field.resolve = (parent, args, context, info) => {
     const result = resolve(parent, args, context, info);
     if (!isNeeded(info)) return result;
-    const changed = (found: unknown) => found && change(found as Result, args, parent, context);
-    return result instanceof Promise ? result.then(changed) : changed(result);
+    const applyChange = (value: unknown) => value && change(value as Result, args, parent, context);
+    return result instanceof Promise ? result.then(applyChange) : applyChange(result);
   };
 }

@@ -1,4 +1,5 @@
-// Mercurius compiles a document that is used often. Some valid documents would then get another answer.
+// Mercurius compiles a GraphQL document that is used often. The compiler gets some valid documents wrong. This file
+// recognises those, so that they are always interpreted.
 import { Kind, visit, type ASTNode, type DocumentNode, type FieldNode, type VariableDefinitionNode } from 'graphql';
 import { countBy } from 'es-toolkit';
 

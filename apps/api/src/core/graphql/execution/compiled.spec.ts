@@ -51,15 +51,18 @@ describe('A query that is used often', () => {
     expect([echo, document].map((text) => isCompilable(parse(text)))).toEqual([true, true]);
   });
 
-  it('gives a number in a text field as text', async () => {
+  it('returns a number in a String field as text', async () => {
     const { data } = await steadyAnswerTo(`{ sack(value: ${values.indexOf(3)}) { text } }`);
     expect(data).toEqual({ sack: { text: '3' } });
   });
 
-  it.each([...values.entries()])('keeps its answer for value %i, %p, in a field of each type', async (index) => {
-    const fields = valueFields.map((field) => `${field}: sack(value: ${index}) { ${field} }`);
-    expect(await steadyAnswerTo(`{ ${fields.join(' ')} }`)).toMatchObject({ status: 200 });
-  });
+  it.each([...values.entries()])(
+    'gives the same answer after it is compiled, for value %i, %p, in a field of each type',
+    async (index) => {
+      const fields = valueFields.map((field) => `${field}: sack(value: ${index}) { ${field} }`);
+      expect(await steadyAnswerTo(`{ ${fields.join(' ')} }`)).toMatchObject({ status: 200 });
+    },
+  );
 
   it.each([
     ['is not sent', undefined],

@@ -1,7 +1,7 @@
 // Makes GraphQL read documents as the read models store them.
 import { mapAsync } from 'es-toolkit';
 import type { GraphQLFieldResolver, GraphQLSchema } from 'graphql';
-import { formatMoney, type Money, type SealedAt } from '@jointly/kernel';
+import { formatMoney, orThrow, type Money, type SealedAt } from '@jointly/kernel';
 import type { Link, LoadLinked } from '../types/links';
 import type { RequestContext } from '../context';
 import { objectTypesOf } from './object-types';
@@ -12,25 +12,28 @@ type Open = (sealed: SealedAt) => string | null;
 type Ids = Readonly<Record<string, string | readonly string[] | null | undefined>>;
 
 /** Finds the things whose ids the document has in its field `from`. */
-const linkResolver =
-  ({ from, type, many }: Link, linked: LoadLinked) =>
-  async ({ [from]: ids }: Ids, _args: unknown, context: RequestContext): Promise<unknown> => {
+function linkResolver({ from, type, many }: Link, linked: LoadLinked) {
+  return async (document: Ids, _args: unknown, context: RequestContext): Promise<unknown> => {
+    const ids = document[from];
     if (!many) return ids ? linked(context, type, ids as string) : null;
     const loaded = await mapAsync((ids ?? []) as readonly string[], (id) => linked(context, type, id));
     return loaded.filter((entity) => entity !== null);
   };
+}
 
 type Parent = Readonly<Record<string, SealedAt | string | null | undefined>>;
 
 type Resolver = GraphQLFieldResolver<Parent, RequestContext>;
 
-/** If the text is not in the document itself, the field's own resolver finds it. */
-function sealedResolver({ name, resolve: find }: { name: string; resolve?: Resolver }, open: Open): Resolver {
-  // A field can also hold the name of an association, which is not sealed.
-  const plainText = (text: Parent[string]) => (typeof text === 'string' ? text : text ? open(text) : null);
-  return find
-    ? async (...args) => plainText((await find(...args)) as SealedAt | null)
-    : (parent) => plainText(parent[name]);
+/** Decrypts a sealed field. If the value is not in the document itself, the field's own resolver finds it. */
+function sealedResolver({ name, resolve: ownResolver }: { name: string; resolve?: Resolver }, open: Open): Resolver {
+  const plainText = (value: Parent[string]): string | null => {
+    // A field can also hold the name of an association, which is not sealed.
+    if (typeof value === 'string') return value;
+    return value ? open(value) : null;
+  };
+  if (!ownResolver) return (parent) => plainText(parent[name]);
+  return async (...args) => plainText((await ownResolver(...args)) as SealedAt | null);
 }
 
 /** What the API needs to show a document. */
@@ -50,7 +53,10 @@ export function documentFields(schema: GraphQLSchema, { open, linked }: Document
       if (sealed) field.resolve = sealedResolver(field, open);
       if (link) field.resolve = linkResolver(link, linked);
     }
-    if (type.name === 'Money') type.getFields()['amount']!.resolve = (money: Money) => formatMoney(money);
+    if (type.name === 'Money') {
+      const amountField = orThrow(type.getFields()['amount'], 'the field Money.amount');
+      amountField.resolve = (money: Money) => formatMoney(money);
+    }
   }
   return schema;
 }

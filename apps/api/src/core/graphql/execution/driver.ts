@@ -1,3 +1,4 @@
+import { orThrow } from '@jointly/kernel';
 import { Inject } from '@nestjs/common';
 import { GraphQLSchemaFactory, type GqlModuleOptions } from '@nestjs/graphql';
 import { ResolversExplorerService } from '@nestjs/graphql/dist/services/resolvers-explorer.service.js';
@@ -7,11 +8,11 @@ import { completeObjectTypes } from '../types/output';
 import { objectTypesOf } from './object-types';
 
 type Resolver = GraphQLFieldResolver<unknown, unknown>;
-type Found = Resolver | { readonly subscribe: Resolver };
-type Resolvers = Readonly<Record<string, Readonly<Record<string, Found>> | undefined>>;
+type ExploredResolver = Resolver | { readonly subscribe: Resolver };
+type Resolvers = Readonly<Record<string, Readonly<Record<string, ExploredResolver>> | undefined>>;
 
 /** The method of a subscription returns its present value, like that of a query. */
-const toResolver = (found: Found): Resolver => ('subscribe' in found ? found.subscribe : found);
+const toResolver = (explored: ExploredResolver): Resolver => ('subscribe' in explored ? explored.subscribe : explored);
 
 /**
  * Builds the schema and adds the resolvers to its fields. Nest's own driver prints the schema, parses it and builds it
@@ -32,6 +33,7 @@ export class SchemaDriver extends MercuriusDriver {
       for (const [name, field] of Object.entries(type.getFields()))
         if (fieldResolvers[name]) field.resolve = toResolver(fieldResolvers[name]);
     }
-    return lexicographicSortSchema(await transformSchema!(schema));
+    const transform = orThrow(transformSchema, 'the option transformSchema');
+    return lexicographicSortSchema(await transform(schema));
   }
 }

@@ -1,13 +1,15 @@
-// Turns the errors of an operation that ran into those of the answer.
+// Formats the errors of an executed operation for the client, and chooses the HTTP status. In two cases the answer is
+// made a second time: if a compiled query has reported too many errors, and if an error has cost a mutation its
+// payload.
 import { sortBy } from 'es-toolkit';
 import { execute, type ExecutionResult, type GraphQLError } from 'graphql';
 import type { MercuriusContext } from 'mercurius';
-import { ifSet } from '@jointly/kernel';
+import { ifSet, orThrow } from '@jointly/kernel';
 import type { Fault } from '../../http/fault';
 import { errorBody, faultHeaders, toFault, type ErrorBody } from '../../http/respond';
 import { afterRecording, answerWithoutLists, type MutationRequest } from './recorded-mutations';
 
-type Failed = ExecutionResult & Required<Pick<ExecutionResult, 'errors'>>;
+type FailedResult = ExecutionResult & Required<Pick<ExecutionResult, 'errors'>>;
 
 interface Formatted {
   readonly statusCode: number;
@@ -17,15 +19,15 @@ interface Formatted {
 const asRequest = (context: MercuriusContext) => context as unknown as MutationRequest;
 
 /** The fault that has left a request without data. */
-const nulledBy = new WeakMap<MercuriusContext, Fault>();
+const causesOfMissingData = new WeakMap<MercuriusContext, Fault>();
 
 /** The requests whose compiled answer is replaced by the interpreter's. */
-const toInterpret = new WeakSet<MercuriusContext>();
+const requestsToInterpret = new WeakSet<MercuriusContext>();
 
 /** Mercurius calls this for an answer with errors, and then `finishAnswer` for every answer. */
-export function formatErrors(result: Failed, context: MercuriusContext): Formatted {
+export function formatErrors(result: FailedResult, context: MercuriusContext): Formatted {
   if (!mayHaveSurplusErrors(result)) return describeErrors(result, context);
-  toInterpret.add(context);
+  requestsToInterpret.add(context);
   return { statusCode: context.reply.statusCode, response: result };
 }
 
@@ -33,7 +35,7 @@ export function formatErrors(result: Failed, context: MercuriusContext): Formatt
  * When a field fails that can't be null, the interpreter gives up the object around it. A compiled query goes on, and
  * also reports the object's other errors. Its errors are known by having no `nodes`.
  */
-const mayHaveSurplusErrors = ({ data, errors }: Failed): boolean =>
+const mayHaveSurplusErrors = ({ data, errors }: FailedResult): boolean =>
   errors.length > 1 && errors.some(({ nodes, path = [] }) => !nodes && valueAt(data, path) === undefined);
 
 const valueAt = (data: unknown, path: readonly (string | number)[]): unknown =>
@@ -48,18 +50,16 @@ const inDocumentOrder = (errors: readonly GraphQLError[]): GraphQLError[] =>
   ]);
 
 /**
- * Errors of an operation that ran. The status is 200 if there is data too. Something that is missing, or that the
+ * Builds the response with its errors. The status is 200 if there is data too. Something that is missing, or that the
  * viewer may not see, is no error: it is null, and `extensions.withheld` gives the reason.
  */
-function describeErrors(result: Failed, context: MercuriusContext): Formatted {
+function describeErrors(result: FailedResult, context: MercuriusContext): Formatted {
   const { reply } = context;
   const data = result.data ?? null;
+  const orderedErrors = data ? inDocumentOrder(result.errors) : result.errors;
+  const faults = orderedErrors.map((error) => ({ error, fault: toFault(error.originalError ?? error, reply.request) }));
   // Without data, the last error is the cause.
-  const faults = (data ? inDocumentOrder(result.errors) : result.errors).map((error) => ({
-    error,
-    fault: toFault(error.originalError ?? error, reply.request),
-  }));
-  if (!data) nulledBy.set(context, faults.at(-1)!.fault);
+  if (!data) causesOfMissingData.set(context, orThrow(faults.at(-1), 'the error of an answer without data').fault);
   for (const { fault } of faults) faultHeaders(fault, reply);
   const withheld = data ? faults.filter(({ fault }) => isWithheld(fault)) : [];
   const failed = faults.filter((fault) => !withheld.includes(fault));
@@ -70,21 +70,33 @@ function describeErrors(result: Failed, context: MercuriusContext): Formatted {
   // Mercurius uses only data and errors of the returned object, so the extensions are added to the result itself.
   if (reasons.length > 0) Object.assign(result, { extensions: { withheld: reasons } });
   const response = { data, ...(errors.length > 0 && { errors: errors as unknown as GraphQLError[] }) };
+  return { statusCode: prepareStatus(faults, Boolean(data), context), response };
+}
+
+/** Returns the HTTP status of an answer with errors. If the session has ended, it also sets the header that says so. */
+function prepareStatus(
+  faults: readonly { readonly fault: Fault }[],
+  hasData: boolean,
+  context: MercuriusContext,
+): number {
+  const { reply } = context;
   // The reply is that of the page, which may have its status already while one of its queries still runs.
-  if ('isPage' in context) return { statusCode: reply.statusCode, response };
-  if (faults.some(({ fault }) => fault.status === 401)) {
+  if ('isPage' in context) return reply.statusCode;
+  const statuses = faults.map(({ fault }) => fault.status);
+  if (statuses.includes(401)) {
     // The session has ended (RFC 6750). Clients rely on the status 200, so only those that ask get 401 (RFC 7240).
     void reply.header('www-authenticate', 'Bearer error="invalid_token"');
-    if (reply.request.headers['prefer']?.includes('handling=strict')) return { statusCode: 401, response };
+    if (reply.request.headers['prefer']?.includes('handling=strict')) return 401;
   }
-  return { statusCode: data ? 200 : Math.max(...faults.map(({ fault }) => fault.status)), response };
+  return hasData ? 200 : Math.max(...statuses);
 }
 
 /** Makes an answer again where that is needed. A mutation is not carried out again, and nothing is read twice. */
 export async function finishAnswer(answer: { readonly data?: unknown }, context: MercuriusContext): Promise<void> {
   const request = asRequest(context);
-  if (toInterpret.has(context)) replaceAnswer(answer, await execute(request.sent), context);
-  const cause = !answer.data && request.decided && nulledBy.get(context);
+  if (requestsToInterpret.has(context)) replaceAnswer(answer, await execute(request.sent), context);
+  if (answer.data || !request.decided) return;
+  const cause = causesOfMissingData.get(context);
   if (!cause) return;
   // A decided mutation gets its payload back, if a fault in one of its lists has made it null.
   const shortened = await answerWithoutLists(request, cause);

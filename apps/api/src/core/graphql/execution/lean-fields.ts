@@ -13,12 +13,12 @@ export function leanFields(schema: GraphQLSchema): GraphQLSchema {
   return schema;
 }
 
-/** A field whose name differs from its property keeps its resolver. The test object shows which property is read. */
+/** A field whose name differs from its property keeps its resolver. A proxy shows which property is read. */
 function readsItsOwnName({ name, resolve }: GraphQLField<unknown, unknown>): boolean {
   // Nest gives this name to the resolvers that only read a property, on every type.
   if (resolve?.name !== 'rootFieldResolver') return false;
-  const read: PropertyKey[] = [];
-  const decoy = new Proxy({}, { get: (_, property) => void read.push(property) });
-  void resolve(decoy, {}, undefined, undefined as never);
-  return read.every((property) => property === name);
+  const readProperties: PropertyKey[] = [];
+  const spy = new Proxy({}, { get: (_, property) => void readProperties.push(property) });
+  void resolve(spy, {}, undefined, undefined as never);
+  return readProperties.every((property) => property === name);
 }

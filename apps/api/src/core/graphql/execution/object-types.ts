@@ -1,4 +1,4 @@
 import { isObjectType, type GraphQLSchema } from 'graphql';
 
-/** The types of a schema that answers consist of, without interfaces, inputs, enums and scalars. */
+/** Lists the types of a schema that answers consist of, without interfaces, inputs, enums and scalars. */
 export const objectTypesOf = (schema: GraphQLSchema) => Object.values(schema.getTypeMap()).filter(isObjectType);

@@ -32,12 +32,11 @@ export const limits = {
 
 /**
  * The options of the GraphQL driver. Each document is parsed, checked and compiled once, and the result is kept.
- * @param reading opens sealed values and looks up linked things
+ * @param documentReader opens sealed values and looks up linked things
  */
-export const graphqlOptions = (reading: DocumentReader, budget: WorkBudget): MercuriusDriverConfig => ({
+export const graphqlOptions = (documentReader: DocumentReader, budget: WorkBudget): MercuriusDriverConfig => ({
   driver: SchemaDriver,
-  transformSchema: (schema) =>
-    completeSchema(translatedRefusals(documentFields(recordedMutations(leanFields(schema)), reading))),
+  transformSchema: (schema) => transformSchema(schema, documentReader),
   path: graphqlPath,
   graphiql: false,
   jit: limits.usesBeforeCompiling,
@@ -47,11 +46,11 @@ export const graphqlOptions = (reading: DocumentReader, budget: WorkBudget): Mer
   graphql: { parseOptions: { maxTokens: limits.tokens } },
   hooks: {
     // Only new documents are validated. They also pay for being parsed and checked (`costOfParsing`).
-    preValidation: [onlyText, payingForParsing(budget), limitKeptDocuments()],
+    preValidation: [onlyText, chargeForParsing(budget), limitKeptDocuments()],
     preExecution: prepareExecution(budget),
     async onResolution(execution, context) {
       await finishAnswer(execution, context);
-      // The books answer for the permit's period, whichever dates are asked for.
+      // An auditor gets accounts only for the period of their permit, whichever dates they ask for. The answer says so.
       const { start, end } = (context as unknown as RequestContext).permitted ?? {};
       if (start ?? end) merge(execution, { extensions: { permittedPeriod: { start, end } } });
     },
@@ -65,16 +64,30 @@ export const graphqlOptions = (reading: DocumentReader, budget: WorkBudget): Mer
   },
 });
 
-/** The cost is charged before the work is done. */
-const payingForParsing = (budget: WorkBudget) => async (_schema: unknown, document: DocumentNode, context: object) =>
-  budget.spend((context as RequestContext).holder, costOfParsing(document), 'isPage' in context);
+/** Each step wraps the resolvers that the steps before it have left, so the order matters. */
+function transformSchema(builtSchema: GraphQLSchema, documentReader: DocumentReader): GraphQLSchema {
+  let schema = leanFields(builtSchema);
+  schema = recordedMutations(schema);
+  schema = documentFields(schema, documentReader);
+  schema = translatedRefusals(schema);
+  return completeSchema(schema);
+}
 
-const uses = new WeakMap<DocumentNode, number>();
+/** Returns the hook that charges a new document to the sender's work budget, before the document is validated. */
+function chargeForParsing(budget: WorkBudget) {
+  return async (_schema: unknown, document: DocumentNode, context: object) =>
+    budget.spend((context as RequestContext).holder, costOfParsing(document), 'isPage' in context);
+}
 
-/** Counts a use. After the one in which it compiles a document, Mercurius checks all variables that are sent itself. */
-function isPastCompiling(document: DocumentNode): boolean {
-  const earlierUses = uses.get(document) ?? 0;
-  uses.set(document, earlierUses + 1);
+const useCounts = new WeakMap<DocumentNode, number>();
+
+/**
+ * Counts a use of the document, and returns whether an earlier use has compiled it. From then on, Mercurius itself
+ * checks the variables that are sent.
+ */
+function countUse(document: DocumentNode): boolean {
+  const earlierUses = useCounts.get(document) ?? 0;
+  useCounts.set(document, earlierUses + 1);
   return earlierUses > limits.usesBeforeCompiling && isCompilable(document);
 }
 
@@ -84,7 +97,8 @@ const prepareExecution =
   async (schema: GraphQLSchema, document: DocumentNode, context: object, variableValues?: Record<string, unknown>) => {
     const request = context as MutationRequest;
     request.sent = { schema, document, variableValues, operationName: request.operationName, contextValue: request };
-    if (!variableValues || !isPastCompiling(document)) requireExecutable(request.sent);
+    const isCheckedByMercurius = variableValues && countUse(document);
+    if (!isCheckedByMercurius) requireExecutable(request.sent);
     const cost = costOfDocument(document) + costOfList(totalTextLength(variableValues ?? {}));
     budget.spend(request.holder, cost, request.isPage);
     // Mercurius always interprets a document that this hook returns.

@@ -10,7 +10,7 @@ import {
   type GraphQLObjectType,
   type GraphQLSchema,
 } from 'graphql';
-import { groupBy, ifSet, partId } from '@jointly/kernel';
+import { groupBy, ifSet, orThrow, partId } from '@jointly/kernel';
 import type { RequestContext } from '../context';
 import type { Link } from '../types/links';
 import { changeResult, type Field, type Values } from './change-result';
@@ -19,38 +19,70 @@ import { asksForId } from './selections';
 
 export const cacheIdText = 'For caches: it is the same in each answer about this thing. `node` does not find it.';
 
-/** Where a part has the function that makes its id. */
+/** The property in which a part carries the function that makes its id. So the id is made only if it is read. */
 const makeId = Symbol('makeId');
 
 /** The fields that tell the entries of a list apart. Entries that have none of them are values, and get no id. */
-const keysInList =
-  'account allocationId article body booking buyer enterprise group office person plot role saidAt supplier version writtenAt year'.split(
-    ' ',
-  );
+const keysInList = [
+  'account',
+  'allocationId',
+  'article',
+  'body',
+  'booking',
+  'buyer',
+  'enterprise',
+  'group',
+  'office',
+  'person',
+  'plot',
+  'role',
+  'saidAt',
+  'supplier',
+  'version',
+  'writtenAt',
+  'year',
+];
 
-/** A later notice takes the place of an earlier one, but is another thing. */
+/** The same for a part that is not in a list. A later notice replaces an earlier one, but must get another id. */
 const keysAlone = ['reportedAt'];
 
 const isList = ({ type }: Field): boolean => isListType(getNullableType(type));
 
 /** The properties of a part's document that go into its id. Only shown ones do, so that an id reveals nothing. */
-const keysOf = (part: GraphQLObjectType, field: Field): string[] =>
-  Object.values(part.getFields())
-    .filter(({ name }) => (isList(field) ? keysInList : keysAlone).includes(name))
+function listKeyProperties(part: GraphQLObjectType, field: Field): string[] {
+  const keyNames = isList(field) ? keysInList : keysAlone;
+  return Object.values(part.getFields())
+    .filter(({ name }) => keyNames.includes(name))
     .map(({ name, extensions }) => (extensions['link'] as Link | undefined)?.from ?? name);
+}
 
-/** A type is a part if it has no id of its own, and only things with an id, or the viewer at the root, have it. */
+/** A field that returns some type, and the type that has this field. */
+interface Usage {
+  readonly owner: GraphQLObjectType;
+  readonly field: Field;
+  readonly ownerIdField: Field | undefined;
+}
+
+function listUsages(owner: GraphQLObjectType): Usage[] {
+  const ownerIdField = owner.getFields()['id'];
+  return Object.values<Field>(owner.getFields()).map((field) => ({ owner, field, ownerIdField }));
+}
+
+/** An id can be derived if the owner has an id or is the root, and if the entries of a list have keys. */
+function canDeriveId(part: GraphQLObjectType, { owner, field, ownerIdField }: Usage): boolean {
+  if (!ownerIdField && owner.name !== 'Query') return false;
+  return !isList(field) || listKeyProperties(part, field).length > 0;
+}
+
+/** Adds the field `id` to each type that has none, if an id can be derived wherever the type is used. */
 export function partIds(schema: GraphQLSchema): GraphQLSchema {
-  const uses = objectTypesOf(schema).flatMap((owner) =>
-    Object.values<Field>(owner.getFields()).map((field) => ({ owner, field, ownerId: owner.getFields()['id'] })),
-  );
-  for (const [name, all] of groupBy(uses, ({ field }) => getNamedType(field.type).name)) {
+  const allUsages = objectTypesOf(schema).flatMap(listUsages);
+  const usagesByType = groupBy(allUsages, ({ field }) => getNamedType(field.type).name);
+  for (const [name, usages] of usagesByType) {
     const part = schema.getType(name);
     if (!isObjectType(part) || part.getFields()['id'] || name.endsWith('Connection')) continue;
-    const hasPlace = ({ owner, field, ownerId }: (typeof uses)[number]) =>
-      (ownerId ?? owner.name === 'Query') && (!isList(field) || keysOf(part, field).length > 0);
-    if (!all.every(hasPlace)) continue;
-    for (const { field, ownerId } of all) placeParts(field, keysOf(part, field), ownerId);
+    if (!usages.every((usage) => canDeriveId(part, usage))) continue;
+    for (const { field, ownerIdField } of usages) attachIds(field, listKeyProperties(part, field), ownerIdField);
     part.getFields()['id'] = idField;
   }
   return schema;
@@ -68,28 +100,45 @@ const idField = {
 /** A getter computes a costly field only if it is asked for. Spreading would call it. */
 const copyWithGetters = (part: Values): Values => Object.defineProperties({}, Object.getOwnPropertyDescriptors(part));
 
-/** The id of a part follows from its owner, the field with its arguments, and its keys. Few requests ask for it. */
-function placeParts(field: Field, keys: readonly string[], ownerId: Field | undefined): void {
-  const idOf = (owner: Values, context: RequestContext) =>
-    ownerId
-      ? (ownerId.resolve?.(owner, {}, context, undefined as never) ?? owner['id'])
-      : [context.holder.subject, context.association];
+/** At the root, the viewer and their association stand for the owner. */
+function readOwnerId(owner: Values, ownerIdField: Field | undefined, context: RequestContext): string {
+  const ownerId = ownerIdField
+    ? (ownerIdField.resolve?.(owner, {}, context, undefined as never) ?? owner['id'])
+    : [context.holder.subject, context.association];
+  return String(ownerId);
+}
+
+/**
+ * The arguments that are set, sorted by name. Those for paging are left out, so that an id is the same on every page.
+ */
+function listIdentifyingArgs(args: Values) {
+  const setArgs = ifSet(omit(args, ['first', 'skip']));
+  return sortBy(Object.entries(setArgs), [([name]) => name]);
+}
+
+/**
+ * Wraps the field, so that the parts that it returns can make their ids. An id follows from the owner, the field with
+ * its arguments, and the part's keys. Nothing is done unless the request asks for the id, which few do.
+ */
+function attachIds(field: Field, keyProperties: readonly string[], ownerIdField: Field | undefined): void {
   const isMany = isList(field);
+  const serializeKey = (part: Values): string => JSON.stringify(keyProperties.map((property) => part[property]));
+
   const addIds = (result: Values & readonly Values[], args: Values, owner: Values, context: RequestContext) => {
     const parts = isMany ? result : [result];
-    const listKeys = once(() => parts.map((part) => JSON.stringify(keys.map((key) => part[key]))));
-    const placed = parts.map((part, index) =>
-      Object.assign(isMany ? { ...part } : copyWithGetters(part), {
-        [makeId]() {
-          const key = listKeys()[index]!;
-          const asked = sortBy(Object.entries(ifSet(omit(args, ['first', 'skip']))), [0]);
-          // Entries with equal keys, such as those of members that the viewer may not know, are told apart by their place.
-          const place = listKeys().indexOf(key) < index && index;
-          return partId('part', String(idOf(owner, context)), JSON.stringify([field.name, asked, key, place]));
-        },
-      }),
-    );
-    return isMany ? placed : placed[0];
+    const getKeys = once(() => parts.map(serializeKey));
+    const makeIdAt = (index: number): string => {
+      const key = orThrow(getKeys()[index], 'the key of a part');
+      // Entries with equal keys, such as those of members that the viewer may not know, are told apart by their index.
+      const isDuplicate = getKeys().indexOf(key) < index;
+      const identity = JSON.stringify([field.name, listIdentifyingArgs(args), key, isDuplicate ? index : false]);
+      return partId('part', readOwnerId(owner, ownerIdField, context), identity);
+    };
+    const partsWithIds = parts.map((part, index) => {
+      const copy = isMany ? { ...part } : copyWithGetters(part);
+      return Object.assign(copy, { [makeId]: () => makeIdAt(index) });
+    });
+    return isMany ? partsWithIds : partsWithIds[0];
   };
   changeResult(field, addIds, asksForId);
 }

@@ -1,3 +1,4 @@
+import { orThrow } from '@jointly/kernel';
 import { getNamedType, GraphQLNonNull, isObjectType, type GraphQLField, type GraphQLSchema } from 'graphql';
 
 /** Adds all queries to every payload, so that one request can write and then read a whole page. */
@@ -6,14 +7,14 @@ export function queryInPayloads(schema: GraphQLSchema): GraphQLSchema {
   const query: GraphQLField<unknown, unknown> = {
     name: 'query',
     description: 'All queries. Their answers include what this mutation wrote, so that a page can show its new state.',
-    type: new GraphQLNonNull(schema.getQueryType()!),
+    type: new GraphQLNonNull(orThrow(schema.getQueryType(), 'the type Query')),
     args: [],
     resolve: () => ({}),
     deprecationReason: undefined,
     extensions: {},
     astNode: undefined,
   };
-  for (const payload of mutations.map(({ type }) => getNamedType(type)).filter(isObjectType))
-    payload.getFields()['query'] = query;
+  const payloads = mutations.map(({ type }) => getNamedType(type)).filter(isObjectType);
+  for (const payload of payloads) payload.getFields()['query'] = query;
   return schema;
 }

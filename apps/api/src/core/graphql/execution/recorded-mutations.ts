@@ -1,4 +1,7 @@
-// Keeps the answer of a mutation that was carried out, whatever becomes of the things that it shows.
+// Makes sure that a client learns that its mutation was recorded, even if reading a part of the payload fails
+// afterwards. The request is then executed a second time, with the stored result of the mutation and without the
+// payload's lists.
+import { orThrow } from '@jointly/kernel';
 import {
   execute,
   getNamedType,
@@ -42,8 +45,10 @@ export function recordedMutations(schema: GraphQLSchema): GraphQLSchema {
 const readsList = ({ name, type, resolve }: Field): boolean =>
   name !== 'userErrors' && resolve !== undefined && isNonNullType(type) && isListType(type.ofType);
 
+const requireResolver = ({ name, resolve }: Field) => orThrow(resolve, `the resolver of ${name}`);
+
 function runOnce(field: Field): void {
-  const resolve = field.resolve!;
+  const resolve = requireResolver(field);
   field.resolve = async (root, args, context, info) => {
     context.decided ??= { answer: await resolve(root, args, context, info) };
     return context.decided.answer;
@@ -51,7 +56,7 @@ function runOnce(field: Field): void {
 }
 
 function allowLeavingOut(field: Field): void {
-  const resolve = field.resolve!;
+  const resolve = requireResolver(field);
   field.resolve = (payload, args, context, info) => {
     if (!context.onLeftOut) return resolve(payload, args, context, info);
     context.onLeftOut(info);
@@ -65,10 +70,9 @@ function allowLeavingOut(field: Field): void {
  */
 export async function answerWithoutLists(context: MutationRequest, cause: Fault): Promise<ExecutionResult> {
   const leftOut: GraphQLError[] = [];
-  context.onLeftOut = ({ fieldNodes: nodes, path }) =>
-    void leftOut.push(
-      new GraphQLError(cause.message, { nodes, path: responsePathAsArray(path), originalError: cause }),
-    );
+  context.onLeftOut = ({ fieldNodes: nodes, path }) => {
+    leftOut.push(new GraphQLError(cause.message, { nodes, path: responsePathAsArray(path), originalError: cause }));
+  };
   const { data, errors = [] } = await execute(context.sent);
   return { data: data ?? null, errors: [...leftOut, ...errors] };
 }
@@ -82,6 +86,7 @@ const recordedInPart =
 export function afterRecording(fault: Fault, { tokenOfRecorded, decided }: MutationRequest): Fault {
   if (!tokenOfRecorded) return fault;
   const { code, status, extensions } = fault;
-  const message = status !== 503 ? fault.message : decided ? recordedWhole : recordedInPart;
+  const recordedMessage = decided ? recordedWhole : recordedInPart;
+  const message = status === 503 ? recordedMessage : fault.message;
   return new Fault(code, message, status, { ...extensions, consistencyToken: tokenOfRecorded() });
 }

@@ -1,4 +1,5 @@
 // Limits the cost of a GraphQL request.
+import { orThrow } from '@jointly/kernel';
 import {
   getNamedType,
   GraphQLError,
@@ -29,8 +30,11 @@ const costs = new WeakMap<DocumentNode, number>();
 /** The cost of running a valid document. */
 export const costOfDocument = (document: DocumentNode): number => costs.get(document) ?? 1;
 
+/** The length of the text from which a document was parsed. */
+export const textLength = ({ loc }: DocumentNode): number => orThrow(loc, 'the text of a document').source.body.length;
+
 /** A new document must be parsed and checked first. At worst, each character takes as long as a plain field. */
-export const costOfParsing = ({ loc }: DocumentNode): number => loc!.source.body.length;
+export const costOfParsing = (document: DocumentNode): number => textLength(document);
 
 /**
  * Refuses a document that could cost more than `limit`. The cost of a page is multiplied by its size, or by 100 if
@@ -61,23 +65,27 @@ class CostCounter {
   costOfSelection(set: SelectionSetNode, type: Type): number {
     let cost = 0;
     for (const selection of set.selections) {
-      if (selection.kind === Kind.FIELD) cost += this.costOfField(selection, type);
-      else if (selection.kind === Kind.FRAGMENT_SPREAD) cost += this.costOfFragment(selection.name.value);
-      else
-        cost += this.costOfSelection(selection.selectionSet, this.named(selection.typeCondition?.name.value) ?? type);
+      if (selection.kind === Kind.FIELD) {
+        cost += this.costOfField(selection, type);
+      } else if (selection.kind === Kind.FRAGMENT_SPREAD) {
+        cost += this.costOfFragment(selection.name.value);
+      } else {
+        const inlineFragmentType = this.findType(selection.typeCondition?.name.value) ?? type;
+        cost += this.costOfSelection(selection.selectionSet, inlineFragmentType);
+      }
     }
     return cost;
   }
 
   private costOfField(field: FieldNode, type: Type): number {
-    const known = isObjectType(type) || isInterfaceType(type) ? type.getFields()[field.name.value] : undefined;
-    const own = (known?.extensions['cost'] as number | undefined) ?? 1;
-    if (!field.selectionSet) return own;
+    const definition = isObjectType(type) || isInterfaceType(type) ? type.getFields()[field.name.value] : undefined;
+    const ownCost = (definition?.extensions['cost'] as number | undefined) ?? 1;
+    if (!field.selectionSet) return ownCost;
     // A page of a plain list costs as much as the whole list.
-    const size = known?.args.some(({ name }) => name === 'skip') ? 1 : pageSize(field);
-    return (
-      own + costOfSorting(field) + size * this.costOfSelection(field.selectionSet, known && getNamedType(known.type))
-    );
+    const isPlainList = definition?.args.some(({ name }) => name === 'skip');
+    const size = isPlainList ? 1 : pageSize(field);
+    const costOfEntry = this.costOfSelection(field.selectionSet, definition && getNamedType(definition.type));
+    return ownCost + costOfSorting(field) + size * costOfEntry;
   }
 
   /**
@@ -85,29 +93,30 @@ class CostCounter {
    * counting expensive.
    */
   private costOfFragment(name: string): number {
-    const known = this.fragments.get(name);
+    const cachedCost = this.fragments.get(name);
+    if (cachedCost !== undefined) return cachedCost;
     const fragment = this.context.getFragment(name);
-    if (known !== undefined || !fragment) return known ?? 0;
+    if (!fragment) return 0;
     this.fragments.set(name, 0); // stops at a cycle, which another rule refuses
-    const cost = this.costOfSelection(fragment.selectionSet, this.named(fragment.typeCondition.name.value));
+    const cost = this.costOfSelection(fragment.selectionSet, this.findType(fragment.typeCondition.name.value));
     this.fragments.set(name, cost);
     return cost;
   }
 
-  private named(name: string | undefined): Type {
+  private findType(name: string | undefined): Type {
     const type = name === undefined ? undefined : this.context.getSchema().getType(name);
     return isCompositeType(type) ? type : undefined;
   }
 }
 
 /** The most entries that a field returns: its argument `first` or `last`, or 1 if it has neither. */
-function pageSize({ arguments: given = [] }: FieldNode): number {
-  const sizes = given
+function pageSize({ arguments: args = [] }: FieldNode): number {
+  const sizes = args
     .filter(({ name }) => name.value === 'first' || name.value === 'last')
     .map(({ value }) => (value.kind === Kind.INT ? Math.min(longestPage, Number(value.value)) : longestPage));
   return Math.max(1, ...sizes);
 }
 
 /** A list that is sorted on request is read whole. A statement is not: the database has it in both orders. */
-const costOfSorting = ({ name: field, arguments: given = [] }: FieldNode): number =>
-  field.value !== 'memberStatement' && given.some(({ name }) => name.value === 'orderBy') ? 1_000 : 0;
+const costOfSorting = ({ name: field, arguments: args = [] }: FieldNode): number =>
+  field.value !== 'memberStatement' && args.some(({ name }) => name.value === 'orderBy') ? 1_000 : 0;

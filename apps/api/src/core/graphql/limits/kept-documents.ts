@@ -1,4 +1,5 @@
 import type { preValidationHookHandler } from 'mercurius';
+import { textLength } from './cost';
 
 /**
  * The most characters of documents that are kept parsed and compiled. Each character takes 60 to 600 bytes of memory. A
@@ -11,7 +12,7 @@ export function limitKeptDocuments(maxCharacters = maxKeptCharacters): preValida
   let keptCharacters = 0;
   // This runs once for each document that is not kept yet, whether it is valid or not.
   return async (schema, document, { app }) => {
-    const { length } = document.loc!.source.body;
+    const length = textLength(document);
     keptCharacters += length;
     if (keptCharacters <= maxCharacters) return;
     // Mercurius drops its documents whenever the schema is set, even to the same one.

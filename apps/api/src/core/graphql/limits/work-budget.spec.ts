@@ -29,7 +29,7 @@ describe('a person’s work budget', () => {
     expect(written(67, 600)).toBeCloseTo(20 * (600 + 60), -1);
   });
 
-  it('is apart for pages, and lasts there for ten downloads of a large association’s year', () => {
+  it('is separate for pages, where it lasts for ten downloads of a large association’s year', () => {
     const budget = new WorkBudget(100, () => 0);
     for (let download = 0; download < 10; download++) budget.spend(almaz, 600_000, true);
     expect(() => budget.spend(almaz, mutation, true)).toThrow(expect.objectContaining({ code: 'RATE_LIMITED' }));

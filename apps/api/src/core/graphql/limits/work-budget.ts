@@ -13,10 +13,12 @@ export const anonymousHolder: TokenHolder = { issuer: 'urn:jointly:code', subjec
  * Unused budget is saved for this long, so that a person can ask much at once. Pages have a budget of their own, which
  * is saved ten times as long: a download is a hundred queries, and each is charged for its worst case.
  */
-const savedFor = 60_000;
+const savingMs = { requests: 60_000, pages: 600_000 };
 
 /**
  * Limits what each person can ask of the server: a budget that refills steadily and that every request is charged to.
+ * With a share of 100 ms a second, a request that costs 5 ms is refilled after 50 ms. A request is refused if the
+ * budget would then need longer than `savingMs` to be full again.
  */
 export class WorkBudget {
   /** When the budget of each person will be full again. */
@@ -32,15 +34,16 @@ export class WorkBudget {
   spend({ issuer, subject }: TokenHolder, cost: number, isPage = false): void {
     const person = JSON.stringify([issuer, subject, isPage]);
     const now = this.now();
-    // The higher the cost, the longer the budget needs to refill.
-    const fullAt = Math.max(now, this.fullAt.get(person) ?? 0) + (cost / costOfMillisecond / this.share) * 1_000;
-    const wait = Math.ceil((fullAt - now - savedFor * (isPage ? 10 : 1)) / 1_000);
-    if (wait > 0) throw tooMuch(wait);
+    const refillMs = (cost / costOfMillisecond / this.share) * 1_000;
+    const fullAt = Math.max(now, this.fullAt.get(person) ?? 0) + refillMs;
+    const overdraftMs = fullAt - now - (isPage ? savingMs.pages : savingMs.requests);
+    const waitSeconds = Math.ceil(overdraftMs / 1_000);
+    if (waitSeconds > 0) throw rateLimited(waitSeconds);
     this.fullAt.set(person, fullAt);
   }
 }
 
-const tooMuch = (retryAfter: number): Fault =>
+const rateLimited = (retryAfter: number): Fault =>
   new Fault(
     'RATE_LIMITED',
     `You have used up your share of this server’s time. Nothing was done. Continue in ${retryAfter} s, and send fewer requests.`,

@@ -3,14 +3,14 @@ import type { Type } from '@nestjs/common';
 import { Extensions, Field, InputType } from '@nestjs/graphql';
 import type { TObject, TProperties, TSchema } from '@sinclair/typebox';
 import { unitPrice } from '@jointly/domain';
-import { Decimal, getOrAdd, InvalidMoney, parseMoney, type JsonObject, type JsonValue } from '@jointly/kernel';
+import { Decimal, getOrAdd, InvalidMoney, orThrow, parseMoney, type JsonObject, type JsonValue } from '@jointly/kernel';
 import { toApiType } from './schema-types';
 
 /**
  * The input types of objects inside other inputs. Each is made once, since GraphQL refuses two types with one name. The
  * key is the schema's `properties`, which are the same object wherever the schema is used.
  */
-const parts = new Map<TProperties, object>();
+const nestedInputTypes = new Map<TProperties, object>();
 
 /** Makes the input type of a schema, with its fields and their descriptions. The command checks the values. */
 export function inputType(name: string, { properties, required, description = '' }: TObject): Type<object> {
@@ -33,41 +33,52 @@ export function inputType(name: string, { properties, required, description = ''
 /** The input type of an object inside an input or an argument. */
 export function nestedInputType(schema: TObject, place: string): object {
   if (!schema.title) throw new TypeError(`${place} has no name for the API. Give its schema one with named().`);
-  return getOrAdd(parts, schema.properties, () => inputType(`${schema.title}Input`, schema));
+  return getOrAdd(nestedInputTypes, schema.properties, () => inputType(`${schema.title}Input`, schema));
 }
 
 /**
  * Converts input to the form of the domain: each number has one spelling, and null is left out. An invalid amount or
  * price becomes null, which no schema accepts. So the command's own check reports it together with all other errors.
  */
-export function domainData({ properties }: TObject, written: object): JsonObject {
-  const given = Object.entries(written).filter(([field, value]) => field in properties && (value ?? null) !== null);
-  return Object.fromEntries(given.map(([field, value]) => [field, domainValue(properties[field]!, value)]));
+export function domainData({ properties }: TObject, input: object): JsonObject {
+  const data: Record<string, JsonValue> = {};
+  for (const [field, value] of Object.entries(input)) {
+    const schema = properties[field];
+    if (schema && value !== null && value !== undefined) data[field] = toDomainValue(schema, value);
+  }
+  return data;
 }
 
 /** Only a schema that states a minimum below zero takes a negative amount. */
-const mayBeNegative = ({ properties }: TObject): boolean => (properties.minor!.minimum as number) < 0;
+function mayBeNegative({ properties }: TObject): boolean {
+  const minorSchema = orThrow(properties.minor, 'the field minor of a schema for money');
+  return (minorSchema.minimum as number) < 0;
+}
 
-function domainValue(schema: TSchema, written: unknown): JsonValue {
-  if (schema.title === 'Money') return parseAmount(parseMoney, written as Written, mayBeNegative(schema as TObject));
-  if (schema.title === 'UnitPrice') return parseAmount(unitPrice, written as Written);
-  if (schema.title === 'Decimal') return canonical(written as string);
-  if (schema.type === 'array') return (written as unknown[]).map((each) => domainValue(schema.items as TSchema, each));
-  if (schema.type === 'object') return domainData(schema as TObject, written as object);
-  return written as JsonValue;
+function toDomainValue(schema: TSchema, input: unknown): JsonValue {
+  if (schema.title === 'Money') return parseAmount(parseMoney, input as AmountInput, mayBeNegative(schema as TObject));
+  if (schema.title === 'UnitPrice') return parseAmount(unitPrice, input as AmountInput);
+  if (schema.title === 'Decimal') return normalizeDecimal(input as string);
+  if (schema.type === 'array') return (input as unknown[]).map((item) => toDomainValue(schema.items as TSchema, item));
+  if (schema.type === 'object') return domainData(schema as TObject, input as object);
+  return input as JsonValue;
 }
 
 /** "007.50" → "7.5". Each number needs one spelling, or a repeated request would not be recognised. */
-const canonical = (decimal: string): string =>
-  needlessZero.test(decimal) && /^\d{1,12}(\.\d{1,6})?$/.test(decimal) ? new Decimal(decimal).toFixed() : decimal;
+const normalizeDecimal = (decimal: string): string =>
+  needlessZero.test(decimal) && validDecimal.test(decimal) ? new Decimal(decimal).toFixed() : decimal;
 
+/** Matches a leading zero before another digit, or a trailing zero after the point. */
 const needlessZero = /^0\d|\..*0$/;
 
-type Written = Record<'amount' | 'currency', string>;
+/** Matches up to 12 digits before the point and up to 6 after it. */
+const validDecimal = /^\d{1,12}(\.\d{1,6})?$/;
+
+type AmountInput = Record<'amount' | 'currency', string>;
 
 function parseAmount(
   parse: (amount: string, currency: string) => object,
-  { amount, currency }: Written,
+  { amount, currency }: AmountInput,
   isSigned = false,
 ): JsonValue {
   try {

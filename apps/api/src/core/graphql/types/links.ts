@@ -17,9 +17,12 @@ export interface Link {
 
 /** `supplierId` is shown as `supplier`, and `approvedByIds` as `approvedBy`, so that clients get more than an id. */
 export function findLink(field: string): Link | undefined {
-  const [, singular = '', plural] = /^(\w+)Id(s?)$/.exec(field) ?? [];
+  // "supplierIds" is split into "supplier" and "s".
+  const [, singular = '', pluralEnding] = /^(\w+)Id(s?)$/.exec(field) ?? [];
   const isPerson = singular.endsWith('By');
   const type = isPerson ? 'Person' : typeOfLink(singular);
   if (!type) return undefined;
-  return { from: field, name: plural && !isPerson ? `${singular}s` : singular, type, many: plural === 's' };
+  const many = pluralEnding === 's';
+  const name = many && !isPerson ? `${singular}s` : singular;
+  return { from: field, name, type, many };
 }

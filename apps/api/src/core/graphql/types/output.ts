@@ -1,4 +1,6 @@
-// Makes the types of the API from the shapes of documents.
+// Makes the GraphQL object types of the API. A "shape" is the TypeBox schema of a document in a read model. Each shape
+// gets a generated class, to which Nest's `@ObjectType()` and `@Field()` are applied as functions.
+import { orThrow } from '@jointly/kernel';
 import type { Type } from '@nestjs/common';
 import { Extensions, Field, ObjectType } from '@nestjs/graphql';
 import { KindGuard, type TObject, type TProperties, type TSchema } from '@sinclair/typebox';
@@ -26,8 +28,9 @@ export function toOutputType(type: FieldType): object {
 function objectType(shape: TObject): Type<object> {
   const existingType = objectTypes.get(shape.properties);
   if (existingType) return existingType;
-  const type = Object.defineProperty(class {}, 'name', { value: shape.title });
-  ObjectType(shape.title!, { description: shape.description ?? '', implements: () => listInterfaces(shape) })(type);
+  const name = orThrow(shape.title, 'the title of a shape');
+  const type = Object.defineProperty(class {}, 'name', { value: name });
+  ObjectType(name, { description: shape.description ?? '', implements: () => listInterfaces(shape) })(type);
   objectTypes.set(shape.properties, type);
   incomplete.push(shape);
   return type;
@@ -36,7 +39,8 @@ function objectType(shape: TObject): Type<object> {
 /** Everything that a document can refer to is a Node. Other ids can only be used in inputs. */
 function listInterfaces({ title = '' }: TObject): Interface[] {
   const entity = findEntityType(title);
-  return entity ? [Node, ...(entity.is ? [entity.is] : [])] : [];
+  if (!entity) return [];
+  return entity.is ? [Node, entity.is] : [Node];
 }
 
 /**
@@ -45,8 +49,11 @@ function listInterfaces({ title = '' }: TObject): Interface[] {
  */
 export function completeObjectTypes(): void {
   // A field can add a further shape to the list.
-  for (let shape = incomplete.pop(); shape; shape = incomplete.pop())
+  let shape = incomplete.pop();
+  while (shape) {
     for (const property of Object.keys(shape.properties)) declareProperty(shape, property);
+    shape = incomplete.pop();
+  }
 }
 
 function declareProperty(shape: TObject, property: string): void {
@@ -57,17 +64,18 @@ function declareProperty(shape: TObject, property: string): void {
   const outputType = toOutputType(link ? linkedType(link) : type);
   // A linked thing that does not exist, or that the viewer may not see, is null, or is left out of a list.
   Field(() => outputType, link ? { ...options, nullable: !link.many } : options)(prototype, name);
-  if (link ?? sealed) Extensions(link ? { link } : { sealed })(prototype, name);
+  if (link) Extensions({ link })(prototype, name);
+  else if (sealed) Extensions({ sealed })(prototype, name);
 }
 
 function linkedType({ type, many }: Link): FieldType {
-  const { shape } = findEntityType(type)!;
+  const { shape } = orThrow(findEntityType(type), `the entity ${type}`);
   return many ? [shape] : shape;
 }
 
 /** A property of a shape as a field. `says` is about this property, and `description` about the type of its value. */
 export function describeProperty(shape: TObject, property: string) {
-  const schema: TSchema = shape.properties[property]!;
+  const schema: TSchema = orThrow(shape.properties[property], `the property ${property}`);
   return {
     type: schema,
     description: schema.says ?? schema.description ?? '',

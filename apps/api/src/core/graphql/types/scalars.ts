@@ -2,7 +2,7 @@ import { attempt, identity } from 'es-toolkit';
 import { GraphQLError, GraphQLScalarType } from 'graphql';
 import { instant } from '@jointly/kernel';
 
-interface Reading {
+interface ScalarOptions {
   /** What the value has to be, for the error. */
   readonly expected?: string;
   readonly pattern?: RegExp;
@@ -12,11 +12,14 @@ interface Reading {
 }
 
 /** A scalar that is passed as text. Without a pattern, the command checks it, and reports it with all other errors. */
-function textScalar(name: string, description: string, reading: Reading = {}) {
+function textScalar(name: string, description: string, options: ScalarOptions = {}) {
+  // A description ends with an example in quotes.
   const example = description.slice(description.indexOf('"'));
-  const { expected = `written as text: ${example}`, pattern = /^/, convert = identity, specifiedByURL } = reading;
+  const { expected = `written as text: ${example}`, pattern = /^/, convert = identity, specifiedByURL } = options;
+  const read = (value: unknown) => (typeof value === 'string' && pattern.test(value) ? convert(value) : null);
   function parseValue(value: unknown): string {
-    const [, text] = attempt(() => (typeof value === 'string' && pattern.test(value) ? convert(value) : null));
+    // `attempt` gives null if `convert` throws.
+    const [, text] = attempt(() => read(value));
     if (text === null) throw new GraphQLError(`A ${name} is ${expected}`);
     return text;
   }

@@ -1,13 +1,13 @@
 import { ID, Int } from '@nestjs/graphql';
 import type { TObject, TSchema } from '@sinclair/typebox';
-import type { WordList } from '@jointly/kernel';
+import { orThrow, type WordList } from '@jointly/kernel';
 import { toEnum } from './enums';
 import { DateTime, DecimalText, LocalDate, LocalTime } from './scalars';
 import { UserErrorCode } from './user-error-code';
 import { apiShape } from './value-shapes';
 
 /** Scalars and enums for schemas with these titles. */
-const scalars: Readonly<Record<string, object>> = {
+const typesByTitle: Readonly<Record<string, object>> = {
   ID,
   Decimal: DecimalText,
   Date: LocalDate,
@@ -15,7 +15,7 @@ const scalars: Readonly<Record<string, object>> = {
   UserErrorCode,
 };
 
-const plain: Readonly<Record<string, object>> = { string: String, integer: Int, boolean: Boolean };
+const builtInScalars: Readonly<Record<string, object>> = { string: String, integer: Int, boolean: Boolean };
 
 /**
  * The API type for a schema, for input and output.
@@ -23,9 +23,10 @@ const plain: Readonly<Record<string, object>> = { string: String, integer: Int, 
  */
 export function toApiType(schema: TSchema, toObjectType: (schema: TObject) => object): object {
   if (schema.type === 'array') return [toApiType(schema.items as TSchema, toObjectType)];
-  const titledType = scalars[schema.title ?? ''];
+  const titledType = typesByTitle[schema.title ?? ''];
   if (titledType) return titledType;
   if (schema.type === 'object') return toObjectType(apiShape(schema as TObject));
   if (schema.format === 'instant') return DateTime;
-  return schema.words ? toEnum(schema as WordList<string>) : plain[schema.type as string]!;
+  if (schema.words) return toEnum(schema as WordList<string>);
+  return orThrow(builtInScalars[schema.type as string], 'the GraphQL type for a schema');
 }
