@@ -9,6 +9,6 @@ export async function pageByName(
   args: PageArgs,
   models: ReadModels,
 ): Promise<Page<EnterpriseDocument>> {
-  const found = await models.directory.enterprisesById(members);
-  return { ...pageAmong(found, args, await orderByName(found, models)), total: found.length };
+  const enterprises = await models.directory.enterprisesById(members);
+  return { ...pageAmong(enterprises, args, await orderByName(enterprises, models)), total: enterprises.length };
 }

@@ -1,16 +1,19 @@
+import { orThrow } from '@jointly/kernel';
 import { firstPage, wholeList, type Page, type PageRequest } from '@jointly/read-models';
 import { connection, decodeCursor, encodeCursor, type Connection } from '../graphql/types/connection';
 import { badInput } from '../http/fault';
 import type { PageArgs } from '../fields/general.args';
 
 /**
- * A cursor has the event number of an entry and, in a sorted list, its key. Without a key, the number is the key.
+ * Decodes a cursor. `since` is the number of the event with which the entry appeared. In a sorted list, `key` is the
+ * value by which the entry is sorted, or null if it has none. In other lists, the key is `since`.
  * @throws Fault for an invalid cursor
  */
 export function readCursor(cursor: string, field = 'after'): [since: number, key: string | number | null] {
-  const [since, key = since] = decodeCursor(cursor) ?? [];
-  if (typeof since === 'number') return [since, key === '' ? null : key!];
-  throw badInput(`${field} must be a cursor of this list.`, { field });
+  const [since, key] = decodeCursor(cursor) ?? [];
+  if (typeof since !== 'number') throw badInput(`${field} must be a cursor of this list.`, { field });
+  if (key === undefined) return [since, since];
+  return [since, key === '' ? null : key];
 }
 
 /**
@@ -32,14 +35,14 @@ export interface ListPage {
 export const upToPage = ({ first, skip }: ListPage): PageRequest =>
   first ? { first: Math.max(1, first + (skip ?? 0)) } : wholeList;
 
-/** One page out of the same page of several lists, which have the same order. */
+/** Merges several lists that have the same order. `pages` has one page of each list, all read after the same cursor. */
 export function mergePages<Entry>(
   pages: readonly Page<Entry>[],
   { first, backward }: PageArgs,
-  compare: (one: Entry, other: Entry) => number,
+  compare: (a: Entry, b: Entry) => number,
 ): Page<Entry> {
-  const all = pages.flatMap(({ entries }) => entries).sort(compare);
-  const { entries, hasNextPage } = firstPage(backward ? all.reverse() : all, first);
+  const merged = pages.flatMap(({ entries }) => entries).sort(compare);
+  const { entries, hasNextPage } = firstPage(backward ? merged.reverse() : merged, first);
   return { entries, hasNextPage: hasNextPage || pages.some((page) => page.hasNextPage) };
 }
 
@@ -56,5 +59,5 @@ export const connectionOf = <Entry extends { readonly since: number }, Node = En
 export const withNodes = <Node>(page: Connection<unknown>, nodes: readonly Node[]): Connection<Node> => ({
   ...page,
   nodes,
-  edges: page.edges.map(({ cursor }, index) => ({ cursor, node: nodes[index]! })),
+  edges: page.edges.map(({ cursor }, index) => ({ cursor, node: orThrow(nodes[index], 'the node of an edge') })),
 });

@@ -4,7 +4,7 @@ import { localTime } from '@jointly/domain';
 import { days, earliest, instant, millisecondsBetween, type Instant } from '@jointly/kernel';
 import { badInput } from '../http/fault';
 
-interface AskedPeriod {
+interface RequestedPeriod {
   readonly start?: Instant | undefined;
   readonly end?: Instant | undefined;
   /** False if the client has named the two times `periodStartsAt` and `periodEndsAt`. */
@@ -12,12 +12,18 @@ interface AskedPeriod {
 }
 
 /** The period from `start` until before `end`, with a maximum number of days. @throws Fault BAD_USER_INPUT */
-export function requirePeriod({ start: from, end: until, isAsRecorded = true }: AskedPeriod, maxDays: number): Period {
-  const [first, field] = isAsRecorded ? ['start', 'end'] : ['periodStartsAt', 'periodEndsAt'];
-  if (!from || !until) throw badInput(`Give both ${first} and ${field}.`, { field });
-  if (from >= until) throw badInput(`${field} must be after ${first}.`, { field });
+export function requirePeriod(
+  { start: from, end: until, isAsRecorded = true }: RequestedPeriod,
+  maxDays: number,
+): Period {
+  const startField = isAsRecorded ? 'start' : 'periodStartsAt';
+  const endField = isAsRecorded ? 'end' : 'periodEndsAt';
+  if (!from || !until) throw badInput(`Give both ${startField} and ${endField}.`, { field: endField });
+  if (from >= until) throw badInput(`${endField} must be after ${startField}.`, { field: endField });
   if (millisecondsBetween(from, until) > days(maxDays))
-    throw badInput(`${first} and ${field} may be ${maxDays} days apart at most. Ask for less at once.`, { field });
+    throw badInput(`${startField} and ${endField} may be ${maxDays} days apart at most. Ask for less at once.`, {
+      field: endField,
+    });
   return { from, until };
 }
 

@@ -16,19 +16,21 @@ export async function relayPage<Args extends PageArgs>(
 ): Promise<Page | null> {
   const { first, after } = args;
   if (first) {
-    const found = await read(args as Args);
-    const page = found && between(found, after, before);
-    return page && last && page.edges.length > last ? keepLast(page, last) : page;
+    const forwardPage = await read(args as Args);
+    if (!forwardPage) return forwardPage;
+    const page = cutBetween(forwardPage, after, before);
+    return last && page.edges.length > last ? keepLast(page, last) : page;
   }
   if (!last) throw badInput('Give first or last, from 1 to 100.', { field: 'first' });
-  // From here on the cursor is called `after`, and an error has to name what the client sent.
+  // The query gets `before` under the name `after`. So it is validated here, where an error can name the right
+  // argument.
   if (before) readCursor(before, 'before');
-  const found = await read({ ...args, first: last, after: before, backward: true } as Args);
-  return found && reversed(between(found, before, after));
+  const backwardPage = await read({ ...args, first: last, after: before, backward: true } as Args);
+  return backwardPage && reversed(cutBetween(backwardPage, before, after));
 }
 
 /** Cuts a page off before the cursor `until`. If it was read after a cursor (`from`), it has a previous page. */
-function between(page: Page, from?: string | null, until?: string | null): Page {
+function cutBetween(page: Page, from?: string | null, until?: string | null): Page {
   const end = until ? page.edges.findIndex(({ cursor }) => cursor === until) : -1;
   const { pageInfo, ...cut } = end < 0 ? page : withEdges(page, page.edges.slice(0, end), { hasNextPage: false });
   return { ...cut, pageInfo: { ...pageInfo, hasPreviousPage: Boolean(from) } };

@@ -1,4 +1,5 @@
 // Searches names as people type them.
+import { orThrow } from '@jointly/kernel';
 import { firstPage } from '@jointly/read-models';
 import type { Connection } from '../graphql/types/connection';
 import type { PageArgs } from '../fields/general.args';
@@ -32,11 +33,14 @@ const ethiopicRows = new Map([
 /** In these rows, the fourth letter sounds like the first. */
 const sameFourth = new Set([0x1200, 0x12a0]);
 
+/** In Unicode, a row has eight code points: one consonant with each of its vowels. */
 function normalizeEthiopic(letter: string): string {
-  const code = letter.codePointAt(0)!;
+  const code = letter.charCodeAt(0);
   const vowel = code % 8;
-  const row = ethiopicRows.get(code - vowel) ?? code - vowel;
-  return String.fromCodePoint(row + (vowel === 3 && sameFourth.has(row) ? 0 : vowel));
+  const writtenRow = code - vowel;
+  const row = ethiopicRows.get(writtenRow) ?? writtenRow;
+  const soundsLikeFirst = vowel === 3 && sameFourth.has(row);
+  return String.fromCodePoint(soundsLikeFirst ? row : row + vowel);
 }
 
 /** A name without what people leave out when they search: case, accents, apostrophes, hyphens and blanks. */
@@ -44,7 +48,7 @@ export const plain = (text: string): string =>
   text
     .normalize('NFKD')
     .toLowerCase()
-    .replace(/[łøæœßđðþı]/g, (letter) => letters[letter]!)
+    .replace(/[łøæœßđðþı]/g, (letter) => orThrow(letters[letter], 'the replacement of a letter'))
     .replace(/[\u1200-\u1357]/g, normalizeEthiopic)
     .replace(/[^\p{L}\p{N}]/gu, '');
 
@@ -53,12 +57,12 @@ export const matchesSearch = (search: string | null | undefined, name: string | 
   !search || (name !== null && plain(name).includes(plain(search)));
 
 /** Whether two names are the same apart from such details. */
-export const sameName = (one: string, other: string): boolean => plain(one) === plain(other);
+export const sameName = (a: string, b: string): boolean => plain(a) === plain(b);
 
 /** Whether two names differ by no more than a slip, as Yusuf and Yussuf do. Names with other digits are not alike. */
-export function isAlike(one: string, other: string): boolean {
-  const a = plain(one);
-  const b = plain(other);
+export function isAlike(firstName: string, secondName: string): boolean {
+  const a = plain(firstName);
+  const b = plain(secondName);
   if (a.replace(/\D/g, '') !== b.replace(/\D/g, '')) return false;
   // The lengths of their common beginning and their common end. What lies between differs.
   let start = 0;
@@ -66,7 +70,14 @@ export function isAlike(one: string, other: string): boolean {
   const shorter = Math.min(a.length, b.length);
   while (start < shorter && a[start] === b[start]) start++;
   while (start + end < shorter && a.at(-1 - end) === b.at(-1 - end)) end++;
-  return Math.max(a.length, b.length) - start - end <= (shorter > 7 ? 2 : shorter > 3 ? 1 : 0);
+  const differingLetters = Math.max(a.length, b.length) - start - end;
+  return differingLetters <= maxDifferingLetters(shorter);
+}
+
+/** The longer a name is, the more of its letters may differ. */
+function maxDifferingLetters(length: number): number {
+  if (length > 7) return 2;
+  return length > 3 ? 1 : 0;
 }
 
 /** The number of entries that are read at once. */
@@ -82,16 +93,19 @@ export async function matchingPage<Node extends { readonly since: number }>(
   { first, after, backward = false }: PageArgs,
   fits: (node: Node) => boolean | Promise<boolean>,
   /** The most entries that are read for one answer. */
-  most = 1_000,
+  maxEntries = 1_000,
 ): Promise<Connection<Node>> {
-  const found: Node[] = [];
-  let from = after ?? null;
-  for (let seen = 0; seen < most; seen += entriesAtOnce) {
-    const { nodes, pageInfo } = await list({ first: entriesAtOnce, after: from, backward });
-    for (const node of nodes) if (found.length <= first && (await fits(node))) found.push(node);
-    if (found.length > first || !pageInfo.hasNextPage) return connectionOf(firstPage(found, first));
-    from = pageInfo.endCursor;
+  const matches: Node[] = [];
+  let cursor = after ?? null;
+  for (let seen = 0; seen < maxEntries; seen += entriesAtOnce) {
+    const { nodes, pageInfo } = await list({ first: entriesAtOnce, after: cursor, backward });
+    for (const node of nodes) {
+      // One match more than the page holds shows that there is a next page.
+      if (matches.length <= first && (await fits(node))) matches.push(node);
+    }
+    if (matches.length > first || !pageInfo.hasNextPage) return connectionOf(firstPage(matches, first));
+    cursor = pageInfo.endCursor;
   }
-  const page = connectionOf({ entries: found, hasNextPage: true });
-  return { ...page, pageInfo: { ...page.pageInfo, endCursor: from } };
+  const page = connectionOf({ entries: matches, hasNextPage: true });
+  return { ...page, pageInfo: { ...page.pageInfo, endCursor: cursor } };
 }

@@ -38,11 +38,12 @@ interface Place {
   readonly value: Key;
 }
 
+/** `since` is the number of the event with which the entry appeared. */
 type Listed = { readonly since: number };
 
 /** A page of entries that are in memory. Without an order, they are in the order in which they appeared. */
 export function pageAmong<Entry extends Listed>(
-  all: readonly Entry[],
+  allEntries: readonly Entry[],
   args: SortedPageArgs,
   order?: Order<Entry>,
 ): Page<Entry> {
@@ -50,37 +51,42 @@ export function pageAmong<Entry extends Listed>(
     if (!order || key === null) return { since, value: null };
     return { since, value: order.nameOf ? (order.nameOf(key) ?? null) : key };
   };
-  const compare = comparePlaces(args, order?.nameOf && new Intl.Collator(order.language, { numeric: true }));
+  const collator = order?.nameOf && new Intl.Collator(order.language, { numeric: true });
+  const compare = createComparator(args, collator);
   const start = args.after ? toPlace(...readCursor(args.after)) : undefined;
-  const rest = all
+  const rest = allEntries
     .map((entry) => ({ entry, place: toPlace(entry.since, order?.keyOf(entry) ?? null) }))
     .filter(({ place }) => !start || compare(place, start) > 0)
-    .sort((one, other) => compare(one.place, other.place));
+    .sort((a, b) => compare(a.place, b.place));
   return mapPage(firstPage(rest, args.first), ({ entry }) => entry);
 }
 
 /** Like `pageAmong`, but as a connection for clients, with the order's key in each cursor. */
 export function sortedPage<Entry extends Listed>(
-  all: readonly Entry[],
+  allEntries: readonly Entry[],
   order: Order<Entry>,
   args: SortedPageArgs,
 ): Connection<Entry> {
-  const { entries, hasNextPage } = pageAmong(all, args, order);
+  const { entries, hasNextPage } = pageAmong(allEntries, args, order);
   const toCursor = (entry: Entry): string => encodeCursor([entry.since, order.keyOf(entry) ?? '']);
-  return { ...connection(entries, hasNextPage, toCursor, (entry) => entry), totalCount: all.length };
+  return { ...connection(entries, hasNextPage, toCursor, (entry) => entry), totalCount: allEntries.length };
 }
 
-function comparePlaces({ descending, backward }: SortedPageArgs, collator: Intl.Collator | undefined) {
+/** Returns the function that compares two places. Entries without a value come last, also in a descending order. */
+function createComparator({ descending, backward }: SortedPageArgs, collator: Intl.Collator | undefined) {
   const compareValues = (a: Key, b: Key): number => {
     if (a === null || b === null) return 0;
-    return collator ? collator.compare(String(a), String(b)) : Number(a > b) - Number(a < b);
+    if (collator) return collator.compare(String(a), String(b));
+    if (a < b) return -1;
+    return a > b ? 1 : 0;
   };
-  const forward = (one: Place, other: Place): number => {
-    const nullsLast = Number(one.value === null) - Number(other.value === null);
-    const ascending = compareValues(one.value, other.value) || one.since - other.since;
-    return nullsLast || (descending ? -ascending : ascending);
+  const compareForward = (a: Place, b: Place): number => {
+    if (a.value === null && b.value !== null) return 1;
+    if (a.value !== null && b.value === null) return -1;
+    const ascending = compareValues(a.value, b.value) || a.since - b.since;
+    return descending ? -ascending : ascending;
   };
-  return backward ? (one: Place, other: Place) => forward(other, one) : forward;
+  return backward ? (a: Place, b: Place) => compareForward(b, a) : compareForward;
 }
 
 /** The language whose alphabet orders names: the association's or, if it has none, the most common of its country. */

@@ -1,4 +1,4 @@
-import { readLeafBody, type StoredEvent } from '@jointly/kernel';
+import { orThrow, readLeafBody, type StoredEvent } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 
 export interface NumberedEvent {
@@ -9,5 +9,5 @@ export interface NumberedEvent {
 /** An event by its number. */
 export function eventAt(sequence: number, { association, log }: ReadModels): NumberedEvent {
   const [row] = log.rows(association, sequence, sequence);
-  return { sequence, event: readLeafBody(row!.body) };
+  return { sequence, event: readLeafBody(orThrow(row, 'the event with this number').body) };
 }

@@ -7,7 +7,7 @@ import { loadPerson, stateLoader } from './states';
 /** The newest message to a person or a supplier, and how they want to be reached. */
 export const loadMessages = stateLoader<MessagesState>(messagesStream);
 
-/** The contacts of a person that do not exist, and were not entered again since that became known. */
+/** Lists the kinds of contact (e-mail, phone) to which delivery was refused, unless they were entered again since. */
 export async function refusedContacts(
   person: PersonId,
   { refusedAt }: MessagesState,
@@ -15,5 +15,9 @@ export async function refusedContacts(
 ): Promise<Contact[]> {
   if (!refusedAt) return [];
   const { contacts } = await loadPerson(person, models);
-  return (Object.keys(refusedAt) as Contact[]).filter((one) => refusedAt[one]! >= (contacts?.known[one]?.since ?? ''));
+  return (Object.keys(refusedAt) as Contact[]).filter((contact) => {
+    const refusalTime = refusedAt[contact];
+    const enteredAt = contacts?.known[contact]?.since ?? '';
+    return refusalTime !== undefined && refusalTime >= enteredAt;
+  });
 }

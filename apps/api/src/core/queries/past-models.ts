@@ -1,4 +1,5 @@
-// The read models of one joint action as they were after an event. They are folded by the code that folds today's.
+// Rebuilds the read models of one joint action as they were after an earlier event, for pages that show its history.
+// The events are folded in memory, by the same code that folds the present read models.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { chunk } from 'es-toolkit';
 import { LRUCache } from 'lru-cache';
@@ -24,12 +25,12 @@ export function tooLong(): Fault {
  * @throws Fault BAD_USER_INPUT if there are too many
  */
 export async function eventsUpTo(id: string, upTo: number, { history }: ReadModels): Promise<number[]> {
-  const found = await history.events.find({ owner: id }, { first: mostFolded, after: upTo + 1, backward: true });
-  if (found.hasNextPage) throw tooLong();
-  return found.entries.toReversed();
+  const page = await history.events.find({ owner: id }, { first: mostFolded, after: upTo + 1, backward: true });
+  if (page.hasNextPage) throw tooLong();
+  return page.entries.toReversed();
 }
 
-/** A round's read model also counts the round in its supply agreement. */
+/** Lists the events to fold. An order round also needs those of its supply agreement, since it is counted there. */
 async function findEvents({ actionId, upTo }: PastMoment, models: ReadModels): Promise<number[]> {
   const ownEvents = await eventsUpTo(actionId, upTo, models);
   const agreementId = ownEvents[0] && eventAt(ownEvents[0], models).event.data['agreementId'];
@@ -51,8 +52,10 @@ async function foldAction(moment: PastMoment, models: ReadModels) {
   return { history, queries: action.queries(models.association) };
 }
 
-/** A page asks several times about two moments. Each association keeps its own for a short time. */
-const foldedIn = oncePerState(
+/**
+ * Caches the folded moments of each association for a short time, since one page asks several times about two of them.
+ */
+const getFoldCache = oncePerState(
   (_models: ReadModels) =>
     new LRUCache<string, ReturnType<typeof foldAction>>({ max: 4, ttl: 20_000, ttlAutopurge: true }),
 );
@@ -66,8 +69,8 @@ export async function modelsAt(moment: PastMoment, models: ReadModels): Promise<
   const { actionId, upTo } = moment;
   const asOf = moment.asOf as Instant;
   const key = `${actionId} ${upTo}`;
-  const folding = foldedIn(models).get(key) ?? foldAction(moment, models);
-  foldedIn(models).set(key, folding);
+  const folding = getFoldCache(models).get(key) ?? foldAction(moment, models);
+  getFoldCache(models).set(key, folding);
   const { history, queries } = await folding;
   return {
     ...models,

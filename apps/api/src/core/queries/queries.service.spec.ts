@@ -28,14 +28,14 @@ describe('A query of the read models', () => {
     expect(await Promise.all(answers)).toEqual([6n, 7n]);
   });
 
-  it('for a console page waits until the read model has all events from before the page was opened', async () => {
+  it('waits, on a console page, until the read model has all events from before the page was opened', async () => {
     reach(7n);
     const page = asks(false, 8n);
     setTimeout(() => reach(8n), 20);
     expect(await page).toBe(8n);
   });
 
-  it('for a console page is answered from older data while the read model is stopped', async () => {
+  it('is answered from older data on a console page while the read model is stopped', async () => {
     expect(await asks(false, 9n)).toBe(8n);
   });
 });

@@ -23,7 +23,7 @@ class Question<Args = unknown> {
     readonly viewer: Viewer,
     readonly args: Args,
     readonly atLeast: Position | undefined,
-    readonly recorded?: Recorded,
+    readonly recorded?: RecordedByOthers,
     readonly past?: RequestContext['past'],
   ) {}
 }
@@ -32,7 +32,7 @@ const maxWaitMs = 2_000;
 const maxWaitForOthersMs = 1_000;
 
 /** What anybody had recorded when a page was opened, and until when the whole page waits for it. */
-interface Recorded {
+interface RecordedByOthers {
   readonly position: Position;
   readonly until: number;
 }
@@ -41,11 +41,15 @@ interface Recorded {
  * Waits briefly until the read models have what others recorded. A timeout is ignored: an older page is better than
  * none.
  */
-const waitForOthers = async (
+async function waitForOthers(
   { status }: AllReadModels,
   projections: readonly string[],
-  recorded: Recorded | undefined,
-) => recorded && status.waitFor(projections, recorded.position, recorded.until - Date.now()).catch(() => undefined);
+  recorded: RecordedByOthers | undefined,
+) {
+  if (!recorded) return undefined;
+  const remainingMs = recorded.until - Date.now();
+  return status.waitFor(projections, recorded.position, remainingMs).catch(() => undefined);
+}
 
 /** Handles all queries: waits for the read models, then answers. */
 @QueryHandler(Question)
@@ -73,9 +77,9 @@ export class QuestionHandler implements IQueryHandler<Question> {
 }
 
 /** The person who asks, and what the answer must include. */
-interface Asking extends Reader {
+interface RequestReader extends Reader {
   readonly atLeast: Position | undefined;
-  readonly recorded: Recorded | undefined;
+  readonly recorded: RecordedByOthers | undefined;
 }
 
 /**
@@ -84,7 +88,7 @@ interface Asking extends Reader {
  */
 @Injectable()
 export class Queries {
-  private readonly asking = new WeakMap<RequestContext, Promise<Asking>>();
+  private readonly asking = new WeakMap<RequestContext, Promise<RequestReader>>();
 
   constructor(
     private readonly bus: QueryBus,
@@ -110,47 +114,56 @@ export class Queries {
     const answer = viewer.once(definition, JSON.stringify(args), () =>
       this.bus.execute<Question<Args>, Answer>(question),
     );
-    return limit ? (limitedTo(limit, await answer, Array.isArray(args)) as Promise<Answer>) : answer;
+    if (!limit) return answer;
+    // Auditors and former members get only a part of the answer.
+    const isByIds = Array.isArray(args);
+    return limitedTo(limit, await answer, isByIds) as Promise<Answer>;
   }
 
   /**
    * Whether a person takes part in an association now. For example, the address of a download was made for one person,
    * who may have left since then.
    */
-  async takesPart(who: Pick<AssociationPerson, 'association' | 'person'>): Promise<boolean> {
-    return (await loadReader(who, this.models.of(who.association))).takesPart;
+  async takesPart(person: Pick<AssociationPerson, 'association' | 'person'>): Promise<boolean> {
+    return (await loadReader(person, this.models.of(person.association))).takesPart;
   }
 
-  /** After a mutation: earlier answers in the same request may be outdated. */
+  /**
+   * Forgets the request's viewer and its cached answers. It is called after a mutation, which may have outdated them.
+   */
   renew(context: RequestContext): void {
     this.asking.delete(context);
   }
 
-  private async identifyReader(context: RequestContext): Promise<Asking> {
+  private async identifyReader(context: RequestContext): Promise<RequestReader> {
     // A page or a download sends its queries one after another, and none of them waits for the network. Other requests
     // are answered between them.
     if (context.isPage) await nextTurn();
     // `reader` is the receiver of a message that the server is writing. Everybody else is known by their token.
     const sender = context.reader ?? (await this.viewers.identify(context));
-    const who = context.live ? { ...sender, ignoresPermit: true } : sender;
-    const atLeast = this.decodePosition(who.association, context.atLeast);
+    // Each read under an audit permit is recorded as an event, which would make a subscription read again.
+    const person = context.live ? { ...sender, ignoresPermit: true } : sender;
+    const atLeast = this.decodePosition(person.association, context.atLeast);
     const recorded =
-      context.isPage && who.asOf ? { position: who.asOf, until: Date.now() + maxWaitForOthersMs } : undefined;
+      context.isPage && person.asOf ? { position: person.asOf, until: Date.now() + maxWaitForOthersMs } : undefined;
     // The directory says for which enterprises the person acts.
     await waitForOthers(this.models, [directory.name], recorded);
     await this.models.status.waitFor([directory.name], atLeast ?? 0n, maxWaitMs);
     // Another server may have written after this one found the person. Their rights must include that too.
-    const isBehind = atLeast !== undefined && who.asOf !== undefined && who.asOf < atLeast;
-    const reader = await loadReader(isBehind ? { ...who, asOf: atLeast } : who, this.models.of(who.association));
+    const isBehind = atLeast !== undefined && person.asOf !== undefined && person.asOf < atLeast;
+    const reader = await loadReader(
+      isBehind ? { ...person, asOf: atLeast } : person,
+      this.models.of(person.association),
+    );
     context.permitted = reader.viewer.permit?.scope;
     return { ...reader, atLeast, recorded };
   }
 
   private decodePosition(association: AssociationId, token: string | undefined): Position | undefined {
     if (!token) return undefined;
-    const read = this.installation.tokens.decode(association, token);
-    if ('position' in read) return read.position;
-    const { code, message } = read.refusal;
+    const decoded = this.installation.tokens.decode(association, token);
+    if ('position' in decoded) return decoded.position;
+    const { code, message } = decoded.refusal;
     throw badInput(`Jointly-At-Least: ${message}`, { reason: code });
   }
 }

@@ -24,19 +24,20 @@ export const draftCommand = (
 export const refusalInState = (
   definition: AnyCommandDefinition,
   data: object,
-  who: Who,
+  sender: Who,
   { load }: ReadModels,
   { due, state }: FutureState,
-): Promise<Refusal | undefined> => foreseenRefusal(definition, draftCommand(definition, data, who, due), state, load);
+): Promise<Refusal | undefined> =>
+  foreseenRefusal(definition, draftCommand(definition, data, sender, due), state, load);
 
 /** The refusal that the person would get now. */
 export async function refusalNow(
   definition: AnyCommandDefinition,
   data: object,
-  who: Who,
+  sender: Who,
   models: ReadModels,
 ): Promise<Refusal | undefined> {
   const now = models.clock.now();
-  const { state } = await models.load(definition.stream(draftCommand(definition, data, who, now)));
-  return refusalInState(definition, data, who, models, { due: now, state });
+  const { state } = await models.load(definition.stream(draftCommand(definition, data, sender, now)));
+  return refusalInState(definition, data, sender, models, { due: now, state });
 }

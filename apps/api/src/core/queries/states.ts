@@ -35,7 +35,7 @@ export const loadSignIn = async ({ association, load }: ReadModels): Promise<Sig
 
 /** The association as the read model `directory` has it. @throws Fault NOT_FOUND */
 export async function requireAssociation({ directory }: ReadModels): Promise<AssociationDocument> {
-  const found = await directory.association();
-  if (!found) throw notFound('association');
-  return found;
+  const association = await directory.association();
+  if (!association) throw notFound('association');
+  return association;
 }

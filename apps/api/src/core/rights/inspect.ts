@@ -1,4 +1,5 @@
-// Checks an auditor's permit, and records the look before anything is shown.
+// Checks an auditor's permit. Each access by an auditor, called a "look", is recorded in the log before anything is
+// shown.
 import { randomUUID } from 'node:crypto';
 import type { VisibleScope } from '@jointly/audit';
 import { InspectLog, type auditViewSchema } from '@jointly/domain';
@@ -37,8 +38,9 @@ export function inspectOnce(viewer: Viewer, look: Look, models: ReadModels): Pro
   const { actions } = findVisibleScope(viewer) ?? { actions: [] };
   // The answer to a repeated command would outlast a permit that was revoked or narrowed within the minute.
   if (actions && !actions.includes(look.about ?? '')) return inspect(viewer, look, models);
-  const key = [look.at, look.view, look.about, models.clock.now().slice(0, 16)].join(' ');
-  return recordLook(viewer, look, key, models);
+  const minute = models.clock.now().slice(0, 16);
+  const idempotencyKey = [look.at, look.view, look.about, minute].join(' ');
+  return recordLook(viewer, look, idempotencyKey, models);
 }
 
 /** Like `inspectOnce`, for what follows from all joint actions at all times. @throws Fault FORBIDDEN */

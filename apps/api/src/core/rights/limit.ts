@@ -13,6 +13,7 @@ import type { Viewer } from './viewer';
 type Document = Readonly<Record<string, unknown>>;
 
 export interface Limit {
+  /** Whether the person may see this document. */
   readonly opens: (document: Document) => Promise<boolean>;
   /** Whether a question may be asked with these arguments. */
   readonly allows?: (args: object) => Promise<boolean>;
@@ -21,23 +22,28 @@ export interface Limit {
 }
 
 /** The joint action that a document is, or belongs to. */
-const findActionId = ({ association }: Viewer, document: object): string | undefined =>
-  Object.entries(document)
-    .flatMap(([field, id]) => (/^id$|Id$/.test(field) && typeof id === 'string' ? [id] : []))
-    .find((id) => actionStream(association, id));
+function findActionId({ association }: Viewer, document: object): string | undefined {
+  for (const [field, value] of Object.entries(document)) {
+    const isIdField = field === 'id' || field.endsWith('Id');
+    if (isIdField && typeof value === 'string' && actionStream(association, value)) return value;
+  }
+  return undefined;
+}
 
 /** Closes the joint actions that the permit does not open, with their parts. Account items belong to their book. */
 export const limitOfAuditor = (viewer: Viewer): Limit => ({
   message: 'Your audit permit does not cover all of this. `history` shows the part that it covers.',
   async opens(document) {
     const id = findActionId(viewer, document);
-    return id === undefined || 'inFavourOf' in document || (await viewer.within(id)).isAuditing;
+    const isAccountItem = 'inFavourOf' in document;
+    if (id === undefined || isAccountItem) return true;
+    return (await viewer.within(id)).isAuditing;
   },
 });
 
 /** When the last of these enterprises left the association. Undefined unless all of them have left. */
-export async function findLeaving(own: readonly EnterpriseId[], models: ReadModels) {
-  const times = await mapAsync(own, async (id) => {
+export async function findLeaving(ownEnterprises: readonly EnterpriseId[], models: ReadModels) {
+  const times = await mapAsync(ownEnterprises, async (id) => {
     const state = await loadEnterprise(id, models);
     return state.status !== 'ABSENT' && state.membership === 'FORMER' ? state.leftAt : undefined;
   });
@@ -50,25 +56,33 @@ export async function findLeaving(own: readonly EnterpriseId[], models: ReadMode
  */
 export function limitOfFormer(
   viewer: Viewer,
-  own: readonly EnterpriseId[],
+  ownEnterprises: readonly EnterpriseId[],
   leftAt: Instant,
   models: ReadModels,
 ): Limit {
-  const findBinding = async () => {
+  const loadBindingActions = async () => {
     await models.status.waitFor([facts.name], await models.head(), 2_000);
-    return models.indicators.actionsThatBound(own);
+    return models.indicators.actionsThatBound(ownEnterprises);
   };
   const opensAction = async (document: object): Promise<boolean> => {
     const id = findActionId(viewer, document);
-    return !id || (await viewer.once(facts, 'bound', findBinding)).has(id) || (await viewer.within(id)).isAuditing;
+    if (!id) return true;
+    const bindingActions = await viewer.once(facts, 'bound', loadBindingActions);
+    return bindingActions.has(id) || (await viewer.within(id)).isAuditing;
   };
   return {
     message: 'Your enterprise has left the association. You can read only what it took part in.',
     allows: (args) => opensAction({ ...args, id: undefined }),
     async opens(document) {
+      // The document is about its `partyId`, or else its `enterpriseId`, or else it may be an enterprise itself.
       const { id, enterpriseId = id, partyId = enterpriseId, registeredAt, memberships } = document;
-      if (own.includes(partyId as EnterpriseId)) return true;
-      if (!memberships) return !/^(cluster|network)_/.test(String(id)) && opensAction(document);
+      if (ownEnterprises.includes(partyId as EnterpriseId)) return true;
+      const isEnterprise = Boolean(memberships);
+      if (!isEnterprise) {
+        const isClusterOrNetwork = /^(cluster|network)_/.test(String(id));
+        return !isClusterOrNetwork && opensAction(document);
+      }
+      // Another enterprise is shown only if it was registered, and last joined, before the former member left.
       const starts = (memberships as EnterpriseDocument['memberships']).map(({ start }) => start);
       return [registeredAt as Instant, ...starts].every((at) => at < leftAt);
     },
@@ -82,11 +96,11 @@ export function limitOfFormer(
  * @throws Fault FORBIDDEN
  */
 export async function limitedTo({ opens, message }: Limit, answer: unknown, isByIds: boolean): Promise<unknown> {
-  const isOpen = async (one: unknown) => typeof one !== 'object' || one === null || !('id' in one) || opens(one);
-  if (Array.isArray(answer))
-    return isByIds
-      ? mapAsync(answer, async (one: unknown) => ((await isOpen(one)) ? one : null))
-      : filterAsync(answer, isOpen);
+  const isOpen = async (value: unknown) => !hasId(value) || opens(value);
+  if (Array.isArray(answer)) {
+    if (!isByIds) return filterAsync(answer, isOpen);
+    return mapAsync(answer, async (entry: unknown) => ((await isOpen(entry)) ? entry : null));
+  }
   if (isConnection(answer)) {
     const edges = await filterAsync(answer.edges, ({ node }) => isOpen(node));
     const isWhole = edges.length === answer.edges.length;
@@ -95,6 +109,8 @@ export async function limitedTo({ opens, message }: Limit, answer: unknown, isBy
   if (await isOpen(answer)) return answer;
   throw forbidden(message);
 }
+
+const hasId = (value: unknown): value is Document => typeof value === 'object' && value !== null && 'id' in value;
 
 const isConnection = (answer: unknown): answer is Connection<unknown> =>
   typeof answer === 'object' && answer !== null && 'edges' in answer && 'pageInfo' in answer;

@@ -18,7 +18,7 @@ interface HeldOffice {
   readonly doesBusiness: boolean;
 }
 
-/** The offices are found in a read model and then confirmed by the log. */
+/** Loads the viewer's offices, once for each request. They are found in a read model and then confirmed by the log. */
 export const officesOf = (viewer: Viewer, models: ReadModels): Promise<HeldOffice[]> =>
   viewer.once(officesOf, '', async () =>
     flatMapAsync(await models.consortia.naming(viewer.person), async ({ id }) => {
@@ -42,7 +42,7 @@ export const businessOfficesOf = async (viewer: Viewer, models: ReadModels): Pro
 export const hasRoleOrOfficeAnywhere = async (viewer: Viewer, models: ReadModels): Promise<boolean> =>
   viewer.hasOfficeAnywhere || (await officesOf(viewer, models)).length > 0;
 
-/** Tells by its id whether a joint action can have a task for the viewer as an officer. */
+/** Returns a function that tells by its id whether a joint action can have a task for the viewer as an officer. */
 export async function reachOfOffices(viewer: Viewer, models: ReadModels): Promise<(actionId: string) => boolean> {
   if (viewer.hasOfficeAnywhere) return () => true;
   const offices = await officesOf(viewer, models);

@@ -22,23 +22,28 @@ export async function isOpenedBy(scope: VisibleScope, id: string, models: ReadMo
   if (scope.actions?.includes(id) === false) return false;
   if (id === associationBook) return true;
   const stream = actionStream(association, id);
-  const [first, last] = ((stream && log.endsOf(stream)) ?? []).map((body) => readLeafBody(body).recordedAt);
+  const firstAndLastEvent = (stream && log.endsOf(stream)) ?? [];
+  const [firstEventAt, lastEventAt] = firstAndLastEvent.map((body) => readLeafBody(body).recordedAt);
+  if (!firstEventAt || !lastEventAt) return false;
   const { start, end } = scope;
-  if (!first || (end && end <= first)) return false;
+  if (end && end <= firstEventAt) return false;
+  if (!start || start <= lastEventAt) return true;
   // A consortium keeps a book for as long as it exists.
-  return !start || start <= last! || id === bookOf(id) || (await history.events.count({ about: id, start, end })) > 0;
+  if (id === bookOf(id)) return true;
+  return (await history.events.count({ about: id, start, end })) > 0;
 }
 
 /** Opens what the permit covers, after the look is recorded. Each request asks once for each id. */
 export function openingUnderPermit(models: ReadModels): OpensUnderPermit {
-  const asked = new Map<string, Promise<boolean>>();
-  return (viewer, id) => getOrAdd(asked, id, () => openAndRecord(viewer, id, models));
+  const verdictsById = new Map<string, Promise<boolean>>();
+  return (viewer, id) => getOrAdd(verdictsById, id, () => openAndRecord(viewer, id, models));
 }
 
 async function openAndRecord(viewer: Viewer, id: string, models: ReadModels): Promise<boolean> {
   if (!viewer.permit || !(await isOpenedBy(viewer.permit.scope, id, models))) return false;
   const look = { at: 'RECORDS', about: id === associationBook ? null : id } as const;
   // A page asks several times. Looks at the same thing within one minute are one event.
-  const { refusal } = await sendLook(viewer, look, `${id} ${models.clock.now().slice(0, 16)}`, models);
+  const minute = models.clock.now().slice(0, 16);
+  const { refusal } = await sendLook(viewer, look, `${id} ${minute}`, models);
   return !refusal;
 }

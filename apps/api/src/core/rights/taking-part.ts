@@ -18,7 +18,7 @@ export interface Reader {
 }
 
 /** `signInBy` is the person who recorded their login or handed out the code for it. */
-type Who = Pick<AssociationPerson, 'association' | 'person'> &
+type Identity = Pick<AssociationPerson, 'association' | 'person'> &
   Partial<AssociationPerson> & { readonly ignoresPermit?: boolean };
 
 const maxWaitMs = 2_000;
@@ -27,17 +27,17 @@ const maxWaitMs = 2_000;
  * The person with their rights in the association.
  * @throws Fault ASSOCIATION_UNKNOWN for the installation itself, whose operators belong to no association
  */
-export async function loadReader(who: Who, models: ReadModels): Promise<Reader> {
-  const known = await loadReaderNow(who, models);
-  if (known.takesPart) return known;
+export async function loadReader(identity: Identity, models: ReadModels): Promise<Reader> {
+  const reader = await loadReaderNow(identity, models);
+  if (reader.takesPart) return reader;
   // A new mandate, office or custody may not be in the read models yet.
   const searched = [directory, consortia, sharedAssets].map(({ name }) => name);
   await models.status.waitFor(searched, await models.head(), maxWaitMs);
-  return loadReaderNow(who, models);
+  return loadReaderNow(identity, models);
 }
 
-async function loadReaderNow(who: Who, current: ReadModels): Promise<Reader> {
-  const { person, signInBy, sessionId, asOf, ignoresPermit } = who;
+async function loadReaderNow(identity: Identity, current: ReadModels): Promise<Reader> {
+  const { person, signInBy, sessionId, asOf, ignoresPermit } = identity;
   const models: ReadModels = { ...current, load: (stream) => current.load(stream, asOf) };
   const access = { signInBy, sessionId, ignoresPermit, opens: openingUnderPermit(current) };
   const viewer = await Viewer.of(person, models, access);
@@ -47,17 +47,21 @@ async function loadReaderNow(who: Who, current: ReadModels): Promise<Reader> {
 
 /** How far a registered person takes part in the association. */
 export async function findPart(viewer: Viewer, models: ReadModels): Promise<Reader> {
-  const inFull = { viewer, takesPart: true };
-  if (viewer.roles.some((role) => role !== 'AUDITOR')) return inFull;
-  const own = await viewer.ownEnterprises();
-  const leftAt = own.length > 0 && (await findLeaving(own, models));
-  if (leftAt === undefined || (await keepsSomething(viewer, models))) return inFull;
-  if (leftAt) return { ...inFull, limit: limitOfFormer(viewer, own, leftAt, models) };
-  return viewer.roles.includes('AUDITOR') ? { ...inFull, limit: limitOfAuditor(viewer) } : { viewer, takesPart: false };
+  const fullReader = { viewer, takesPart: true };
+  if (viewer.roles.some((role) => role !== 'AUDITOR')) return fullReader;
+  const enterprises = await viewer.ownEnterprises();
+  const hasEnterprises = enterprises.length > 0;
+  const leftAt = hasEnterprises ? await findLeaving(enterprises, models) : undefined;
+  // At least one of their enterprises has not left.
+  if (hasEnterprises && leftAt === undefined) return fullReader;
+  if (await hasOfficeOrCustody(viewer, models)) return fullReader;
+  if (leftAt) return { ...fullReader, limit: limitOfFormer(viewer, enterprises, leftAt, models) };
+  if (viewer.roles.includes('AUDITOR')) return { ...fullReader, limit: limitOfAuditor(viewer) };
+  return { viewer, takesPart: false };
 }
 
 /** Whether they have an office in a consortium, or the custody of an asset. */
-async function keepsSomething(viewer: Viewer, models: ReadModels): Promise<boolean> {
+async function hasOfficeOrCustody(viewer: Viewer, models: ReadModels): Promise<boolean> {
   const { person } = viewer;
   // Both are found in a read model and then confirmed by the log.
   const [offices, assets] = await Promise.all([

@@ -54,6 +54,9 @@ const readingRoles: readonly Role[] = ['PROGRAMME', 'AUDITOR'];
 /**
  * A person who reads, in one association. Their rights to see something follow from the log alone, like their rights to
  * do something.
+ *
+ * Some rights hold only in one joint action, or in one "book", which is the accounts of the association or of a
+ * consortium. `within` and `withRightsIn` return a viewer that has these rights too.
  */
 export class Viewer {
   private readonly answers = new Map<object, Map<string, Promise<unknown>>>();
@@ -97,8 +100,8 @@ export class Viewer {
 
   /** Reads something once, for all parts of a request that need it. `reader` and `about` together identify it. */
   once<Answer>(reader: object, about: string, read: () => Promise<Answer>): Promise<Answer> {
-    const known = getOrAdd(this.answers, reader, () => new Map());
-    return getOrAdd(known, about, read) as Promise<Answer>;
+    const answersOfReader = getOrAdd(this.answers, reader, () => new Map());
+    return getOrAdd(answersOfReader, about, read) as Promise<Answer>;
   }
 
   /**
@@ -109,18 +112,22 @@ export class Viewer {
   async withRightsIn(id: string): Promise<Viewer> {
     const viewer = await this.within(id);
     const book = bookOf(id);
-    const owner = id === book ? await this.loadOwner(book) : viewer.owner;
+    const isBook = id === book;
+    const owner = isBook ? await this.loadOwner(book) : viewer.owner;
     const { start, end } = this.permit?.scope ?? {};
-    return viewer.with(owner, viewer.place, viewer.isAuditing && !(id === book && (start ?? end)));
+    const isClosedByPeriod = isBook && Boolean(start ?? end);
+    return viewer.with(owner, viewer.place, viewer.isAuditing && !isClosedByPeriod);
   }
 
   /**
-   * The same person with the roles and the permit that reach a cluster, a joint action or a book. In a joint action of a
-   * consortium, its offices count too.
+   * The same person with the roles and the permit that reach a cluster, a joint action or a book. In a joint action of
+   * a consortium, its offices count too.
    */
   async within(id: string): Promise<Viewer> {
-    const owner = id === bookOf(id) ? this.owner : await this.loadOwner(bookOf(id));
-    const viewer = await (owner === this.owner ? this : this.with(owner, this.place)).withRolesIn(id);
+    const book = bookOf(id);
+    const owner = id === book ? this.owner : await this.loadOwner(book);
+    const viewerInBook = owner === this.owner ? this : this.with(owner, this.place);
+    const viewer = await viewerInBook.withRolesIn(id);
     if (!this.permit || viewer.isCoordinatorOrTreasurer) return viewer;
     return viewer.with(viewer.owner, viewer.place, await this.access.opens?.(this, id));
   }
@@ -133,7 +140,9 @@ export class Viewer {
   private async withRolesIn(id: string): Promise<Viewer> {
     if (!this.isLimited) return this;
     const stream = titledStream({ association: this.association, data: { id } });
-    return this.with(this.owner, stream && placeOf((await this.models.load(stream)).state, {}));
+    if (!stream) return this.with(this.owner, undefined);
+    const { state } = await this.models.load(stream);
+    return this.with(this.owner, placeOf(state, {}));
   }
 
   private with(owner: StreamState<ConsortiumState> | undefined, place: Place | undefined, isAuditing = false): Viewer {
@@ -226,11 +235,8 @@ export class Viewer {
   async isOnlyElectedFor(enterprise: string): Promise<boolean> {
     const { state } = await this.models.load<EnterpriseState>(enterpriseStream(this.association, enterprise));
     if (state.status === 'ABSENT') return false;
-    return !actsFor(
-      { ...state, mandates: state.mandates.filter(({ isElected }) => !isElected) },
-      this.person,
-      this.now,
-    );
+    const grantedMandates = state.mandates.filter(({ isElected }) => !isElected);
+    return !actsFor({ ...state, mandates: grantedMandates }, this.person, this.now);
   }
 
   /** The viewer's enterprises. They are found in a read model and then confirmed by the log. */

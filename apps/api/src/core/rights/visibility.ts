@@ -14,6 +14,7 @@ export interface Visibility {
   readonly own?: readonly string[];
 }
 
+/** One member's part in a joint action, such as its demand in a purchase. */
 interface Part {
   readonly enterpriseId: string;
   readonly status?: string;
@@ -32,10 +33,13 @@ export const withVisibleTotals = <Action extends { readonly id: string }>(
   shape: TSchema,
   actions: readonly Action[],
 ): Promise<Action[]> =>
-  mapAsync(actions, async (one) => visiblePart({ totals: (await viewer.within(one.id)).seesTotals }, shape, one));
+  mapAsync(actions, async (action) => {
+    const { seesTotals } = await viewer.within(action.id);
+    return visiblePart({ totals: seesTotals }, shape, action);
+  });
 
 function hideRestricted(visibility: Visibility, shape: TSchema, value: unknown): unknown {
-  if (Array.isArray(value)) return value.map((each) => hideRestricted(visibility, shape.items as TSchema, each));
+  if (Array.isArray(value)) return value.map((entry) => hideRestricted(visibility, shape.items as TSchema, entry));
   if (typeof value !== 'object' || value === null) return value;
   const whole = value as Readonly<Record<string, unknown>>;
   const visible = { ...whole };
@@ -48,8 +52,8 @@ function hideRestricted(visibility: Visibility, shape: TSchema, value: unknown):
 }
 
 /**
- * Whether the viewer may see a field. A sum of parts (`sumOf`) is hidden while these parts can still change, which is as
- * long as the field that `once` names is null, and if there are too few of them.
+ * Whether the viewer may see a field. A sum of parts (`sumOf`) is hidden while these parts can still change, which is
+ * as long as the field that `once` names is null, and if there are too few of them.
  */
 function isVisible(
   { memberTotal, managersOnly, sumOf }: TSchema,
@@ -70,15 +74,17 @@ function listGuardedFields({ properties }: TSchema): readonly [string, TSchema][
   );
 }
 
-const isGuarded = (schema: TSchema): boolean =>
-  Boolean(schema.memberTotal ?? schema.managersOnly ?? schema.perEnterprise ?? schema.sumOf) ||
-  (schema.type === 'array'
-    ? isGuarded(schema.items as TSchema)
-    : schema.type === 'object' && listGuardedFields(schema).length > 0);
+function isGuarded(schema: TSchema): boolean {
+  if (schema.memberTotal ?? schema.managersOnly ?? schema.perEnterprise ?? schema.sumOf) return true;
+  if (schema.type === 'array') return isGuarded(schema.items as TSchema);
+  return schema.type === 'object' && listGuardedFields(schema).length > 0;
+}
 
 /** The parts that the viewer may see: their own, or all. */
-export const visibleParts = <Its extends Part>(parts: readonly Its[], { all = false, own = [] }: Visibility): Its[] =>
-  parts.filter(({ enterpriseId }) => all || own.includes(enterpriseId));
+export const visibleParts = <MemberPart extends Part>(
+  parts: readonly MemberPart[],
+  { all: seesAll = false, own = [] }: Visibility,
+): MemberPart[] => parts.filter(({ enterpriseId }) => seesAll || own.includes(enterpriseId));
 
 /** Totals over fewer enterprises are withheld. With two, each could calculate the other's part from its own. */
 const minParts = 3;
