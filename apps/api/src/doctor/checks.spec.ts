@@ -17,7 +17,7 @@ test.each([
   expect(checkNames({ [name]: 'x' })).toEqual({ level: 'warning', text: expect.stringContaining(advice) as string });
 });
 
-test('The variables of commands and of other programs are no typos', () => {
+test('The doctor does not warn of variables that the command line or other programs read', () => {
   expect(checkNames({ JOINTLY_URL: 'x', PATH: 'x', PORT: 'x' }).level).toBe('ok');
 });
 
@@ -27,7 +27,7 @@ test('After an invalid setting, nothing else is checked or sent', async () => {
   expect(lines).toEqual(['Settings failure', 'Other checks warning']);
 });
 
-test('A log on EventStoreDB is not sent to the daily backup', () => {
+test('The doctor does not advise the daily backup for a log on EventStoreDB', () => {
   const masterKey = Buffer.alloc(32).toString('base64');
   const settings = readSettings({
     JOINTLY_EVENT_STORE_URL: 'esdb://localhost:2113?tls=false',
@@ -36,7 +36,7 @@ test('A log on EventStoreDB is not sent to the daily backup', () => {
   expect(checkLastBackup(settings).text).toContain('eventstoredb.md');
 });
 
-test('Little room is a warning, and hardly any a failure', () => {
+test('Little free disk space is a warning, and hardly any is a failure', () => {
   expect([5e9, 5e8, 5e7].map((bytes) => checkRoom(bytes).level)).toEqual(['ok', 'warning', 'failure']);
 });
 
@@ -53,6 +53,6 @@ test('A check that never ends is a failure', async () => {
   expect((await bounded(() => new Promise(() => undefined), 10)).level).toBe('failure');
 });
 
-test('What another server says stays on one line, and can’t steer the terminal', () => {
+test('A finding is printed on one line and without control characters, whatever another server sent', () => {
   expect(lineOf('Mail', ok('a\r\nb\u001b[2J'))).toMatch(/^ok +Mail +a b \[2J$/);
 });

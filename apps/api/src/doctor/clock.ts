@@ -13,6 +13,7 @@ export async function checkClock(settings: Settings, report: HealthReport | unde
       'It is controlled, so no deadline passes by itself. For real use, start a new log without JOINTLY_CLOCK.',
     );
   if (report?.clock.error) return failure(report.clock.error);
+  // Without a running server, the clock is checked as at a start. This throws if it is in doubt.
   if (!report) trustClock(lastWrittenAt(settings.dataDir), settings.clockConfirmed);
   const now = `It is ${new Date().toISOString().slice(0, 16).replace('T', ' ')} UTC.`;
   const isSet = await isSetByTimeServer();
@@ -22,7 +23,7 @@ export async function checkClock(settings: Settings, report: HealthReport | unde
   return ok(`${now} ${isSet ? 'A time server sets it.' : 'Compare it with your watch.'}`);
 }
 
-/** Stands for the time of the last event, which could only be read by opening the log. */
+/** Returns when the log's files were last changed. The time of the last event could only be read by opening the log. */
 function lastWrittenAt(dataDir: string) {
   const files = ['log/log.db', 'log/log.db-wal', 'log-copy/log.db', 'log-copy/log.db-wal'];
   const times = files.flatMap(
@@ -34,8 +35,8 @@ function lastWrittenAt(dataDir: string) {
 /** Undefined on a machine without systemd. */
 const isSetByTimeServer = (): Promise<boolean | undefined> =>
   new Promise((resolve) => {
-    const question = ['show', '--property=NTPSynchronized', '--value'];
-    execFile('timedatectl', question, { timeout: 3_000 }, (error, answer) =>
+    const args = ['show', '--property=NTPSynchronized', '--value'];
+    execFile('timedatectl', args, { timeout: 3_000 }, (error, answer) =>
       resolve(error ? undefined : answer.trim() === 'yes'),
     );
   });

@@ -19,8 +19,8 @@ export function requireWritable(directory: string, setting: string): void {
   const existing = nearestExisting(directory);
   const [error] = attempt(() => accessSync(join(existing, '/'), constants.W_OK | constants.X_OK));
   if (!error && statSync(existing).isDirectory()) return;
-  const why = `${existing} is not a directory that this user may write in`;
-  throw new Error(`${why}. Give it to the server’s user with chown, or change ${setting}.`);
+  const problem = `${existing} is not a directory that this user may write in`;
+  throw new Error(`${problem}. Give it to the server’s user with chown, or change ${setting}.`);
 }
 
 export function checkDataDirectory(settings: Settings): Finding {
@@ -38,19 +38,24 @@ export function checkDataDirectory(settings: Settings): Finding {
 function checkOwner(directory: string): Finding {
   const { uid, gid } = statSync(directory);
   const isOwner = uid === process.getuid?.();
-  if (isOwner) return ok(`${directory} belongs to ${attempt(() => userInfo().username)[1] ?? `user ${uid}`}.`);
+  if (isOwner) {
+    const [, username] = attempt(() => userInfo().username);
+    const owner = username ?? `user ${uid}`;
+    return ok(`${directory} belongs to ${owner}.`);
+  }
   const paths = dataDirectoryParts.map((part) => join(directory, part)).filter((path) => existsSync(path));
-  const foreign = uid === 0 ? undefined : paths.map((path) => firstOfOthers(path, uid)).find(Boolean);
+  const foreign = uid === 0 ? undefined : paths.map((path) => findForeignFile(path, uid)).find(Boolean);
   if (foreign) return failure(`${foreign} belongs to another user. Run: chown -R ${uid}:${gid} ${directory}`);
   return ok(`${directory} belongs to user ${uid}.`);
 }
 
-function firstOfOthers(path: string, owner: number): string | undefined {
+/** Returns the first file at or below `path` that belongs to another user. */
+function findForeignFile(path: string, owner: number): string | undefined {
   // A running server removes files.
   const file = lstatSync(path, { throwIfNoEntry: false });
   if (file && file.uid !== owner) return path;
   const names = file?.isDirectory() ? readdirSync(path) : [];
-  return names.map((name) => firstOfOthers(join(path, name), owner)).find(Boolean);
+  return names.map((name) => findForeignFile(join(path, name), owner)).find(Boolean);
 }
 
 const megabyte = 1_000_000;

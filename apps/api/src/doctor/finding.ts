@@ -27,5 +27,6 @@ export async function bounded(check: () => Finding | Promise<Finding>, limitMs =
   }
 }
 
+/** Formats a finding as one line. Line breaks and control characters in its text become spaces. */
 export const lineOf = (subject: string, { level, text }: Finding): string =>
   `${level.padEnd(8)} ${subject.padEnd(15)} ${text.replace(/[\s\p{Cc}]+/gu, ' ')}`;

@@ -9,14 +9,14 @@ export interface Page {
   readonly certificate: PeerCertificate | undefined;
 }
 
-const patience = 10_000;
+const timeoutMs = 10_000;
 const mostCharacters = 1_000_000;
 
 /** Reads a page, and follows no redirect. `fetch` would not show the certificate. */
 export const getPage = (url: string): Promise<Page> =>
   new Promise((resolve, reject) => {
     const get = url.startsWith('https:') ? getSecure : getPlain;
-    get(url, { agent: false, signal: AbortSignal.timeout(patience) }, (response) => {
+    get(url, { agent: false, signal: AbortSignal.timeout(timeoutMs) }, (response) => {
       const { statusCode: status = 0, headers, socket } = response;
       const certificate = socket instanceof TLSSocket ? socket.getPeerCertificate() : undefined;
       let body = '';

@@ -20,9 +20,9 @@ export const checkTexts = ({ PHONE: texts }: Channels): Finding | Promise<Findin
 const text = 'This is a test message from Jointly. You need not do anything.';
 const letter: Letter = { type: 'test', language: 'en', subject: 'A test from Jointly', text, short: text, parts: {} };
 
-export async function sendTest(typed: string, channels: Channels): Promise<Finding> {
-  const isMail = isEmailAddress(typed);
-  const to = isMail ? typed : typed.replace(/[ ()-]/g, '');
+export async function sendTest(recipient: string, channels: Channels): Promise<Finding> {
+  const isMail = isEmailAddress(recipient);
+  const to = isMail ? recipient : recipient.replace(/[ ()-]/g, '');
   if (!isMail && !/^\+[1-9]\d{6,14}$/.test(to))
     return failure('Give one e-mail address, or a number with its country code, such as +251911223344.');
   const send = isMail ? channels.EMAIL : channels.PHONE;

@@ -44,7 +44,7 @@ export async function checkBackupPlace(backupTo: string, settings: Settings): Pr
   if (count === 0 && backupState(settings).status === 'fine')
     return warning(`${text} If it is a mount, mount it. Then run: jointly backup create`);
   if (isBucket(backupTo)) return ok(text);
-  if (diskOf(backupTo) === diskOf(settings.dataDir))
+  if (readDeviceId(backupTo) === readDeviceId(settings.dataDir))
     return warning(
       `${text} It is on the disk of the data, and would be lost with it. Copy it elsewhere, or use a bucket.`,
     );
@@ -52,4 +52,4 @@ export async function checkBackupPlace(backupTo: string, settings: Settings): Pr
   return { ...room, text: `${text} ${room.text}` };
 }
 
-const diskOf = (path: string): number => statSync(nearestExisting(path)).dev;
+const readDeviceId = (path: string): number => statSync(nearestExisting(path)).dev;

@@ -13,21 +13,21 @@ export async function checkPublicAddress(settings: Settings, server: FoundServer
   const { publicUrl: url, eventStoreUrl } = settings;
   if (!url) return warning('There is none. Set JOINTLY_PUBLIC_URL to the address at which phones reach the server.');
   const page = await getPage(`${url}/health/live`).catch((error: NodeJS.ErrnoException) => {
-    throw new Error(`${url} ${explain(error)}`);
+    throw new Error(`${url} ${explainConnectionError(error)}`);
   });
   const instance = page.headers[instanceHeader];
   if (!instance) return failure(`${url} ${explainAnswer(page, server)}`);
   if (instance !== server?.instance) {
-    const other = `${url} reaches another Jointly server.`;
+    const problem = `${url} reaches another Jointly server.`;
     return eventStoreUrl === embeddedLog
-      ? failure(`${other} Check the domain’s DNS records, the proxy and JOINTLY_DATA_DIR.`)
-      : warning(`${other} This is right only if several servers share the address.`);
+      ? failure(`${problem} Check the domain’s DNS records, the proxy and JOINTLY_DATA_DIR.`)
+      : warning(`${problem} This is right only if several servers share the address.`);
   }
   if (!page.certificate) return warning(`${url} reaches this server, but unencrypted. See docs/operations/server.md.`);
   return checkCertificate(url, page.certificate);
 }
 
-function explain({ code = '', message }: NodeJS.ErrnoException): string {
+function explainConnectionError({ code = '', message }: NodeJS.ErrnoException): string {
   if (code === 'ENOTFOUND' || code === 'EAI_AGAIN')
     return 'is not known to the DNS. Check JOINTLY_PUBLIC_URL, and point the domain’s A record at this machine.';
   if (/CERT|SIGNATURE/.test(code))

@@ -26,21 +26,24 @@ export async function askServer(dataDir: string): Promise<FoundServer | undefine
   }
 }
 
-const readLog = 'Its log says why: journalctl -u jointly -n 20';
+const logHint = 'Its log says why: journalctl -u jointly -n 20';
 
 export function checkServer(server: FoundServer | undefined, settings: Settings): Finding {
   if (!server)
     return warning(
-      `None runs on this data directory. Start it, or wait a minute if you just have. Did it stop? ${readLog}`,
+      `None runs on this data directory. Start it, or wait a minute if you just have. Did it stop? ${logHint}`,
     );
   const { localUrl, publicUrl, settingsDigest, report } = server;
-  if (!report) return failure(`It listens at ${localUrl}, but does not answer. ${readLog}`);
+  if (!report) return failure(`It listens at ${localUrl}, but does not answer. ${logHint}`);
   if (report.ready && settingsDigest && settingsDigest !== digestOfSettings(settings))
     return warning(
       'It runs with other settings for messages or backups than those checked here. After a change, run: systemctl restart jointly',
     );
-  const errors = uniq(partsOf(report).flatMap(({ name, error }) => (error ? [`${name}: ${error}`] : [])));
-  if (errors.length > 0) return (report.ready ? warning : failure)(errors.join(' '));
+  const impairedParts = partsOf(report).filter(({ error }) => error);
+  if (impairedParts.length > 0) {
+    const text = uniq(impairedParts.map(({ name, error }) => `${name}: ${error}`)).join(' ');
+    return report.ready ? warning(text) : failure(text);
+  }
   if (!report.ready) return warning('It is still preparing its data. Try again in a minute.');
   if (publicUrl !== settings.publicUrl)
     return warning('It runs with another JOINTLY_PUBLIC_URL. Restart it, or run this command with its settings.');

@@ -16,37 +16,47 @@ const dependents: readonly (readonly [RegExp, string])[] = [
 
 export function checkNames(environment: Environment): Finding {
   const names = Object.keys(environment).filter((name) => environment[name]);
-  const faults = names.flatMap((name) => faultOf(name, environment) ?? []);
+  const faults = names.flatMap((name) => findFault(name, environment) ?? []);
   if (faults.length > 0) return warning(faults.join(' '));
   const count = names.filter((name) => knownNames.includes(name)).length;
   return ok(count === 0 ? 'None is set, so the defaults are checked.' : `All that are set are valid (${count}).`);
 }
 
-function faultOf(name: string, environment: Environment): string | undefined {
-  if (knownNames.includes(name)) {
-    const [, needed] = dependents.find(([pattern]) => pattern.test(name)) ?? [];
-    return needed && !environment[needed] ? `${name} has no effect until you set ${needed}.` : undefined;
-  }
+function findFault(name: string, environment: Environment): string | undefined {
+  if (!knownNames.includes(name)) return describeUnknownName(name);
+  const [, needed] = dependents.find(([pattern]) => pattern.test(name)) ?? [];
+  return needed && !environment[needed] ? `${name} has no effect until you set ${needed}.` : undefined;
+}
+
+/** Suggests the setting that was probably meant. Returns undefined for a variable of another program. */
+function describeUnknownName(name: string): string | undefined {
   const typed = name.toUpperCase();
-  const longer = knownNames.filter((known) => known.startsWith(typed));
-  const nearest = minBy(longer.length > 0 ? longer : knownNames, (known) => distance(typed, known)) ?? '';
+  const completions = knownNames.filter((knownName) => knownName.startsWith(typed));
+  const candidates = completions.length > 0 ? completions : knownNames;
+  const nearest = minBy(candidates, (candidate) => editDistance(typed, candidate)) ?? '';
   const isOurs = typed.startsWith('JOINTLY');
-  if (distance(typed, nearest) <= (isOurs ? 4 : 2)) return `${name} is no setting. Did you mean ${nearest}?`;
+  const maxTypos = isOurs ? 4 : 2;
+  if (editDistance(typed, nearest) <= maxTypos) return `${name} is no setting. Did you mean ${nearest}?`;
   return isOurs ? `${name} is no setting. Look its name up in docs/operations.md, or remove it.` : undefined;
 }
 
-/** The number of letters to add, remove or replace (Levenshtein). */
-function distance(one: string, other: string): number {
-  let row = Array.from({ length: other.length + 1 }, (_, index) => index);
-  for (const [done, letter] of Array.from(one).entries()) {
-    let diagonal = done;
-    let left = done + 1;
-    const next = row.slice(1).map((above, index) => {
-      left = Math.min(above + 1, left + 1, diagonal + Number(letter !== other[index]));
+/**
+ * Counts the letters that must be added, removed or replaced to turn one text into the other. This is Levenshtein's
+ * table, of which only the last row is kept.
+ */
+function editDistance(source: string, target: string): number {
+  let previousRow = Array.from({ length: target.length + 1 }, (_, column) => column);
+  for (const [rowIndex, letter] of Array.from(source).entries()) {
+    let diagonal = rowIndex;
+    let left = rowIndex + 1;
+    const row = [left];
+    for (const [column, above] of previousRow.slice(1).entries()) {
+      const replacementCost = letter === target[column] ? 0 : 1;
+      left = Math.min(above + 1, left + 1, diagonal + replacementCost);
       diagonal = above;
-      return left;
-    });
-    row = [done + 1, ...next];
+      row.push(left);
+    }
+    previousRow = row;
   }
-  return row.at(-1) ?? 0;
+  return previousRow.at(-1) ?? 0;
 }

@@ -1,4 +1,5 @@
-// What is wrong with the address in a setting. No answer repeats the address, which may contain a password.
+// Checks the addresses in settings. Each `faultOf…` returns what is wrong, or false if the address is valid. No message
+// repeats the address, which may contain a password.
 import { attempt } from 'es-toolkit';
 import { checkConnectionString, InvalidEventStoreUrl } from '@jointly/event-store';
 import { embeddedLog } from '@jointly/installation';
@@ -19,11 +20,15 @@ export function faultOfHttpsWithoutLogin(address: string) {
   return username || password ? 'it must be an https address without a user or a password' : faultOfHttps(address);
 }
 
-export const faultOfOrigin = (address: string) =>
-  !(/^https?:\/\/[\w.:-]+\/?$/i.test(address) && URL.canParse(address)) &&
-  'it must be an address without a path, beginning with https://';
+export function faultOfOrigin(address: string) {
+  const isOrigin = /^https?:\/\/[\w.:-]+\/?$/i.test(address) && URL.canParse(address);
+  return !isOrigin && 'it must be an address without a path, beginning with https://';
+}
 
-/** An address with a slip, such as quotes around it. Taken as a directory, its password would be in the path. */
+/**
+ * Also recognises a mistyped address: it contains "://", begins with "http:" or "https:", or has the form
+ * "user:password@host/". If it were taken for a directory, its password would end up in a path.
+ */
 const looksLikeAddress = (place: string): boolean => /:\/\/|^https?:|^[^/:]+:.+@[\w-]+\.[\w.:-]+\//i.test(place);
 
 export const faultOfDirectory = (place: string) => looksLikeAddress(place) && 'it must name a directory';

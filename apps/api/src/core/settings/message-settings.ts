@@ -3,8 +3,12 @@ import { isHookSecret, isMailServer, smsProviders, type ChannelSettings, type Sm
 import { faultOfHttps, faultOfHttpsWithoutLogin } from './addresses';
 import { Checked, isSecret, Setting } from './setting';
 
-const withProvider = ({ smsProvider }: MessageSettings): boolean =>
+const hasSmsProvider = ({ smsProvider }: MessageSettings): boolean =>
   smsProviders.some((provider) => provider === smsProvider);
+
+/** Twilio requires a sender. With the other provider, a sender is checked only if it is set. */
+const usesSmsSender = (settings: MessageSettings): boolean =>
+  settings.smsProvider === 'twilio' || (hasSmsProvider(settings) && Boolean(settings.smsFrom));
 
 /** The settings for mails and text messages. */
 export class MessageSettings implements ChannelSettings {
@@ -45,7 +49,7 @@ export class MessageSettings implements ChannelSettings {
     'sandbox',
     isSecret,
   )
-  @ValidateIf(withProvider)
+  @ValidateIf(hasSmsProvider)
   @Checked(faultOfAccount)
   smsAccount?: string;
 
@@ -55,7 +59,7 @@ export class MessageSettings implements ChannelSettings {
     'the token or key from the provider’s pages',
     isSecret,
   )
-  @ValidateIf(withProvider)
+  @ValidateIf(hasSmsProvider)
   @Matches(/^[\w:.+/=-]+$/, { message: 'it must be the provider’s token or key, without spaces or quotes' })
   smsSecret?: string;
 
@@ -64,7 +68,7 @@ export class MessageSettings implements ChannelSettings {
     'The sender of text messages: a number, an approved name, or the SID of a messaging service at Twilio. Africa’s Talking needs none.',
     '+15005550006',
   )
-  @ValidateIf((all: MessageSettings) => all.smsProvider === 'twilio' || (withProvider(all) && Boolean(all.smsFrom)))
+  @ValidateIf(usesSmsSender)
   @Matches(/^(\+?\d{3,15}|MG[\da-fA-F]{32}|\w[\w &.+-]{0,10})$/, {
     message: 'it must be a number without spaces, a name of up to 11 characters, or the SID of a messaging service',
   })

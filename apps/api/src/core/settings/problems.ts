@@ -11,17 +11,27 @@ export class InvalidSettings extends NamedError {
   }
 }
 
+const shortText = /^[\w .,:+-]{1,24}$/;
+/** Matches scheme://host, perhaps with a port and a path of up to three short segments. */
+const plainAddress = /^[a-z]+:\/\/[\w.-]+(:\d+)?(\/[\w.-]{0,16}){0,3}$/i;
+/** Matches a text that begins like "user:password". */
+const login = /^\w+:[^\d/]/;
+
 /**
  * Only a short word, a number, a time or an address without a login and options is shown. Anything else may be a key,
  * or have the next line of the settings in it.
  */
 const isHarmless = (value: string): boolean =>
-  /^[\w .,:+-]{1,24}$|^[a-z]+:\/\/[\w.-]+(:\d+)?(\/[\w.-]{0,16}){0,3}$/i.test(value) && !/^\w+:[^\d/]/.test(value);
+  (shortText.test(value) || plainAddress.test(value)) && !login.test(value);
 
-export function describeProblem({ name, secret, example }: SettingRow, why: string, environment: Environment): string {
+export function describeProblem(
+  { name, secret, example }: SettingRow,
+  reason: string,
+  environment: Environment,
+): string {
   const value = environment[name];
-  if (!value) return `${name} is not set: ${why}. A valid value: ${example}`;
+  if (!value) return `${name} is not set: ${reason}. A valid value: ${example}`;
   const shown = !secret && isHarmless(value) ? `"${value}"` : 'not valid';
   const hint = /^["'\s]|["'\s]$/.test(value) ? ' The value begins or ends with a quote or a space.' : '';
-  return `${name} is ${shown}: ${why}.${hint} A valid value: ${example}`;
+  return `${name} is ${shown}: ${reason}.${hint} A valid value: ${example}`;
 }

@@ -16,30 +16,37 @@ export interface SettingRow<Property extends string = string> {
 const rowsByClass = new Map<unknown, SettingRow[]>();
 
 /** The settings that a class declares itself, in their order. */
-export const rowsOf = <Declared>(declaring: new () => Declared) =>
-  (rowsByClass.get(declaring) ?? []) as SettingRow<keyof Declared & string>[];
+export const rowsOf = <Declared>(settingsClass: new () => Declared) =>
+  (rowsByClass.get(settingsClass) ?? []) as SettingRow<keyof Declared & string>[];
 
 /** For settings whose values are never shown. */
 export const isSecret = true;
 
+/** Declares that a property is read from the environment variable `name`. */
 export const Setting =
   (name: string, description: string, example: string, secret = false): PropertyDecorator =>
-  ({ constructor: declaring }, property) => {
+  ({ constructor: settingsClass }, property) => {
     const row = { name, property: String(property), description, example, secret };
-    rowsByClass.set(declaring, [...(rowsByClass.get(declaring) ?? []), row]);
+    rowsByClass.set(settingsClass, [...(rowsByClass.get(settingsClass) ?? []), row]);
   };
 
-export const IsWhole = (least: number, most: number): PropertyDecorator => {
-  const message = `it must be a whole number from ${least} to ${most}`;
-  return applyDecorators(IsInt({ message }), Min(least, { message }), Max(most, { message }));
+export const IsWhole = (min: number, max: number): PropertyDecorator => {
+  const message = `it must be a whole number from ${min} to ${max}`;
+  return applyDecorators(IsInt({ message }), Min(min, { message }), Max(max, { message }));
 };
 
-/** @param faultOf says what is wrong with a value, which is empty if the setting is not set */
-export const Checked = <Declared>(faultOf: (value: string, all: Declared) => string | false | undefined) =>
-  ValidateBy({
+/**
+ * Validates a setting with a function.
+ * @param findFault returns what is wrong with a value. The value is empty if the setting is not set.
+ */
+export function Checked<Declared>(findFault: (value: string, settings: Declared) => string | false | undefined) {
+  const check = (value: unknown, settings: unknown) =>
+    findFault((value as string | undefined) ?? '', settings as Declared);
+  return ValidateBy({
     name: 'checked',
     validator: {
-      validate: (value: string | undefined, given) => !faultOf(value ?? '', given?.object as Declared),
-      defaultMessage: (given) => faultOf((given?.value as string | undefined) ?? '', given?.object as Declared) || '',
+      validate: (value: unknown, args) => !check(value, args?.object),
+      defaultMessage: (args) => check(args?.value, args?.object) || '',
     },
   });
+}

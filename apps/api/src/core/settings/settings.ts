@@ -54,7 +54,9 @@ export class Settings extends MessageSettings implements InstallationSettings {
     'https://jointly.example.org',
   )
   // Links in messages begin with it, so it is required if messages are sent.
-  @ValidateIf((all: Settings) => Boolean(all.publicUrl ?? all.smtpUrl ?? all.smsProvider ?? all.messageHookUrl))
+  @ValidateIf(({ publicUrl, smtpUrl, smsProvider, messageHookUrl }: Settings) =>
+    Boolean(publicUrl ?? smtpUrl ?? smsProvider ?? messageHookUrl),
+  )
   @Checked(faultOfOrigin)
   publicUrl?: string;
 
@@ -205,12 +207,25 @@ export function readSettings(environment: Environment): Settings {
     const value = typeof settings[property] === 'number' ? parseNumber(text) : text;
     Object.assign(settings, { [property]: value });
   }
-  const faults = validateSync(settings, { stopAtFirstError: true });
-  const problems = settingsTable.flatMap((row) => {
-    const [why] = Object.values(faults.find(({ property }) => property === row.property)?.constraints ?? {});
-    return why === undefined ? [] : [describeProblem(row, why, environment)];
-  });
-  if (problems.length === 0 && (settings.authJwksUrl === undefined) !== (settings.authIssuer === undefined))
+  const problems = listProblems(settings, environment);
+  if (problems.length > 0) throw new InvalidSettings(problems);
+  if (settings.publicUrl) settings.publicUrl = parseOrigin(settings.publicUrl);
+  settings.corsOrigins = settings.corsOrigins.split(',').map(parseOrigin).join(',');
+  return settings;
+}
+
+/** Describes each invalid setting, and then the settings that don't fit together. */
+function listProblems(settings: Settings, environment: Environment): string[] {
+  const errors = validateSync(settings, { stopAtFirstError: true });
+  const problems: string[] = [];
+  for (const row of settingsTable) {
+    const error = errors.find(({ property }) => property === row.property);
+    const [reason] = Object.values(error?.constraints ?? {});
+    if (reason !== undefined) problems.push(describeProblem(row, reason, environment));
+  }
+  const hasJwksUrl = settings.authJwksUrl !== undefined;
+  const hasIssuer = settings.authIssuer !== undefined;
+  if (problems.length === 0 && hasJwksUrl !== hasIssuer)
     problems.push(
       'JOINTLY_AUTH_JWKS_URL and JOINTLY_AUTH_ISSUER go together: set both, such as https://id.example.org/.well-known/jwks.json and https://id.example.org, or neither.',
     );
@@ -218,10 +233,7 @@ export function readSettings(environment: Environment): Settings {
     problems.push(
       'JOINTLY_BACKUP_TO is set, but the log is on EventStoreDB, which Jointly can’t back up. Remove the setting, and back up the database, the master key and the papers with their own tools.',
     );
-  if (problems.length > 0) throw new InvalidSettings(problems);
-  if (settings.publicUrl) settings.publicUrl = parseOrigin(settings.publicUrl);
-  settings.corsOrigins = settings.corsOrigins.split(',').map(parseOrigin).join(',');
-  return settings;
+  return problems;
 }
 
 /** An origin as browsers send it: in lower case, without the default port. */
