@@ -2,9 +2,12 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { myDayPath, type Answer } from '@jointly/console-contract';
 
 /** The browser sends a copy of each session to the page "My day", under the name of its association. */
-const nameCopy = (association: string): string => `session-${association}`;
+const copyCookieName = (association: string): string => `session-${association}`;
 
-/** For this many seconds after a write, answers wait until they include it. While read models lag, that time begins anew. */
+/**
+ * For this many seconds after a write, answers wait until they include it. While read models lag, that time begins
+ * anew.
+ */
 const freshSeconds = 60;
 
 /** The cookies of a browser in one association: its session, and how far it has written. */
@@ -37,20 +40,21 @@ export class Cookies {
     }
   }
 
+  /** Stores the session for the association with this id, and a copy of it for the page "My day". */
   remember(id: string, session: string): void {
-    const forMonths = { ...this.options, maxAge: 180 * 86_400 };
-    this.reply.setCookie('session', session, { ...forMonths, path: `/${id}` });
-    this.reply.setCookie(nameCopy(id), session, { ...forMonths, path: myDayPath });
+    const longLived = { ...this.options, maxAge: 180 * 86_400 };
+    this.reply.setCookie('session', session, { ...longLived, path: `/${id}` });
+    this.reply.setCookie(copyCookieName(id), session, { ...longLived, path: myDayPath });
   }
 
   forget(): void {
     this.reply.clearCookie('session', this.options);
-    this.reply.clearCookie(nameCopy(this.association), { ...this.options, path: myDayPath });
+    this.reply.clearCookie(copyCookieName(this.association), { ...this.options, path: myDayPath });
   }
 
   /** The sessions in all associations, which only the page `/my-day` gets. */
   get copies(): [association: string, session: string | undefined][] {
     const ids = Object.keys(this.request.cookies).map((name) => /^session-(.*)$/.exec(name)?.[1] ?? '');
-    return ids.map((id) => [id, this.request.cookies[nameCopy(id)]]);
+    return ids.map((id) => [id, this.request.cookies[copyCookieName(id)]]);
   }
 }

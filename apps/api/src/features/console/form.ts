@@ -1,4 +1,5 @@
 // Turns a form of the console into the input of a mutation.
+import { orThrow } from '@jointly/kernel';
 import {
   getNamedType,
   getNullableType,
@@ -18,6 +19,7 @@ export interface FormReader extends FieldReader {
   keep(files: readonly File[]): Promise<object>;
 }
 
+/** What was filled in under one name. Names with dots, such as "quantity.value", form a tree. */
 type Filled = string | File | Filled[] | Tree;
 interface Tree {
   [name: string]: Filled;
@@ -47,25 +49,37 @@ export async function readForm(type: GraphQLInputObjectType, form: FormData, rea
   const unclear: FormReading['unclear'] = [];
   const rows: FormReading['rows'] = new Map();
   const input = await readObject(type, buildTree(form), { ...reading, unclear, rows }, '');
-  const findField = (path: string): string =>
-    path.split('.').reduce((outer, part) => {
-      const inner = outer ? `${outer}.${part}` : part;
-      return rows.get(inner) ?? inner;
-    }, '');
+  const findField = (inputPath: string): string => toFormPath(inputPath, rows);
   return { input, unclear, findField };
 }
 
-function buildTree(form: FormData): Tree {
-  const all = tree();
-  for (const [name, value] of form) {
-    if (typeof value === 'string' ? value.trim() === '' : value.size === 0) continue;
-    const path = name.split('.');
-    const last = path.pop()!;
-    const parent = path.reduce((within, part) => (within[part] ??= tree()) as Tree, all);
-    const before = parent[last];
-    parent[last] = before === undefined ? value : [before, value].flat();
+/** If the first row of a form was left empty, "lines.0.amount" in the input is "lines.1.amount" in the form. */
+function toFormPath(inputPath: string, rows: FormReading['rows']): string {
+  let formPath = '';
+  for (const segment of inputPath.split('.')) {
+    const path = formPath ? `${formPath}.${segment}` : segment;
+    formPath = rows.get(path) ?? path;
   }
-  return all;
+  return formPath;
+}
+
+function buildTree(form: FormData): Tree {
+  const root = tree();
+  for (const [name, value] of form) {
+    const isEmpty = typeof value === 'string' ? value.trim() === '' : value.size === 0;
+    if (isEmpty) continue;
+    const segments = name.split('.');
+    const key = orThrow(segments.pop(), 'the last segment of a name');
+    let parent = root;
+    for (const segment of segments) {
+      parent[segment] ??= tree();
+      parent = parent[segment] as Tree;
+    }
+    // A name that is sent several times becomes a list.
+    const earlierValue = parent[key];
+    parent[key] = earlierValue === undefined ? value : [earlierValue, value].flat();
+  }
+  return root;
 }
 
 async function readObject(
@@ -83,10 +97,12 @@ async function readObject(
   const values = await Promise.all(
     fields.map((field) => readValue(field, field.type, filled[field.name], reading, locate(field.name))),
   );
-  // An undefined field would replace the default value of the schema.
-  return Object.fromEntries(
-    fields.flatMap(({ name }, index) => (values[index] === undefined ? [] : [[name, values[index]]])),
-  );
+  const object: Record<string, unknown> = {};
+  for (const [index, { name }] of fields.entries()) {
+    // An undefined field would replace the default value of the schema.
+    if (values[index] !== undefined) object[name] = values[index];
+  }
+  return object;
 }
 
 async function readValue(
@@ -100,6 +116,7 @@ async function readValue(
   if (filled === undefined) return isRequiredInputField(field) && isListType(getNullableType(type)) ? [] : undefined;
   if (isNonNullType(type)) return readValue(field, type.ofType, filled, reading, place);
   if (isListType(type)) return readList(field, type.ofType, filled, reading, place);
+  // A file for a text field, such as a spreadsheet to import, is sent as Base64. Other files are stored as documents.
   const files = [filled].flat();
   if (filled instanceof File && type.name === 'String')
     return Buffer.from(await filled.arrayBuffer()).toString('base64');
@@ -117,11 +134,14 @@ async function readList(
   reading: FormReading,
   place: Place,
 ) {
-  const rows = Object.entries(typeof filled === 'string' || filled instanceof File ? [filled] : filled);
+  const isSingleValue = typeof filled === 'string' || filled instanceof File;
+  const rows = Object.entries(isSingleValue ? [filled] : filled);
   // A field with a default value is not required, so `readValue` returns undefined for an empty row.
-  const row = { ...field, type: type as never, defaultValue: null };
+  const rowField = { ...field, type: type as never, defaultValue: null };
   const values = await Promise.all(
-    rows.map(([key, one]) => readValue(row, type, one, reading, { ...place, path: `${place.path}.${key}` })),
+    rows.map(([key, filledRow]) =>
+      readValue(rowField, type, filledRow, reading, { ...place, path: `${place.path}.${key}` }),
+    ),
   );
   const isFilled = (value: unknown): boolean => value !== undefined && !reading.isBlank(value, getNamedType(type).name);
   const filledRows = rows.filter((_, index) => isFilled(values[index]));
@@ -138,13 +158,16 @@ function isLeftEmpty(type: GraphQLInputObjectType, object: object): boolean {
   return figures.length > 0 && figures.every((figure) => figure === undefined);
 }
 
-const listFigures = (type: GraphQLInputObjectType, object: object): unknown[] =>
-  Object.values(type.getFields()).flatMap((field) => {
+/** Lists the values of all decimal fields of an object, at any depth. A field that was left empty is undefined. */
+function listFigures(type: GraphQLInputObjectType, object: object): unknown[] {
+  return Object.values(type.getFields()).flatMap((field) => {
     const value = (object as Readonly<Record<string, unknown>>)[field.name];
-    const of = getNamedType(field.type);
-    if (isInputObjectType(of)) return [value ?? []].flat().flatMap((one) => listFigures(of, one));
-    return of.name === 'Decimal' ? [value] : [];
+    const fieldType = getNamedType(field.type);
+    if (!isInputObjectType(fieldType)) return fieldType.name === 'Decimal' ? [value] : [];
+    const nestedObjects = [value ?? []].flat();
+    return nestedObjects.flatMap((nested) => listFigures(fieldType, nested));
   });
+}
 
 function readScalar(type: string, filled: string | Tree, reading: FormReading, place: Place): unknown {
   const noteIfUnclear = (read: string | Unclear): string | undefined => {
@@ -156,14 +179,16 @@ function readScalar(type: string, filled: string | Tree, reading: FormReading, p
     noteIfUnclear(reading.decimal(text, expected, place.within));
   // A time is sent as a field such as "closesAt.end", with the day as its value, and a share as "rate.percent".
   if (typeof filled !== 'string') {
-    const [edge, day] = Object.entries(filled)[0] as [string, string];
-    return edge === 'percent' ? readDecimal(day, { isPercent: true }) : noteIfUnclear(reading.moment(day, edge));
+    const [suffix, text] = Object.entries(filled)[0] as [string, string];
+    if (suffix === 'percent') return readDecimal(text, { isPercent: true });
+    return noteIfUnclear(reading.moment(text, suffix));
   }
   if (type === 'Boolean') return filled === 'true';
   if (type === 'Int') return Number(readDecimal(filled, { isWhole: true }));
   return type === 'Decimal' ? readDecimal(filled, expectedAt(place)) : filled;
 }
 
+/** What kind of figure is expected follows from the fields beside it. */
 const expectedAt = ({ beside: { unit, currency, isSigned } }: Place): Expected => ({
   ...(isSigned !== undefined && { isSigned: true }),
   ...(typeof unit === 'string' && { unit }),

@@ -4,13 +4,14 @@ import type { Sent, Server } from '@jointly/console-contract';
 import { onImporting } from '../parties/member-list/progress.fields';
 
 /**
- * Returns the function that changes a `Server` for this. A form with the field `showsProgress` is answered when its rows
- * are checked, so refusals still appear in the form. A server that is told to stop waits for these imports.
+ * Returns the function that changes a `Server` for this. A form with the field `showsProgress` is answered when its
+ * rows are checked, so refusals still appear in the form. A server that is told to stop waits for these imports.
  */
 export function answeringEarly(http: FastifyInstance): (server: Server, association: string) => Server {
-  const running = new Set<Promise<unknown>>();
-  http.addHook('onClose', async () => void (await Promise.all(running)));
+  const runningImports = new Set<Promise<unknown>>();
+  http.addHook('onClose', async () => void (await Promise.all(runningImports)));
 
+  /** Settles with the mutation's result, or earlier with an empty one as soon as the import has begun. */
   const untilImporting = (association: string, form: FormData, sent: Promise<Sent>) =>
     new Promise<Sent>((resolve, reject) => {
       let isAnswered = false;
@@ -18,13 +19,15 @@ export function answeringEarly(http: FastifyInstance): (server: Server, associat
         isAnswered = true;
         resolve({ refused: [] });
       });
-      const finished = sent
-        .then(resolve, (err: Error) => (isAnswered ? http.log.error({ err }, 'An import stopped.') : reject(err)))
-        .finally(() => {
-          stopListening();
-          running.delete(finished);
-        });
-      running.add(finished);
+      const onError = (error: Error): void => {
+        if (isAnswered) http.log.error({ err: error }, 'An import stopped.');
+        else reject(error);
+      };
+      const finished = sent.then(resolve, onError).finally(() => {
+        stopListening();
+        runningImports.delete(finished);
+      });
+      runningImports.add(finished);
     });
 
   return (server, association) => ({

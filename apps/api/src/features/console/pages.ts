@@ -1,6 +1,6 @@
 // Serves the pages of the console, and lets them use the API.
 import cookies from '@fastify/cookie';
-import type { FastifyPluginAsync, FastifyReply } from 'fastify';
+import type { FastifyInstance, FastifyPluginAsync, FastifyReply, FastifyRequest } from 'fastify';
 import { holderOfSession } from '@jointly/installation';
 import { maxPaperBytes } from '@jointly/papers';
 import { logExportPath, routes, type Address } from '@jointly/console-contract';
@@ -12,55 +12,70 @@ import { serverFor, type ConsoleParts, type PageRequest } from './server';
 
 const formTypes = ['application/x-www-form-urlencoded', 'multipart/form-data'];
 
-/** The plugin that serves the pages. The session's cookie is accepted for these pages and their forms only. */
-export const consolePages =
-  (parts: ConsoleParts): FastifyPluginAsync =>
-  async (http) => {
+/** Answers a request with a page. Unless `takesAnyOrigin` is set, a form must come from this server's own origin. */
+type AnswerWithPage = (request: PageRequest, reply: FastifyReply, takesAnyOrigin?: boolean) => Promise<FastifyReply>;
+
+/** Returns the plugin that serves the pages. The session's cookie is accepted for these pages and their forms only. */
+export function consolePages(parts: ConsoleParts): FastifyPluginAsync {
+  return async (http) => {
     await http.register(cookies);
-    http.setErrorHandler((error, request, reply) =>
-      error instanceof Fault && error.extensions['retryAfter'] && request.headers.accept?.includes('text/html')
-        ? sendPage(reply, openConsole().busyPage(asRequest(request, 'http://localhost'), error))
-        : sendFault(request, reply, error),
-    );
+    http.setErrorHandler(sendError);
     http.addContentTypeParser(formTypes, { parseAs: 'buffer', bodyLimit: maxPaperBytes }, (_request, body, done) =>
       done(null, body),
     );
-    const withLongImports = answeringEarly(http);
-    const answer = async (request: PageRequest, reply: FastifyReply, takesAnyOrigin = false) => {
-      const origin = parts.publicUrl ?? `${request.protocol}://${request.host}`;
-      if (request.method === 'POST' && request.headers.origin !== origin && !takesAnyOrigin)
-        return sendPage(reply, await wrongAddressPage(parts, request, origin));
-      const ordinary = await serverFor(parts, http, request, reply, origin.startsWith('https:'));
-      const server = withLongImports(ordinary, request.params.association ?? '');
-      return sendPage(
-        reply,
-        await openConsole().respond(asRequest(request, origin), server),
-        origin.startsWith('https:'),
-      );
-    };
-    const exportRoute = { exposeHeadRoute: false };
-    http.get(`/:association/${logExportPath.join('/')}`, exportRoute, (request: PageRequest, reply) =>
-      sendExport(parts, request, reply),
-    );
-    for (const { url, maxBytes = maxPaperBytes, isSecret = false, takesAnyOrigin = false } of Object.values<
-      readonly Address[]
-    >(routes).flat()) {
-      http.route<{ Params: { association?: string } }>({
-        method: ['GET', 'POST'],
-        url,
-        config: { unmeasured: isSecret, isPage: true },
-        bodyLimit: maxBytes,
-        // A form that is sent without a session is answered before its body is read, since that could be very long.
-        onRequest: async (request, reply) => {
-          const { association } = request.params;
-          if (request.method !== 'POST' || association === undefined) return undefined;
-          const grant = await parts.sessions.holderOf(request.cookies['session'], association);
-          return grant ? undefined : answer(request, reply.header('connection', 'close'));
-        },
-        handler: (request, reply) => answer(request, reply, takesAnyOrigin),
-      });
-    }
+    const answer = createPageHandler(parts, http);
+    const exportUrl = `/:association/${logExportPath.join('/')}`;
+    http.get(exportUrl, { exposeHeadRoute: false }, (request: PageRequest, reply) => sendExport(parts, request, reply));
+    const addresses = Object.values<readonly Address[]>(routes).flat();
+    for (const address of addresses) addPageRoute(http, address, parts, answer);
   };
+}
+
+/** A browser that has to try again later gets a page that says so. Every other error is sent as JSON. */
+function sendError(error: unknown, request: FastifyRequest, reply: FastifyReply) {
+  const isTemporary = error instanceof Fault && Boolean(error.extensions['retryAfter']);
+  if (!isTemporary || !acceptsHtml(request)) return sendFault(request, reply, error);
+  return sendPage(reply, openConsole().busyPage(asRequest(request, 'http://localhost'), error));
+}
+
+const acceptsHtml = ({ headers }: FastifyRequest): boolean => headers.accept?.includes('text/html') ?? false;
+
+function createPageHandler(parts: ConsoleParts, http: FastifyInstance): AnswerWithPage {
+  const withLongImports = answeringEarly(http);
+  return async (request, reply, takesAnyOrigin = false) => {
+    const origin = parts.publicUrl ?? `${request.protocol}://${request.host}`;
+    const isFormFromElsewhere = request.method === 'POST' && request.headers.origin !== origin;
+    if (isFormFromElsewhere && !takesAnyOrigin) return sendPage(reply, await wrongAddressPage(parts, request, origin));
+    const isHttps = origin.startsWith('https:');
+    const plainServer = await serverFor(parts, http, request, reply, isHttps);
+    const server = withLongImports(plainServer, request.params.association ?? '');
+    const page = await openConsole().respond(asRequest(request, origin), server);
+    return sendPage(reply, page, isHttps);
+  };
+}
+
+function addPageRoute(
+  http: FastifyInstance,
+  address: Address,
+  { sessions }: ConsoleParts,
+  answer: AnswerWithPage,
+): void {
+  const { url, maxBytes = maxPaperBytes, isSecret = false, takesAnyOrigin = false } = address;
+  http.route<{ Params: { association?: string } }>({
+    method: ['GET', 'POST'],
+    url,
+    config: { unmeasured: isSecret, isPage: true },
+    bodyLimit: maxBytes,
+    // A form that is sent without a session is answered before its body is read, since that could be very long.
+    onRequest: async (request, reply) => {
+      const { association } = request.params;
+      if (request.method !== 'POST' || association === undefined) return undefined;
+      const grant = await sessions.holderOf(request.cookies['session'], association);
+      return grant ? undefined : answer(request, reply.header('connection', 'close'));
+    },
+    handler: (request, reply) => answer(request, reply, takesAnyOrigin),
+  });
+}
 
 /** The export is streamed, so it is no page. Without a session, the page that offers it asks the person to sign in. */
 async function sendExport({ sessions, exports }: ConsoleParts, request: PageRequest, reply: FastifyReply) {
@@ -72,7 +87,6 @@ async function sendExport({ sessions, exports }: ConsoleParts, request: PageRequ
 
 /** The answer to a form that was sent from another origin. @throws Fault if no browser has sent it */
 function wrongAddressPage({ publicUrl }: ConsoleParts, request: PageRequest, origin: string): Promise<Response> {
-  if (request.headers.accept?.includes('text/html'))
-    return openConsole().wrongAddressPage(asRequest(request, origin), publicUrl);
+  if (acceptsHtml(request)) return openConsole().wrongAddressPage(asRequest(request, origin), publicUrl);
   throw new Fault('FORBIDDEN', `This form was not sent from a page of this server. Open the page at ${origin}.`, 403);
 }

@@ -1,4 +1,5 @@
 // Sends the forms of pages as mutations, and that of a supplier as a bid.
+import { upperFirst } from 'es-toolkit';
 import {
   coerceInputValue,
   getNamedType,
@@ -7,7 +8,7 @@ import {
   type GraphQLSchema,
 } from 'graphql';
 import { bidSchema, type Evidence } from '@jointly/domain';
-import { getOrAdd, type JsonObject } from '@jointly/kernel';
+import { getOrAdd, orThrow, type JsonObject } from '@jointly/kernel';
 import { asSignedList, evidenceOf, joinedPaper, maxScanBytes, UnsupportedPaper } from '@jointly/papers';
 import type { ApiError, BidLink, Refusal, Sent, Server } from '@jointly/console-contract';
 import { domainData } from '../../core/graphql/types/input';
@@ -22,12 +23,12 @@ interface Payload extends Pick<Sent, 'createdId' | 'secret' | 'listed'> {
   readonly userErrors: readonly Refusal[];
 }
 
-interface Written {
+interface MutationResponse {
   readonly data: { readonly done: Payload } | null;
   readonly errors?: readonly (ApiError & { readonly extensions: { readonly code: string } })[];
 }
 
-interface Read {
+interface ParsedForm {
   readonly input: object;
   /** Gives a refusal the path of its field in the form. */
   readonly placeInForm: (refusal: Refusal) => Refusal;
@@ -35,34 +36,39 @@ interface Read {
 
 type Store = (files: readonly File[]) => Promise<Evidence>;
 
-/** Sends forms as mutations. */
-export const sendingForms =
-  (schema: GraphQLSchema, ask: Server['ask'], cookies: Cookies, store: Store): Server['act'] =>
-  async (mutation, form, reader) => {
+/** Returns the function with which a page sends a form as a mutation. */
+export function sendingForms(schema: GraphQLSchema, ask: Server['ask'], cookies: Cookies, store: Store): Server['act'] {
+  return async (mutation, form, reader) => {
     // A list that many members signed shows their telephone numbers, so fewer people may look at it.
     const keep: Store = async (files) => (form.has('isSignedList') ? asSignedList(await store(files)) : store(files));
-    const read = await readOrRefuse(findInputType(schema, mutation), form, { ...reader, keep });
-    if ('refused' in read) return read;
-    const answer = await ask(writeDocument(schema, mutation), { input: read.input }).catch(incomplete);
-    const { data, errors = [] } = answer as Written;
+    const parsed = await readOrRefuse(findInputType(schema, mutation), form, { ...reader, keep });
+    if ('refused' in parsed) return parsed;
+
+    const response = await ask(writeDocument(schema, mutation), { input: parsed.input }).catch(answerIncompleteForm);
+    const { data, errors = [] } = response as MutationResponse;
     if (!data) return { refused: errors.map(({ message, extensions: { code } }) => refuseForm({ code, message })) };
+
     const { consistencyToken, userErrors, proposals, listed, createdId, secret } = data.done;
     if (consistencyToken) cookies.noteWrite(consistencyToken);
     // The list of proposals is also empty if it could not be read. It then has an error.
-    const isUnknown = errors.some(({ path }) => path?.[1] === 'proposals');
-    // The check of a gain holds nothing up: what the form did has taken effect.
-    const needed = proposals.filter(({ kind }) => kind !== 'GAIN');
-    const isWaiting = needed.some(({ noApprover }) => noApprover)
-      ? 'nobody'
-      : needed.some(({ status }) => status === 'OPEN');
+    const areProposalsUnknown = errors.some(({ path }) => path?.[1] === 'proposals');
     return {
-      refused: userErrors.map(read.placeInForm),
-      awaitsApproval: isUnknown ? 'unknown' : isWaiting,
+      refused: userErrors.map(parsed.placeInForm),
+      awaitsApproval: areProposalsUnknown ? 'unknown' : findAwaitedApproval(proposals),
       createdId,
       secret,
       listed: listed === undefined ? null : { entered: 0, updated: 0, ...listed },
     };
   };
+}
+
+/** Whether the form's effect waits for an approval. Returns 'nobody' if there is nobody who could give it. */
+function findAwaitedApproval(proposals: Payload['proposals']): boolean | 'nobody' {
+  // The check of a gain holds nothing up: what the form did has taken effect.
+  const blockingProposals = proposals.filter(({ kind }) => kind !== 'GAIN');
+  if (blockingProposals.some(({ noApprover }) => noApprover)) return 'nobody';
+  return blockingProposals.some(({ status }) => status === 'OPEN');
+}
 
 type SendBid = (link: BidLink, bid: JsonObject | undefined, scan: Buffer | undefined) => ReturnType<Bidding['send']>;
 
@@ -78,30 +84,37 @@ export const sendingBids =
       return evidenceOf(scan);
     };
     const type = findInputType(schema, bidMutation);
-    const read = await readOrRefuse(type, form, { ...reader, keep });
-    if ('refused' in read) return read.refused;
+    const parsed = await readOrRefuse(type, form, { ...reader, keep });
+    if ('refused' in parsed) return parsed.refused;
     // What is missing or wrong in the bid is reported by its own schema.
-    const given = coerceInputValue(read.input, type, () => undefined) as object;
-    const answer = await send(link, domainData(bidSchema, given), scan);
+    const bid = coerceInputValue(parsed.input, type, () => undefined) as object;
+    const answer = await send(link, domainData(bidSchema, bid), scan);
     // The answer is a list of refusals, or a receipt.
-    return 'map' in answer ? answer.map(read.placeInForm) : answer;
+    return 'map' in answer ? answer.map(parsed.placeInForm) : answer;
   };
 
 /** Stores each document once, even if it is attached to many rows. */
 export function storingOnce(keep: (paper: Buffer) => Promise<Evidence>): Store {
   const stored = new Map<File, Promise<Evidence>>();
-  return (files) => getOrAdd(stored, files[0]!, () => joinPaper(files).then(keep));
+  return (files) => {
+    const firstFile = orThrow(files[0], 'the first file of a document');
+    return getOrAdd(stored, firstFile, () => joinPaper(files).then(keep));
+  };
 }
 
 const joinPaper = async (files: readonly File[]): Promise<Buffer> =>
   joinedPaper(await Promise.all(files.map(async (file) => Buffer.from(await file.arrayBuffer()))));
 
 const findInputType = (schema: GraphQLSchema, mutation: string) =>
-  schema.getType(`${mutation[0]!.toUpperCase()}${mutation.slice(1)}Input`) as GraphQLInputObjectType;
+  schema.getType(`${upperFirst(mutation)}Input`) as GraphQLInputObjectType;
 
-/** The mutation, with all that pages need of its payload. Only some create something, count rows or tell a secret. */
+/**
+ * Writes the GraphQL text of a mutation, with all that pages need of its payload. Only some payloads have the id of a
+ * new thing, the number of imported rows, or a secret.
+ */
 function writeDocument(schema: GraphQLSchema, mutation: string): string {
-  const payload = getNamedType(schema.getMutationType()!.getFields()[mutation]!.type) as GraphQLObjectType;
+  const mutationField = orThrow(schema.getMutationType()?.getFields()[mutation], `the mutation ${mutation}`);
+  const payload = getNamedType(mutationField.type) as GraphQLObjectType;
   const fields = payload.getFields();
   const created = Object.values(fields).find(({ type }) => String(type) === 'ID');
   return `mutation($input: ${findInputType(schema, mutation).name}!) {
@@ -118,7 +131,7 @@ function writeDocument(schema: GraphQLSchema, mutation: string): string {
 function withoutPath(refusal: Refusal & { readonly path: string }): Refusal {
   const { code, path, message } = refusal;
   if (code !== 'INVALID_INPUT') return refusal;
-  // Several numbers are typed into one field.
+  // Several telephone numbers are typed into one field, so a path such as "phones.1" is cut to "phones".
   const [phone] = /^.*[pP]hones?\b/.exec(path) ?? [];
   if (phone) return { ...refusal, code: 'NOT_A_PHONE', path: phone };
   return { ...refusal, values: [{ name: 'why', text: message.replace(/^\S+ /, '') }] };
@@ -129,15 +142,18 @@ async function readOrRefuse(
   type: GraphQLInputObjectType,
   form: FormData,
   reader: FormReader,
-): Promise<Read | Pick<Sent, 'refused'>> {
+): Promise<ParsedForm | Pick<Sent, 'refused'>> {
   try {
     const { input, unclear, findField } = await readForm(type, form, reader);
     if (unclear.length > 0) return { refused: unclear };
-    return { input, placeInForm: (one) => (one.path ? withoutPath({ ...one, path: findField(one.path) }) : one) };
+    const placeInForm = (refusal: Refusal): Refusal =>
+      refusal.path ? withoutPath({ ...refusal, path: findField(refusal.path) }) : refusal;
+    return { input, placeInForm };
   } catch (error) {
-    if (error instanceof Fault || error instanceof UnsupportedPaper)
-      return { refused: [refuseForm(readKnown(error)!)] };
-    throw error;
+    const isExpected = error instanceof Fault || error instanceof UnsupportedPaper;
+    if (!isExpected) throw error;
+    const fault = orThrow(readKnown(error), 'the fault for a known error');
+    return { refused: [refuseForm(fault)] };
   }
 }
 
@@ -145,7 +161,7 @@ async function readOrRefuse(
 const refuseForm = ({ code, message }: Refusal): Refusal => ({ code, message, path: null, values: [] });
 
 /** Mercurius throws if a required field is missing. The form is then shown again, with a text for this code. */
-function incomplete(error: unknown): Written {
+function answerIncompleteForm(error: unknown): MutationResponse {
   if ((error as { readonly code?: string }).code !== 'MER_ERR_GQL_VALIDATION') throw error;
   return { data: null, errors: [{ message: '', extensions: { code: 'GRAPHQL_VALIDATION_FAILED' } }] };
 }

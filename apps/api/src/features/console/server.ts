@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { holderOfSession, type Installation } from '@jointly/installation';
-import { ifSet, type Clock } from '@jointly/kernel';
+import { ifSet, orThrow, type Clock } from '@jointly/kernel';
 import type { SessionGrant } from '@jointly/privacy';
 import { UnreadableTable, readListInThread } from '@jointly/tables';
 import type { Answer, Server, SetupServer } from '@jointly/console-contract';
@@ -16,11 +16,13 @@ import type { Bidding } from '../tender/bidding.service';
 import { Cookies } from './cookies';
 import { sendingBids, sendingForms, storingOnce } from './send-form';
 
+/** The services and settings that the pages of the console need. */
 export interface ConsoleParts {
   readonly budget: WorkBudget;
   readonly sessions: BrowserSessions;
   readonly tokens: Installation['tokens'];
   readonly clock: Clock;
+  /** Whether the log is embedded, so that no other server shares it. */
   readonly isAlone: boolean;
   /** The server's public address, if it is behind a proxy. */
   readonly publicUrl?: string | undefined;
@@ -33,7 +35,33 @@ export interface ConsoleParts {
 
 export type PageRequest = FastifyRequest<{ Params: { association?: string } }>;
 
-/** Makes the `Server` for one request, with the rights of the browser's session. */
+/** One request of a browser, with its reply and its cookies. */
+interface Visit {
+  readonly http: FastifyInstance;
+  readonly request: PageRequest;
+  readonly reply: FastifyReply;
+  readonly cookies: Cookies;
+}
+
+/**
+ * Returns the function with which a page runs GraphQL documents, inside this process and with the rights of a session.
+ */
+function createAsk(grant: SessionGrant | undefined, { http, request, reply, cookies }: Visit): Server['ask'] {
+  return async (document, variables = {}, past = undefined) => {
+    if (!grant) throw new Fault('UNAUTHENTICATED', 'Sign in first.', 401);
+    const holder = holderOfSession(grant);
+    const { association } = grant;
+    const context = { holder, correlationId: request.id, association, atLeast: cookies.written, isPage: true, past };
+    // `reply.graphql` runs no mutation for a GET request. But opening a page may set the language of a person's
+    // messages, so that one mutation is run through `http.graphql`.
+    const runner = String(document).includes('done: chooseMessages(') ? http : reply;
+    const answer = (await runner.graphql(document, context, variables)) as Answer;
+    cookies.noteErrors(answer.errors);
+    return answer;
+  };
+}
+
+/** Makes the `Server` for one request. It is all that a page can do, and has the rights of the browser's session. */
 export async function serverFor(
   { sessions, tokens, clock, papers, budget, messages, bidding, isAlone, setup }: ConsoleParts,
   http: FastifyInstance,
@@ -47,35 +75,27 @@ export async function serverFor(
   // A restore makes earlier tokens invalid, and the browser can't know that.
   if (grant && cookies.written && 'refusal' in tokens.decode(grant.association, cookies.written))
     cookies.written = undefined;
-  const renewed = grant && sessions.renewed(grant, request.headers['user-agent']);
-  if (renewed) cookies.remember(association, renewed);
-  const askAs =
-    (who: SessionGrant | undefined): Server['ask'] =>
-    async (document, variables = {}, past = undefined) => {
-      if (!who) throw new Fault('UNAUTHENTICATED', 'Sign in first.', 401);
-      const holder = holderOfSession(who);
-      const { association } = who;
-      const context = { holder, correlationId: request.id, association, atLeast: cookies.written, isPage: true };
-      // A reply to GET runs no mutation. The one exception is that reading a page sets the language of messages.
-      const runner = String(document).includes('done: chooseMessages(') ? http : reply;
-      const answer = (await runner.graphql(document, { ...context, past }, variables)) as Answer;
-      cookies.noteErrors(answer.errors);
-      return answer;
-    };
-  const ask = askAs(grant);
-  const store = storingOnce((paper) => papers.keep(holderOfSession(grant!), grant!, paper));
+  const renewedCookie = grant && sessions.renewed(grant, request.headers['user-agent']);
+  if (renewedCookie) cookies.remember(association, renewedCookie);
+
+  const visit = { http, request, reply, cookies };
+  const ask = createAsk(grant, visit);
+  const requireGrant = (): SessionGrant => orThrow(grant, 'the session of a person who sends a file');
+  const store = storingOnce((paper) => papers.keep(holderOfSession(requireGrant()), requireGrant(), paper));
   return {
     now: clock.now(),
     signedIn: grant !== undefined,
     isAlone,
     async everywhere() {
       const grants = await Promise.all(cookies.copies.map(([id, session]) => sessions.holderOf(session, id)));
-      return grants.flatMap((one) => (one ? [{ association: one.association, ask: askAs(one) }] : []));
+      return grants
+        .filter((copy) => copy !== undefined)
+        .map((copy) => ({ association: copy.association, ask: createAsk(copy, visit) }));
     },
     ask,
     act: sendingForms(http.graphql.schema, ask, cookies, store),
     readList(kind, list) {
-      budget.spend(holderOfSession(grant!), costOfList(list.content.length), true);
+      budget.spend(holderOfSession(requireGrant()), costOfList(list.content.length), true);
       return readListInThread(kind, list).catch((error: unknown) => {
         if (error instanceof UnreadableTable) return { reason: error.reason };
         throw error;
