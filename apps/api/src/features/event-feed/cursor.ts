@@ -1,4 +1,6 @@
-// A reader's place in an association's log, and whether that place still exists.
+// The cursors of the event feed. A cursor is a reader's place in an association's log. If the log is restored from a
+// backup, later events are lost and their numbers are used again. So a cursor has more than a number: it lets the
+// server notice that its place is gone, and tell the reader up to which event the two histories agree.
 import type { LogRows } from '@jointly/event-store';
 import { logStream, readLeafBody, type AssociationId } from '@jointly/kernel';
 import { decodeCursor, encodeCursor } from '../../core/graphql/types/connection';
@@ -7,7 +9,10 @@ import { badInput, Fault } from '../../core/http/fault';
 export type FeedLog = Pick<LogRows, 'rows' | 'sizeOf' | 'inStream'>;
 
 /** The sequence of a `LogRestored` event, and its epoch. */
-type Restore = readonly [sequence: number, epoch: number];
+interface Restore {
+  readonly sequence: number;
+  readonly epoch: number;
+}
 
 interface Place {
   readonly sequence: number;
@@ -19,7 +24,13 @@ interface Place {
 
 const shortenLeaf = (leaf: Buffer | undefined): string => leaf?.toString('base64url', 0, 9) ?? '';
 
-const latestEpoch = (restores: readonly Restore[]): number => restores.at(-1)?.[1] ?? 0;
+const latestEpoch = (restores: readonly Restore[]): number => restores.at(-1)?.epoch ?? 0;
+
+/** The restores of one history that another history does not have. */
+const listUnshared = (restores: readonly Restore[], otherRestores: readonly Restore[]): Restore[] =>
+  restores.filter(({ epoch }) => !otherRestores.some((restore) => restore.epoch === epoch));
+
+const isPositiveNumber = (value: unknown): value is number => typeof value === 'number' && value > 0;
 
 const badCursor = (): Fault => badInput('after must be a cursor of this association’s feed.', { field: 'after' });
 
@@ -32,17 +43,14 @@ export class Cursors {
   ) {
     this.restores = log
       .inStream(logStream(association))
-      .map(({ sequence, body }) => [sequence, readLeafBody(body).data['epoch'] as number]);
+      .map(({ sequence, body }) => ({ sequence, epoch: readLeafBody(body).data['epoch'] as number }));
   }
 
   /** The cursor of the place after an event. 0 is the beginning. */
   at(sequence: number, leaf = this.leafAt(sequence)): string {
-    return encodeCursor([
-      this.association,
-      sequence,
-      shortenLeaf(leaf),
-      ...this.restores.filter(([at]) => at <= sequence).flat(),
-    ]);
+    const earlierRestores = this.restores.filter((restore) => restore.sequence <= sequence);
+    const restoreNumbers = earlierRestores.flatMap((restore) => [restore.sequence, restore.epoch]);
+    return encodeCursor([this.association, sequence, shortenLeaf(leaf), ...restoreNumbers]);
   }
 
   /** The sequence of the cursor's event; undefined if this log lacks it. @throws Fault BAD_USER_INPUT */
@@ -56,8 +64,9 @@ export class Cursors {
     const place = this.read(cursor);
     const divergesAt = this.findDivergence(place);
     // Each restore has an epoch above all earlier ones.
-    const isAhead = latestEpoch(place.restores) > latestEpoch(this.restores);
-    if (isAhead || (divergesAt === undefined && place.sequence > this.log.sizeOf(this.association)))
+    const hasNewerRestore = latestEpoch(place.restores) > latestEpoch(this.restores);
+    const isPastEnd = divergesAt === undefined && place.sequence > this.log.sizeOf(this.association);
+    if (hasNewerRestore || isPastEnd)
       return new Fault('UNAVAILABLE', 'This server’s log has not reached the cursor yet. Try again in a moment.', 503, {
         retryAfter: 1,
       });
@@ -69,10 +78,9 @@ export class Cursors {
 
   /** The sequence of the first restore that only the reader's history or only this log has. */
   private findDivergence({ sequence, restores }: Place): number | undefined {
-    const onlyIn = (one: readonly Restore[], other: readonly Restore[]) =>
-      one.filter(([at, epoch]) => at <= sequence && !other.some(([, known]) => known === epoch));
-    const differing = [...onlyIn(restores, this.restores), ...onlyIn(this.restores, restores)];
-    return differing.length > 0 ? Math.min(...differing.map(([at]) => at)) : undefined;
+    const unshared = [...listUnshared(restores, this.restores), ...listUnshared(this.restores, restores)];
+    const sequences = unshared.filter((restore) => restore.sequence <= sequence).map((restore) => restore.sequence);
+    return sequences.length > 0 ? Math.min(...sequences) : undefined;
   }
 
   private leafAt(sequence: number): Buffer | undefined {
@@ -82,12 +90,18 @@ export class Cursors {
 
   private read(cursor: string): Place {
     const [association, sequence, mark, ...rest] = decodeCursor(cursor) ?? [];
-    const numbers = rest.filter((one) => typeof one === 'number').filter((one) => one > 0);
-    const isWellFormed = typeof sequence === 'number' && typeof mark === 'string' && numbers.length === rest.length;
-    if (association !== this.association || !isWellFormed || (mark === '') !== (sequence === 0) || sequence < 0)
-      throw badCursor();
-    // The numbers are pairs of a restore's sequence and its epoch.
-    const restores = numbers.flatMap((at, index): Restore[] => (index % 2 ? [] : [[at, numbers[index + 1] ?? 0]]));
+    if (association !== this.association) throw badCursor();
+    if (typeof sequence !== 'number' || sequence < 0 || typeof mark !== 'string') throw badCursor();
+    // The beginning of the log is the only place without an event, and so without a mark.
+    const isBeginning = sequence === 0;
+    const hasMark = mark !== '';
+    if (isBeginning === hasMark) throw badCursor();
+    if (!rest.every(isPositiveNumber)) throw badCursor();
+    // The remaining numbers are pairs of a restore's sequence and its epoch.
+    const restores: Restore[] = [];
+    for (const [index, restoreSequence] of rest.entries()) {
+      if (index % 2 === 0) restores.push({ sequence: restoreSequence, epoch: rest[index + 1] ?? 0 });
+    }
     return { sequence, mark, restores };
   }
 }

@@ -1,4 +1,5 @@
-// Decides who reads the feed and which events they get, and records their look.
+// Decides who may read the event feed and which events they get. Each reader's access (a "look") is recorded once a
+// day.
 import { randomUUID } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
 import { isShownUnder } from '@jointly/audit';
@@ -27,7 +28,7 @@ export interface FeedReader {
   /** The auditor or the key. */
   readonly readerId: string;
   readonly recordedAs: { readonly actor: PersonId; readonly signInBy?: PersonId };
-  /** Those of a key. */
+  /** The scopes of a program's key. An auditor has none. */
   readonly scopes?: readonly KeyScope[];
   readonly mayRead: (event: StoredEvent) => boolean;
 }
@@ -42,9 +43,9 @@ const scopesByTopic: Readonly<Partial<Record<EventTopic, KeyScope>>> = {
 };
 
 /** Every reader needs the currency, and has to know of a restore. */
-const forEveryKey = ['AssociationFounded', 'LogRestored'];
+const typesForEveryKey = ['AssociationFounded', 'LogRestored'];
 
-/** Of a person, programs get only what changes the entry in the register. */
+/** Matches the types of events that change a person's entry in the register. Programs get no others about a person. */
 const changesEntry = /^(PersonRegistered|Entr|Join|Correction|Contact)/;
 
 /** No program is told how a member voted, or of codes, logins, sessions, lost phones and messages. */
@@ -52,7 +53,7 @@ export function isInScopes(scopes: readonly KeyScope[], { type, stream }: Stored
   const topic = topicOf(stream);
   if (topic === 'ACCESS' || type === 'BallotCast') return false;
   if (stream.startsWith('person-') && !changesEntry.test(type)) return false;
-  return forEveryKey.includes(type) || scopes.includes(scopesByTopic[topic] ?? 'GOVERNANCE');
+  return typesForEveryKey.includes(type) || scopes.includes(scopesByTopic[topic] ?? 'GOVERNANCE');
 }
 
 @Injectable()
@@ -64,20 +65,22 @@ export class FeedReaders {
 
   /** The look is recorded before anything is shown. @throws BadToken; Fault FORBIDDEN, ASSOCIATION_UNKNOWN */
   async admit(context: RequestContext): Promise<FeedReader> {
-    const reader = await (context.holder.issuer === keyIssuer ? this.program(context) : this.auditor(context));
+    const reader = await (context.holder.issuer === keyIssuer
+      ? this.admitProgram(context)
+      : this.admitAuditor(context));
     await this.recordLook(reader);
     return reader;
   }
 
-  private async program({ holder, association: named }: RequestContext): Promise<FeedReader> {
+  private async admitProgram({ holder, association: requestedAssociation }: RequestContext): Promise<FeedReader> {
     const { association, programKeyId: readerId, scopes } = await requireActiveKey(holder, this.models);
-    if (named !== undefined && named !== association) throw associationUnknown();
+    if (requestedAssociation !== undefined && requestedAssociation !== association) throw associationUnknown();
     const recordedAs = { actor: systemActor };
     return { association, readerId, scopes, recordedAs, mayRead: (event) => isInScopes(scopes, event) };
   }
 
   /** An auditor gets the events that an export under their permit shows. */
-  private async auditor(context: RequestContext): Promise<FeedReader> {
+  private async admitAuditor(context: RequestContext): Promise<FeedReader> {
     const { association, person, signInBy, asOf } = await this.viewers.identify(context);
     const { state } = await this.models.load<Partial<ActiveAssociation>>(associationStream(association), asOf);
     const grants = state.grants ?? [];

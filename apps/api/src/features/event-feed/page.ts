@@ -27,12 +27,14 @@ export async function pageOfFeed(reader: FeedReader, args: FeedArgs, models: Rea
   const cursors = new Cursors(models.log, association);
   const edges: FeedPage['edges'][number][] = [];
   let end = start;
-  for (const { sequence, body, leaf } of models.log.rows(association, start + 1, Math.min(size, start + mostScanned))) {
+  const rows = models.log.rows(association, start + 1, Math.min(size, start + mostScanned));
+  for (const { sequence, body, leaf } of rows) {
     end = sequence;
     const event = readLeafBody(body);
-    if (types?.includes(event.type) === false || !mayRead(event)) continue;
-    // `push` returns the new length, so this ends the loop when the page is full.
-    if (edges.push({ cursor: cursors.at(sequence, leaf), node: shown(sequence, event) }) === first) break;
+    const isRequested = !types || types.includes(event.type);
+    if (!isRequested || !mayRead(event)) continue;
+    edges.push({ cursor: cursors.at(sequence, leaf), node: toFeedEvent(sequence, event) });
+    if (edges.length === first) break;
   }
   const startCursor = edges[0]?.cursor ?? null;
   const pageInfo = { hasNextPage: end < size, hasPreviousPage: start > 0, startCursor, endCursor: cursors.at(end) };
@@ -41,8 +43,8 @@ export async function pageOfFeed(reader: FeedReader, args: FeedArgs, models: Rea
 
 /** The cursor may come from a server that is ahead of this one, so this one catches up before it refuses it. */
 async function resolveCursor(cursor: string, models: ReadModels): Promise<number> {
-  const known = new Cursors(models.log, models.association).find(cursor);
-  if (known !== undefined) return known;
+  const knownSequence = new Cursors(models.log, models.association).find(cursor);
+  if (knownSequence !== undefined) return knownSequence;
   // Read models are folded from the local copy. Once one of them has the log's end, the copy has it too.
   await models.status.waitFor([directory.name], await models.head(), maxWaitMs);
   const cursors = new Cursors(models.log, models.association);
@@ -51,7 +53,7 @@ async function resolveCursor(cursor: string, models: ReadModels): Promise<number
   return sequence;
 }
 
-function shown(sequence: number, { eventId: id, metadata, ...event }: StoredEvent): FeedEvent {
+function toFeedEvent(sequence: number, { eventId: id, metadata, ...event }: StoredEvent): FeedEvent {
   const { actor, onBehalfOf, command, correlationId, causationId } = metadata;
   return { ...event, id, sequence, metadata: { actor, onBehalfOf, command, correlationId, causationId } };
 }

@@ -8,7 +8,7 @@ import { defineField } from '../../core/fields/define-field';
 import { forbidden } from '../../core/http/fault';
 import { FeedReaders } from './feed-readers.service';
 
-/** It links to nothing, so that a key gets no further. */
+/** The type links to no other type, so that a program's key can't reach further data through it. */
 const shape = defineDocument(
   'PartyName',
   'The present name of an enterprise or a supplier, for a program.',
@@ -21,7 +21,7 @@ class PartyNamesArgs {
   ids?: string[] | null;
 }
 
-const all = { first: 1_000_000 };
+const wholeList = { first: 1_000_000 };
 
 export const partyNames = defineField('Query', 'partyNames', {
   description:
@@ -36,8 +36,8 @@ export const partyNames = defineField('Query', 'partyNames', {
     const { directory: parties, status, head } = models.of(association);
     // The names include those of all events that the feed has given.
     await status.waitFor([directory.name], await head(), 2_000);
-    return ids
-      ? [...(await parties.enterprisesById(ids)), ...(await parties.suppliersById(ids))]
-      : [...(await parties.enterprises(all)).entries, ...(await parties.suppliers(all)).entries];
+    const enterprises = ids ? await parties.enterprisesById(ids) : (await parties.enterprises(wholeList)).entries;
+    const suppliers = ids ? await parties.suppliersById(ids) : (await parties.suppliers(wholeList)).entries;
+    return [...enterprises, ...suppliers];
   },
 });

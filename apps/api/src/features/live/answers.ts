@@ -11,7 +11,7 @@ import type { Read } from './watch';
  */
 const transientCodes: readonly FaultCode[] = ['PROJECTION_BEHIND', 'OVERLOADED', 'UNAVAILABLE'];
 
-/** Undefined for an unexpected error. */
+/** Converts an error to the fault that the client gets. Returns undefined for an unexpected error. */
 export function knownFault(error: unknown): Fault | undefined {
   if (!(error instanceof GraphQLError)) return error instanceof Error ? readKnown(error) : undefined;
   // Without a path, nothing was executed: the variables or the operation's name are wrong.
@@ -25,7 +25,8 @@ export async function answerOnce(args: ExecutionArgs, context: RequestContext): 
   const { data, errors = [] } = await execute({ ...args, contextValue: context });
   const withheld = errors.map((error) => {
     const fault = knownFault(error);
-    if (!data || (fault?.code !== 'NOT_FOUND' && fault?.code !== 'FORBIDDEN')) throw error;
+    const isWithheld = fault?.code === 'NOT_FOUND' || fault?.code === 'FORBIDDEN';
+    if (!data || !fault || !isWithheld) throw error;
     return { path: error.path, reason: fault.code, message: fault.message };
   });
   // Errors come in the order in which they happen, which may differ between two equal answers.

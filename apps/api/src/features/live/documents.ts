@@ -45,19 +45,31 @@ const noTraceOfOthers = (context: ValidationContext): ASTVisitor => ({
 
 function notTooDeep(context: ValidationContext): ASTVisitor {
   const fragmentDepths = new Map<string, number>();
-  const depthOf = (set: SelectionSetNode | undefined): number => Math.max(0, ...(set?.selections.map(depthAt) ?? []));
-  function depthAt(selection: SelectionNode): number {
-    if (selection.kind !== Kind.FRAGMENT_SPREAD)
-      return depthOf(selection.selectionSet) + (selection.kind === Kind.FIELD ? 1 : 0);
-    const name = selection.name.value;
-    // The depth is set to 0 first, so that a cycle of fragments ends here. Another rule refuses the cycle.
-    if (!fragmentDepths.has(name))
-      fragmentDepths.set(name, 0).set(name, depthOf(context.getFragment(name)?.selectionSet));
-    return fragmentDepths.get(name)!;
+
+  function measureDepth(set: SelectionSetNode | undefined): number {
+    const depths = set?.selections.map(measureSelection) ?? [];
+    return Math.max(0, ...depths);
   }
+
+  function measureSelection(selection: SelectionNode): number {
+    if (selection.kind === Kind.FRAGMENT_SPREAD) return measureFragment(selection.name.value);
+    const innerDepth = measureDepth(selection.selectionSet);
+    return selection.kind === Kind.FIELD ? innerDepth + 1 : innerDepth;
+  }
+
+  function measureFragment(name: string): number {
+    const cachedDepth = fragmentDepths.get(name);
+    if (cachedDepth !== undefined) return cachedDepth;
+    // The depth is set to 0 first, so that a cycle of fragments ends here. Another rule refuses the cycle.
+    fragmentDepths.set(name, 0);
+    const depth = measureDepth(context.getFragment(name)?.selectionSet);
+    fragmentDepths.set(name, depth);
+    return depth;
+  }
+
   return {
     OperationDefinition({ selectionSet }) {
-      if (depthOf(selectionSet) > limits.depth)
+      if (measureDepth(selectionSet) > limits.depth)
         context.reportError(new GraphQLError(`This is nested too deeply. The maximum is ${limits.depth} levels.`));
     },
   };
@@ -74,20 +86,24 @@ export class Documents {
 
   constructor(private readonly schema: GraphQLSchema) {}
 
-  /** @param beforeParsing called for a new text @throws Fault GRAPHQL_PARSE_FAILED, GRAPHQL_VALIDATION_FAILED */
+  /**
+   * Parses and validates a text, or returns its cached document.
+   * @param beforeParsing is called only for a text that is not cached
+   * @throws Fault GRAPHQL_PARSE_FAILED, GRAPHQL_VALIDATION_FAILED
+   */
   read(text: string, beforeParsing: () => void): DocumentNode {
-    const known = this.valid.get(text);
-    if (known) return known;
+    const cached = this.valid.get(text);
+    if (cached) return cached;
     beforeParsing();
-    const document = parsed(text);
-    const [wrong] = validate(this.schema, document, rules, { maxErrors: 1 });
-    if (wrong) throw new Fault('GRAPHQL_VALIDATION_FAILED', wrong.message, 400);
+    const document = parseDocument(text);
+    const [validationError] = validate(this.schema, document, rules, { maxErrors: 1 });
+    if (validationError) throw new Fault('GRAPHQL_VALIDATION_FAILED', validationError.message, 400);
     this.valid.set(text, document);
     return document;
   }
 }
 
-function parsed(text: string): DocumentNode {
+function parseDocument(text: string): DocumentNode {
   try {
     return parse(text, { maxTokens: limits.tokens, noLocation: true });
   } catch (error) {

@@ -19,7 +19,7 @@ import { closeCodes, ExplainingWebSocket, maxMessageBytes, Socket } from './sock
 
 const maxConnections = 10_000;
 
-/** The milliseconds between two looks at the log, two checks of all tokens, and two pings. */
+/** The intervals of the timers, in milliseconds. At each "beat", the server checks whether the log has grown. */
 const intervals = { beat: 250, tokens: 1_000, ping: 30_000 };
 
 @Injectable()
@@ -50,7 +50,8 @@ export class LiveServer implements OnApplicationBootstrap, OnModuleDestroy {
     fastify.server.on('upgrade', (request: IncomingMessage, stream: Duplex, head: Buffer) => {
       const status = this.refusalOf(request);
       if (status) return refuse(stream, status);
-      const protocol = (this.protocol ??= this.start(fastify));
+      this.protocol ??= this.start(fastify);
+      const { protocol } = this;
       this.upgrades.handleUpgrade(request, stream, head, (ws) => this.open(protocol, ws, request));
     });
   }
@@ -71,7 +72,9 @@ export class LiveServer implements OnApplicationBootstrap, OnModuleDestroy {
     return this.connections.size < maxConnections ? undefined : 503;
   }
 
-  /** A server to which nobody subscribes runs no timers. */
+  /**
+   * Creates the protocol and starts the timers. This waits for the first connection, since many servers never get one.
+   */
   private start({ graphql: { schema } }: FastifyInstance): Protocol {
     const { installation, viewers, budget, log, connections } = this;
     const protocol = new Protocol({ schema, installation, viewers, budget, log });
@@ -95,11 +98,11 @@ export class LiveServer implements OnApplicationBootstrap, OnModuleDestroy {
   private open(protocol: Protocol, ws: WebSocket, { headers }: IncomingMessage): void {
     const socket: Socket = new Socket(ws, (error) => protocol.drop(socket, error));
     const connection = { socket, headers };
-    const closed = protocol.server.opened(socket, connection);
+    const onClosed = protocol.server.opened(socket, connection);
     this.connections.add(connection);
     ws.once('close', (code) => {
       this.connections.delete(connection);
-      void closed(code);
+      void onClosed(code);
     });
   }
 }

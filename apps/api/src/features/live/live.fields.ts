@@ -25,9 +25,9 @@ export const jointActionChanged = defineField('Subscription', 'jointActionChange
   cost: 20,
   async resolve({ id }, { ask }): Promise<object> {
     const isActionId = /^[\w-]{1,80}$/.test(id) && kinds().some(({ type }) => type === typeOfId(id));
-    const [found] = isActionId ? await ask(getEntityQuery(JointAction), [id]) : [];
-    if (!found) throw notFound('joint action');
-    return found;
+    const [entity] = isActionId ? await ask(getEntityQuery(JointAction), [id]) : [];
+    if (!entity) throw notFound('joint action');
+    return entity;
   },
 });
 
@@ -37,9 +37,9 @@ export const enterpriseChanged = defineField('Subscription', 'enterpriseChanged'
   args: IdArgs,
   cost: 20,
   async resolve({ id }, { ask }): Promise<object> {
-    const [found] = await ask(getEntityQuery(enterpriseShape), [id]);
-    if (!found) throw notFound('enterprise');
-    return found;
+    const [entity] = await ask(getEntityQuery(enterpriseShape), [id]);
+    if (!entity) throw notFound('enterprise');
+    return entity;
   },
 });
 

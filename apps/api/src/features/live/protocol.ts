@@ -1,6 +1,8 @@
-// What happens on a connection, in the steps of the graphql-ws protocol.
+// Handles the steps of the graphql-ws protocol. `admit` checks the token of a new connection, `prepare` validates a
+// subscription, `watch` starts it, and `read` answers it each time that it may have changed.
 import { randomUUID } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
+import { orThrow } from '@jointly/kernel';
 import { GraphQLError, type ExecutionArgs, type GraphQLSchema } from 'graphql';
 import { makeServer, type Server, type SubscribePayload } from 'graphql-ws';
 import type { Logger } from 'pino';
@@ -21,7 +23,7 @@ import { Watch, type Read } from './watch';
 
 export interface Connection {
   readonly socket: Socket;
-  /** Those of the request that opened it. */
+  /** The headers of the HTTP request that opened it. */
   readonly headers: Pick<IncomingHttpHeaders, string>;
   /** Set once its token was accepted. */
   subscriber?: Subscriber;
@@ -53,24 +55,27 @@ export class Protocol {
       connectionInitWaitTimeout,
       onConnect: ({ extra, connectionParams = {} }) =>
         this.admit(extra, connectionParams).catch((error: unknown) => this.drop(extra.socket, error)),
-      onSubscribe: ({ extra }, _id, payload) => this.prepare(extra.subscriber!, payload),
+      onSubscribe: ({ extra }, _id, payload) =>
+        this.prepare(orThrow(extra.subscriber, 'the subscriber of a connection'), payload),
       subscribe: (args) => this.watch(args.contextValue as Subscriber, args),
-      onError: (_context, _id, _payload, errors) => errors.map(({ originalError }) => this.bodyOf(originalError)),
+      onError: (_context, _id, _payload, errors) => errors.map(({ originalError }) => this.toErrorBody(originalError)),
       onClose: ({ extra: { subscriber } }) => subscriber && this.subscribers.remove(subscriber),
     });
   }
 
-  /** Closes the connection if its token has expired. The end of a key shows when its subscriptions are read again. */
+  /** Closes the connection if its token has expired. A program's key is checked whenever it reads instead. */
   checkToken({ socket, subscriber }: Connection): void {
     const { verifier } = this.parts.installation;
-    if (!subscriber || !socket.isOpen || isKeySecret(subscriber.token) || verifier.known(subscriber.token)) return;
+    if (!subscriber || !socket.isOpen) return;
+    if (isKeySecret(subscriber.token) || verifier.known(subscriber.token)) return;
     verifier.verify(subscriber.token).catch((error: unknown) => this.drop(socket, error));
   }
 
   /** Closes the connection with the error's message as the reason. */
   drop(socket: Socket, error: unknown): false {
     const { status, message } = this.faultOf(error, randomUUID());
-    socket.close(status === 429 || status >= 500 ? closeCodes.tryLater : closeCodes.forbidden, message);
+    const isTemporary = status === 429 || status >= 500;
+    socket.close(isTemporary ? closeCodes.tryLater : closeCodes.forbidden, message);
     return false;
   }
 
@@ -84,7 +89,7 @@ export class Protocol {
     const token = readBearerToken(header('authorization'));
     if (!token)
       throw new BadToken('This needs a token: send { "authorization": "Bearer <token>" } as connectionParams.');
-    const holder = await this.holderOf(token);
+    const holder = await this.verifyToken(token);
     this.parts.budget.spend(holder, costOfConnecting);
     const sender = isKeySecret(token)
       ? await requireActiveKey(holder, this.parts.installation.models)
@@ -98,7 +103,7 @@ export class Protocol {
     return true;
   }
 
-  private holderOf(token: string): Promise<TokenHolder> {
+  private verifyToken(token: string): Promise<TokenHolder> {
     const { models, verifier } = this.parts.installation;
     return isKeySecret(token) ? verifyKey(token, models) : verifier.verify(token);
   }
@@ -136,7 +141,7 @@ export class Protocol {
   private async read(subscriber: Subscriber, args: ExecutionArgs, cursor: string | undefined): ReturnType<Read> {
     const { socket, token, association } = subscriber;
     try {
-      const holder = await this.holderOf(token);
+      const holder = await this.verifyToken(token);
       const atLeast = this.subscribers.atLeastIn(association);
       return await answerOnce(args, { holder, association, atLeast, correlationId: randomUUID(), live: { cursor } });
     } catch (error) {
@@ -146,7 +151,7 @@ export class Protocol {
     }
   }
 
-  private bodyOf(error: unknown) {
+  private toErrorBody(error: unknown) {
     const correlationId = randomUUID();
     const { code, message, extensions } = this.faultOf(error, correlationId);
     return { message, extensions: { code, correlationId, ...extensions } };

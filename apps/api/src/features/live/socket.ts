@@ -1,25 +1,28 @@
-// One WebSocket, with limits on what waits for it.
+// Wraps one WebSocket for graphql-ws. It closes the connection of a client that stops reading or answers no ping.
 import type { WebSocket as ProtocolSocket } from 'graphql-ws';
 import { WebSocket } from 'ws';
 
 /** Clients of graphql-ws connect again after each of these. */
 export const closeCodes = { stopping: 1001, tryLater: 1013, forbidden: 4403 } as const;
 
-const maxWaitingBytes = 1 << 20;
+const maxWaitingBytes = 1_024 * 1_024;
+
+/** The close code that WebSocket defines for a message that is too long. */
+const messageTooBig = 1009;
 
 /** The time that a client has to take the reason before the connection is cut. */
 const closeTimeoutMs = 10_000;
 
 const tooSlow = 'This client reads too slowly. Connect again.';
 
-export const maxMessageBytes = 32 << 10;
+export const maxMessageBytes = 32 * 1_024;
 
-const tooLong = `A message can have ${maxMessageBytes >> 10} kB at most. Send a shorter one.`;
+const tooLong = `A message can have ${maxMessageBytes / 1_024} kB at most. Send a shorter one.`;
 
 /** `ws` closes a connection by itself after a message that is too long, and gives no reason. */
 export class ExplainingWebSocket extends WebSocket {
   override close(code?: number, reason?: string | Buffer): void {
-    super.close(code, code === 1009 ? tooLong : reason);
+    super.close(code, code === messageTooBig ? tooLong : reason);
   }
 }
 
@@ -32,7 +35,9 @@ export class Socket implements ProtocolSocket {
     private readonly onFailure: (error: unknown) => void,
   ) {
     this.protocol = ws.protocol;
-    ws.on('pong', () => (this.hasAnswered = true));
+    ws.on('pong', () => {
+      this.hasAnswered = true;
+    });
     // `ws` answers each ping with a pong, which also fills the buffer of a client that does not read.
     ws.on('ping', () => this.dropIfSlow());
     // After a malformed or too long message, `ws` closes the connection by itself.
@@ -55,9 +60,9 @@ export class Socket implements ProtocolSocket {
     setTimeout(() => this.ws.terminate(), withinMs).unref();
   }
 
-  onMessage(take: (text: string) => Promise<void>): void {
+  onMessage(handleMessage: (text: string) => Promise<void>): void {
     this.ws.on('message', (bytes: Buffer) => {
-      if (this.isOpen) take(bytes.toString()).catch(this.onFailure);
+      if (this.isOpen) handleMessage(bytes.toString()).catch(this.onFailure);
     });
   }
 

@@ -7,7 +7,7 @@ import { Fault } from '../../core/http/fault';
 import type { Socket } from './socket';
 import type { Watch } from './watch';
 
-/** For one person or key, on one server. Together, their subscriptions cost no more than one request may. */
+/** The limits for one person or key, on one server. Together, their subscriptions cost no more than one request may. */
 const quota = { connections: 10, subscriptions: 50, cost: limits.cost };
 
 export interface Subscriber {
@@ -20,7 +20,9 @@ export interface Subscriber {
   readonly watches: Set<Watch>;
 }
 
+/** The subscribers in one association. */
 interface Audience {
+  /** The connections of each person or key. */
   readonly byId: Map<string, Set<Subscriber>>;
   /** The size of the association's log and the minute, when they were last looked at. */
   seen?: string;
@@ -52,8 +54,10 @@ export class Subscribers {
 
   /** @throws Fault RATE_LIMITED */
   requireRoom({ association, id }: Subscriber, cost: number): void {
-    const running = [...(this.audiences.get(association)?.byId.get(id) ?? [])].flatMap(({ watches }) => [...watches]);
-    if (running.length < quota.subscriptions && cost + sumBy(running, (watch) => watch.cost) <= quota.cost) return;
+    const connections = this.audiences.get(association)?.byId.get(id) ?? [];
+    const running = [...connections].flatMap(({ watches }) => [...watches]);
+    const totalCost = cost + sumBy(running, (watch) => watch.cost);
+    if (running.length < quota.subscriptions && totalCost <= quota.cost) return;
     const limit = `${quota.subscriptions} subscriptions that cost ${quota.cost} together`;
     throw new Fault('RATE_LIMITED', `You can have ${limit}. End one, or select fewer fields.`, 429);
   }
@@ -63,18 +67,26 @@ export class Subscribers {
   }
 
   /**
-   * Looks at this server's own copy of the log, which has what other servers wrote too. Rights and answers also change
-   * with time, so everything is read again each minute.
+   * Marks the subscriptions of an association as outdated if its log has grown. This server's copy of the log has what
+   * other servers wrote too. Rights and answers also change with time, so everything is read again each minute.
    */
   async beat(): Promise<void> {
     const { models, tokens } = this.installation;
     for (const [association, audience] of this.audiences) {
-      const seen = `${models.log.sizeOf(association)} ${models.clock.now().slice(0, 16)}`;
+      const minute = models.clock.now().slice(0, 16);
+      const seen = `${models.log.sizeOf(association)} ${minute}`;
       const hasChanged = seen !== audience.seen;
-      if (hasChanged) Object.assign(audience, { atLeast: tokens.encode(association, await models.head()), seen });
-      for (const connections of audience.byId.values())
-        for (const { watches } of connections)
-          for (const watch of watches) if (hasChanged || watch.wantsNextBeat) watch.outdate();
+      if (hasChanged) {
+        audience.atLeast = tokens.encode(association, await models.head());
+        audience.seen = seen;
+      }
+      for (const connections of audience.byId.values()) {
+        for (const { watches } of connections) {
+          for (const watch of watches) {
+            if (hasChanged || watch.wantsNextBeat) watch.outdate();
+          }
+        }
+      }
     }
   }
 }

@@ -1,22 +1,29 @@
 import { performance } from 'node:perf_hooks';
 import { setTimeout as pause } from 'node:timers/promises';
+import { clamp } from 'es-toolkit';
 
-/** In milliseconds. A job that waits for a read model goes on beside the next ones. */
-const turnLength = 5;
-const longestWaitForJob = 50;
-const longestRest = 1_000;
+/** A turn starts no further job after this time. It is also the shortest rest. */
+const turnMs = 5;
 
-/** How many times as long as a turn the rest after it lasts. */
+/**
+ * A turn waits this long at most. A slower job, such as one that waits for a read model, goes on beside the next ones.
+ */
+const maxWaitForJobMs = 50;
+
+const maxRestMs = 1_000;
+
+/** The rest after a turn lasts this many times as long as the turn: 5 ms of work earn 5 ms or 250 ms of rest. */
 const restFactor = { idle: 1, busy: 50 };
 
 /** The server is busy if other work took this share of the last rest. */
-const busyFrom = 0.2;
+const busyUtilization = 0.2;
 
 const rest = (milliseconds: number): Promise<void> => pause(milliseconds, undefined, { ref: false });
 
 /**
- * Does jobs in short turns, in the order in which they came. They get up to half of the main thread while it has nothing
- * else to do, and 2 % while it answers requests. So subscribers never hold up a command.
+ * A queue for the work of subscriptions. It runs jobs in short turns, in the order in which they came, and rests
+ * between turns. The jobs get up to half of the main thread while it has nothing else to do, and 2 % while it answers
+ * requests. So subscribers never hold up a command.
  */
 export class Turns {
   private readonly waiting = new Set<() => Promise<void>>();
@@ -30,19 +37,24 @@ export class Turns {
 
   private async run(): Promise<void> {
     this.isRunning = true;
-    for (let worked = 0, factor = restFactor.idle; this.waiting.size > 0; worked = await this.takeTurn()) {
-      const before = performance.eventLoopUtilization();
-      await rest(Math.min(longestRest, Math.max(turnLength, worked * factor)));
-      factor = performance.eventLoopUtilization(before).utilization > busyFrom ? restFactor.busy : restFactor.idle;
+    let lastTurnMs = 0;
+    let wasBusy = false;
+    while (this.waiting.size > 0) {
+      const factor = wasBusy ? restFactor.busy : restFactor.idle;
+      const restMs = clamp(lastTurnMs * factor, turnMs, maxRestMs);
+      const beforeRest = performance.eventLoopUtilization();
+      await rest(restMs);
+      wasBusy = performance.eventLoopUtilization(beforeRest).utilization > busyUtilization;
+      lastTurnMs = await this.takeTurn();
     }
     this.isRunning = false;
   }
 
-  /** Resolves to the milliseconds in which the thread worked. */
+  /** Runs waiting jobs until the turn is over. Resolves to the milliseconds in which the thread worked. */
   private async takeTurn(): Promise<number> {
     const before = performance.eventLoopUtilization();
-    const end = performance.now() + turnLength;
-    const timeout = rest(longestWaitForJob);
+    const end = performance.now() + turnMs;
+    const timeout = rest(maxWaitForJobMs);
     for (const job of this.waiting) {
       this.waiting.delete(job);
       await Promise.race([job(), timeout]);

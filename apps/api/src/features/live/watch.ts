@@ -18,11 +18,12 @@ const ended: Next = { done: true, value: undefined };
  * hears nothing of what they may not see. It reads only once the last message is on its way, so no messages pile up.
  */
 export class Watch implements AsyncIterableIterator<ExecutionResult, undefined> {
-  /** Whether it has to be read again on the next beat, even if the log has not grown. */
+  /** Whether it has to be read again at the next periodic check (`Subscribers.beat`), even if the log has not grown. */
   wantsNextBeat = false;
   private isOutdated = true;
   private isReading = false;
   private hasEnded = false;
+  /** Set while graphql-ws waits for the next answer. It settles the promise that `next` has returned. */
   private client: { resolve(next: Next): void; reject(error: unknown): void } | undefined;
   private lastSent: string | undefined;
   private cursor: string | undefined;
@@ -65,7 +66,8 @@ export class Watch implements AsyncIterableIterator<ExecutionResult, undefined> 
 
   private readonly refresh = async (): Promise<void> => {
     if (this.hasEnded) return;
-    [this.isOutdated, this.isReading] = [false, true];
+    this.isOutdated = false;
+    this.isReading = true;
     try {
       const answer = await this.read(this.cursor);
       if (!answer) this.wantsNextBeat = true;

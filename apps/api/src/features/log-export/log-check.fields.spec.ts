@@ -19,9 +19,9 @@ const treeOf = (rows: readonly LogRow[]) => ({
   root: rootOf(rows.map(({ leaf }) => leaf).reduce(withLeaf, emptyFrontier)),
 });
 
-const logOf = (all: readonly LogRow[]) => ({
+const logOf = (storedRows: readonly LogRow[]) => ({
   *rows(_association: string, from = 1, to = Infinity) {
-    yield* all.filter(({ sequence }) => from <= sequence && sequence <= to);
+    yield* storedRows.filter(({ sequence }) => from <= sequence && sequence <= to);
   },
 });
 

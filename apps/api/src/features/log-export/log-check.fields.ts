@@ -1,9 +1,18 @@
-// The server's own check that its stored events have their hashes and make up the tree that it signs.
+// Lets the server check its own log. Each stored event must match its hash, and the hashes must add up to the root of
+// the Merkle tree that the server signs. A long log is checked over several requests.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Type } from '@sinclair/typebox';
 import { instantSchema } from '@jointly/domain';
 import { faultIn, type LogRows, type LogTree } from '@jointly/event-store';
-import { daysAfter, oncePerState, described, optional, type AssociationId, type Instant } from '@jointly/kernel';
+import {
+  daysAfter,
+  described,
+  oncePerState,
+  optional,
+  orThrow,
+  type AssociationId,
+  type Instant,
+} from '@jointly/kernel';
 import { emptyFrontier, rootOf, withLeaf, type Frontier } from '@jointly/merkle';
 import { defineDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
@@ -36,7 +45,7 @@ export async function continueCheck(log: Pick<LogRows, 'rows'>, stored: LogTree,
 }
 
 /** How far each association's check has come. It is kept in memory only. */
-const progressIn = oncePerState((_log: LogRows) => new Map<AssociationId, Progress>());
+const getProgressByAssociation = oncePerState((_log: LogRows) => new Map<AssociationId, Progress>());
 
 const shape = defineDocument('LogCheck', 'How far the server has checked its own log. An export proves more.', {
   size: described(Type.Integer(), 'The number of events in the association’s log.'),
@@ -58,13 +67,17 @@ export const logCheck = defineField('Query', 'logCheck', {
     await inspectOnce(viewer, { at: 'CHECKPOINT', view: 'REPORT' }, models);
     const { association } = viewer;
     const { log, clock } = models;
-    const all = progressIn(log);
-    const known = all.get(association);
+    const progressByAssociation = getProgressByAssociation(log);
+    const earlier = progressByAssociation.get(association);
     const now = clock.now();
-    const from = known && now < daysAfter(known.startedAt, 1) ? known : { startedAt: now, tree: emptyFrontier };
-    const stored = log.trees().find((tree) => tree.association === association)!;
+    const isRecent = earlier !== undefined && now < daysAfter(earlier.startedAt, 1);
+    const from = isRecent ? earlier : { startedAt: now, tree: emptyFrontier };
+    const stored = orThrow(
+      log.trees().find((tree) => tree.association === association),
+      'the tree of the association',
+    );
     const progress = from.faultAt ? from : await continueCheck(log, stored, from);
-    all.set(association, progress);
+    progressByAssociation.set(association, progress);
     return { size: stored.size, checked: progress.tree.size, faultAt: progress.faultAt, startedAt: progress.startedAt };
   },
 });

@@ -1,5 +1,6 @@
 import { Readable } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { orThrow } from '@jointly/kernel';
 import { Inject, Injectable } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
 import {
@@ -36,7 +37,11 @@ interface Contents {
   readonly figures: readonly ShownFigure[];
 }
 
-/** Records the look. The contents are read once their cost is paid. @throws Fault FORBIDDEN */
+/**
+ * Checks and records the auditor's access. It returns the number of events and a function that reads the contents, so
+ * that the caller can charge the work budget first.
+ * @throws Fault FORBIDDEN
+ */
 const contentsOfExport = defineQuery({
   waitsFor: [facts, accounts],
   async answer(viewer, _args: object, models) {
@@ -75,7 +80,7 @@ export class LogExports {
     const { events, readContents } = await this.queries.ask(context, contentsOfExport, {}).catch(withStatus);
     this.budget.spend(context.holder, exportCost(events));
     const contents = await readContents();
-    const { association, size } = contents.trees.at(-1)!;
+    const { association, size } = orThrow(contents.trees.at(-1), 'the tree of the exported association');
     return reply
       .headers({
         // As plain text it is compressed on its way.
@@ -85,25 +90,32 @@ export class LogExports {
         'x-content-type-options': 'nosniff',
         'jointly-events': String(eventsIn(contents.trees)),
       })
-      .send(Readable.from(inSteps(linesOf(contents, this.models)), { objectMode: false }));
+      .send(Readable.from(inSteps(generateLines(contents, this.models)), { objectMode: false }));
   }
 }
 
-function* linesOf({ trees, scope, figures }: Contents, { log, signingKey }: AllReadModels): Generator<string> {
+/** Yields the lines of the export. Each figure follows the event at which it was calculated. */
+function* generateLines({ trees, scope, figures }: Contents, { log, signingKey }: AllReadModels): Generator<string> {
   const origin = { logId: log.identity.logId, epoch: log.identity.restoreEpoch };
-  for (const tree of trees)
-    for (const found of evidenceInTree(log, tree, () => {}, { signingKey })) {
+  for (const tree of trees) {
+    for (const record of evidenceInTree(log, tree, () => {}, { signingKey })) {
       // The download breaks off. The log of the server says why.
-      if (found.is === 'unreadable') throw new Error(`Event ${found.sequence} of ${found.association}: ${found.says}.`);
-      yield exportLine(origin, found.is === 'event' ? { ...found, entry: asExported(found.entry, scope) } : found);
-      if (found.is !== 'event') continue;
-      for (const figure of figures)
-        if (figure.association === tree.association && figure.sequence === found.entry.sequence)
-          yield exportLine(origin, figure);
+      if (record.is === 'unreadable')
+        throw new Error(`Event ${record.sequence} of ${record.association}: ${record.says}.`);
+      if (record.is !== 'event') {
+        yield exportLine(origin, record);
+        continue;
+      }
+      yield exportLine(origin, { ...record, entry: asExported(record.entry, scope) });
+      for (const figure of figures) {
+        const followsEvent = figure.association === tree.association && figure.sequence === record.entry.sequence;
+        if (followsEvent) yield exportLine(origin, figure);
+      }
     }
+  }
 }
 
-/** Lines are made only as fast as the client takes them. */
+/** Joins lines into chunks. They are made only as fast as the client takes them. */
 async function* inSteps(lines: Iterable<string>): AsyncGenerator<string> {
   let text = '';
   for (const line of lines) {
