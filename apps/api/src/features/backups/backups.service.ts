@@ -8,21 +8,39 @@ import { Metrics } from '../../core/http/metrics.service';
 import { INSTALLATION, LOGGER, SETTINGS } from '../../core/installation/tokens';
 import type { Settings } from '../../core/settings/settings';
 
-/** Anybody may ask for the health, so these name no place and no cause. */
+/** The errors in the health report. Anybody may read that, so they name no place and no cause. */
 const errors: Partial<Record<BackupState['status'], string>> = {
   failed: 'The last backup failed. `jointly backup list` and the server’s log say why.',
   overdue: 'The daily backup is overdue. Run `jointly backup create`.',
 };
 
-const gauges: readonly (readonly [name: string, help: string, read: (state: BackupState) => number])[] = [
-  ['failed', 'Whether the last daily backup failed: 1 or 0.', ({ status }) => Number(status === 'failed')],
-  ['overdue', 'Whether the last good backup is older than 30 hours: 1 or 0.', ({ isOverdue }) => Number(isOverdue)],
-  [
-    'last_success_timestamp_seconds',
-    'When the last good backup began; 0 if there is none.',
-    ({ lastGoodAt }) => (lastGoodAt ? Date.parse(lastGoodAt) / 1_000 : 0),
-  ],
-  ['missing_papers', 'Papers that were missing or damaged at the last backup.', ({ missingPapers }) => missingPapers],
+interface BackupGauge {
+  readonly name: string;
+  readonly help: string;
+  readonly read: (state: BackupState) => number;
+}
+
+const gauges: readonly BackupGauge[] = [
+  {
+    name: 'failed',
+    help: 'Whether the last daily backup failed: 1 or 0.',
+    read: ({ status }) => (status === 'failed' ? 1 : 0),
+  },
+  {
+    name: 'overdue',
+    help: 'Whether the last good backup is older than 30 hours: 1 or 0.',
+    read: ({ isOverdue }) => (isOverdue ? 1 : 0),
+  },
+  {
+    name: 'last_success_timestamp_seconds',
+    help: 'When the last good backup began; 0 if there is none.',
+    read: ({ lastGoodAt }) => (lastGoodAt ? Date.parse(lastGoodAt) / 1_000 : 0),
+  },
+  {
+    name: 'missing_papers',
+    help: 'Papers that were missing or damaged at the last backup.',
+    read: ({ missingPapers }) => missingPapers,
+  },
 ];
 
 /** Runs the daily backup, and shows its state in the health and the metrics. */
@@ -51,11 +69,13 @@ export class Backups implements OnModuleDestroy {
     const { dataDir, papersDir, masterKey, backupTo, backupPublicKey, backupKeep, eventStoreUrl } = this.settings;
     if (eventStoreUrl !== embeddedLog) return;
     const order = { dataDir, papersDir, masterKey, backupTo, backupPublicKey, backupKeep, version };
-    const daily = (this.daily = new DailyBackup(order, this.log));
-    for (const [name, help, read] of gauges) {
+    const daily = new DailyBackup(order, this.log);
+    this.daily = daily;
+    for (const { name, help, read } of gauges) {
       const collect = (): void => gauge.set(read(daily.state));
       const gauge = new Gauge({ name: `jointly_backup_${name}`, help, registers: [this.metrics.registry], collect });
     }
+    // The health report reads `health` of everything in this list.
     if (backupTo) this.installation.health.others.push(this);
     daily.start();
   }

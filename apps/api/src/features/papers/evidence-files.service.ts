@@ -73,14 +73,15 @@ export class EvidenceFiles {
     return evidence;
   }
 
-  /** A person who has had the file may cite it. */
+  /** Notes that the person has had the file, which lets them cite it. The note is an empty file. */
   async noteHolder({ association, person }: Reader, sha256: string): Promise<void> {
     const name = holderFileName(association, sha256, person);
     if (!(await this.files.has(name))) await this.files.write(name, Buffer.alloc(0));
   }
 
   /**
-   * Stores a price list or a bank's list as it came. The same list comes with every 50 payments, and is stored and charged once.
+   * Stores a price list or a bank's list as it came. The same list comes with every 50 payments, and is stored and
+   * charged once.
    * @throws Fault RATE_LIMITED
    */
   async keepFile(holder: TokenHolder, association: AssociationId, bytes: Buffer): Promise<Evidence> {
@@ -99,8 +100,8 @@ export class EvidenceFiles {
   }
 
   /**
-   * The address stays the same for one hour, so that answers can be cached. Null if the paper is stored elsewhere, or
-   * is not the one with the recorded hash.
+   * Makes the signed path at which this reader can download the paper. It stays the same for one hour,
+   * so that answers can be cached. Null if the paper is stored elsewhere, or is not the one with the recorded hash.
    */
   addressOf(reader: Reader, { uri: sealed, sha256 }: Claimed): string | null {
     // `name` returns the plain text of any sealed value, not only of names.

@@ -1,11 +1,12 @@
 import { bookOf } from '@jointly/domain';
-import { parseStreamId, systemActor, type SealPlace } from '@jointly/kernel';
+import { orThrow, systemActor, type SealPlace } from '@jointly/kernel';
 import { evidence as evidenceShape, history, proposals, topicOf } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { eventAt } from '../../core/queries/event-at';
 import { defineQuery } from '../../core/queries/query';
-import { mayCite, withRightsAt } from '../../core/rights/citing.queries';
+import { mayCite, readActionOrBookId, withRightsAt } from '../../core/rights/citing.queries';
 import { isFull } from '../../core/rights/inspect';
+import type { Viewer } from '../../core/rights/viewer';
 import { EvidenceFiles, type Claimed } from './evidence-files.service';
 
 /** The person who sends or reads a paper, and whether they may open every paper that they find. */
@@ -22,24 +23,31 @@ interface Citation extends Pick<SealPlace, 'stream' | 'eventId'>, Pick<Claimed, 
   readonly isList: boolean;
 }
 
+/** Whether the viewer may open a paper that shows many members, such as a bank's list of payments. */
+async function mayOpenList(viewer: Viewer, { stream, seesLists }: Citation): Promise<boolean> {
+  const viewerAtStream = await withRightsAt(stream, viewer);
+  const book = bookOf(readActionOrBookId(stream));
+  // An auditor of a period finds only the lists that its entries cite.
+  const seesBook = viewerAtStream.seesMembers || (await viewer.within(book)).isAuditing;
+  if (seesLists !== undefined) return seesLists;
+  return topicOf(stream) === 'MONEY' ? seesBook : viewerAtStream.seesTotals;
+}
+
 /** Whether the viewer may open a paper from the event in which they found it. */
 const mayOpen = defineQuery({
   waitsFor: [history, proposals],
   latest: true,
-  async answer(viewer, { sha256, stream, eventId, isList, seesLists }: Citation, models): Promise<boolean> {
-    // A list shows many members. It stays a list, however it is cited.
-    if (isList || (await models.proposals.sharedPapers([sha256])).size > 0) {
-      const there = await withRightsAt(stream, viewer);
-      // An auditor of a period finds only the lists that its entries cite.
-      const seesBook =
-        there.seesMembers || (await viewer.within(bookOf(parseStreamId(stream).id.split('-')[0]!))).isAuditing;
-      if (!(seesLists ?? (topicOf(stream) === 'MONEY' ? seesBook : there.seesTotals))) return false;
-    }
+  async answer(viewer, citation: Citation, models): Promise<boolean> {
+    const { sha256, eventId } = citation;
+    // A list stays a list, however it is cited.
+    const isList = citation.isList || (await models.proposals.sharedPapers([sha256])).size > 0;
+    if (isList && !(await mayOpenList(viewer, citation))) return false;
     if (await mayCite.answer(viewer, { person: viewer.person, sha256 }, models)) return true;
     // Earlier releases took any hash, so the right of the person who cited it is checked here too.
     const [citing] = await models.history.mentions('EVENT', [eventId]);
     const person = citing && eventAt(citing.sequence, models).event.metadata.actor;
-    return person !== undefined && (person === systemActor || mayCite.answer(viewer, { person, sha256 }, models));
+    if (person === undefined) return false;
+    return person === systemActor || mayCite.answer(viewer, { person, sha256 }, models);
   },
 });
 
@@ -53,7 +61,9 @@ export const evidencePath = defineField(evidenceShape, 'path', {
     const { reader, opensAll } = await ask(evidenceAccess, {});
     const path = papers.addressOf(reader, evidence);
     if (path === null || opensAll) return path;
-    const citation = { ...evidence, ...evidence.uri!.place, isList: papers.isList(evidence) };
+    // A paper with a path has a sealed reference, whose `place` is the event that cites it.
+    const { place } = orThrow(evidence.uri, 'the reference to a stored paper');
+    const citation = { ...evidence, ...place, isList: papers.isList(evidence) };
     return (await ask(mayOpen, citation)) ? path : null;
   },
 });

@@ -39,7 +39,8 @@ export const programKeys = defineField('Query', 'programKeys', {
     const { association, permit } = viewer;
     if (!permit && !viewer.isCoordinatorOrTreasurer)
       throw forbidden('Only coordinators, treasurers and auditors can see the keys of programs.');
-    const keys = sortBy((await loadKeys(models)).toReversed(), [(one) => hasKeyEnded(one.status)]);
+    const newestFirst = (await loadKeys(models)).toReversed();
+    const keys = sortBy(newestFirst, [({ status }) => hasKeyEnded(status)]);
     return mapAsync(keys, async ({ programKeyId: id, madeBy: madeById, approval, ...key }) => {
       const { lastLookAt } = (await models.load<FeedReaderState>(feedReaderStream(association, id))).state;
       return { ...key, id, madeById, approvedById: approval?.by, lastUsedAt: lastLookAt };

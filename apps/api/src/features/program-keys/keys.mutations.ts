@@ -13,6 +13,7 @@ import { payloadType } from '../../core/commands/payload';
 const keySchema = Type.Object(keyFields);
 
 const Payload = payloadType({ name: CreateProgramKey.type, created: 'programKeyId' });
+// The payload's class is generated, so the decorator for its further field `secret` is called as a function.
 Field(() => String, {
   nullable: true,
   description:
@@ -24,17 +25,17 @@ const createProgramKey = defineMutation(
   {
     type: Payload,
     async resolve(input: Envelope, { run }): Promise<Answer & { secret: string | null }> {
-      let shown: string | null = null;
+      let secretToShow: string | null = null;
       const create: MutationHandler = async ({ send, keys, association, actor, idempotencyKey }, data) => {
         // A repeated request must send the same hash, or it would be refused as another command.
         const secret = formatSecret(association, keys.secrets.programKey(association, actor, idempotencyKey));
         const outcome = await send(CreateProgramKey, { ...data, secretHash: hashSecret(secret) });
-        if (!outcome.repeated) shown = secret;
+        if (!outcome.repeated) secretToShow = secret;
         return outcome;
       };
       const data = domainData(keySchema, input);
       const answer = await run(input, data, create, { created: newProgramKeyId });
-      return { ...answer, secret: shown };
+      return { ...answer, secret: secretToShow };
     },
   },
 );

@@ -28,7 +28,7 @@ type NoTokens = Pick<Refusal, 'code' | 'message'>;
 const accessSeconds = 15 * 60;
 const refreshTokenPrefix = 'jointly_refresh';
 
-/** A refresh waits for a disk, and servers write one after the other. */
+/** A refresh is costly in the work budget, since it writes a shared file, which only one server can do at a time. */
 const costOfRefresh = 50 * costOfMillisecond;
 
 const refreshRefusals = {
@@ -44,7 +44,7 @@ const refreshRefusals = {
 };
 
 /**
- * Sessions of people who signed in to an app. A refresh token is its session and its number, with a proof. So every
+ * Sessions of people who signed in to an app. A refresh token is a session and a serial number, signed. So every
  * server computes the same successor, and no token has to be stored.
  */
 @Injectable()
@@ -80,10 +80,10 @@ export class AppSessions {
     if (!claims) return refreshRefusals.UNKNOWN;
     this.chargeBudget(claims);
     const session = (await this.sessions.of(claims)).find(({ id }) => id === claims.id);
+    if (!session) return refreshRefusals.ENDED;
     // A log that was restored may lack the sign-in.
-    const isKnown =
-      session && (await this.viewers.personOf(holderOfSession(accessGrant(session)), session.association));
-    if (!isKnown) return refreshRefusals.ENDED;
+    const person = await this.viewers.personOf(holderOfSession(accessGrant(session)), session.association);
+    if (!person) return refreshRefusals.ENDED;
     const outcome = await this.sessions.rotate(session, claims.rotation);
     return outcome === 'ROTATED' ? this.issueTokens(session, claims.rotation + 1) : refreshRefusals[outcome];
   }
@@ -119,6 +119,7 @@ export class AppSessions {
     return `${text}.${this.installation.keys.secrets.refreshProof(text)}`;
   }
 
+  /** Returns what a refresh token says, or undefined if its proof, the last of its parts, is wrong. */
   private readRefreshToken(token: string) {
     const parts = token.split('.').slice(0, -1);
     const sent = Buffer.from(token);

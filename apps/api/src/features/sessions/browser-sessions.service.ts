@@ -46,17 +46,20 @@ export class BrowserSessions {
 
   /** Returns undefined for a person who is not signed in here, or not any more. */
   async holderOf(cookie: string | undefined, association: string): Promise<SessionGrant | undefined> {
-    const sent = cookie ? this.cookies.decode(cookie) : undefined;
-    if (!sent || sent.association !== association || this.installation.time.now() >= sent.expiresAt) return undefined;
+    const decoded = cookie ? this.cookies.decode(cookie) : undefined;
+    if (!decoded || decoded.association !== association) return undefined;
+    if (this.installation.time.now() >= decoded.expiresAt) return undefined;
     // The cookies of earlier versions have no id.
-    const grant = { ...sent, id: sent.id ?? deriveSessionId(sent.subject, sent.since) };
+    const grant = { ...decoded, id: decoded.id ?? deriveSessionId(decoded.subject, decoded.since) };
     return (await this.sessions.hasEnded(grant)) ? undefined : grant;
   }
 
   /** Returns a new cookie once a day, so that a session in use does not expire. No page waits for the shared files. */
   renewed(grant: SessionGrant, userAgent?: string): string | undefined {
     const now = this.installation.time.now();
-    if (idleUntil(now) <= later(grant.expiresAt, renewedAfter)) return undefined;
+    // A new cookie is due if it would expire more than a day after the present one.
+    const isDue = idleUntil(now) > later(grant.expiresAt, renewedAfter);
+    if (!isDue) return undefined;
     const lastRenewal = this.renewedAt.get(grant.id);
     if (!lastRenewal || now > later(lastRenewal, renewedAfter)) {
       this.renewedAt.set(grant.id, now);

@@ -35,10 +35,10 @@ export class Codes {
   async use(typed: string, key: string = randomUUID()): Promise<Session | Refusal> {
     this.budget.spend(anonymousHolder, costOfMillisecond);
     const halves = splitHalves(typed);
-    const found = halves && (await this.findPerson(halves));
-    if (!found) return refusal('CODE_NOT_GOOD');
+    const match = halves && (await this.findPerson(halves));
+    if (!match) return refusal('CODE_NOT_GOOD');
     const { executor, keys, models, time, clock } = this.installation;
-    const { association, person, sheet } = found;
+    const { association, person, sheet } = match;
     const subject = `${sheet.sheetId}.${person}`;
     const id = deriveSessionId(subject, key);
     const identity = keys.secrets.identityKey(association, codeIssuer, subject);
@@ -50,7 +50,8 @@ export class Codes {
       data: { identity, personId: person, sheetId: sheet.sheetId },
     });
     // Only demonstrations have a clock that can be moved. There, a code can be used again.
-    if (refused && !(clock && refused.code === 'CODE_USED')) return refused;
+    const isReuseInDemo = clock && refused?.code === 'CODE_USED';
+    if (refused && !isReuseInDemo) return refused;
     // A repeated command is not decided again, and the person may have been signed out everywhere since.
     if (repeated && !isStillTheirs(sheet, await loadPerson(person, models.of(association))))
       return refusal('CODE_NOT_GOOD');
@@ -66,7 +67,7 @@ export class Codes {
     const rightHalves = new Set<string>();
     for (const association of await models.acrossAssociations.associationIds()) {
       // A sheet lists people for whom codes were requested together.
-      for (const sheet of await validSheets(models.of(association), time))
+      for (const sheet of await loadValidSheets(models.of(association), time))
         for (const person of sheet.personIds) {
           const code = keys.secrets.signInCode(association, sheet.sheetId, person);
           if (code.every((half) => halves.includes(half))) {
@@ -82,16 +83,16 @@ export class Codes {
   }
 }
 
-async function validSheets(models: ReadModels, time: Clock): Promise<SignInSheet[]> {
+async function loadValidSheets(models: ReadModels, time: Clock): Promise<SignInSheet[]> {
   const { sheets } = await loadSignIn(models);
   const { lostPhoneIds = [] } = (await models.directory.association()) ?? {};
   const afterLoss = await flatMapAsync(lostPhoneIds, async (id) =>
     sheetAfterLoss(id, await loadPerson(id, models), time.now()),
   );
-  return [...sheets, ...afterLoss].filter((one) => hasValidCodes(one, time.now()));
+  return [...sheets, ...afterLoss].filter((sheet) => hasValidCodes(sheet, time.now()));
 }
 
-/** Codes contain neither O, I nor L, since people confuse them with digits. */
+/** Splits a typed code into its two halves of five characters. O, I and L are read as the digits that they resemble. */
 function splitHalves(typed: string): string[] | undefined {
   const code = typed
     .toUpperCase()

@@ -29,8 +29,12 @@ const systems = {
   Linux: /\bLinux\b/,
 };
 
-const firstMatch = (names: Readonly<Record<string, RegExp>>, text: string): string | undefined =>
-  Object.keys(names).find((name) => names[name]!.test(text));
+function firstMatch(patternsByName: Readonly<Record<string, RegExp>>, text: string): string | undefined {
+  for (const [name, pattern] of Object.entries(patternsByName)) {
+    if (pattern.test(text)) return name;
+  }
+  return undefined;
+}
 
 /** Only these two names are kept of the header `User-Agent`. */
 export const describeDevice = (kind: Device['kind'], userAgent = ''): Device => ({

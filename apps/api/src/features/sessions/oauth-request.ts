@@ -17,16 +17,22 @@ export class OAuthError extends NamedError {
 /** What a parameter has to look like, and the same in words. */
 export type Rule = readonly [pattern: RegExp, words: string];
 
-/** The parameters of a form, a query or a JSON object. One that is empty counts as absent, and unknown ones are ignored. */
+const anyText: Rule = [/^/, 'text'];
+
+const isFilled = (value: unknown): boolean => value !== '' && value !== null && value !== undefined;
+
+/**
+ * The parameters of a form, a query or a JSON object. One that is empty counts as absent, and unknown ones are ignored.
+ */
 export class Parameters {
   constructor(
     private readonly body: unknown,
     private readonly place = 'in the body',
   ) {}
 
-  optional(name: string, [pattern, words]: Rule = [/^/, 'text']): string | undefined {
-    const [value, ...more] = this.valuesOf(name).filter((one) => one !== '' && one !== null && one !== undefined);
-    if (more.length > 0) throw new OAuthError('invalid_request', `Send ${name} only once.`);
+  optional(name: string, [pattern, words]: Rule = anyText): string | undefined {
+    const [value, ...repeats] = this.valuesOf(name).filter(isFilled);
+    if (repeats.length > 0) throw new OAuthError('invalid_request', `Send ${name} only once.`);
     if (value === undefined || (typeof value === 'string' && pattern.test(value))) return value;
     throw new OAuthError('invalid_request', `${name} must be ${words}.`);
   }

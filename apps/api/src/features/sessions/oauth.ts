@@ -1,4 +1,5 @@
-// The addresses at which apps sign people in and out.
+// The OAuth 2.0 endpoints at which apps sign people in and out. A person types a one-time code into the app, which
+// exchanges it for an access token and a refresh token.
 import type { FastifyPluginCallback, FastifyRequest } from 'fastify';
 import type { MessageServer } from '@jointly/console-contract';
 import type { AppSessions, Tokens } from './app-sessions.service';
@@ -42,7 +43,7 @@ export const oauthRoutes =
       sendCode(sender, new Parameters(body));
       return reply.code(202).send({});
     });
-    http.post('/oauth/token', limits, (request) => grant(sessions, request));
+    http.post('/oauth/token', limits, (request) => grantTokens(sessions, request));
     // RFC 7009: the answer is the same for a token that is not valid.
     http.post('/oauth/revoke', limits, ({ body }) =>
       sessions.revoke(new Parameters(body).required('token')).then(() => ({})),
@@ -67,15 +68,16 @@ const describeServer = (issuer: string) => ({
  * Apps are not registered, so no address is known to be theirs. Neither a code nor an error is redirected to one
  * (RFC 6749, section 4.1.2.1): people type their code into the app.
  */
-function checkAuthorization(given: Parameters): void {
-  given.optional('redirect_uri', outOfBand);
-  if (given.required('response_type') !== 'code')
+function checkAuthorization(parameters: Parameters): void {
+  parameters.optional('redirect_uri', outOfBand);
+  if (parameters.required('response_type') !== 'code')
     throw new OAuthError('unsupported_response_type', 'response_type must be code.');
 }
 
 /** The answer does not tell who is known here. */
-function sendCode(sender: CodeSender, given: Parameters): void {
-  const [to, association = ''] = [given.required('to'), given.optional('association', associationId)];
+function sendCode(sender: CodeSender, parameters: Parameters): void {
+  const to = parameters.required('to');
+  const association = parameters.optional('association', associationId) ?? '';
   if (!sender)
     throw new OAuthError(
       'invalid_request',
@@ -85,17 +87,17 @@ function sendCode(sender: CodeSender, given: Parameters): void {
   sender.sendCodes(to, `/${association}`);
 }
 
-async function grant(sessions: AppSessions, request: FastifyRequest): Promise<Tokens> {
+async function grantTokens(sessions: AppSessions, request: FastifyRequest): Promise<Tokens> {
   const answer = await exchange(sessions, new Parameters(request.body), request.headers['user-agent']);
   if ('code' in answer) throw new OAuthError('invalid_grant', answer.message, answer.code);
   return answer;
 }
 
-function exchange(sessions: AppSessions, given: Parameters, userAgent: string | undefined) {
-  const type = given.required('grant_type');
-  if (type === 'refresh_token') return sessions.refresh(given.required('refresh_token'));
+function exchange(sessions: AppSessions, parameters: Parameters, userAgent: string | undefined) {
+  const type = parameters.required('grant_type');
+  if (type === 'refresh_token') return sessions.refresh(parameters.required('refresh_token'));
   if (type !== 'authorization_code')
     throw new OAuthError('unsupported_grant_type', 'grant_type must be authorization_code or refresh_token.');
-  const device = { ...describeDevice('APP', userAgent), appName: given.optional('client_id', appName) };
-  return sessions.enter(given.required('code'), device, given.optional('idempotency_key', secretKey));
+  const device = { ...describeDevice('APP', userAgent), appName: parameters.optional('client_id', appName) };
+  return sessions.enter(parameters.required('code'), device, parameters.optional('idempotency_key', secretKey));
 }

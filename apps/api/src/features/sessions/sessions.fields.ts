@@ -28,7 +28,7 @@ const sessionShape = defineDocument('Session', 'A browser or an app in which a p
 });
 
 /** People see their sessions even when they have no part in the association any more. */
-const whoAsks = defineQuery({
+const viewerIdentity = defineQuery({
   waitsFor: [],
   isAboutViewer: () => true,
   answer: ({ association, person, sessionId }, _args: object) => Promise.resolve({ association, person, sessionId }),
@@ -40,9 +40,10 @@ export const sessions = defineField('Query', 'sessions', {
   type: [sessionShape],
   cost: 100,
   inject: [Sessions],
-  async resolve(_args, { ask }, all): Promise<object[]> {
-    const { sessionId, ...owner } = await ask(whoAsks, {});
-    return (await all.of(owner)).map((session) => ({
+  async resolve(_args, { ask }, sessionsService): Promise<object[]> {
+    const { sessionId, ...owner } = await ask(viewerIdentity, {});
+    const activeSessions = await sessionsService.of(owner);
+    return activeSessions.map((session) => ({
       ...session,
       startedAt: session.since,
       lastUsedAt: session.usedAt,

@@ -7,12 +7,12 @@ import { Sessions } from './sessions.service';
 /** Records the end of one of the viewer's sessions, and takes it off their list. */
 export const endSession = defineMutation(EndSession, {
   inject: [Sessions],
-  resolve: (input: Envelope & { readonly sessionId: string }, { run }, all): Promise<Answer> =>
-    run(input, { sessionId: input.sessionId }, async (work, data) => {
-      const session = { association: work.association, person: work.actor, id: input.sessionId };
-      if (!(await all.isKnown(session))) throw unknownId('session', 'sessionId');
-      const outcome = await work.send(EndSession, data);
-      await all.unlist(session);
+  resolve: (input: Envelope & { readonly sessionId: string }, { run }, sessions): Promise<Answer> =>
+    run(input, { sessionId: input.sessionId }, async (context, data) => {
+      const session = { association: context.association, person: context.actor, id: input.sessionId };
+      if (!(await sessions.isKnown(session))) throw unknownId('session', 'sessionId');
+      const outcome = await context.send(EndSession, data);
+      await sessions.unlist(session);
       return outcome;
     }),
 });

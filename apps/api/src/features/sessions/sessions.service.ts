@@ -39,7 +39,7 @@ export class Sessions {
   /** Whether the person has this session, or had it until they ended it. */
   async isKnown({ id, ...owner }: SessionKey): Promise<boolean> {
     const { endedSessions = [] } = await this.loadPerson(owner);
-    return endedSessions.includes(id) || (await this.of(owner)).some((one) => one.id === id);
+    return endedSessions.includes(id) || (await this.of(owner)).some((session) => session.id === id);
   }
 
   /** Records that a session is in use now, and lists it if it is new. */
@@ -47,13 +47,16 @@ export class Sessions {
     const { id, association, person, subject, since } = session;
     const isActive = await this.loadIsActive(session);
     const usedAt = this.installation.time.now();
-    const markUsed = (listed: readonly ListedSession[]): ListedSession => ({
-      ...(listed.find((one) => one.id === id) ?? { id, association, person, subject, since, ...device }),
-      usedAt,
-    });
-    const others = (listed: readonly ListedSession[]) => listed.filter((one) => one.id !== id && isActive(one));
-    const before = await this.files.change(session, (listed) => [markUsed(listed), ...others(listed)]);
-    for (const oldest of others(before).slice(mostSessions - 1)) await this.end(oldest);
+    const markUsed = (sessions: readonly ListedSession[]): ListedSession => {
+      const existing = sessions.find((listed) => listed.id === id);
+      return { ...(existing ?? { id, association, person, subject, since, ...device }), usedAt };
+    };
+    const listOthers = (sessions: readonly ListedSession[]) =>
+      sessions.filter((listed) => listed.id !== id && isActive(listed));
+    // The session moves to the front of the list, so the ones beyond the limit are those that were used longest ago.
+    const before = await this.files.change(session, (sessions) => [markUsed(sessions), ...listOthers(sessions)]);
+    const surplusSessions = listOthers(before).slice(mostSessions - 1);
+    for (const surplus of surplusSessions) await this.end(surplus);
     return markUsed(before);
   }
 
@@ -65,17 +68,17 @@ export class Sessions {
   async rotate(session: Session, rotation: number): Promise<'ROTATED' | 'COPIED' | 'ENDED'> {
     const usedAt = this.installation.time.now();
     const isThisSession = ({ id }: Session): boolean => id === session.id;
-    const usedNewerToken = (one: ListedSession): boolean => (one.rotation ?? 0) > rotation;
-    const before = await this.files.change(session, (listed) => [
-      // The session moves to the front of the list. If its token was copied, it is dropped instead.
-      ...listed
-        .filter((one) => isThisSession(one) && !usedNewerToken(one))
-        .map((one) => ({ ...one, rotation, usedAt })),
-      ...listed.filter((one) => !isThisSession(one)),
-    ]);
-    const found = before.find(isThisSession);
-    if (!found) return 'ENDED';
-    if (!usedNewerToken(found)) return 'ROTATED';
+    const usedNewerToken = (listed: ListedSession): boolean => (listed.rotation ?? 0) > rotation;
+    const before = await this.files.change(session, (sessions) => {
+      const stored = sessions.find(isThisSession);
+      const otherSessions = sessions.filter((listed) => !isThisSession(listed));
+      // A session whose token was copied is dropped. Otherwise it moves to the front of the list.
+      if (!stored || usedNewerToken(stored)) return otherSessions;
+      return [{ ...stored, rotation, usedAt }, ...otherSessions];
+    });
+    const storedBefore = before.find(isThisSession);
+    if (!storedBefore) return 'ENDED';
+    if (!usedNewerToken(storedBefore)) return 'ROTATED';
     const { association, person: personId, id: sessionId } = session;
     await sendAsSystem(EndCopiedSession, { personId, sessionId }, this.installation.models.of(association));
     return 'COPIED';
@@ -91,7 +94,7 @@ export class Sessions {
 
   /** Removes a session that has ended. Its refresh token then stays invalid even if an older log is restored. */
   async unlist({ id, ...owner }: SessionKey): Promise<void> {
-    await this.files.change(owner, (listed) => listed.filter((one) => one.id !== id));
+    await this.files.change(owner, (sessions) => sessions.filter((session) => session.id !== id));
   }
 
   /** Returns the test whether a session of this person has neither expired nor been ended. */

@@ -4,7 +4,8 @@ import type { AssociationId } from '@jointly/kernel';
 import { directory } from '@jointly/read-models';
 
 /**
- * All associations in the log. A read model that is being rebuilt has none at first, and would make a server look empty.
+ * All associations in the log. A read model that is being rebuilt has none at first, and would make a server look
+ * empty.
  * @throws ProjectionBehind
  */
 export async function loadAssociationIds({ models }: Installation, maxWaitMs = 10_000): Promise<AssociationId[]> {
@@ -20,10 +21,10 @@ const maxIdLength = 20;
  * @param isReserved whether an address of the server begins with this word
  */
 export function idFromName(name: string, isReserved: (id: string) => boolean): string {
-  const [first = 'association', ...others] =
-    deburr(name)
-      .toLowerCase()
-      .match(/[a-z][a-z\d]{2,}/g) ?? [];
+  // A word begins with a letter and has at least three characters.
+  const plainName = deburr(name).toLowerCase();
+  const words = plainName.match(/[a-z][a-z\d]{2,}/g) ?? [];
+  const [first = 'association', ...others] = words;
   let id = first.slice(0, maxIdLength);
   for (const word of others) {
     if (`${id}_${word}`.length > maxIdLength) break;

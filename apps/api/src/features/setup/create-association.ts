@@ -12,7 +12,7 @@ const document = `mutation($input: CreateAssociationInput!) {
 }`;
 
 /** The page then keeps the form, and offers to send it again. */
-export const tryAgain = (why: string): Fault => new Fault('OVERLOADED', why, 503, { retryAfter: 5 });
+export const tryAgain = (message: string): Fault => new Fault('OVERLOADED', message, 503, { retryAfter: 5 });
 
 /** Returns the id of the new association, or the refusals. @throws Fault if the server can't record anything now */
 export async function createAssociation(
@@ -21,7 +21,9 @@ export async function createAssociation(
   { treasurer, ...founding }: Founding,
 ): Promise<AssociationId | Refusal[]> {
   const routes = http.printRoutes({ commonPrefix: false });
-  const associationId = idFromName(founding.name, (id) => id === platform || new RegExp(`\\b${id}\\b`).test(routes));
+  // The id begins the path of the association's pages, so it must not be a word in one of the server's routes.
+  const isReserved = (id: string): boolean => id === platform || new RegExp(`\\b${id}\\b`).test(routes);
+  const associationId = idFromName(founding.name, isReserved);
   const officers = [{ person: treasurer, role: 'TREASURER' }];
   const input = { ...founding, associationId, officers, idempotencyKey: randomUUID() };
   const context = { holder: operator, correlationId: randomUUID() };

@@ -35,7 +35,7 @@ export class SetupLink {
     return stored.hash === hash('sha256', secret) && this.clock.now() < (stored.expiresAt ?? '');
   }
 
-  /** Returns false while another server uses the link. */
+  /** Reserves the link for this server, for a minute at most. Returns false while another server uses it. */
   async claim(): Promise<boolean> {
     const now = this.clock.now();
     let isFree = false;
@@ -51,6 +51,9 @@ export class SetupLink {
   }
 
   private update(changesTo: (stored: Stored) => Stored): Promise<void> {
-    return this.files.change(fileName, (bytes) => toBytes({ ...parse(bytes), ...changesTo(parse(bytes)) }));
+    return this.files.change(fileName, (bytes) => {
+      const stored = parse(bytes);
+      return toBytes({ ...stored, ...changesTo(stored) });
+    });
   }
 }

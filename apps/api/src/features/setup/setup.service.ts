@@ -54,7 +54,7 @@ export class Setup implements SetupServer, OnApplicationBootstrap {
   }
 
   async isNeeded(): Promise<boolean> {
-    // People sign in also while the read models can't be read.
+    // If the read models can't be read, the server counts as set up, so that people can still sign in.
     return this.isEmpty(2_000).catch(() => false);
   }
 
@@ -68,8 +68,8 @@ export class Setup implements SetupServer, OnApplicationBootstrap {
   async stateOf({ secret, browser }: SetupVisitor): Promise<SetupState> {
     this.budget.spend(anonymousHolder, costOfMillisecond);
     const { done } = this;
-    if (done?.secret === secret && done.browser === browser && this.installation.time.now() < done.until)
-      return { is: 'DONE', founded: done.founded };
+    const isSameVisitor = done?.secret === secret && done.browser === browser;
+    if (isSameVisitor && this.installation.time.now() < done.until) return { is: 'DONE', founded: done.founded };
     if (!(await this.isEmpty())) return { is: 'TAKEN' };
     return { is: (await this.link.isValid(secret)) ? 'OPEN' : 'INVALID' };
   }

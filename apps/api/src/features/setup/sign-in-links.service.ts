@@ -12,7 +12,7 @@ import { sameName } from '../../core/lists/search';
 import { loadOfficers } from '../sign-in/officers';
 import { loadAssociationIds } from './associations';
 
-interface Named {
+interface FoundPerson {
   readonly association: AssociationId;
   readonly id: PersonId;
   readonly name?: string;
@@ -33,11 +33,11 @@ export class SignInLinks {
 
   /**
    * A link for each association of the person. Empty if nobody is meant.
-   * @param who the `sub` of a person's token, or an officer's handle, id or name
+   * @param identifier the `sub` of a person's token, or an officer's handle, id or name
    */
-  async print(who: string): Promise<SignInLink[]> {
-    const withSubject = await this.findBySubject(who);
-    const people = withSubject.length > 0 ? withSubject : await this.findOfficer(who);
+  async print(identifier: string): Promise<SignInLink[]> {
+    const withSubject = await this.findBySubject(identifier);
+    const people = withSubject.length > 0 ? withSubject : await this.findOfficer(identifier);
     return mapAsync(people, async ({ association, id, name }) => ({
       association,
       path: `/enter/${await this.newCode(association, id)}`,
@@ -54,19 +54,21 @@ export class SignInLinks {
     return keys.secrets.signInCode(association, events[0]?.data['sheetId'] as string, personId).join('');
   }
 
-  private async findBySubject(subject: string): Promise<Named[]> {
+  private async findBySubject(subject: string): Promise<FoundPerson[]> {
     return flatMapAsync(await loadAssociationIds(this.installation), async (association) => {
       const id = await this.viewers.personOf({ issuer: localIssuerName, subject }, association);
       return id ? [{ association, id }] : [];
     });
   }
 
-  private async findOfficer(who: string): Promise<Named[]> {
+  private async findOfficer(identifier: string): Promise<FoundPerson[]> {
     const officers = await this.loadAllOfficers();
-    const found = officers.filter(({ handle, id, name }) => who === handle || who === id || sameName(who, name));
-    if (found.length <= 1) return found;
-    const handles = found.map(({ handle }) => handle).join(', ');
-    throw new Fault('BAD_REQUEST', `Several officers are called ${who}. Name one of them: ${handles}.`, 409);
+    const matches = officers.filter(
+      ({ handle, id, name }) => identifier === handle || identifier === id || sameName(identifier, name),
+    );
+    if (matches.length <= 1) return matches;
+    const handles = matches.map(({ handle }) => handle).join(', ');
+    throw new Fault('BAD_REQUEST', `Several officers are called ${identifier}. Name one of them: ${handles}.`, 409);
   }
 
   private async loadAllOfficers() {

@@ -12,7 +12,7 @@ import {
   type LostPhone,
   type LostPhoneStatus,
 } from '@jointly/domain';
-import { described, enumSchema, nullable, type PersonId } from '@jointly/kernel';
+import { described, enumSchema, nullable, orThrow, type PersonId } from '@jointly/kernel';
 import { defineDocument, directory } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { defineField } from '../../core/fields/define-field';
@@ -61,19 +61,23 @@ interface Decision {
   readonly reportId: string;
 }
 
-/** The input with which the viewer decides, as an officer or for one of their members, and whether they may. */
+/**
+ * Finds the input with which the viewer can confirm or cancel a report. It tries them as an officer first, and then as
+ * the delegate of each of their enterprises.
+ */
 export const inputToDecide = defineQuery({
   waitsFor: [directory],
   async answer(viewer, { command, personId, reportId }: Decision, models) {
     const definition = command === 'confirm' ? ConfirmLostPhone : CancelLostPhone;
-    const own = await viewer.ownEnterprises();
-    const inputs = [{ personId, reportId }, ...own.map((memberId) => ({ personId, reportId, memberId }))];
+    const ownEnterprises = await viewer.ownEnterprises();
+    const inputs = [{ personId, reportId }, ...ownEnterprises.map((memberId) => ({ personId, reportId, memberId }))];
     const [allowed] = await filterAsync(
       inputs,
       async (input) => !(await refusalNow(definition, input, viewer, models)),
     );
     // A delegate who is refused hears the reason for a delegate, such as that the report was cancelled.
-    return { input: allowed ?? inputs.at(-1)!, isAllowed: allowed !== undefined };
+    const lastInput = orThrow(inputs.at(-1), 'the last input');
+    return { input: allowed ?? lastInput, isAllowed: allowed !== undefined };
   },
 });
 
@@ -83,13 +87,14 @@ export const lostPhones = defineField('Query', 'lostPhones', {
   type: [lostPhoneShape],
   waitsFor: [directory],
   async answer(viewer, _args, models) {
-    const reports = (await loadReports(models)).filter((one) => one.confirmed ?? one.status !== 'OVER');
-    const shown = await mapAsync(reports, (report) => shownTo(viewer, report, models));
+    const allReports = await loadReports(models);
+    const reports = allReports.filter(({ confirmed, status }) => Boolean(confirmed) || status !== 'OVER');
+    const shown = await mapAsync(reports, (report) => describeReport(viewer, report, models));
     return shown.filter(({ status, mayCancel }) => status !== 'OVER' || mayCancel);
   },
 });
 
-async function shownTo(viewer: Viewer, report: Report, models: ReadModels) {
+async function describeReport(viewer: Viewer, report: Report, models: ReadModels) {
   const { reportId, personId, status, reportedBy, confirmed } = report;
   const may = async (command: Decision['command']): Promise<boolean> =>
     (await inputToDecide.answer(viewer, { command, personId, reportId }, models)).isAllowed;

@@ -13,10 +13,11 @@ export async function loadOfficers(models: ReadModels) {
   const ids = uniq(grants.map(({ personId }) => personId));
   const people = await models.directory.personsById(ids);
   return ids.flatMap((id) => {
-    const person = people.find((one) => one.id === id);
+    const person = people.find((candidate) => candidate.id === id);
     const name = person && models.name(person.name);
     if (!name) return [];
-    const roles = uniq(grants.flatMap(({ personId, role }) => (personId === id ? role : [])));
+    const grantsOfPerson = grants.filter(({ personId }) => personId === id);
+    const roles = uniq(grantsOfPerson.map(({ role }) => role));
     return { id, name, roles, email: models.name(person.email), phone: models.name(person.phone) };
   });
 }

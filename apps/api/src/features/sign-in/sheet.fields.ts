@@ -1,4 +1,6 @@
-// The query for sheets of one-time codes, by which people sign in who have no other login.
+// The queries for sheets of one-time codes, with which people sign in who have no other login. One officer prepares a
+// sheet and another approves it. Each of the two hands out one half of every code, so neither can sign in as somebody
+// else.
 import { Type } from '@sinclair/typebox';
 import { difference, mapAsync, uniq } from 'es-toolkit';
 import {
@@ -52,21 +54,20 @@ export const sheetShape = defineDocument('SignInSheet', 'A sheet of one-time cod
 });
 
 /** The sheets that the viewer may see. */
-async function sheetsFor(viewer: Viewer, models: ReadModels): Promise<SignInSheet[]> {
+async function loadVisibleSheets(viewer: Viewer, models: ReadModels): Promise<SignInSheet[]> {
   const { person } = viewer;
   const mayApprove = viewer.holds(...mayApproveSheets);
   const { sheets } = await loadSignIn(models);
-  return (
-    sheets
-      .filter((sheet) => !sheet.handedOut || hasValidCodes(sheet, models.clock.now()))
-      // `isOwn` marks a code that somebody requested for themselves. A session is not shown these: with them, an
-      // access token that is valid for minutes could begin another session that lasts for months.
-      .filter(({ preparedBy, handedOut, isOwn }) => {
-        const hasPrepared = preparedBy === person && (isOwn ? !viewer.sessionId : mayApprove);
-        const handsOut = handedOut?.by === person && !isOwn && mayApprove;
-        return hasPrepared || handsOut || (!handedOut && mayApprove);
-      })
-  );
+  const isCurrent = (sheet: SignInSheet): boolean => !sheet.handedOut || hasValidCodes(sheet, models.clock.now());
+  // `isOwn` marks a code that somebody requested for themselves. A session is not shown these: with them, an
+  // access token that is valid for minutes could begin another session that lasts for months.
+  const isVisible = ({ preparedBy, handedOut, isOwn }: SignInSheet): boolean => {
+    const hasPrepared = preparedBy === person && (isOwn ? !viewer.sessionId : mayApprove);
+    const handsOut = handedOut?.by === person && !isOwn && mayApprove;
+    const awaitsApproval = !handedOut && mayApprove;
+    return hasPrepared || handsOut || awaitsApproval;
+  };
+  return sheets.filter(isCurrent).filter(isVisible);
 }
 
 /**
@@ -80,7 +81,7 @@ export const signInSheets = defineField('Query', 'signInSheets', {
   waitsFor: [directory],
   isAboutViewer: () => true,
   async answer(viewer, _args, models) {
-    const shown = await sheetsFor(viewer, models);
+    const shown = await loadVisibleSheets(viewer, models);
     return mapAsync(shown, async (sheet) => ({
       id: sheet.sheetId,
       personIds: sheet.personIds,
@@ -88,7 +89,7 @@ export const signInSheets = defineField('Query', 'signInSheets', {
       handedOutById: sheet.handedOut?.by ?? null,
       proposalId: sheet.handedOut ? null : proposalOn(sheet.sheetId),
       expiresAt: sheet.handedOut?.expiresAt ?? null,
-      codes: sheet.handedOut ? await codesOn(sheet, viewer, models) : null,
+      codes: sheet.handedOut ? await listCodes(sheet, viewer, models) : null,
     }));
   },
 });
@@ -101,6 +102,10 @@ const expiredCodesShape = defineDocument('ExpiredSignInCodes', 'Codes that ran o
   expiredAt: described(instantSchema, 'When the last of these codes ran out.'),
 });
 
+type HandedOutSheet = SignInSheet & { readonly handedOut: NonNullable<SignInSheet['handedOut']> };
+
+const isHandedOut = (sheet: SignInSheet): sheet is HandedOutSheet => Boolean(sheet.handedOut);
+
 /** Null if nobody needs another code, and for people who can't prepare sheets. */
 export const expiredSignInCodes = defineField('Query', 'expiredSignInCodes', {
   description:
@@ -110,18 +115,16 @@ export const expiredSignInCodes = defineField('Query', 'expiredSignInCodes', {
   async answer(viewer, _args, models) {
     if (!viewer.isCoordinatorOrTreasurer) return null;
     const { sheets } = await loadSignIn(models);
-    const expired = sheets.filter(({ handedOut }) => handedOut && handedOut.expiresAt <= models.clock.now());
+    const expired = sheets.filter(isHandedOut).filter(({ handedOut }) => handedOut.expiresAt <= models.clock.now());
     if (expired.length === 0) return null;
     const withNewerCode = difference(sheets, expired).flatMap(({ personIds }) => personIds);
     const needNoCode = new Set([...(await loadSignedIn(sheets, models)), ...withNewerCode]);
     const mandates = await models.directory.mandates();
-    const delegates = new Set(
-      mandates.flatMap((mandate) => (hasEnded(mandate, models.clock.now()) ? [] : [mandate.personId])),
-    );
-    const personIds = uniq(expired.flatMap((sheet) => sheet.personIds)).filter(
-      (id) => delegates.has(id) && !needNoCode.has(id),
-    );
-    const expiredAt = expired.map(({ handedOut }) => handedOut!.expiresAt).reduce(latest);
+    const activeMandates = mandates.filter((mandate) => !hasEnded(mandate, models.clock.now()));
+    const delegates = new Set(activeMandates.map(({ personId }) => personId));
+    const peopleOnExpired = uniq(expired.flatMap((sheet) => sheet.personIds));
+    const personIds = peopleOnExpired.filter((id) => delegates.has(id) && !needNoCode.has(id));
+    const expiredAt = expired.map(({ handedOut }) => handedOut.expiresAt).reduce(latest);
     return personIds.length > 0 ? { personIds, expiredAt } : null;
   },
 });
@@ -132,15 +135,17 @@ export const mandatesOnSheet = defineField(sheetShape, 'mandates', {
   type: [mandateShape],
   waitsFor: signInSheets.waitsFor,
   async answer(viewer, { id }, models): Promise<MandateDocument[]> {
-    const sheet = (await sheetsFor(viewer, models)).find(({ sheetId }) => sheetId === id);
+    const sheet = (await loadVisibleSheets(viewer, models)).find(({ sheetId }) => sheetId === id);
     if (!sheet) return [];
-    const all = await viewer.once(models.directory, 'mandates', () => models.directory.mandates());
-    return all.filter((one) => !hasEnded(one, models.clock.now()) && sheet.personIds.includes(one.personId));
+    const mandates = await viewer.once(models.directory, 'mandates', () => models.directory.mandates());
+    return mandates.filter(
+      (mandate) => !hasEnded(mandate, models.clock.now()) && sheet.personIds.includes(mandate.personId),
+    );
   },
 });
 
 /** What the viewer hands out of each code: the first half if they prepared the sheet, and otherwise the second one. */
-async function codesOn(sheet: SignInSheet, viewer: Viewer, models: ReadModels) {
+async function listCodes(sheet: SignInSheet, viewer: Viewer, models: ReadModels) {
   const { sheetId, personIds, preparedBy, isOwn } = sheet;
   const { association, person } = viewer;
   const usedCodes = await models.directory.usedCodes([sheet]);
@@ -154,7 +159,8 @@ async function codesOn(sheet: SignInSheet, viewer: Viewer, models: ReadModels) {
     const isSent = !isOwn && hasContact && !hasFailed;
     const isUsed = usedCodes.some((used) => used.personId === personId);
     const [first, second] = models.signInCode(association, sheetId, personId);
-    const half = isOwn ? first + second : person === preparedBy ? first : second;
+    const viewersHalf = person === preparedBy ? first : second;
+    const half = isOwn ? first + second : viewersHalf;
     return { personId, half, isSent, isUsed, hasSignedIn: signedIn.has(personId), hasFailed };
   });
 }

@@ -20,7 +20,7 @@ const givingOwnCode: MutationHandler = async ({ send, holder }, data) => {
   throw new MalformedCommand([refusal('NOT_PERMITTED', { who: 'somebody with a token of their own' })]);
 };
 
-/** The mutations and the query for sheets with one-time codes. */
+/** The mutations for sheets with one-time codes. */
 export const signInMutations = [
   mutation(PrepareSignInSheet, { returns, creates: ['sheetId', newSheetId] }),
   mutation(GiveOwnSignInCode, { returns, handle: givingOwnCode }),

@@ -7,7 +7,7 @@ import {
   ReportLostPhone,
   SignOutEverywhere,
 } from '@jointly/domain';
-import { platform, systemActor, wallClock, type AnyCommandDefinition } from '@jointly/kernel';
+import { orThrow, platform, systemActor, wallClock, type AnyCommandDefinition } from '@jointly/kernel';
 import { personShape } from '@jointly/read-models';
 import type { MutationHandler } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
@@ -39,43 +39,46 @@ const tokenEnder = defineQuery({
 });
 
 /** Runs `handle`, and then ends the person's tokens by the real time if the log needs that. */
-const thenEndTokens =
-  (handle: MutationHandler): MutationHandler =>
-  async (work, data) => {
-    const outcome = await handle(work, data);
+function thenEndTokens(handle: MutationHandler): MutationHandler {
+  return async (context, data) => {
+    const outcome = await handle(context, data);
     // Operators belong to no association, so they can ask no query.
-    if (work.association === platform) return outcome;
-    const endTokens = await work.ask(tokenEnder, {});
-    await endTokens(data['personId'] as string, outcome!.commandId);
+    if (context.association === platform) return outcome;
+    const endTokens = await context.ask(tokenEnder, {});
+    const { commandId } = orThrow(outcome, 'the outcome of a sign-out');
+    await endTokens(data['personId'] as string, commandId);
     return outcome;
   };
+}
 
-const sending =
-  (command: Pick<AnyCommandDefinition, 'type'>): MutationHandler =>
-  ({ send }, data) =>
-    send(command, data);
+/** Returns a handler that sends the input unchanged. */
+function sendCommand(command: Pick<AnyCommandDefinition, 'type'>): MutationHandler {
+  return ({ send }, data) => send(command, data);
+}
 
-/** The server finds the member for which a delegate decides. */
-const deciding =
-  (command: 'confirm' | 'cancel', definition: Pick<AnyCommandDefinition, 'type'>): MutationHandler =>
-  async ({ send, ask }, data) =>
-    send(definition, (await ask(inputToDecide, { command, ...data } as never)).input);
+/** Returns a handler that confirms or cancels a report. The server finds the member for which a delegate decides. */
+function sendDecision(command: 'confirm' | 'cancel', definition: Pick<AnyCommandDefinition, 'type'>): MutationHandler {
+  return async ({ send, ask }, data) => {
+    const { input } = await ask(inputToDecide, { command, ...data } as never);
+    return send(definition, input);
+  };
+}
 
 const returns = [reports];
 
 export const signOutMutations = [
   mutation(SignOutEverywhere, {
     returns: [changedEntity(personShape)],
-    handle: thenEndTokens(sending(SignOutEverywhere)),
+    handle: thenEndTokens(sendCommand(SignOutEverywhere)),
   }),
   mutation(ReportLostPhone, {
     returns,
     creates: ['reportId', newReportId],
-    handle: thenEndTokens(sending(ReportLostPhone)),
+    handle: thenEndTokens(sendCommand(ReportLostPhone)),
   }),
   mutation(ConfirmLostPhone, {
     returns,
-    handle: thenEndTokens(deciding('confirm', ConfirmLostPhone)),
+    handle: thenEndTokens(sendDecision('confirm', ConfirmLostPhone)),
   }),
-  mutation(CancelLostPhone, { returns, handle: deciding('cancel', CancelLostPhone) }),
+  mutation(CancelLostPhone, { returns, handle: sendDecision('cancel', CancelLostPhone) }),
 ];
