@@ -1,6 +1,6 @@
 // A member's own page: what it has to pay, where, and what happened on its account.
+import { days } from '@jointly/kernel';
 import { partition } from 'es-toolkit';
-import { graphql, type ResultField, type ResultRow } from '../../../api/graphql';
 import { Card, EmptyState, Figure, LinkButton, Notice, Table, type TableColumns } from '../../../components';
 import { sumValues } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
@@ -11,151 +11,26 @@ import { billFor } from '../../../parts/money/bill';
 import { countedFrom, describeDays, entryName, withJoinedSteps } from '../../../parts/money/entry-name';
 import { DueBadge } from '../items/item-words';
 import { accountWith, linksToBooks } from './consortia';
-import { noticeFields } from './notice.query';
-import { cashierFields, PayTo } from '../../../parts/money/pay-to';
+import { accountDocument, type Bill, type Entry } from './account.query';
+import { PayTo } from '../../../parts/money/pay-to';
 import { ownCapital } from '../../../parts/money/own-capital';
 import { ReportPayments } from './report-payment';
 import { withHeader } from '../../../parts/page-content';
 import { isAboveZero, isZero, withoutSign } from '../../../parts/money/amounts';
 
-const document = graphql(
-  `
-    query MyMoney($firm: ID!, $first: Int!, $after: String) {
-      association {
-        ...CashierFields
-      }
-      consortia(first: 100) {
-        nodes {
-          id
-          title
-          viewerRoles
-        }
-      }
-      enterprise(id: $firm) {
-        bills {
-          id
-          dueAt
-          standing
-          dispute {
-            id
-          }
-          open {
-            amount
-            currency
-          }
-          kind
-          paymentReference
-          paymentNotice {
-            ...NoticeFields
-          }
-          purpose
-          invoiceNumber
-          memberInvoice {
-            id
-          }
-          booking {
-            start
-            end
-            fee {
-              cause
-              charge {
-                id
-              }
-            }
-          }
-          action {
-            id
-            title
-            ... on SharedAsset {
-              timeZone
-            }
-          }
-          book {
-            id
-          }
-        }
-      }
-      latest: memberStatement(partyId: $firm, first: 1, orderBy: DATE, descending: true) {
-        nodes {
-          balance {
-            amount
-            currency
-          }
-        }
-      }
-      memberStatement(partyId: $firm, first: $first, after: $after, orderBy: DATE, descending: true) {
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
-        nodes {
-          at
-          datedAt
-          belongsAt
-          kind
-          item {
-            id
-            paidAt
-            dueAt
-            countedAt
-            isPrepayment
-            amount {
-              amount
-            }
-            purpose
-            invoiceNumber
-            memberInvoice {
-              id
-              kind
-            }
-            booking {
-              start
-              end
-              fee {
-                cause
-                charge {
-                  id
-                }
-              }
-            }
-          }
-          action {
-            id
-            title
-            ... on SharedAsset {
-              timeZone
-            }
-          }
-          amount {
-            amount
-            currency
-          }
-          balance {
-            amount
-            currency
-          }
-        }
-      }
-    }
-  `,
-  [cashierFields, noticeFields],
-);
-
-type Bill = NonNullable<ResultField<typeof document, 'enterprise'>['bills']>[number];
-type Entry = ResultRow<typeof document, 'memberStatement'>;
-
 export async function account(visit: MemberVisit, firm: Firm): Promise<PageContent> {
   const { t, linkAs, address } = visit;
-  const asked = { firm: firm.id, first: 25, after: address.searchParams.get('after') || null };
-  const { association, consortia, enterprise, latest, memberStatement } = await visit.query(document, asked);
+  const variables = { firm: firm.id, first: 25, after: address.searchParams.get('after') || null };
+  const { association, consortia, enterprise, latest, memberStatement } = await visit.query(accountDocument, variables);
   const bills = enterprise?.bills ?? [];
   // A bill with a book is from a consortium, which has a bank account of its own.
   const [billsOfAssociation, billsOfConsortia] = partition(bills, ({ book }) => !book);
   // The API lists the latest entry first, and `withJoinedSteps` needs the earliest first.
   const nodes = withJoinedSteps((memberStatement?.nodes ?? []).toReversed()).toReversed();
+  const consortiumList = consortia?.nodes ?? [];
   const papers = (
     <>
-      {linksToBooks(visit, consortia?.nodes ?? [])}
+      {linksToBooks(visit, consortiumList)}
       <LinkButton href={linkAs(firm.id, 'invoices')}>{t('invoices.title')}</LinkButton>
       <LinkButton href={linkAs(firm.id, 'print', 'statement', firm.id)}>{t('print.statementTitle')}</LinkButton>
     </>
@@ -174,9 +49,9 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
       <Bills firm={firm} bills={billsOfAssociation} />
       {billsOfAssociation.length > 0 && <PayTo bills={billsOfAssociation} association={association} />}
       <Bills firm={firm} bills={billsOfConsortia} />
-      {bills.length > 0 && <ReportPayments bills={bills.map((bill) => ({ ...bill, name: billName(visit, bill) }))} />}
-      {await Promise.all((consortia?.nodes ?? []).map((one) => accountWith(visit, firm, one)))}
-      {await Promise.all((consortia?.nodes ?? []).map((one) => ownCapital(visit, firm, one)))}
+      {bills.length > 0 && <ReportPayments bills={bills.map((bill) => ({ ...bill, name: nameBill(visit, bill) }))} />}
+      {await Promise.all(consortiumList.map((consortium) => accountWith(visit, firm, consortium)))}
+      {await Promise.all(consortiumList.map((consortium) => ownCapital(visit, firm, consortium)))}
       {memberStatement && nodes.length > 0 && (
         <Table title={t('money.history')} rows={{ ...memberStatement, nodes }} columns={historyColumns(visit, firm)} />
       )}
@@ -189,24 +64,27 @@ const isCreditWrittenOff = ({ format }: MemberVisit, { kind, amount, item, at }:
   kind === 'WRITE_OFF' &&
   isAboveZero(amount) &&
   isAboveZero(item?.amount) &&
-  Date.parse(format.now) - Date.parse(at) < 90 * 86_400_000;
+  Date.parse(format.now) - Date.parse(at) < days(90);
 
 /** Dues are known by their title. A joining fee and an opening balance also say what they are. */
-const billName = (visit: MemberVisit, { kind, ...bill }: Bill): string =>
-  joinWithCommas(
-    (kind === 'JOINING_FEE' || kind === 'OPENING') && visit.t(`money.entryKinds.${kind}`),
-    billFor(visit, bill),
-  ) || visit.t('money.entryKinds.CHARGE');
+function nameBill(visit: MemberVisit, { kind, ...bill }: Bill): string {
+  const kindName = (kind === 'JOINING_FEE' || kind === 'OPENING') && visit.t(`money.entryKinds.${kind}`);
+  return joinWithCommas(kindName, billFor(visit, bill)) || visit.t('money.entryKinds.CHARGE');
+}
 
-/** The sum, and below it the bills with the earliest due date first. All are owed to the association, or all to consortia. */
+/**
+ * The sum, and below it the bills with the earliest due date first. All are owed to the association, or all to
+ * consortia.
+ */
 function Bills({ firm, bills }: { firm: Firm; bills: readonly Bill[] }) {
   const visit = useMemberVisit();
   const { t, linkAs } = visit;
-  if (bills.length === 0) return null;
-  const { book } = bills[0]!;
+  const [firstBill] = bills;
+  if (!firstBill) return null;
+  const { book } = firstBill;
   const title = t(book ? 'money.youOweConsortium' : 'money.youOwe');
   const total = sumValues(bills.map(({ open }) => open)) as Money;
-  const report = ({ id, dispute }: Bill) => (
+  const linkToDispute = ({ id, dispute }: Bill) => (
     <LinkButton href={linkAs(firm.id, 'disputes', id)} look="quiet">
       {t(dispute ? 'money.viewDispute' : 'money.reportProblem')}
     </LinkButton>
@@ -221,12 +99,12 @@ function Bills({ firm, bills }: { firm: Firm; bills: readonly Bill[] }) {
         columns={{
           bill: {
             label: t('money.entryKinds.CHARGE'),
-            value: (bill) => billName(visit, bill),
+            value: (bill) => nameBill(visit, bill),
             note: (bill) => <DueBadge of={bill} />,
             href: ({ memberInvoice }) => (memberInvoice ? linkAs(firm.id, 'invoices', memberInvoice.id) : undefined),
           },
           open: { label: t('money.columns.open'), value: 'open', place: 'key' },
-          report: { label: t('money.reportProblem'), cell: report, place: 'end' },
+          report: { label: t('money.reportProblem'), cell: linkToDispute, place: 'end' },
         }}
       />
     </Card>
@@ -248,7 +126,7 @@ function NothingToPay({ balance }: { balance: Money | undefined }) {
 function historyColumns(visit: MemberVisit, firm: Firm): TableColumns<Entry> {
   const { t, linkAs } = visit;
   // A payment has a receipt unless it was reversed. A bill leads to its invoice, if it has one.
-  const pageOf = ({ item }: Entry) => {
+  const linkToPaper = ({ item }: Entry) => {
     if (!item?.paidAt) return item?.memberInvoice ? linkAs(firm.id, 'invoices', item.memberInvoice.id) : undefined;
     return isZero(item.amount) ? undefined : linkAs(firm.id, 'print', 'receipt', item.id);
   };
@@ -262,7 +140,7 @@ function historyColumns(visit: MemberVisit, firm: Firm): TableColumns<Entry> {
           countedFrom(visit, entry.item),
           billFor(visit, { ...entry.item, action: entry.action }),
         ),
-      href: pageOf,
+      href: linkToPaper,
     },
     amount: { label: t('common.amount'), value: 'amount', place: 'key' },
     balance: { label: t('print.columns.balance'), value: 'balance', place: 'brief' },

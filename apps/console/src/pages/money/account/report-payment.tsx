@@ -19,14 +19,15 @@ export function ReportPayments({ bills }: { readonly bills: readonly Bill[] }) {
     <Card title={t('money.notice.title')} note={t('money.notice.help')}>
       <Stack>
         {bills.map((bill) => (
-          <OfBill {...bill} />
+          <ReportOfBill {...bill} />
         ))}
       </Stack>
     </Card>
   );
 }
 
-function OfBill(bill: Bill) {
+/** The state of the member's report about one bill, with the forms that this state allows. */
+function ReportOfBill(bill: Bill) {
   const { t, format } = useVisit();
   const { id: itemId, name, paymentNotice: notice } = bill;
   if (!notice || notice.status === 'CONFIRMED' || notice.status === 'WITHDRAWN') return <ReportForm {...bill} />;

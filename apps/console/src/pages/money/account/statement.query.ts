@@ -1,4 +1,5 @@
 // Loads the account of a member or supplier for the book and the period that the address names.
+import { orThrow } from '@jointly/kernel';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import type { MemberVisit } from '../../../visit';
@@ -63,7 +64,10 @@ const pageFields = graphql(`
   }
 `);
 
-/** A request is charged for the most lines that it could return, so the first one for each account is a short one. */
+/**
+ * The API counts a request's cost by the most lines that it could return. So the first request for an account asks for
+ * only 20 lines, and the later ones for 80.
+ */
 const startDocument = graphql(
   `
     query StatementStart($id: ID!, $book: ID, $start: DateTime, $end: DateTime, $after: String, $hasStart: Boolean!) {
@@ -100,7 +104,7 @@ const startDocument = graphql(
   [pageFields],
 );
 
-const moreDocument = graphql(
+const continuationDocument = graphql(
   `
     query StatementContinued($id: ID!, $book: ID, $start: DateTime, $end: DateTime, $after: String) {
       memberStatement(
@@ -161,18 +165,22 @@ export type Statement = NonNullable<Awaited<ReturnType<typeof loadStatement>>>;
 export async function loadStatement(visit: MemberVisit, id: string, page?: { readonly after: string | null }) {
   const { t, format, who } = visit;
   const { start, end } = readPeriod(visit);
-  const asked = { id, book: readBookId(visit), start, end };
+  const variables = { id, book: readBookId(visit), start, end };
   const { node, memberStatement, before } = await visit.query(startDocument, {
-    ...asked,
+    ...variables,
     after: page?.after ?? null,
     hasStart: start !== null,
   });
   if (!memberStatement) return undefined;
   const pages = [memberStatement];
-  // With `page`, two requests of 20 and 80 lines fill it.
-  while (pages.at(-1)!.pageInfo.hasNextPage && (!page || pages.length < 2)) {
-    const after = pages.at(-1)!.pageInfo.endCursor;
-    pages.push((await visit.query(moreDocument, { ...asked, after })).memberStatement!);
+  let { pageInfo } = memberStatement;
+  // A page of 100 lines takes two requests, of 20 and 80 lines.
+  const mostRequests = page ? 2 : Infinity;
+  while (pageInfo.hasNextPage && pages.length < mostRequests) {
+    const data = await visit.query(continuationDocument, { ...variables, after: pageInfo.endCursor });
+    const nextPage = orThrow(data.memberStatement, 'the next page of the statement');
+    pages.push(nextPage);
+    pageInfo = nextPage.pageInfo;
   }
   const lines = withJoinedSteps(pages.flatMap(({ nodes }) => nodes));
   const [first] = lines;
@@ -180,11 +188,12 @@ export async function loadStatement(visit: MemberVisit, id: string, page?: { rea
   const balance = first
     ? subtract(first.balance, first.amount)
     : (before?.nodes[0]?.balance ?? { amount: '0', currency: who.association?.currency ?? '' });
-  const datedAt = (!page?.after && start) || (first?.datedAt ?? format.now);
-  const nodes: Row[] = [
+  const isFirstPage = !page?.after;
+  const datedAt = isFirstPage && start ? start : (first?.datedAt ?? format.now);
+  const nodes: [Row, ...Row[]] = [
     { what: t('print.broughtForward'), balance, datedAt },
     ...lines.map((line) => ({ ...line, what: entryName(t, line) })),
   ];
   const name = (node && 'name' in node && node.name) || t('common.erasedName');
-  return { name, nodes, pageInfo: pages.at(-1)!.pageInfo };
+  return { name, nodes, pageInfo };
 }

@@ -1,3 +1,4 @@
+import { orThrow } from '@jointly/kernel';
 import { PrintSheet, Table, DownloadMenu, type TableColumns } from '../../../components';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
@@ -16,15 +17,15 @@ import { withoutSign, isAboveZero, isZero } from '../../../parts/money/amounts';
 export async function statement(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, address } = visit;
   const page = isDownload(visit) ? undefined : { after: address.searchParams.get('after') || null };
-  const [found, issuer] = await Promise.all([loadStatement(visit, id, page), loadIssuer(visit)]);
-  if (!found) return undefined;
+  const [account, issuer] = await Promise.all([loadStatement(visit, id, page), loadIssuer(visit)]);
+  if (!account) return undefined;
   // A member may read its own account in a consortium's book, but not the book.
   const back = visit.firm?.id === id ? ([visit.linkTo('money'), t('money.title')] as const) : backToBook(visit);
   const printed = printPage(
-    { back, title: found.name, actions: <DownloadMenu /> },
+    { back, title: account.name, actions: <DownloadMenu /> },
     <>
       <PeriodForm />
-      <StatementSheet of={found} issuer={issuer} />
+      <StatementSheet of={account} issuer={issuer} />
     </>,
   );
   return { ...printed, title: t('print.statementTitle') };
@@ -35,20 +36,28 @@ export function backToBook(visit: MemberVisit) {
   return [visit.linkTo('money', ...(book ? [book] : [])), visit.t('money.title')] as const;
 }
 
-export function StatementSheet({ of, issuer, isLater }: { of: Statement; issuer: Issuer; isLater?: boolean }) {
+interface SheetProps {
+  readonly of: Statement;
+  readonly issuer: Issuer;
+  /** Set if other statements are printed before this one on the same page. */
+  readonly isLater?: boolean;
+}
+
+export function StatementSheet({ of: account, issuer, isLater }: SheetProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const { start, end } = readPeriod(visit);
   const title = t('print.statementTitle');
   const until = format.dayAndYear(end ? lastMomentBefore(end) : format.now);
   const period = start ? t('print.period', { from: format.dayAndYear(start), until }) : t('print.upTo', { until });
+  const lastRow = orThrow(account.nodes.at(-1), 'the last row of the statement');
   return (
     <PrintSheet
       from={issuer.name}
       title={title}
       details={
         <>
-          <b>{of.name}</b>
+          <b>{account.name}</b>
           <p>{period}</p>
         </>
       }
@@ -56,7 +65,7 @@ export function StatementSheet({ of, issuer, isLater }: { of: Statement; issuer:
     >
       <Table
         name={title}
-        rows={of}
+        rows={account}
         rowId={({ item }) => item?.id}
         columns={buildColumns(visit)}
         download={isDownload(visit) && 'statement'}
@@ -64,7 +73,7 @@ export function StatementSheet({ of, issuer, isLater }: { of: Statement; issuer:
         isBare
       />
       <p>
-        <b>{describeBalance(visit, of.name, of.nodes.at(-1)!.balance, of.pageInfo.hasNextPage)}</b>
+        <b>{describeBalance(visit, account.name, lastRow.balance, account.pageInfo.hasNextPage)}</b>
       </p>
     </PrintSheet>
   );
@@ -82,26 +91,27 @@ const describePurpose = (visit: MemberVisit, { item, action = null }: Row) => bi
 
 function buildColumns(visit: MemberVisit): TableColumns<Row> {
   const { t, format, linkTo } = visit;
-  const noteOf = ({ item = null, action = null, at, datedAt, belongsAt }: Row) =>
-    joinWithCommas(
+  const describeRow = ({ item = null, action = null, at, datedAt, belongsAt }: Row) => {
+    const openReference = item?.paymentReference && item.standing !== 'SETTLED' && item.paymentReference;
+    const isRecordedOnOtherDay = at && format.field(at) !== format.field(datedAt);
+    return joinWithCommas(
       billFor(visit, { ...item, action }),
-      item?.paymentReference &&
-        item.standing !== 'SETTLED' &&
-        t('print.reference', { reference: item.paymentReference }),
+      openReference && t('print.reference', { reference: openReference }),
       belongsAt && t('year.belongsTo', { day: format.dayAndYear(belongsAt) }),
       countedFrom(visit, item),
-      at && format.field(at) !== format.field(datedAt) && t('print.recordedOn', { day: format.shortDay(at) }),
+      isRecordedOnOtherDay && t('print.recordedOn', { day: format.shortDay(at) }),
     );
+  };
   // Nothing is left of a payment that was reversed, and it has no receipt.
-  const receiptOf = ({ item }: Row) =>
+  const linkToReceipt = ({ item }: Row) =>
     item?.paidAt && !isZero(item.amount) ? linkTo('print', 'receipt', item.id) : undefined;
   return {
     date: { label: t('common.date'), day: 'datedAt' },
     what: {
       label: t('common.details'),
       value: 'what',
-      note: noteOf,
-      href: (row) => (row.item?.memberInvoice ? linkTo('invoices', row.item.memberInvoice.id) : receiptOf(row)),
+      note: describeRow,
+      href: (row) => (row.item?.memberInvoice ? linkTo('invoices', row.item.memberInvoice.id) : linkToReceipt(row)),
       place: 'full',
     },
     amount: { label: t('common.amount'), value: 'amount', place: 'key' },

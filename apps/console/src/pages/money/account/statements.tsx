@@ -20,33 +20,39 @@ const document = graphql(`
   }
 `);
 
-/** A print has about so many lines, which keeps it below 500 kB. A link leads to the next members. */
+/** One page has about this many lines, which keeps it below 500 kB. A link leads to the next members. */
 const mostLines = 1_200;
 
-/** The head and the foot of a sheet are as large as these many lines. */
+/** The head and the foot of a sheet take as much room as this many lines. */
 const linesAround = 5;
 
 /** A member without a line in the period and without a balance gets no sheet. */
-const needsSheet = ({ nodes }: Statement): boolean => nodes.length > 1 || !isZero(nodes[0]!.balance);
+const needsSheet = ({ nodes }: Statement): boolean => nodes.length > 1 || !isZero(nodes[0].balance);
 
-/** The members that have an account in the book, also those that left, by name. */
+/**
+ * Loads the ids of the members that have an account in the book, including former members, in the order of their names.
+ */
 async function loadMembers(visit: MemberVisit): Promise<string[]> {
   const { trialBalance } = await visit.query(document, { book: readBookId(visit) });
   if (!trialBalance) throw new Withheld();
+  // A member's account is called "party:<its id>".
   const members = trialBalance.flatMap(({ account }) => /^party:(enterprise_.+)/.exec(account)?.[1] ?? []);
   const byName = (await enterprisesByName(visit, { membership: null })).map(({ id }) => id);
   // Those that the viewer can't find in the register come last.
   return union(intersection(byName, members), members);
 }
 
-/** The statements from the member at `start` on, and the place of the first member that did not fit. */
+/** The statements from the member at `start` on, and the index of the first member that did not fit. */
 async function loadSheets(visit: MemberVisit, members: readonly string[], start: number) {
   const sheets: Statement[] = [];
   let end = start;
-  for (let lines = 0; end < members.length && lines < mostLines; end++) {
-    const found = await loadStatement(visit, members[end]!);
-    lines += (found?.nodes.length ?? 0) + linesAround;
-    if (found && needsSheet(found)) sheets.push(found);
+  let lineCount = 0;
+  for (const memberId of members.slice(start)) {
+    if (lineCount >= mostLines) break;
+    const statement = await loadStatement(visit, memberId);
+    lineCount += (statement?.nodes.length ?? 0) + linesAround;
+    if (statement && needsSheet(statement)) sheets.push(statement);
+    end++;
   }
   return { sheets, end };
 }
@@ -67,8 +73,8 @@ export async function statements(visit: MemberVisit): Promise<PageContent> {
     <>
       <PeriodForm />
       {sheets.length === 0 && <EmptyState title={t('table.empty')} />}
-      {sheets.map((sheet, place) => (
-        <StatementSheet of={sheet} issuer={issuer} isLater={place > 0} />
+      {sheets.map((sheet, index) => (
+        <StatementSheet of={sheet} issuer={issuer} isLater={index > 0} />
       ))}
     </>,
   );

@@ -110,15 +110,16 @@ export type Till = (typeof tills)[number];
 export type Balances = Readonly<Record<Till, Money>>;
 export type Line = ResultRow<typeof document, 'cashBook'>;
 
-/** What each account holds by the entries before a time or, without one, by all. */
+/** Loads what each account held just before a moment. Without a moment, all entries count. */
 async function loadBalances({ query }: MemberVisit, book: Book, before: string | null): Promise<Balances> {
   const { trialBalance } = await query(balancesDocument, { book: book.consortium ?? null, before });
   if (!trialBalance) throw new Withheld();
-  const moneyIn = (till: Till) => {
-    const found = trialBalance.find(({ account }) => account === till.toLowerCase());
-    return { amount: found?.balance.amount ?? (0).toFixed(currencyDigits(book.currency)), currency: book.currency };
+  const getBalance = (till: Till) => {
+    const row = trialBalance.find(({ account }) => account === till.toLowerCase());
+    const zero = (0).toFixed(currencyDigits(book.currency));
+    return { amount: row?.balance.amount ?? zero, currency: book.currency };
   };
-  return { BANK: moneyIn('BANK'), CASH: moneyIn('CASH'), MOBILE: moneyIn('MOBILE') };
+  return { BANK: getBalance('BANK'), CASH: getBalance('CASH'), MOBILE: getBalance('MOBILE') };
 }
 
 /** No entry can have an earlier date. */
@@ -127,26 +128,27 @@ const beforeAllEntries = '1900-01-01T00:00:00.000Z';
 /** Without days in the address, the period is the month of the latest line. */
 export async function loadCashBook(visit: MemberVisit, book: Book) {
   const { query, format, address } = visit;
-  const asked = { book: book.consortium ?? null };
-  const [onHand, { cashBook }] = await Promise.all([loadBalances(visit, book, null), query(latestDocument, asked)]);
+  const inBook = { book: book.consortium ?? null };
+  const [onHand, { cashBook }] = await Promise.all([loadBalances(visit, book, null), query(latestDocument, inBook)]);
   const latest = cashBook?.nodes[0];
   const day = Temporal.PlainDate.from(format.field(latest?.datedAt ?? format.now));
   const usual = { from: day.with({ day: 1 }).toString(), until: day.with({ day: day.daysInMonth }).toString() };
   const { start, end } = readPeriod(visit, usual);
   const account = tills.find((till) => till === address.searchParams.get('show')) ?? null;
-  const load = async ({ first, after }: { first: number; after: string | null }) =>
-    (await query(document, { ...asked, account, start, end, first, after })).cashBook;
+  const loadLines = async ({ first, after }: { first: number; after: string | null }) =>
+    (await query(document, { ...inBook, account, start, end, first, after })).cashBook;
   // The table searches rows that it has, so a search loads the whole period.
   const isSearch = Boolean(address.searchParams.get('q')?.trim());
   const [lines, opening, closing, { cashBookTotals: totals }] = await Promise.all([
-    isSearch ? loadAll((after) => load({ first: 100, after })) : loadLongList(visit, load),
+    isSearch ? loadAll((after) => loadLines({ first: 100, after })) : loadLongList(visit, loadLines),
     loadBalances(visit, book, start ?? beforeAllEntries),
     end ? loadBalances(visit, book, end) : onHand,
-    query(totalsDocument, { ...asked, account, start, end }),
+    query(totalsDocument, { ...inBook, account, start, end }),
   ]);
   return {
     onHand,
     isEmpty: !latest,
+    /** The period that is shown if the address names none. */
     usual,
     start,
     end,

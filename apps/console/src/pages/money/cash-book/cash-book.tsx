@@ -24,7 +24,7 @@ export async function cashBook(visit: MemberVisit, book: Book): Promise<PageCont
   const [data, latest] = await Promise.all([loadCashBook(visit, book), loadLatestWaiting(visit, book)]);
   const waiting = await withWhoApproves(visit, book.id, latest);
   const accounts = { all: t('money.cashBook.allAccounts'), ...t.labels('money.till', tills) };
-  const opening = book.mayRecord && data.isEmpty && (
+  const openingButton = book.mayRecord && data.isEmpty && (
     <LinkButton href={book.linkTo('opening')}>{t('opening.enter')}</LinkButton>
   );
   const body = (
@@ -50,7 +50,7 @@ export async function cashBook(visit: MemberVisit, book: Book): Promise<PageCont
         fileCells={cashBookCells(visit, book)}
         downloadFrom={book.linkTo('cashbook')}
         empty={
-          <EmptyState icon="money" title={t('money.empty.payments')} action={opening}>
+          <EmptyState icon="money" title={t('money.empty.payments')} action={openingButton}>
             {t('money.empty.paymentsHelp')}
           </EmptyState>
         }
@@ -71,16 +71,16 @@ function OnHand({ balances }: { readonly balances: Balances }) {
           <Stat label={t(`money.till.${till}`)} value={balances[till]} unit="" />
         ))}
       </Stats>
-      {/* Only the bank gives credit. */}
+      {/* Only the bank account can be overdrawn, so its own balance causes no warning. */}
       <NegativeBalance of={minBy([total, balances.CASH, balances.MOBILE], ({ amount }) => Number(amount))} />
     </>
   );
 }
 
-type Loaded = Awaited<ReturnType<typeof loadCashBook>>;
+type CashBook = Awaited<ReturnType<typeof loadCashBook>>;
 
 /** Together, these figures lead from the first balance of the period to the last. */
-function Totals({ totals }: { readonly totals: NonNullable<Loaded['totals']> }) {
+function Totals({ totals }: { readonly totals: NonNullable<CashBook['totals']> }) {
   const { t } = useVisit();
   const { moneyIn, moneyOut, openingBalances, corrections } = totals;
   return (
@@ -93,9 +93,12 @@ function Totals({ totals }: { readonly totals: NonNullable<Loaded['totals']> }) 
   );
 }
 
+/** A search loads an array with all lines of the period. Otherwise the lines come in pages. */
+const getLoadedLines = (lines: CashBook['lines']) => ('nodes' in lines ? lines.nodes : lines);
+
 /** An account without money and without a line gets no column, unless that would leave none. */
-function accountsInUse({ accounts, lines, opening, closing }: Loaded) {
-  const movements = ('nodes' in lines ? lines.nodes : lines).flatMap((line) => line.movements);
+function accountsInUse({ accounts, lines, opening, closing }: CashBook) {
+  const movements = getLoadedLines(lines).flatMap((line) => line.movements);
   const used = accounts.filter(
     (till) =>
       [opening, closing].some((balances) => !isZero(balances[till])) ||
@@ -113,8 +116,8 @@ const toRow = (line: Line): Row => ({
 });
 
 /**
- * The lines of a file, and its closing balances. An entry that is posted meanwhile may belong before the lines that are
- * sent already, and the API's later balances would include it. So a file adds up its own lines.
+ * Builds the rows of a download, which is sent in batches. An entry that is posted meanwhile may belong before the
+ * lines that are sent already, and the API's later balances would include it. So the balances are added up here.
  */
 function carryBalances({ nodes, later }: LongList<Line>, openingRow: Row, closingRow: Row) {
   const balances = { ...openingRow.balances };
@@ -132,13 +135,14 @@ function carryBalances({ nodes, later }: LongList<Line>, openingRow: Row, closin
 }
 
 /** The first page begins with the opening balances, and the last one ends with the closing balances. */
-function buildRows({ t, format, address }: MemberVisit, data: Loaded): Row[] | LongList<Row> {
+function buildRows({ t, format, address }: MemberVisit, data: CashBook): Row[] | LongList<Row> {
   const { lines, start, end, opening, closing } = data;
-  const nodes = ('nodes' in lines ? lines.nodes : lines).map(toRow);
+  const nodes = getLoadedLines(lines).map(toRow);
   const openingRow: Row = { title: t('money.cashBook.opening'), datedAt: start, balances: opening };
   const lastDay = end && Date.parse(end) < Date.parse(format.now) ? lastMomentBefore(end) : format.now;
   const closingRow: Row = { title: t('money.cashBook.closing'), datedAt: lastDay, balances: closing };
   if (!('nodes' in lines)) return [openingRow, ...nodes, closingRow];
+  // Only a download has `later` batches.
   if (lines.later) return { ...lines, ...carryBalances(withoutRepeats(lines, idOfLine), openingRow, closingRow) };
   const isFirst = !address.searchParams.get('after');
   const isLast = !lines.pageInfo.hasNextPage;

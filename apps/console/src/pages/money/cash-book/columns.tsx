@@ -1,3 +1,5 @@
+// The columns of the cash book, on the page and in its download. A till is the bank, the cash box or mobile money.
+import { orThrow } from '@jointly/kernel';
 import { sumValues } from '../../../components/table/columns';
 import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join';
@@ -17,7 +19,7 @@ export interface Row {
   readonly line?: Line;
   readonly title?: string;
   readonly datedAt: string | null;
-  /** Of the accounts that the line changed. */
+  /** A line has the new balances of only those accounts that it changed. */
   readonly balances: Partial<Balances>;
 }
 
@@ -29,16 +31,16 @@ const findMoved = ({ line }: Row) => line?.movements[1]?.amount;
 
 export function cashBookColumns(visit: MemberVisit, book: Book, accounts: readonly Till[]): TableColumns<Row> {
   const { t, linkTo } = visit;
-  const nameOf = ({ line, title }: Row) => title ?? (line?.item && getItemWords(visit, book, line.item).name);
-  const balances = accounts.map((till): [string, Column<Row>] => [
+  const getRowName = ({ line, title }: Row) => title ?? (line?.item && getItemWords(visit, book, line.item).name);
+  const balanceColumns = accounts.map((till): [string, Column<Row>] => [
     till,
     { label: t(`money.cashBook.balance.${till}`), value: (row) => row.balances[till], place: 'brief' },
   ]);
   return {
     name: {
       label: t('common.details'),
-      value: nameOf,
-      cell: (row) => (row.title ? <b>{row.title}</b> : nameOf(row)),
+      value: getRowName,
+      cell: (row) => (row.title ? <b>{row.title}</b> : getRowName(row)),
       note: (row) => describePurpose(visit, book, row),
       href: ({ line }) => line?.item && linkTo('money', 'items', line.item.id),
     },
@@ -54,7 +56,7 @@ export function cashBookColumns(visit: MemberVisit, book: Book, accounts: readon
       cell: (row) => showAmount(visit, row),
       place: 'key',
     },
-    ...Object.fromEntries(balances),
+    ...Object.fromEntries(balanceColumns),
     paper: { label: t('money.cashBook.paper'), cell: (row) => linkToPaper(visit, row), place: 'end' },
     correct: book.mayRecord && {
       label: t('mend.correct'),
@@ -78,16 +80,21 @@ function describePurpose(visit: MemberVisit, book: Book, { line }: Row): string 
   const { item } = line;
   const { name, kind, details } = getItemWords(visit, book, item);
   const bill = item.settles ? billFor(visit, item.settles) || item.settles.reason : details;
-  const late = item.belongsAt && visit.t('year.belongsTo', { day: visit.format.dayAndYear(item.belongsAt) });
+  const closedYearNote = item.belongsAt && visit.t('year.belongsTo', { day: visit.format.dayAndYear(item.belongsAt) });
   const paysBill = bill && item.kind.startsWith('PAYMENT');
-  return joinWithCommas(!paysBill && name !== kind && kind, bill !== name && bill, ...getTexts(item), late);
+  // The row shows the name already, so the note repeats it neither as the kind nor as the bill.
+  const showsKind = !paysBill && name !== kind;
+  return joinWithCommas(showsKind && kind, bill !== name && bill, ...getTexts(item), closedYearNote);
 }
 
 /** The amount with its sign. A transfer between the accounts nets to zero, and shows what was moved without a sign. */
 function showAmount({ format }: MemberVisit, row: Row) {
   const net = computeNet(row);
   if (!net) return undefined;
-  if (isZero(net)) return format.exact(row.line!.movements.at(-1)!.amount);
+  if (isZero(net)) {
+    const lastMovement = orThrow(row.line?.movements.at(-1), 'the last movement of the line');
+    return format.exact(lastMovement.amount);
+  }
   const size = format.exact(withoutSign(net));
   return <bdi>{(isAboveZero(net) ? '+' : '−') + size}</bdi>;
 }

@@ -1,0 +1,130 @@
+// What a member's own money page loads: its open bills, its balance, and one page of the entries on its account.
+import { graphql, type ResultField, type ResultRow } from '../../../api/graphql';
+import { cashierFields } from '../../../parts/money/pay-to';
+import { noticeFields } from './notice.query';
+
+export const accountDocument = graphql(
+  `
+    query MyMoney($firm: ID!, $first: Int!, $after: String) {
+      association {
+        ...CashierFields
+      }
+      consortia(first: 100) {
+        nodes {
+          id
+          title
+          viewerRoles
+        }
+      }
+      enterprise(id: $firm) {
+        bills {
+          id
+          dueAt
+          standing
+          dispute {
+            id
+          }
+          open {
+            amount
+            currency
+          }
+          kind
+          paymentReference
+          paymentNotice {
+            ...NoticeFields
+          }
+          purpose
+          invoiceNumber
+          memberInvoice {
+            id
+          }
+          booking {
+            start
+            end
+            fee {
+              cause
+              charge {
+                id
+              }
+            }
+          }
+          action {
+            id
+            title
+            ... on SharedAsset {
+              timeZone
+            }
+          }
+          book {
+            id
+          }
+        }
+      }
+      latest: memberStatement(partyId: $firm, first: 1, orderBy: DATE, descending: true) {
+        nodes {
+          balance {
+            amount
+            currency
+          }
+        }
+      }
+      memberStatement(partyId: $firm, first: $first, after: $after, orderBy: DATE, descending: true) {
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          at
+          datedAt
+          belongsAt
+          kind
+          item {
+            id
+            paidAt
+            dueAt
+            countedAt
+            isPrepayment
+            amount {
+              amount
+            }
+            purpose
+            invoiceNumber
+            memberInvoice {
+              id
+              kind
+            }
+            booking {
+              start
+              end
+              fee {
+                cause
+                charge {
+                  id
+                }
+              }
+            }
+          }
+          action {
+            id
+            title
+            ... on SharedAsset {
+              timeZone
+            }
+          }
+          amount {
+            amount
+            currency
+          }
+          balance {
+            amount
+            currency
+          }
+        }
+      }
+    }
+  `,
+  [cashierFields, noticeFields],
+);
+
+export type Bill = NonNullable<ResultField<typeof accountDocument, 'enterprise'>['bills']>[number];
+export type Entry = ResultRow<typeof accountDocument, 'memberStatement'>;
