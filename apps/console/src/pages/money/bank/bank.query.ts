@@ -83,15 +83,24 @@ const document = graphql(
 /** A payment with its place among all payments of the list. */
 export type Match = ResultRow<typeof document, 'bankRows'> & { readonly index: number };
 
-/** The rows of the list. The API reads it in the same way, so its payments are those of these rows, in their order. */
-export async function loadMatches({ query }: MemberVisit, rows: readonly ListRow<BankRow>[], asked: object) {
-  const matches = (await query(document, asked).catch(unlessUnreadable))?.bankRows ?? [];
-  let index = -1;
-  return withFeeRows(rows).flatMap<ListRow<Match>>((row) => {
-    if (!row.value) return { ...row, value: undefined };
-    const match = matches[++index];
-    return match ? { ...row, value: { ...match, index } } : [];
-  });
+/**
+ * Gives each row of the list what the API has matched with it. The API reads the list in the same way as the console,
+ * so it returns one match for each row that has a payment, in the same order.
+ */
+export async function loadMatches({ query }: MemberVisit, rows: readonly ListRow<BankRow>[], variables: object) {
+  const matches = (await query(document, variables).catch(unlessUnreadable))?.bankRows ?? [];
+  const matchedRows: ListRow<Match>[] = [];
+  let index = 0;
+  for (const row of withFeeRows(rows)) {
+    if (row.value) {
+      const match = matches[index];
+      if (match) matchedRows.push({ ...row, value: { ...match, index } });
+      index++;
+    } else {
+      matchedRows.push({ ...row, value: undefined });
+    }
+  }
+  return matchedRows;
 }
 
 /**
@@ -99,15 +108,15 @@ export async function loadMatches({ query }: MemberVisit, rows: readonly ListRow
  * that name the party in the input of a payment. If two have the same name, the second is listed with its id.
  */
 export async function partiesByName(visit: MemberVisit): Promise<Readonly<Record<string, string>>> {
-  const found: Record<string, string> = {};
-  const add = (kind: string, all: readonly Named[]): void => {
-    for (const { id, name } of all) {
+  const fieldsByName: Record<string, string> = {};
+  const add = (kind: string, parties: readonly Named[]): void => {
+    for (const { id, name } of parties) {
       if (!name) continue;
-      const uniqueName = name in found ? `${name} (${id})` : name;
-      found[uniqueName] = new URLSearchParams({ 'party.kind': kind, 'party.id': id }).toString();
+      const uniqueName = name in fieldsByName ? `${name} (${id})` : name;
+      fieldsByName[uniqueName] = new URLSearchParams({ 'party.kind': kind, 'party.id': id }).toString();
     }
   };
   add('SUPPLIER', await loadSuppliers(visit));
   add('MEMBER', await loadMembers(visit));
-  return found;
+  return fieldsByName;
 }

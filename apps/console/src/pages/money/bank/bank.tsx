@@ -1,5 +1,5 @@
 import { bank as bankList } from '@jointly/bank-statements';
-import { currencyDigits } from '@jointly/kernel';
+import { currencyDigits, orThrow } from '@jointly/kernel';
 import type { PageContent } from '../../../frame';
 import { ListForm } from '../../../parts/lists/list-form';
 import { loadList } from '../../../parts/lists/load-list';
@@ -11,13 +11,17 @@ import { Comparison } from './comparison';
 import { loadComparison, readAccountAndBalance } from './comparison.query';
 import { Payments } from './payments';
 
-/** The bank's list, uploaded or pasted. It is read again with each form, so nothing is stored until its rows are entered. */
+/**
+ * The bank's list, uploaded or pasted. It is read again with each form, so nothing is stored until its rows are
+ * entered.
+ */
 export async function bank(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, who } = visit;
-  const { currency } = who.association!;
+  const { currency } = orThrow(who.association, 'the association');
   const known = { currency, decimals: currencyDigits(currency) };
   const list = await loadList(visit, bankList, known, { book: book.consortium });
   const header = { back: book.back, title: t('money.bank.title') };
+  // Without a readable list, the page asks for one. A string says why the list that was sent can't be read.
   if (typeof list !== 'object')
     return withHeader(
       { ...header, isNarrow: true },
@@ -28,15 +32,15 @@ export async function bank(visit: MemberVisit, book: Book): Promise<PageContent>
         fault={list}
       />,
     );
-  const { typed, problem, ...given } = readAccountAndBalance(visit, book);
-  const asked = { ...list.content, ...given, choices: list.choices, book: book.consortium };
-  const rows = await loadMatches(visit, list.rows, asked);
-  const compared = rows.some(({ value }) => value) && (await loadComparison(visit, asked));
+  const { typed, problem, ...accountAndBalance } = readAccountAndBalance(visit, book);
+  const variables = { ...list.content, ...accountAndBalance, choices: list.choices, book: book.consortium };
+  const rows = await loadMatches(visit, list.rows, variables);
+  const compared = rows.some(({ value }) => value) && (await loadComparison(visit, variables));
   return withHeader(
     header,
     <>
       <Payments book={book} balance={typed} list={{ ...list, rows }} parties={await partiesByName(visit)} />
-      {compared && <Comparison book={book} values={list.carried} of={compared} {...{ typed, problem }} />}
+      {compared && <Comparison book={book} values={list.carried} of={compared} typed={typed} problem={problem} />}
     </>,
   );
 }

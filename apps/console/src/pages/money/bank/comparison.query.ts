@@ -1,4 +1,5 @@
 // Compares a bank's list with the cash book, through the API.
+import { orThrow } from '@jointly/kernel';
 import { graphql, type ResultField } from '../../../api/graphql';
 import { readText } from '../../../forms/form-text';
 import type { MemberVisit } from '../../../visit';
@@ -80,13 +81,16 @@ const document = graphql(
 export type Compared = ResultField<typeof document, 'bankComparison'>;
 
 /** The account and the closing balance that the person gave, and why a typed balance can't be used. */
-export function readAccountAndBalance({ t, format, form }: MemberVisit, { currency }: Book) {
-  const typed = readText(form!, 'closingBalance').trim();
-  const read = typed && format.read(typed, { currency, isSigned: true });
-  const account = tills.find((till) => till === form!.get('through')) ?? null;
-  if (typeof read !== 'string') return { account, closingBalance: null, typed, problem: t.refusal(read) };
-  return { account, closingBalance: read || null, typed, problem: undefined };
+export function readAccountAndBalance(visit: MemberVisit, { currency }: Book) {
+  const { t, format } = visit;
+  const form = orThrow(visit.form, "the form with the bank's list");
+  const typed = readText(form, 'closingBalance').trim();
+  const balanceOrRefusal = typed && format.read(typed, { currency, isSigned: true });
+  const account = tills.find((till) => till === form.get('through')) ?? null;
+  if (typeof balanceOrRefusal !== 'string')
+    return { account, closingBalance: null, typed, problem: t.refusal(balanceOrRefusal) };
+  return { account, closingBalance: balanceOrRefusal || null, typed, problem: undefined };
 }
 
-export const loadComparison = async ({ query }: MemberVisit, asked: object) =>
-  (await query(document, asked).catch(unlessUnreadable))?.bankComparison;
+export const loadComparison = async ({ query }: MemberVisit, variables: object) =>
+  (await query(document, variables).catch(unlessUnreadable))?.bankComparison;

@@ -18,55 +18,64 @@ interface ComparisonProps {
   readonly problem: string | undefined;
 }
 
-export function Comparison({ book, of, values, typed, problem }: ComparisonProps) {
+export function Comparison({ book, of: comparison, values, typed, problem }: ComparisonProps) {
   const { t, format } = useVisit();
-  const day = format.day(format.noonOf(of.lastDay));
-  const unlessZero = (amount: Money | null) => amount && !isZero(amount) && format.money(amount);
-  const difference = unlessZero(of.difference);
+  const day = format.day(format.noonOf(comparison.lastDay));
+  const formatUnlessZero = (amount: Money | null) => amount && !isZero(amount) && format.money(amount);
+
   return (
     <>
       <Card title={t('money.compare.title')}>
-        <Notice tone={of.difference ? (difference ? 'wait' : 'good') : undefined}>
-          {difference
-            ? t('money.compare.differs', { day, amount: difference.replace(/[-−]/, '') })
-            : t(of.difference ? 'money.compare.agrees' : 'money.compare.noBalance', { day })}
-        </Notice>
+        <Verdict difference={comparison.difference} day={day} />
         <Facts
           of={[
-            [t('money.compare.bookBalance', { day }), of.bookBalance],
-            [t('money.compare.plusRows'), unlessZero(of.onlyInListTotal)],
-            [t('money.compare.lessLines'), unlessZero(of.onlyInBookTotal)],
-            [t('money.compare.earlier', { day: format.day(format.noonOf(of.firstDay)) }), unlessZero(of.earlier)],
+            [t('money.compare.bookBalance', { day }), comparison.bookBalance],
+            [t('money.compare.plusRows'), formatUnlessZero(comparison.onlyInListTotal)],
+            [t('money.compare.lessLines'), formatUnlessZero(comparison.onlyInBookTotal)],
+            [
+              t('money.compare.earlier', { day: format.day(format.noonOf(comparison.firstDay)) }),
+              formatUnlessZero(comparison.earlier),
+            ],
           ]}
-          total={[t('money.compare.listBalance'), of.listBalance]}
+          total={[t('money.compare.listBalance'), comparison.listBalance]}
         />
         <form method="post" encType="multipart/form-data" class="stack">
           <Hidden values={values} />
           <Alert>{problem}</Alert>
           <FieldGroup label={t('money.compare.again')}>
             <Field name="closingBalance" type="decimal" label={t('money.cashBook.closing')} value={typed} size={14} />
-            <TillField name="through" label={t('money.compare.account')} value={of.account} />
+            <TillField name="through" label={t('money.compare.account')} value={comparison.account} />
           </FieldGroup>
           <Buttons>
             <button>{t('common.compare')}</button>
           </Buttons>
         </form>
       </Card>
-      <Explanation book={book} of={of} />
+      <Explanation book={book} of={comparison} />
     </>
   );
 }
 
-function Explanation({ book, of }: Pick<ComparisonProps, 'book' | 'of'>) {
+/** Says whether the two balances agree. `difference` is null if the list's closing balance is unknown. */
+function Verdict({ difference, day }: { readonly difference: Money | null; readonly day: string }) {
+  const { t, format } = useVisit();
+  if (!difference) return <Notice>{t('money.compare.noBalance', { day })}</Notice>;
+  if (isZero(difference)) return <Notice tone="good">{t('money.compare.agrees', { day })}</Notice>;
+  const amountWithoutSign = format.money(difference).replace(/[-−]/, '');
+  return <Notice tone="wait">{t('money.compare.differs', { day, amount: amountWithoutSign })}</Notice>;
+}
+
+/** Lists the payments that are only in the bank's list, or only in the cash book. */
+function Explanation({ book, of: comparison }: Pick<ComparisonProps, 'book' | 'of'>) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const rows = [
-    ...of.onlyInList.map(({ isWaiting, ...row }) => ({
+    ...comparison.onlyInList.map(({ isWaiting, ...row }) => ({
       ...row,
       why: t(isWaiting ? 'money.compare.notCounted' : 'money.compare.notInBook'),
       href: undefined,
     })),
-    ...of.onlyInBook.map(({ item, ...line }) => {
+    ...comparison.onlyInBook.map(({ item, ...line }) => {
       const href = item ? linkTo('money', 'items', item.id) : undefined;
       return { ...line, text: item && getItemWords(visit, book, item).name, why: t('money.compare.notInList'), href };
     }),

@@ -6,6 +6,7 @@ import { Input } from '../../../components';
 import type { Check } from '../../../forms/define-form';
 import { parsedField, readText } from '../../../forms/form-text';
 import { toForm } from '../../../forms/requests';
+import type { TakenRow } from '../../../parts/lists/list-preview';
 import { ListPreview, takenRows } from '../../../parts/lists/list-preview';
 import { choicesAsInput, type LoadedList } from '../../../parts/lists/load-list';
 import { less, plus } from '../../../parts/money/amounts';
@@ -16,10 +17,12 @@ import { TillField } from '../till';
 import type { Match } from './bank.query';
 import { isReady, paymentColumns } from './row';
 
-/** The order of the rows. Money that went out and matches nothing is usually a charge of the bank, and needs no party. */
+/**
+ * The order of the rows. Money that went out and matches nothing is usually a charge of the bank, and needs no party.
+ */
 const groups = ['CHOOSE', 'UNKNOWN', 'SURE', 'FEE', 'OUT', 'ENTERED'] as const;
 
-function groupOf({ certainty, direction, isFee }: Match): (typeof groups)[number] {
+function classifyMatch({ certainty, direction, isFee }: Match): (typeof groups)[number] {
   if (certainty !== 'UNKNOWN' || direction === 'IN') return certainty;
   return isFee ? 'FEE' : 'OUT';
 }
@@ -36,46 +39,76 @@ interface Props {
 /** A name that is not in the list. The API refuses it. */
 const unknownParty = 'party.kind=MEMBER&party.id=unknown';
 
-/** A name that was typed into a row's field `who` is the choice for that row. It is looked up in the field `parties`. */
+/**
+ * A name that was typed into a row's field `who` is the choice for that row. It is looked up in the field `parties`.
+ */
 export const resolveTypedParties: Check = (form) => {
   if (!form.has('parties')) return form;
   const parties = parsedField(readText(form, 'parties')) as Props['parties'];
-  const choose = (name: string) => name && (parties[name.trim()] ?? unknownParty);
+  const lookUpParty = (partyName: string) => partyName && (parties[partyName.trim()] ?? unknownParty);
   return toForm(
-    [...form].map(([name, value]) =>
-      name.endsWith('.who') ? [name.replace(/who$/, ''), choose(value as string)] : [name, value],
-    ),
+    [...form].map(([field, value]) => {
+      if (!field.endsWith('.who')) return [field, value];
+      // The row's choice has the same name, without "who".
+      return [field.replace(/who$/, ''), lookUpParty(value as string)];
+    }),
   );
 };
+
+type Row = TakenRow<Match>;
+
+/** A row that needs a choice lists all categories and is four times as large as another, so fewer fit on a page. */
+function choosePageSize(rows: readonly Row[]): number {
+  const withChoice = rows.filter(({ value }) => value.certainty !== 'SURE' && value.certainty !== 'ENTERED');
+  return withChoice.length > 30 ? 50 : 200;
+}
+
+/** The money that came in, less the money that went out. */
+function calculateNetTotal(rows: readonly Row[]): string {
+  let total = '0';
+  for (const { value } of rows) {
+    const { amount } = value.amount;
+    total = value.direction === 'IN' ? plus(total, amount) : less(total, amount);
+  }
+  return total;
+}
+
+/** Lists the numbers of the rows that the person left out or emptied. The text is cut after 990 characters. */
+function describeLeftOutRows({ rows }: Props['list']): string {
+  const leftOut = editedRows(rows.filter(({ value }) => !value));
+  const rowNumbers = uniq(leftOut.map(({ row }) => row));
+  return rowNumbers.join(', ').replace(/(?<=^.{990}).+/, '…');
+}
+
+/** Returns the end of the key of the button's text. */
+function chooseButtonText(readyCount: number, canChoose: boolean) {
+  if (readyCount === 0) return 'Chosen';
+  return canChoose ? 'MatchedAndChosen' : 'Matched';
+}
 
 export function Payments({ book, balance, list, parties }: Props) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const taken = takenRows(list);
-  const counts = countBy(taken, ({ value }) => groupOf(value));
-  // A row that needs a choice lists all categories, and is four times as large as another.
-  const pageSize = taken.filter(({ value }) => !['SURE', 'ENTERED'].includes(value.certainty)).length > 30 ? 50 : 200;
+  const counts = countBy(taken, ({ value }) => classifyMatch(value));
+  const pageSize = choosePageSize(taken);
   const isOnePage = taken.length <= pageSize;
   // The button counts the rows that need no choice, unless they are on several pages.
   const ready = isOnePage ? taken.filter((row) => isReady(visit, row)) : [];
   const canChoose = taken.length > ready.length + (counts.ENTERED ?? 0);
-  const total = ready.reduce(
-    (sum, { value }) => (value.direction === 'IN' ? plus : less)(sum, value.amount.amount),
-    '0',
-  );
-  const submit = ready.length === 0 ? 'Chosen' : canChoose ? 'MatchedAndChosen' : 'Matched';
-  // A row that a correction has emptied is left out too.
-  const leftOut = uniq(editedRows(list.rows.filter(({ value }) => !value)).map(({ row }) => row));
+  const total = calculateNetTotal(ready);
+  const submit = chooseButtonText(ready.length, canChoose);
+  const rowsByGroup = sortBy(list.rows, [({ value }) => (value ? groups.indexOf(classifyMatch(value)) : 0)]);
   return (
     <ListPreview
-      of={{ ...list, rows: sortBy(list.rows, [({ value }) => (value ? groups.indexOf(groupOf(value)) : 0)]) }}
+      of={{ ...list, rows: rowsByGroup }}
       mutation="enterPayments"
       then={book.linkTo()}
       values={{
         ...choicesAsInput(list),
         closingBalance: balance,
         parties: JSON.stringify(parties),
-        leftOutRows: leftOut.join(', ').replace(/(?<=^.{990}).+/, '…'),
+        leftOutRows: describeLeftOutRows(list),
         ...('file' in list.content ? { 'same.bankFile': 'file' } : { 'same.bankList': 'text' }),
       }}
       columns={paymentColumns(visit, book)}

@@ -3,7 +3,7 @@
 // - the field without a name: the chosen party, and the item that is paid.
 // - `who`: the name of another party, if somebody typed one.
 // A row without a party is not entered.
-import { ifSet } from '@jointly/kernel';
+import { ifSet, orThrow } from '@jointly/kernel';
 import { rowText } from '@jointly/tables';
 import type { TableColumns } from '../../../components';
 import type { TakenRow } from '../../../parts/lists/list-preview';
@@ -32,8 +32,11 @@ export const isReady = (visit: MemberVisit, { value, remarks }: Row): boolean =>
 
 export function paymentColumns(visit: MemberVisit, book: Book): TableColumns<Row> {
   const { t, format, who } = visit;
-  const signed = ({ direction, amount }: Match) =>
-    `${direction === 'OUT' ? '−' : ''}${format.exact(amount)}${amount.currency === who.association?.currency ? '' : ` ${amount.currency}`}`;
+  const formatWithSign = ({ direction, amount }: Match) => {
+    const sign = direction === 'OUT' ? '−' : '';
+    const foreignCurrency = amount.currency === who.association?.currency ? '' : ` ${amount.currency}`;
+    return `${sign}${format.exact(amount)}${foreignCurrency}`;
+  };
   return {
     text: {
       label: t('common.details'),
@@ -45,7 +48,7 @@ export function paymentColumns(visit: MemberVisit, book: Book): TableColumns<Row
     amount: {
       label: t('common.amount'),
       value: ({ value }) => value.amount,
-      cell: ({ value }) => signed(value),
+      cell: ({ value }) => formatWithSign(value),
       place: 'key',
     },
     party: { label: t('money.bank.choosePayer'), cell: (row) => <Party book={book} row={row} />, place: 'full' },
@@ -55,19 +58,21 @@ export function paymentColumns(visit: MemberVisit, book: Book): TableColumns<Row
 /** The party that a row is from or for, or a choice of parties. */
 function Party({ book, row }: { readonly book: Book; readonly row: Row }) {
   const visit = useMemberVisit();
-  const { t, format, form } = visit;
+  const { t, form } = visit;
   const { value: match } = row;
   if (match.certainty === 'ENTERED') return <Related as="recorded" to={match.repeats} />;
   if (!canBeEntered(visit, match)) return <>{t('money.bank.isForeign')}</>;
   const name = `each.payments.${match.index}.`;
   const payment = encodePayment(row, visit, book);
+  const asksForName = match.certainty !== 'SURE' && !match.isFee;
   // A choice stays when the preview is updated, unless the row has changed.
-  const asksWho = match.certainty !== 'SURE' && !match.isFee;
-  const isSame = form?.get(`${name}with`) === payment && form.has(`${name}who`) === asksWho;
-  const earlier = (field = '') => (isSame ? (form.getAll(name + field) as string[]) : undefined);
-  const chosen = earlier() ?? [proposeChoice(visit, book, row)];
-  const options = optionsFor(visit, book, match);
-  const categories = categoriesFor(visit, book, match);
+  const isUnchanged = form?.get(`${name}with`) === payment && form.has(`${name}who`) === asksForName;
+  const readEarlierValues = (field: string) => (isUnchanged ? (form.getAll(field) as string[]) : undefined);
+  const chosen = readEarlierValues(name) ?? [proposeChoice(visit, book, row)];
+  const options = listPartyOptions(visit, book, match);
+  const isYesOrNo = match.certainty === 'SURE' || (match.categoryAccount && options.length === 1);
+  // A category that is also among the options is ticked there, and not selected again in the list of categories.
+  const chosenCategories = chosen.filter((value) => !options.some((option) => option.value === value));
   return (
     <>
       <input type="hidden" name={`${name}with`} value={payment} />
@@ -75,67 +80,93 @@ function Party({ book, row }: { readonly book: Book; readonly row: Row }) {
       <Related as="repeats" to={match.repeats} />
       <fieldset>
         <legend class="hide">{t('money.bank.choosePayer')}</legend>
-        {options.map(({ value, party, note }) => (
-          <label class="choice">
-            <input
-              type={
-                match.certainty === 'SURE' || (match.categoryAccount && options.length === 1) ? 'checkbox' : 'radio'
-              }
-              name={name}
-              value={value}
-              checked={chosen.includes(value)}
-            />
-            <span>
-              {format.name(party)} <small>{note}</small>
-            </span>
-          </label>
+        {options.map((option) => (
+          <Choice
+            name={name}
+            type={isYesOrNo ? 'checkbox' : 'radio'}
+            option={option}
+            isChecked={chosen.includes(option.value)}
+          />
         ))}
-        {asksWho && (
+        {asksForName && (
           <input
             name={`${name}who`}
-            value={earlier('who')?.[0]}
+            value={readEarlierValues(`${name}who`)?.[0]}
             list="parties"
             placeholder={t('money.bank.otherMember')}
             aria-label={t('money.bank.otherMember')}
           />
         )}
         {match.certainty !== 'SURE' && (
-          <select name={name} aria-label={categories[0]![1]}>
-            {categories.map(([value, label]) => (
-              <option
-                value={value}
-                selected={value !== '' && chosen.includes(value) && !options.some((option) => option.value === value)}
-              >
-                {label}
-              </option>
-            ))}
-          </select>
+          <CategorySelect name={name} book={book} match={match} chosen={chosenCategories} />
         )}
       </fieldset>
     </>
   );
 }
 
+interface ChoiceProps {
+  readonly name: string;
+  readonly type: 'checkbox' | 'radio';
+  readonly option: ReturnType<typeof listPartyOptions>[number];
+  readonly isChecked: boolean;
+}
+
+function Choice({ name, type, option, isChecked }: ChoiceProps) {
+  const { format } = useMemberVisit();
+  return (
+    <label class="choice">
+      <input type={type} name={name} value={option.value} checked={isChecked} />
+      <span>
+        {format.name(option.party)} <small>{option.note}</small>
+      </span>
+    </label>
+  );
+}
+
+interface CategorySelectProps {
+  readonly name: string;
+  readonly book: Book;
+  readonly match: Match;
+  readonly chosen: readonly (string | undefined)[];
+}
+
+function CategorySelect({ name, book, match, chosen }: CategorySelectProps) {
+  const visit = useMemberVisit();
+  const prompt = visit.t(match.direction === 'IN' ? 'money.bank.asIncome' : 'money.bank.asExpense');
+  const options = [{ value: '', label: prompt }, ...listCategoryOptions(visit, book, match)];
+  return (
+    <select name={name} aria-label={prompt}>
+      {options.map(({ value, label }) => (
+        <option value={value} selected={value !== '' && chosen.includes(value)}>
+          {label}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+/** The account of the category that was last used for such a row, unless it is hidden. */
 const findLastCategory = (book: Book, { categoryAccount }: Match) =>
   book.categories.find(({ account, isHidden }) => account === categoryAccount && !isHidden)?.account;
 
-/** What is chosen at first. The category that was used last is not, if the row is in doubt or may pay an open item. */
+/** Chooses a row's first value. The last category is not chosen if the row is in doubt or may pay an open item. */
 function proposeChoice(visit: MemberVisit, book: Book, row: Row): string | undefined {
   const { isFee, items, amount, repeats } = row.value;
   const categoryAccount = findLastCategory(book, row.value);
   if (isReady(visit, row))
-    return isFee ? ownEntry(book, categoryAccount ?? 'expense:bank_fees') : partyAndItem(book, row.value, ...items);
-  const isInDoubt = repeats ?? (row.remarks.length > 0 || items.some(({ open }) => open.amount === amount.amount));
-  return categoryAccount && !isInDoubt ? ownEntry(book, categoryAccount) : undefined;
+    return isFee
+      ? encodeOwnEntry(book, categoryAccount ?? 'expense:bank_fees')
+      : encodePartyAndItems(book, row.value, items);
+  const isInDoubt =
+    Boolean(repeats) || row.remarks.length > 0 || items.some(({ open }) => open.amount === amount.amount);
+  return categoryAccount && !isInDoubt ? encodeOwnEntry(book, categoryAccount) : undefined;
 }
 
 /** The fields of the payment, without its party. */
-const encodePayment = (
-  { value: { day, amount, direction, reference }, original }: Row,
-  { format }: MemberVisit,
-  book: Book,
-): string =>
-  new URLSearchParams({
+function encodePayment({ value, original }: Row, { format }: MemberVisit, book: Book): string {
+  const { day, amount, direction, reference } = value;
+  return new URLSearchParams({
     ...(book.consortium && { book: book.consortium }),
     ...(original && { correctedFrom: rowText(original).slice(0, 1_000) || '–' }),
     direction,
@@ -144,57 +175,63 @@ const encodePayment = (
     'amount.amount': format.typed(amount.amount),
     'amount.currency': amount.currency,
   }).toString();
+}
 
 type Item = Match['items'][number];
 
-/** What a payment may be for. An item on the association's own account has no party, and is known by its joint action. */
-function optionsFor({ t, format }: MemberVisit, book: Book, match: Match) {
+/**
+ * What a payment may be for. An item on the association's own account has no party, and is known by its joint action.
+ */
+function listPartyOptions({ t, format }: MemberVisit, book: Book, match: Match) {
   const { items, party, certainty } = match;
-  const paying = (item: Item, ...further: readonly Item[]) => ({
-    value: partyAndItem(book, match, item, ...further),
+  const toOption = (item: Item, further: readonly Item[] = []) => ({
+    value: encodePartyAndItems(book, match, [item, ...further]),
     party: item.party ?? item.action?.title ?? item.reason,
     note:
       further.length > 0
         ? t('money.bank.paysBills', { count: items.length })
         : joinWithCommas(format.exact(item.open), billFor({ t, format }, item)),
   });
-  if (certainty === 'SURE') return [paying(items[0]!, ...items.slice(1))];
-  const advance = party ? [{ value: partyAndItem(book, match), party, note: t('money.bank.advancePayment') }] : [];
+  if (certainty === 'SURE') return [toOption(orThrow(items[0], 'the item of a sure match'), items.slice(1))];
+  const advance = party
+    ? [{ value: encodePartyAndItems(book, match, []), party, note: t('money.bank.advancePayment') }]
+    : [];
   const account = findLastCategory(book, match);
   const lastUsed = account
-    ? [{ value: ownEntry(book, account), party: book.nameCategory(account), note: t('money.bank.lastUsed') }]
+    ? [{ value: encodeOwnEntry(book, account), party: book.nameCategory(account), note: t('money.bank.lastUsed') }]
     : [];
-  return [...items.map((item) => paying(item)), ...advance, ...lastUsed];
+  return [...items.map((item) => toOption(item)), ...advance, ...lastUsed];
 }
 
 /** The party of the payment, and the items that it pays. Without an item, it is an advance payment. */
-function partyAndItem(book: Book, match: Match, ...[item, ...further]: readonly Item[]): string {
+function encodePartyAndItems(book: Book, match: Match, items: readonly Item[]): string {
+  const [item, ...further] = items;
   return new URLSearchParams({
     ...toPartyFields(book, item ? item.party : match.party, match.direction),
     ...ifSet({ obligationId: item?.id }),
-    ...Object.fromEntries(further.map(({ id }, place) => [`furtherObligationIds.${place}`, id])),
+    ...Object.fromEntries(further.map(({ id }, index) => [`furtherObligationIds.${index}`, id])),
   }).toString();
 }
 
-const ownEntry = (book: Book, account: string, field = 'account'): string =>
+/** The fields that make a row the book's own entry: in a category or, with `transferWith`, a transfer. */
+const encodeOwnEntry = (book: Book, account: string, field = 'account'): string =>
   new URLSearchParams({ 'party.kind': 'BOOK', 'party.id': book.id, [field]: account }).toString();
 
-/** A row that is no party's payment, such as a fee of the bank, is the book's own expense or income, or a refund of one. */
-function categoriesFor(visit: MemberVisit, book: Book, { direction }: Match): [value: string, label: string][] {
+/**
+ * A row that is no party's payment, such as a fee of the bank, is the book's own expense or income, or a refund of one.
+ */
+function listCategoryOptions(visit: MemberVisit, book: Book, { direction }: Match) {
   const { t } = visit;
-  const [usual, refunded] = direction === 'IN' ? ['revenue', 'expense'] : ['expense', 'revenue'];
-  const list = (prefix: string) =>
-    Object.entries(listCategories(visit, book, prefix)).map(([account, name]): [string, string] => [
-      ownEntry(book, account),
-      prefix === usual ? name : t('money.categories.refund', { name }),
-    ]);
-  return [
-    ['', t(direction === 'IN' ? 'money.bank.asIncome' : 'money.bank.asExpense')],
-    ...list(usual),
-    ...['CASH', 'MOBILE', 'BANK', 'LOAN'].map((account): [string, string] => [
-      ownEntry(book, account, 'transferWith'),
-      t('money.bank.asTransfer', { account }),
-    ]),
-    ...list(refunded),
-  ];
+  const usualSide = direction === 'IN' ? 'revenue' : 'expense';
+  const refundedSide = direction === 'IN' ? 'expense' : 'revenue';
+  const listSide = (side: string) =>
+    Object.entries(listCategories(visit, book, side)).map(([account, name]) => ({
+      value: encodeOwnEntry(book, account),
+      label: side === usualSide ? name : t('money.categories.refund', { name }),
+    }));
+  const transfers = ['CASH', 'MOBILE', 'BANK', 'LOAN'].map((account) => ({
+    value: encodeOwnEntry(book, account, 'transferWith'),
+    label: t('money.bank.asTransfer', { account }),
+  }));
+  return [...listSide(usualSide), ...transfers, ...listSide(refundedSide)];
 }
