@@ -1,4 +1,5 @@
-// What the lists and pages of dues and opening lists share.
+// What the pages of batches share. A batch is a set of lines that are approved together: a run of dues, of other
+// charges or credits, or an opening list with the balances that a book begins with.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import { Badge } from '../../../components';
@@ -55,8 +56,8 @@ export const describePeriod = (
 
 const tones = { PROPOSED: 'wait', APPROVED: 'good', REJECTED: 'bad', REVERSED: undefined } as const;
 
-export const BatchBadge = ({ of: { status, isWithdrawn } }: { readonly of: Batch }) => (
-  <Badge tone={isWithdrawn ? undefined : tones[status]}>
-    {useVisit().t(isWithdrawn ? 'ownEntries.status' : `batch.status.${status}`)}
-  </Badge>
-);
+export function BatchBadge({ of: { status, isWithdrawn } }: { readonly of: Batch }) {
+  const { t } = useVisit();
+  if (isWithdrawn) return <Badge>{t('ownEntries.status')}</Badge>;
+  return <Badge tone={tones[status]}>{t(`batch.status.${status}`)}</Badge>;
+}

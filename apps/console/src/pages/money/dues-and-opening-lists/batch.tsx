@@ -87,8 +87,12 @@ export async function batchPage(visit: MemberVisit, id: string, leaverId?: strin
   const book = await loadBook(visit, batch.book?.id);
   const props = { batch, book };
   const { dues, status, proposal, reason } = batch;
-  const toDecide = proposal?.waitsFor.some((person) => person.id === visit.who.me?.person?.id) ? [proposal] : [];
-  const takeBack = book.mayRecord && toDecide.length === 0 && <TakeBack {...props} leaverId={leaverId} />;
+  const viewerDecides = proposal?.waitsFor.some((person) => person.id === visit.who.me?.person?.id) ?? false;
+  const toDecide = proposal && viewerDecides ? [proposal] : [];
+  const takeBack = book.mayRecord && !viewerDecides && <TakeBack {...props} leaverId={leaverId} />;
+  const showsTotals = status === 'APPROVED' && (!dues || isAboveZero(batch.total));
+  // Whoever decides on a new batch sees its lines in the proposal.
+  const showsLines = status !== 'PROPOSED' || !viewerDecides;
   const page = withHeader(
     {
       back: dues ? book.backTo('dues') : [book.linkTo('opening'), t('opening.page')],
@@ -102,15 +106,15 @@ export async function batchPage(visit: MemberVisit, id: string, leaverId?: strin
     },
     <>
       <ProposalsToDecide all={toDecide} />
-      {proposal && toDecide.length === 0 && (
+      {proposal && !viewerDecides && (
         <Notice tone="wait">{t(status === 'PROPOSED' ? 'batch.waits' : 'batch.reversalWaits')}</Notice>
       )}
       {reason && !batch.isWithdrawn && (
         <Notice>{t(status === 'REJECTED' ? 'batch.rejectedBecause' : 'batch.reversedBecause', { reason })}</Notice>
       )}
       {leaverId && takeBack}
-      {status === 'APPROVED' && (!dues || isAboveZero(batch.total)) && <Totals {...props} />}
-      {!(status === 'PROPOSED' && toDecide.length > 0) && <Lines {...props} />}
+      {showsTotals && <Totals {...props} />}
+      {showsLines && <Lines {...props} />}
       <MendRun {...props} />
       {!leaverId && takeBack}
     </>,
@@ -118,17 +122,14 @@ export async function batchPage(visit: MemberVisit, id: string, leaverId?: strin
   return namingOwner(book, page);
 }
 
-const describeDecisions = (
-  { t, format }: MemberVisit,
-  { batch: { proposedBy, decidedBy, status, isWithdrawn } }: Props,
-) => [
-  t('batch.enteredBy', { name: format.name(proposedBy) }),
-  decidedBy &&
-    !isWithdrawn &&
-    t(status === 'REJECTED' ? 'batch.rejectedBy' : 'batch.approvedBy', {
-      name: format.name(decidedBy),
-    }),
-];
+/** Says who entered the batch, and who approved or rejected it. */
+function describeDecisions({ t, format }: MemberVisit, { batch }: Props): string[] {
+  const { proposedBy, decidedBy, status, isWithdrawn } = batch;
+  const entered = t('batch.enteredBy', { name: format.name(proposedBy) });
+  if (!decidedBy || isWithdrawn) return [entered];
+  const decided = t(status === 'REJECTED' ? 'batch.rejectedBy' : 'batch.approvedBy', { name: format.name(decidedBy) });
+  return [entered, decided];
+}
 
 function Actions({ book, batch: { id, kind, dues, status, evidence } }: Props) {
   const { t } = useVisit();
@@ -157,12 +158,13 @@ function Lines({ book, batch: { lines, status, dues, proposal } }: Props) {
   const { t, format, linkTo } = visit;
   const offerCorrection = ({ item, party, isReversed }: Line) =>
     item && !isReversed && mayChangeAccount(visit, book, party) && <CorrectButton itemId={item.id} />;
-  const statusOf = (line: Line) => {
+  const showStatus = (line: Line) => {
     if (line.isReversed) return <Badge>{t('batch.status.REVERSED')}</Badge>;
-    if (isOpen(line)) return <DueBadge of={line.item!} />;
+    if (line.item && isOpen(line)) return <DueBadge of={line.item} />;
     return line.item?.dueAt && <Badge tone="good">{t('batch.settled')}</Badge>;
   };
   const isApproved = status === 'APPROVED';
+  const mayCorrectLines = isApproved && book.mayRecord && !proposal;
   return (
     <Table
       name={dues?.title ?? t('opening.title')}
@@ -176,7 +178,7 @@ function Lines({ book, batch: { lines, status, dues, proposal } }: Props) {
         name: {
           label: t('common.details'),
           value: ({ party, kind }) => (party ? format.name(party) : t(`code.kind.${kind}`)),
-          // On a phone the type has no column. All lines of a charge or a credit have the same.
+          // A phone has no column for the type, so the note names it. In a run, only a joining fee needs that.
           note: ({ party, kind, document }) =>
             joinWithCommas(party && (!dues || kind === 'JOINING_FEE') && t(`code.kind.${kind}`), document),
           href: ({ item }) => item && linkTo('money', 'items', item.id),
@@ -185,13 +187,11 @@ function Lines({ book, batch: { lines, status, dues, proposal } }: Props) {
         amount: { label: t('common.amount'), value: 'amount', place: 'key' },
         open: isApproved && {
           label: t('money.columns.open'),
-          value: (line) => (isOpen(line) ? line.item!.open : null),
+          value: (line) => (line.item && isOpen(line) ? line.item.open : null),
           place: 'brief',
         },
-        status: isApproved && { label: t('common.status'), cell: statusOf, place: 'brief' },
-        correct: isApproved &&
-          book.mayRecord &&
-          !proposal && { label: t('mend.correct'), cell: offerCorrection, place: 'end' },
+        status: isApproved && { label: t('common.status'), cell: showStatus, place: 'brief' },
+        correct: mayCorrectLines && { label: t('mend.correct'), cell: offerCorrection, place: 'end' },
       }}
     />
   );

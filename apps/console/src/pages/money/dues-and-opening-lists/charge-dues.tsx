@@ -5,7 +5,7 @@ import { Card, Columns, Figure, Form, Notice, Row, Stack, Table } from '../../..
 import type { PageContent } from '../../../frame';
 import { VisitContext, useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
-import { loadDuesRuns } from './dues';
+import { getTerms, loadDuesRuns } from './dues';
 import { listClasses, DuesFields, toInputFields, readTerms, textsAfter, textsLike } from './dues-terms';
 import { Typed } from './typed';
 import { loadClusters } from '../../../parts/pickers/clusters';
@@ -38,14 +38,15 @@ const previewDocument = graphql(`
 type Preview = ResultField<typeof previewDocument, 'duesPreview'>;
 
 /**
- * What the fields contain at first: the run that `?like=<id>` names, or else the period after the latest one that was
- * charged. That has the amounts of its largest run, since a latecomer's may be lower.
+ * Loads what the fields contain at first. `?like=<id>` repeats a run. Otherwise the form is for the period after the
+ * latest one that was charged. The amounts are from that period's largest run, since a run for latecomers may have
+ * lower ones.
  */
-async function firstTexts(visit: MemberVisit, book: Book) {
+async function loadInitialTexts(visit: MemberVisit, book: Book) {
   const runs = await loadDuesRuns(visit, book);
   const repeated = runs.find(({ id }) => id === visit.address.searchParams.get('like'))?.dues;
   const approved = runs.filter(({ kind, status }) => kind === 'DUES' && status === 'APPROVED');
-  const latest = sortBy(approved, [({ dues }) => dues!.periodEndsAt, ({ total }) => Number(total.amount)]).at(-1);
+  const latest = sortBy(approved, [(run) => getTerms(run).periodEndsAt, ({ total }) => Number(total.amount)]).at(-1);
   return repeated ? textsLike(visit, repeated) : textsAfter(visit, latest?.dues ?? undefined);
 }
 
@@ -55,7 +56,7 @@ export async function chargeDues(visit: MemberVisit, book: Book): Promise<PageCo
   const typed = form?.has('run.title') ? new Typed(visit, form, book.currency) : undefined;
   const terms = typed && readTerms(typed, classes);
   const preview = terms && (await query(previewDocument, { book: book.consortium ?? null, terms })).duesPreview;
-  const texts = typed?.fields('run.') ?? (await firstTexts(visit, book));
+  const texts = typed?.fields('run.') ?? (await loadInitialTexts(visit, book));
   const fields = (
     <Card>
       <VisitContext.Provider value={{ ...visit, refused: typed?.refused }}>

@@ -11,6 +11,7 @@ export async function chargeMembers(visit: MemberVisit, book: Book) {
   const { t, linkTo, refused } = visit;
   const [members, former] = await Promise.all([membersByName(visit), formerMembersByName(visit)]);
   const categories = { 'revenue:dues': book.nameCategory('revenue:dues'), ...listCategories(visit, book) };
+  // Once the API has refused the charge as a repeat, the form has a box to confirm that it is meant.
   const isWarned = refused?.form.has('isRepeated') || refused?.reasons.some(({ path }) => path === 'isRepeated');
   return formPage(
     { back: book.back, title: t('charges.title'), note: t('charges.help') },

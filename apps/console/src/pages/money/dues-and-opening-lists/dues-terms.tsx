@@ -1,4 +1,5 @@
-// The fields of a run of dues: what they contain at first, and what they mean.
+// The fields of a run of dues: what they contain at first, and what they mean. A run charges all members for one
+// period. A class of members, by kind, size or cluster, can have a rate of its own in place of the general amount.
 import { mapKeys } from 'es-toolkit';
 import { Temporal } from 'temporal-polyfill';
 import { Field, FieldGroup } from '../../../components';
@@ -7,6 +8,7 @@ import { useVisit, type MemberVisit } from '../../../visit';
 import type { Batch } from './batch.query';
 import type { Typed } from './typed';
 
+/** What the form's fields contain, by their names. */
 type Texts = Readonly<Record<string, string>>;
 type Run = NonNullable<Batch['dues']>;
 
@@ -21,9 +23,10 @@ export const listClasses = (
 });
 export type Classes = ReturnType<typeof listClasses>;
 
-const eachClass = (classes: Classes) =>
-  Object.entries(classes).flatMap(([by, names]) =>
-    Object.keys(names).map((value) => ({ by, value, field: `run.rate.${value}` })),
+/** One field for each class, such as "run.rate.MICRO" for the criterion `size` with the value "MICRO". */
+const listRateFields = (classes: Classes) =>
+  Object.entries(classes).flatMap(([criterion, names]) =>
+    Object.keys(names).map((value) => ({ criterion, value, field: `run.rate.${value}` })),
   );
 
 /** The texts of the fields that repeat a run, to charge members who joined since. */
@@ -49,9 +52,9 @@ const inAMonth = (format: MemberVisit['format']): string =>
 /** The texts of the fields for the period after the last run, with its amounts. Without a run, for this year. */
 export function textsAfter(visit: MemberVisit, lastRun: Run | undefined): Texts {
   const { t, format } = visit;
-  const day = (at: string) => Temporal.PlainDate.from(format.field(at));
-  const first = lastRun ? day(lastRun.periodEndsAt) : day(format.now).with({ month: 1, day: 1 });
-  const length = lastRun ? day(lastRun.periodStartsAt).until(first, { largestUnit: 'months' }) : { years: 1 };
+  const toDay = (at: string) => Temporal.PlainDate.from(format.field(at));
+  const first = lastRun ? toDay(lastRun.periodEndsAt) : toDay(format.now).with({ month: 1, day: 1 });
+  const length = lastRun ? toDay(lastRun.periodStartsAt).until(first, { largestUnit: 'months' }) : { years: 1 };
   const lastDay = first.add(length).subtract({ days: 1 });
   const isYear = first.dayOfYear === 1 && lastDay.dayOfYear === lastDay.daysInYear;
   return {
@@ -63,12 +66,21 @@ export function textsAfter(visit: MemberVisit, lastRun: Run | undefined): Texts 
   };
 }
 
+/** The rates of the classes whose fields are filled in, and then the general amount. */
+function readRates(typed: Typed, classes: Classes) {
+  const rates: { readonly amount: { readonly amount: string; readonly currency: string } }[] = [];
+  for (const { criterion, value, field } of listRateFields(classes)) {
+    const amount = typed.money(field);
+    if (amount) rates.push({ [criterion]: value, amount });
+  }
+  const generalAmount = typed.money('run.amount');
+  if (generalAmount) rates.push({ amount: generalAmount });
+  return rates;
+}
+
 /** The run for the API; undefined if a required field is empty or can't be read. */
 export function readTerms(typed: Typed, classes: Classes) {
-  const classRates = eachClass(classes).map(({ by, value, field }) => ({ [by]: value, amount: typed.money(field) }));
-  const rates = [...classRates, { amount: typed.money('run.amount') }].flatMap(({ amount, ...of }) =>
-    amount ? [{ ...of, amount }] : [],
-  );
+  const rates = readRates(typed, classes);
   const periodStartsAt = typed.moment('run.periodStartsAt.start', 'start');
   const periodEndsAt = typed.moment('run.periodEndsAt.end', 'end');
   const title = typed.text('run.title');
@@ -84,8 +96,8 @@ type Terms = NonNullable<ReturnType<typeof readTerms>>;
 
 /** The run as the fields of the form that proposes it. Without `run.`, most names are paths in its input. */
 export function toInputFields({ format }: MemberVisit, typed: Typed, { rates, joiningFee }: Terms) {
-  const rows = rates.map(({ amount: { amount, currency }, ...of }) => ({
-    ...of,
+  const rows = rates.map(({ amount: { amount, currency }, ...memberClass }) => ({
+    ...memberClass,
     'amount.amount': format.typed(amount),
     'amount.currency': currency,
   }));
@@ -98,20 +110,20 @@ export function toInputFields({ format }: MemberVisit, typed: Typed, { rates, jo
   };
 }
 
-const day = { type: 'date', max: '9999-12-31', required: true } as const;
+const dateField = { type: 'date', max: '9999-12-31', required: true } as const;
 
 /** The title, the period and the due date, which dues and other charges have alike. */
 export function RunFields({ texts, prefix = '' }: { readonly texts: Texts; readonly prefix?: string }) {
   const { t } = useVisit();
-  const of = (name: string) => ({ name: prefix + name, value: texts[`run.${name}`] });
+  const bind = (name: string) => ({ name: prefix + name, value: texts[`run.${name}`] });
   return (
     <>
-      <Field {...of('title')} label={t('common.title')} hint={t('dues.titleHelp')} required />
+      <Field {...bind('title')} label={t('common.title')} hint={t('dues.titleHelp')} required />
       <FieldGroup label={t('dues.periodLabel')}>
-        <Field {...of('periodStartsAt.start')} {...day} label={t('dues.firstDay')} />
-        <Field {...of('periodEndsAt.end')} {...day} label={t('dues.lastDay')} />
+        <Field {...bind('periodStartsAt.start')} {...dateField} label={t('dues.firstDay')} />
+        <Field {...bind('periodEndsAt.end')} {...dateField} label={t('dues.lastDay')} />
       </FieldGroup>
-      <Field {...of('dueAt.end')} {...day} label={t('dues.dueOn')} />
+      <Field {...bind('dueAt.end')} {...dateField} label={t('dues.dueOn')} />
     </>
   );
 }
@@ -124,30 +136,30 @@ interface FieldsProps {
 
 export function DuesFields({ texts, classes, currency }: FieldsProps) {
   const { t } = useVisit();
-  const of = (name: string) => ({ name, value: texts[name] });
+  const bind = (name: string) => ({ name, value: texts[name] });
   return (
     <>
       <RunFields texts={texts} prefix="run." />
-      <Field {...of('run.amount')} type="decimal" label={t('dues.amount', { currency })} size={14} />
-      <details open={eachClass(classes).some(({ field }) => texts[field])}>
+      <Field {...bind('run.amount')} type="decimal" label={t('dues.amount', { currency })} size={14} />
+      <details open={listRateFields(classes).some(({ field }) => texts[field])}>
         <summary>{t('dues.byClass')}</summary>
         <p>{t('dues.byClassHelp')}</p>
         {(['kind', 'size', 'clusterId'] as const)
-          .filter((by) => Object.keys(classes[by]).length > 0)
-          .map((by) => (
-            <FieldGroup label={t(`dues.classes.${by}`)}>
-              {Object.entries(classes[by]).map(([value, label]) => (
-                <Field {...of(`run.rate.${value}`)} type="decimal" label={label} />
+          .filter((criterion) => Object.keys(classes[criterion]).length > 0)
+          .map((criterion) => (
+            <FieldGroup label={t(`dues.classes.${criterion}`)}>
+              {Object.entries(classes[criterion]).map(([value, label]) => (
+                <Field {...bind(`run.rate.${value}`)} type="decimal" label={label} />
               ))}
             </FieldGroup>
           ))}
       </details>
       <details open={Boolean(texts['run.joiningFee.amount'])}>
         <summary>{t('dues.addFee')}</summary>
-        <Field {...of('run.joiningFee.amount')} type="decimal" label={t('dues.fee', { currency })} size={14} />
+        <Field {...bind('run.joiningFee.amount')} type="decimal" label={t('dues.fee', { currency })} size={14} />
         <Field
-          {...of('run.joinedSinceAt.start')}
-          {...day}
+          {...bind('run.joinedSinceAt.start')}
+          {...dateField}
           label={t('dues.since')}
           hint={t('dues.sinceHelp')}
           required={false}

@@ -1,11 +1,12 @@
 // The tab of a book with its runs of dues, other charges and credits, and how much of each is still open.
+import { orThrow } from '@jointly/kernel';
 import { graphql } from '../../../api/graphql';
 import { EmptyState, LinkButton, Row, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { lastMomentBefore } from '../../../texts/moments';
 import type { MemberVisit } from '../../../visit';
 import { BookHeader, type Book } from '../book';
-import { BatchBadge, batchFields, describePeriod } from './batch.query';
+import { BatchBadge, batchFields, describePeriod, type Batch } from './batch.query';
 
 const document = graphql(
   `
@@ -21,10 +22,13 @@ const document = graphql(
 export const loadDuesRuns = async ({ query }: MemberVisit, book: Book) =>
   (await query(document, { book: book.consortium ?? null })).duesRuns ?? [];
 
+/** Only an opening list has no title, period and due date. */
+export const getTerms = (run: Batch) => orThrow(run.dues, 'the terms of a run');
+
 export async function dues(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, linkTo } = visit;
   const runs = await loadDuesRuns(visit, book);
-  const charge = book.mayRecord && (
+  const chargeButtons = book.mayRecord && (
     <Row>
       <LinkButton href={book.linkTo('charge-dues')} icon="add">
         {t('dues.charge')}
@@ -37,18 +41,18 @@ export async function dues(visit: MemberVisit, book: Book): Promise<PageContent>
       <BookHeader book={book} tab="dues" />
       <Table
         name={t('money.tabs.dues')}
-        {...(runs.length > 0 && { title: t('money.tabs.dues'), action: charge })}
+        {...(runs.length > 0 && { title: t('money.tabs.dues'), action: chargeButtons })}
         rows={runs}
         columns={{
           title: {
             label: t('common.title'),
-            value: (run) => run.dues!.title,
-            note: (run) => describePeriod(visit, run.dues!),
+            value: (run) => getTerms(run).title,
+            note: (run) => describePeriod(visit, getTerms(run)),
             href: ({ id }) => linkTo('money', 'batches', id),
           },
           due: {
             label: t('dues.dueOn'),
-            value: (run) => ({ at: lastMomentBefore(run.dues!.dueAt) }),
+            value: (run) => ({ at: lastMomentBefore(getTerms(run).dueAt) }),
             place: 'wide-only',
           },
           total: {
@@ -64,7 +68,7 @@ export async function dues(visit: MemberVisit, book: Book): Promise<PageContent>
           status: { label: t('common.status'), cell: (run) => <BatchBadge of={run} />, place: 'end' },
         }}
         empty={
-          <EmptyState icon="money" title={t('dues.empty')} action={charge}>
+          <EmptyState icon="money" title={t('dues.empty')} action={chargeButtons}>
             {t('dues.emptyHelp')}
           </EmptyState>
         }

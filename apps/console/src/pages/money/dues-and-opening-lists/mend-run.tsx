@@ -1,4 +1,5 @@
 // The forms that edit the title of an approved run, and correct its due date and amounts.
+import { orThrow } from '@jointly/kernel';
 import { groupBy, uniq } from 'es-toolkit';
 import { Card, Facts, FoldedForm, Hidden, Input } from '../../../components';
 import { CorrectedInput } from '../../../parts/corrections/compared-figures';
@@ -20,12 +21,14 @@ interface RunProps {
   readonly batch: Batch & { readonly lines: readonly Line[]; readonly proposal: object | null };
 }
 
-export function MendRun({ book, batch: { id: batchId, dues, status, lines: all, proposal } }: RunProps) {
+export function MendRun({ book, batch }: RunProps) {
+  const { id: batchId, dues, status, proposal } = batch;
   const visit = useMemberVisit();
   const { t, format } = visit;
   if (!dues || status !== 'APPROVED' || !book.mayRecord) return null;
-  const lines = all.filter(({ isReversed }) => !isReversed);
+  const lines = batch.lines.filter(({ isReversed }) => !isReversed);
   const memberIds = uniq(lines.map(({ party }) => party?.id));
+  // A run that concerns a single member changes that member's account, which its own people may not do.
   const partyId = memberIds.length === 1 ? memberIds[0] : undefined;
   const areBills = lines.every(({ kind }) => kind !== 'PAYABLE');
   const mayCorrect = areBills && !proposal && mayChangeAccount(visit, book, partyId ? { id: partyId } : null);
@@ -51,7 +54,7 @@ export function MendRun({ book, batch: { id: batchId, dues, status, lines: all, 
         >
           <small>{t('batch.correctRunHelp')}</small>
           <Input name="dueAt" day="end" label={t('dues.dueOn')} value={dues.dueAt} />
-          <AmountFields lines={lines} fewest={partyId ? 1 : 2} />
+          <AmountFields lines={lines} minimumCount={partyId ? 1 : 2} />
           <Input name="reason" />
         </FoldedForm>
       )}
@@ -60,15 +63,15 @@ export function MendRun({ book, batch: { id: batchId, dues, status, lines: all, 
   );
 }
 
-/** One field for each amount that at least so many members pay. Any other is corrected on its row. */
-function AmountFields({ lines, fewest }: { readonly lines: readonly Line[]; readonly fewest: number }) {
+/** One field for each amount that at least `minimumCount` members pay. Any other is corrected on its row. */
+function AmountFields({ lines, minimumCount }: { readonly lines: readonly Line[]; readonly minimumCount: number }) {
   const { t, format } = useVisit();
   const groups = Object.values(groupBy(lines, ({ kind, amount }) => `${kind} ${amount.amount}`));
-  const shared = groups.flatMap((group) =>
-    group[0] && group.length >= fewest ? { ...group[0], count: group.length } : [],
-  );
-  return shared.map(({ kind, amount, count }, place) => {
-    const row = `amounts.${place}`;
+  const sharedGroups = groups.filter((group) => group.length >= minimumCount);
+  return sharedGroups.map((group, index) => {
+    const { kind, amount } = orThrow(group[0], 'the first line of a group');
+    const count = group.length;
+    const row = `amounts.${index}`;
     const wrong = { [`${row}.wrong.amount`]: format.typed(amount.amount), [`${row}.wrong.currency`]: amount.currency };
     return (
       <>

@@ -32,21 +32,21 @@ const membersDocument = graphql(`
 async function loadParties(visit: MemberVisit): Promise<Party[]> {
   const members = await loadAll(async (after) => (await visit.query(membersDocument, { after })).enterprises);
   const suppliers = await loadSuppliers(visit);
-  const all = [
+  const parties = [
     ...members.map((member) => ({ ...member, kind: 'MEMBER' as const })),
     ...suppliers.map((supplier) => ({ ...supplier, kind: 'SUPPLIER' as const })),
   ];
-  return all.flatMap(({ name, ...party }) => (name ? [{ ...party, name }] : []));
+  return parties.flatMap(({ name, ...party }) => (name ? [{ ...party, name }] : []));
 }
 
-const money = ['BANK', 'CASH', 'MOBILE'] as const;
-const funds = ['CAPITAL', 'LOAN'] as const;
+const moneyKinds = ['BANK', 'CASH', 'MOBILE'] as const;
+const fundKinds = ['CAPITAL', 'LOAN'] as const;
 
 /** The day of the list, and the balances that belong to no party. */
 export function BalanceFields({ currency, typed }: { readonly currency: string; readonly typed: Typed }) {
   const visit = useVisit();
   const { t, format } = visit;
-  const amounts = (kinds: typeof money | typeof funds) =>
+  const amounts = (kinds: typeof moneyKinds | typeof fundKinds) =>
     kinds.map((kind) => <Field name={`opening.${kind}`} type="decimal" label={t(`code.kind.${kind}`)} size={12} />);
   return (
     <VisitContext.Provider value={{ ...visit, refused: typed.refused }}>
@@ -58,25 +58,25 @@ export function BalanceFields({ currency, typed }: { readonly currency: string; 
         hint={t('opening.dayHelp')}
         required
       />
-      <FieldGroup label={t('opening.money', { currency })}>{amounts(money)}</FieldGroup>
-      <FieldGroup label={t('opening.funds', { currency })}>{amounts(funds)}</FieldGroup>
+      <FieldGroup label={t('opening.money', { currency })}>{amounts(moneyKinds)}</FieldGroup>
+      <FieldGroup label={t('opening.funds', { currency })}>{amounts(fundKinds)}</FieldGroup>
     </VisitContext.Provider>
   );
 }
 
 type Line = Partial<Omit<OpenRow, 'kind'>> & {
-  readonly kind: OpenRow['kind'] | (typeof money | typeof funds)[number];
+  readonly kind: OpenRow['kind'] | (typeof moneyKinds | typeof fundKinds)[number];
   readonly amount: string;
 };
 
-/** For a file that can't be read, the reason. */
+/** Returns the preview of the list that was sent. If its file can't be read, it returns the reason as a text. */
 export async function openingPreview(visit: MemberVisit, { currency, consortium: book }: Book, typed: Typed) {
   const { t, format, linkTo } = visit;
   const known = { parties: await loadParties(visit), currency, language: format.language };
   // The API takes 3,000 lines.
   const list = await loadList(visit, opening, known, { book, mostRows: 3_000, isOptional: true });
   if (typeof list !== 'object') return list;
-  const balances = [...money, ...funds].flatMap((kind) => {
+  const balances = [...moneyKinds, ...fundKinds].flatMap((kind) => {
     const { amount = '0' } = typed.money(`opening.${kind}`) ?? {};
     return Number(amount) > 0 ? { kind, amount } : [];
   });
@@ -90,10 +90,11 @@ export async function openingPreview(visit: MemberVisit, { currency, consortium:
     'amount.currency': currency,
     'dueAt.end': due,
   }));
+  // A book can be opened with balances alone, so an empty list is no fault.
+  const isListEmpty = 'text' in list.content && list.content.text === '';
   return (
     <ListPreview
-      // Balances alone need no list.
-      of={'text' in list.content && list.content.text === '' ? { ...list, faults: [] } : list}
+      of={isListEmpty ? { ...list, faults: [] } : list}
       columns={itemColumns(visit, currency)}
       title={t('opening.title')}
       mutation="proposeOpeningList"
@@ -120,7 +121,7 @@ export async function openingPreview(visit: MemberVisit, { currency, consortium:
 }
 
 function itemColumns({ t, format }: MemberVisit, currency: string): TableColumns<TakenRow<OpenRow>> {
-  const side = (wanted: OpenRow['kind']) => ({
+  const buildSideColumn = (wanted: OpenRow['kind']) => ({
     label: t(`code.kind.${wanted}`),
     value: ({ value: { kind, amount } }: TakenRow<OpenRow>) => (kind === wanted ? { amount, currency } : null),
     place: 'brief' as const,
@@ -136,22 +137,27 @@ function itemColumns({ t, format }: MemberVisit, currency: string): TableColumns
       value: ({ value: { due } }) => due && format.dayAndYear(format.noonOf(due)),
       place: 'brief',
     },
-    receivable: side('RECEIVABLE'),
-    payable: side('PAYABLE'),
+    receivable: buildSideColumn('RECEIVABLE'),
+    payable: buildSideColumn('PAYABLE'),
   };
 }
 
 function BalanceSheet({ lines, currency }: { readonly lines: readonly Line[]; readonly currency: string }) {
   const { t } = useVisit();
-  const sumOf = (...kinds: readonly Line['kind'][]) =>
-    lines.reduce((sum, { kind, amount }) => (kinds.includes(kind) ? plus(sum, amount) : sum), '0');
-  const kinds = ([...money, 'RECEIVABLE', 'PAYABLE', ...funds] as const).filter((kind) => Number(sumOf(kind)) > 0);
+  const addUp = (kind: Line['kind']) =>
+    lines.filter((line) => line.kind === kind).reduce((sum, { amount }) => plus(sum, amount), '0');
+  const kinds = ([...moneyKinds, 'RECEIVABLE', 'PAYABLE', ...fundKinds] as const).filter(
+    (kind) => Number(addUp(kind)) > 0,
+  );
   // What is owed to others has a minus, so that the column adds up to the reserve.
-  const signed = (kind: Line['kind']) => ([...funds, 'PAYABLE'].includes(kind) ? less('0', sumOf(kind)) : sumOf(kind));
-  const reserve = kinds.map(signed).reduce(plus, '0');
+  const addUpWithSign = (kind: Line['kind']) => {
+    const isOwedToOthers = [...fundKinds, 'PAYABLE'].includes(kind);
+    return isOwedToOthers ? less('0', addUp(kind)) : addUp(kind);
+  };
+  const reserve = kinds.map(addUpWithSign).reduce(plus, '0');
   return (
     <Facts
-      of={kinds.map((kind) => [t(`code.kind.${kind}`), { amount: signed(kind), currency }])}
+      of={kinds.map((kind) => [t(`code.kind.${kind}`), { amount: addUpWithSign(kind), currency }])}
       total={[t('opening.toReserve'), { amount: reserve, currency }]}
     />
   );

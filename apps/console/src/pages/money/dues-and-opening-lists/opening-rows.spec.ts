@@ -105,7 +105,7 @@ describe('An imported list of opening debts', () => {
     expect(await read(content, { answers })).toEqual(['almaz RECEIVABLE 55.00']);
   });
 
-  it('does not take the movements of a year for the debt', async () => {
+  it('does not take a year’s debits and credits for the open debt', async () => {
     const content = 'Name;Opening balance;Debit;Credit;Closing balance\nAlmaz Oil;700.00;100.00;300.00;500.00';
     expect((await readList(opening, { content, known })).questions).toMatchObject([{ options: ['B', 'E'] }]);
   });

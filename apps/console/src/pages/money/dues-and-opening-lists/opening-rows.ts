@@ -1,7 +1,9 @@
-// A list of what members and suppliers owe and are owed, as a treasurer kept it before.
+// Reads the rows of an opening list: what members and suppliers owe and are owed, as a treasurer kept it before.
+// Such a list has one column of open amounts (`balance`), or billed and paid amounts (`amount`, `paid`), or a debit and
+// a credit column (`receivable`, `payable`). A row's "debit" is what its party owes, and is negative if it is owed.
 import { join } from 'node:path';
 import { Decimal } from 'decimal.js';
-import { currencyDigits, groupBy } from '@jointly/kernel';
+import { currencyDigits, groupBy, orThrow } from '@jointly/kernel';
 import {
   dayReader,
   figureReader,
@@ -38,6 +40,9 @@ export interface Known {
   readonly language: Language;
 }
 
+const longestDocumentNumber = 40;
+
+/** Whether a cell is empty or has only dashes. */
 const isBlank = (text: string): boolean => /^[-–—]*$/.test(text);
 
 export const opening: ListKind<Meaning, OpenRow, Known> = {
@@ -49,55 +54,67 @@ export const opening: ListKind<Meaning, OpenRow, Known> = {
   takesProposed: ['side', 'currency', 'due', 'document'],
   decide,
   rowReader(table, known) {
-    // A member is also known by its member number, which tells apart two of the same name.
-    const names = known.parties.flatMap((party) =>
-      [party.name, party.memberNumber].flatMap((name) => (name ? { name, party } : [])),
-    );
-    const byName = groupBy(names, ({ name }) => wordsOf(name));
-    const debitOf = debitReader(table, known);
-    const dayOf = dayReader(table.cells('due'), table.title, table.report);
+    const byName = groupBy(listNames(known.parties), ({ name }) => wordsOf(name));
+    const readDebit = createDebitReader(table, known);
+    const readDay = dayReader(table.cells('due'), table.title, table.report);
     return (line) => {
-      const [{ party } = {}, another] = byName.get(wordsOf(line.text('name'))) ?? [];
+      const matches = byName.get(wordsOf(line.text('name'))) ?? [];
+      const party = matches[0]?.party;
       // A row that looks like a total is kept if it names a party, such as a supplier called "Total Energy".
       if (line.isTotal && !party) throw line.skip('TOTAL');
-      const debit = debitOf(line, party?.kind === 'SUPPLIER');
+      const debit = readDebit(line, party?.kind === 'SUPPLIER');
       if (debit.isZero()) throw line.skip('NOTHING_OPEN');
-      if (!party || another) throw line.refuse(party ? 'SAME_NAME' : 'UNKNOWN_NAME', 'name');
-      const due = dayOf(line.cell('due'));
+      if (!party) throw line.refuse('UNKNOWN_NAME', 'name');
+      if (matches.length > 1) throw line.refuse('SAME_NAME', 'name');
+      const due = readDay(line.cell('due'));
       if (!due && !isBlank(line.text('due'))) throw line.refuse('NO_DUE_DAY', 'due');
       const document = isBlank(line.text('document')) ? undefined : line.text('document');
-      if (document && document.length > 40) throw line.refuse('TEXT_TOO_LONG', 'document', { most: 40 });
+      if (document && document.length > longestDocumentNumber)
+        throw line.refuse('TEXT_TOO_LONG', 'document', { most: longestDocumentNumber });
       const amount = debit.abs().toFixed(currencyDigits(known.currency));
       return { party, kind: debit.isPositive() ? 'RECEIVABLE' : 'PAYABLE', amount, due, document };
     };
   },
 };
 
-/** "DR" and "CR", or their German and Spanish letters, decide the side of an amount, whatever its column and sign. */
-const signOf = (word: string) =>
-  /^(?:cr?|credit|h|haben|haber)$/.test(wordsOf(word))
-    ? -1
-    : /^(?:dr?|debit|s|soll|debe)$/.test(wordsOf(word))
-      ? 1
-      : undefined;
+/** A member is also known by its member number, which tells apart two of the same name. */
+function listNames(parties: readonly Party[]) {
+  const names: { name: string; party: Party }[] = [];
+  for (const party of parties) {
+    if (party.name) names.push({ name: party.name, party });
+    if (party.memberNumber) names.push({ name: party.memberNumber, party });
+  }
+  return names;
+}
+
+/** Returns 1 for "DR" or "debit" and -1 for "CR" or "credit". It also knows the German and Spanish words. */
+function readSide(text: string): 1 | -1 | undefined {
+  const word = wordsOf(text);
+  if (/^(?:cr?|credit|h|haben|haber)$/.test(word)) return -1;
+  if (/^(?:dr?|debit|s|soll|debe)$/.test(word)) return 1;
+  return undefined;
+}
 
 /** Gives the function that reads one amount of a row. `sign` is 1 if a plain figure there is what the party owes. */
-function amountReader(table: ListTable<Meaning>, { currency, language }: Known) {
+function createAmountReader(table: ListTable<Meaning>, { currency, language }: Known) {
   const decimals = currencyDigits(currency);
-  const figureOf = figureReader(table.cells(...amountColumns), decimals, language, table.report);
+  const readFigure = figureReader(table.cells(...amountColumns), decimals, language, table.report);
   return (line: Line, meaning: Meaning, sign: number): Decimal => {
     if (isBlank(line.text(meaning))) return new Decimal(0);
-    const figure = figureOf(line.cell(meaning));
-    // A workbook keeps sums such as 0.30000000000000004.
-    const size = new Decimal(figure?.value ?? 0).toDecimalPlaces(
-      typeof line.cell(meaning) === 'number' ? decimals : 20,
-    );
-    const about = `${figure?.words} ${table.headingOf(table.columns[meaning]![0]!)} ${line.text('currency').toUpperCase()}`;
-    if (!figure || size.decimalPlaces() > decimals || namesOtherCurrency(about, currency))
+    const figure = readFigure(line.cell(meaning));
+    // A number in a workbook can be a sum such as 0.30000000000000004, so it is rounded. A text is not.
+    const isNumber = typeof line.cell(meaning) === 'number';
+    const size = new Decimal(figure?.value ?? 0).toDecimalPlaces(isNumber ? decimals : 20);
+    // A currency can be named beside the figure, in the heading, or in a column of its own.
+    const heading = table.headingOf(orThrow(table.columns[meaning]?.[0], 'the column of an amount'));
+    const surroundingWords = `${figure?.words} ${heading} ${line.text('currency').toUpperCase()}`;
+    if (!figure || size.decimalPlaces() > decimals || namesOtherCurrency(surroundingWords, currency))
       throw line.refuse('NO_BOOK_AMOUNT', meaning, { currency });
-    if (!isBlank(line.text('side')) && !signOf(line.text('side'))) throw line.refuse('NO_SIDE', 'side');
-    const side = signOf(figure.words) ?? signOf(line.text('side'));
-    return size.times(side ? side * (meaning === 'paid' ? -1 : 1) : figure.isNegative ? -sign : sign);
+    if (!isBlank(line.text('side')) && !readSide(line.text('side'))) throw line.refuse('NO_SIDE', 'side');
+    // "DR" or "CR" decides the side of an amount, whatever its sign. What was paid counts against that side.
+    const side = readSide(figure.words) ?? readSide(line.text('side'));
+    if (side) return size.times(meaning === 'paid' ? -side : side);
+    return size.times(figure.isNegative ? -sign : sign);
   };
 }
 
@@ -105,20 +122,24 @@ function amountReader(table: ListTable<Meaning>, { currency, language }: Known) 
  * Gives the function that reads what the party of a row owes; below zero if it is owed. A plain amount is what a
  * member owes, or what a supplier is owed.
  */
-function debitReader(table: ListTable<Meaning>, known: Known) {
-  const read = amountReader(table, known);
+function createDebitReader(table: ListTable<Meaning>, known: Known) {
+  const read = createAmountReader(table, known);
   return (line: Line, isSupplier: boolean): Decimal => {
-    const has = (...some: Meaning[]) => some.some((meaning) => !isBlank(line.text(meaning)));
-    const hasSides = has('receivable', 'payable');
+    const has = (meaning: Meaning) => !isBlank(line.text(meaning));
+    const hasSides = has('receivable') || has('payable');
     const sign = isSupplier && !hasSides ? -1 : 1;
-    const billed = read(line, 'amount', sign).plus(read(line, 'paid', -sign));
-    const bySides = read(line, 'receivable', 1).plus(read(line, 'payable', -1));
-    const plain = table.columns.balance ? read(line, 'balance', sign) : billed;
-    // The debit and credit columns count if the plain amount only repeats their size, or if there is none.
-    if (hasSides && (plain.abs().eq(bySides.abs()) || (!table.columns.balance && plain.isZero()))) return bySides;
-    if (hasSides && !table.columns.balance) throw line.refuse('TWO_AMOUNTS', 'amount');
-    // A running balance would count the earlier rows again.
-    if (hasSides || (has('paid') && has('amount') && !plain.eq(billed))) line.doubt('BALANCE_DIFFERS', 'balance');
+    const billedLessPaid = read(line, 'amount', sign).plus(read(line, 'paid', -sign));
+    const debitLessCredit = read(line, 'receivable', 1).plus(read(line, 'payable', -1));
+    const plain = table.columns.balance ? read(line, 'balance', sign) : billedLessPaid;
+    if (hasSides) {
+      // The debit and credit columns count if the plain amount only repeats their size, or if there is none.
+      if (plain.abs().eq(debitLessCredit.abs())) return debitLessCredit;
+      if (!table.columns.balance && plain.isZero()) return debitLessCredit;
+      if (!table.columns.balance) throw line.refuse('TWO_AMOUNTS', 'amount');
+    }
+    // A balance that does not follow from its row may be a running one, which would count the earlier rows again.
+    const differsFromBilled = has('paid') && has('amount') && !plain.eq(billedLessPaid);
+    if (hasSides || differsFromBilled) line.doubt('BALANCE_DIFFERS', 'balance');
     return plain;
   };
 }

@@ -24,8 +24,8 @@ const document = graphql(
 export async function opening(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, form } = visit;
   const typed = new Typed(visit, form ?? new FormData(), book.currency);
-  const content = form?.has('opening.day') ? await openingPreview(visit, book, typed) : undefined;
-  const isPreview = typeof content === 'object';
+  const previewOrFault = form?.has('opening.day') ? await openingPreview(visit, book, typed) : undefined;
+  const isPreview = typeof previewOrFault === 'object';
   return withHeader(
     {
       back: book.back,
@@ -33,11 +33,11 @@ export async function opening(visit: MemberVisit, book: Book): Promise<PageConte
       note: t('opening.help'),
       isNarrow: !isPreview,
     },
-    isPreview ? content : await startView(visit, book, typed, content),
+    isPreview ? previewOrFault : await loadListsAndForm(visit, book, typed, previewOrFault),
   );
 }
 
-async function startView(visit: MemberVisit, book: Book, typed: Typed, fault: string | undefined) {
+async function loadListsAndForm(visit: MemberVisit, book: Book, typed: Typed, fault: string | undefined) {
   const { t, format, linkTo } = visit;
   const lists = (await visit.query(document, { book: book.consortium ?? null })).openingLists ?? [];
   return (

@@ -25,25 +25,28 @@ export class Typed {
   /** Undefined for an empty field. */
   money(name: string) {
     const { currency } = this;
-    const amount = this.value(name, (text) => this.visit.format.read(text, { currency }));
+    const amount = this.parse(name, (text) => this.visit.format.read(text, { currency }));
     return amount === undefined ? undefined : { amount, currency };
   }
 
   moment(name: string, edge: 'start' | 'end'): string | undefined {
-    return this.value(name, (text) => this.visit.format.moment(text, edge));
+    return this.parse(name, (text) => this.visit.format.moment(text, edge));
   }
 
-  /** The fields whose names begin so, for another form that may lead back to the preview. */
+  /** The texts of the fields whose names have this prefix, for another form that may lead back to the preview. */
   fields(prefix: string): Record<string, string> {
     return Object.fromEntries(
       [...this.form.keys()].filter((name) => name.startsWith(prefix)).map((name) => [name, this.text(name)]),
     );
   }
 
-  private value(name: string, read: (text: string) => string | Refusal): string | undefined {
-    const value = this.text(name) ? read(this.text(name)) : undefined;
-    if (typeof value !== 'object') return value;
-    this.reasons.push({ ...value, path: name });
+  /** Undefined if the field is empty or can't be read. In the second case, the reason is added to `refused`. */
+  private parse(name: string, read: (text: string) => string | Refusal): string | undefined {
+    const text = this.text(name);
+    if (!text) return undefined;
+    const valueOrRefusal = read(text);
+    if (typeof valueOrRefusal !== 'object') return valueOrRefusal;
+    this.reasons.push({ ...valueOrRefusal, path: name });
     return undefined;
   }
 }
