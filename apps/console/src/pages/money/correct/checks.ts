@@ -4,13 +4,15 @@ import { readText } from '../../../forms/form-text';
 
 /** The form has only the day. If that is the same, the entry keeps its time of day. */
 export const keepRecordedMoment: Check = (form, { format }) => {
+  // The hidden field has the name of the day's field and the recorded moment, such as "paidAt 2026-03-02T09:30:00Z".
   const [name, moment = ''] = readText(form, 'recordedDay').split(' ');
-  if (!name || Number.isNaN(Date.parse(moment)) || readText(form, `${name}.start`) !== format.field(moment))
-    return form;
+  if (!name || Number.isNaN(Date.parse(moment))) return form;
+  const isSameDay = readText(form, `${name}.start`) === format.field(moment);
+  if (!isSameDay) return form;
   return withFields(form, { [`${name}.start`]: undefined, [name]: moment });
 };
 
-/** The value of the field `recordedPaper`. */
+/** Writes the hash and the URI of an entry's attachment into one text, for the hidden field `recordedPaper`. */
 export const writePaper = (paper: { readonly uri: string | null; readonly sha256: string } | null | undefined) =>
   paper?.uri ? `${paper.sha256} ${paper.uri}` : undefined;
 
@@ -23,20 +25,25 @@ export const keepRecordedPaper: Check = (form) => {
   return withFields(form, { [name]: undefined, [`${name}.sha256`]: sha256, [`${name}.uri`]: uri.join(' ') });
 };
 
-/** A payment that moves to another party names none of the first one's bills, and nobody who paid for that one. */
+/** The id of a party says what kind it is. */
+function getPartyKind(id: string) {
+  if (id.startsWith('enterprise_')) return 'MEMBER';
+  return id.startsWith('supplier_') ? 'SUPPLIER' : 'BOOK';
+}
+
+/** If the correction moves a payment to another party, this removes the first party's bills and its payer. */
 export const fitPaymentToParty: Check = (form) => {
   const recordedId = readText(form, 'recordedPartyId');
   const id = readText(form, 'payments.0.party.id');
   if (!recordedId || id === recordedId) return form;
-  const kind = id.startsWith('enterprise_') ? 'MEMBER' : id.startsWith('supplier_') ? 'SUPPLIER' : 'BOOK';
-  const ofFirstParty = [...form.keys()].filter((name) => /obligationId|\.payer\./i.test(name));
+  const fieldsOfFirstParty = [...form.keys()].filter((name) => /obligationId|\.payer\./i.test(name));
   return withFields(form, {
-    ...Object.fromEntries(ofFirstParty.map((name) => [name, undefined])),
-    'payments.0.party.kind': kind,
+    ...Object.fromEntries(fieldsOfFirstParty.map((name) => [name, undefined])),
+    'payments.0.party.kind': getPartyKind(id),
   });
 };
 
-/** A copy, since a refused form is shown as it was sent. Undefined removes a field. */
+/** Sets fields in a copy of the form, since a refused form is shown as it was sent. Undefined removes a field. */
 function withFields(form: FormData, fields: Readonly<Record<string, string | undefined>>): FormData {
   const copy = new FormData();
   for (const [name, value] of form) if (!Object.hasOwn(fields, name)) copy.append(name, value);

@@ -1,3 +1,4 @@
+// What the page that corrects an entry loads about that entry.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import type { Book } from '../book';

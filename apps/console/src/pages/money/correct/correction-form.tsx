@@ -7,15 +7,19 @@ import type { Money } from '../../../texts/formatter';
 import { useMemberVisit, VisitContext } from '../../../visit';
 import { writePaper } from './checks';
 
-/** The figures that an entry's amount raises (1) or lowers (-1), by the values of its fields. */
-type Affects = (valueOf: (name: string) => string) => readonly (readonly [label: string, sign: number])[];
+/**
+ * Lists the figures that an entry's amount raises (1) or lowers (-1), given a reader of the entry's fields. For rent
+ * that was paid in cash, it returns [['Rent', 1], ['Cash', -1]].
+ */
+type Affects = (readField: (name: string) => string) => readonly (readonly [label: string, sign: number])[];
 
+/** The entry as it was recorded, before the correction. */
 interface Recorded {
   /** What the names of the entry's fields begin with. */
-  readonly at?: string;
+  readonly prefix?: string;
   readonly amount: Money;
   /** The name of the field of the day, and the recorded moment. */
-  readonly day?: readonly [name: string, moment: string] | undefined;
+  readonly day?: { readonly field: string; readonly moment: string } | undefined;
   /** The recorded values of the other fields that `affects` reads. */
   readonly choices?: Readonly<Record<string, string>>;
   readonly affects: Affects;
@@ -29,13 +33,13 @@ interface CorrectionProps extends Recorded, Pick<MutationFormProps, 'mutation' |
 
 const previewButtonId = 'preview';
 
-/** With the script, a field with these attributes updates the list of what will change. */
+/** If the browser runs scripts, a change of a field with these attributes updates the list of what will change. */
 export const previewed = { 'data-now': previewButtonId };
 
 export function CorrectionForm({ mutation, values, then, paper, children, ...recorded }: CorrectionProps) {
   const visit = useMemberVisit();
   const { t, form } = visit;
-  const { at = '', amount, day } = recorded;
+  const { prefix = '', amount, day } = recorded;
   // The fields of a preview keep what was typed, as those of a refused form do.
   const refused = form?.has('ask') ? { form, reasons: [] } : visit.refused;
   const buttons = (
@@ -51,9 +55,16 @@ export function CorrectionForm({ mutation, values, then, paper, children, ...rec
   );
   return (
     <VisitContext.Provider value={{ ...visit, refused }}>
-      <MutationForm class="form" {...{ mutation, then, buttons }} values={values ?? {}} done={t('money.correct.done')}>
+      <MutationForm
+        class="form"
+        mutation={mutation}
+        then={then}
+        buttons={buttons}
+        values={values ?? {}}
+        done={t('money.correct.done')}
+      >
         <Input
-          name={`${at}amount`}
+          name={`${prefix}amount`}
           currency={amount.currency}
           value={amount}
           expected={null}
@@ -61,17 +72,19 @@ export function CorrectionForm({ mutation, values, then, paper, children, ...rec
           required
           {...previewed}
         />
-        {day && <Input name={day[0]} day="start" label={t('common.date')} value={day[1]} required {...previewed} />}
+        {day && (
+          <Input name={day.field} day="start" label={t('common.date')} value={day.moment} required {...previewed} />
+        )}
         {children}
         {paper?.path && <PaperLink href={paper.path}>{t('common.viewPaper')}</PaperLink>}
         {paper !== undefined && (
           <Input
-            name={`${at}evidence`}
+            name={`${prefix}evidence`}
             label={t('money.evidence.receipt')}
             hint={paper && t('money.correct.keepsPaper')}
           />
         )}
-        <Hidden values={{ recordedDay: day?.join(' '), recordedPaper: writePaper(paper) }} />
+        <Hidden values={{ recordedDay: day && `${day.field} ${day.moment}`, recordedPaper: writePaper(paper) }} />
         {refused && <WhatChanges form={refused.form} {...recorded} />}
       </MutationForm>
     </VisitContext.Provider>
@@ -81,28 +94,35 @@ export function CorrectionForm({ mutation, values, then, paper, children, ...rec
 /** The differences between the recorded entry and the typed one, by their labels. */
 function listDifferences({ amount, choices = {}, affects }: Recorded, typedAmount: string, form: FormData) {
   const differences = new Map<string, string>();
-  const add = (label: string, sign: number, figure: string) =>
-    differences.set(label, (sign > 0 ? plus : less)(differences.get(label) ?? '0', figure));
-  for (const [label, sign] of affects((name) => choices[name] ?? '')) add(label, -sign, amount.amount);
-  for (const [label, sign] of affects((name) => readText(form, name))) add(label, sign, typedAmount);
+  const add = (label: string, sign: number, figure: string) => {
+    const difference = differences.get(label) ?? '0';
+    differences.set(label, sign > 0 ? plus(difference, figure) : less(difference, figure));
+  };
+  const recordedEffects = affects((name) => choices[name] ?? '');
+  const typedEffects = affects((name) => readText(form, name));
+  // The correction takes the recorded entry back, and books the typed one.
+  for (const [label, sign] of recordedEffects) add(label, -sign, amount.amount);
+  for (const [label, sign] of typedEffects) add(label, sign, typedAmount);
   return [...differences].filter(([, difference]) => !isZero({ amount: difference }));
 }
 
 function WhatChanges({ form, ...recorded }: Recorded & { readonly form: FormData }) {
   const { t, format } = useMemberVisit();
-  const { at = '', amount, day } = recorded;
-  const typedAmount = format.read(readText(form, `${at}amount.amount`), amount);
+  const { prefix = '', amount, day } = recorded;
+  const typedAmount = format.read(readText(form, `${prefix}amount.amount`), amount);
   if (typeof typedAmount !== 'string' || !typedAmount) return null;
   const lines = listDifferences(recorded, typedAmount, form).map(([label, difference]): [string, string] => {
     const size = format.money({ ...amount, amount: difference.replace('-', '') });
     return [label, t(difference.startsWith('-') ? 'money.correct.less' : 'money.correct.more', { amount: size })];
   });
-  const typedDay = day && format.moment(readText(form, `${day[0]}.start`), 'start');
-  if (day && typeof typedDay === 'string' && typedDay && format.field(typedDay) !== format.field(day[1]))
-    lines.push([
-      t('common.date'),
-      t('money.correct.otherDay', { day: format.day(typedDay), before: format.day(day[1]) }),
-    ]);
+  if (day) {
+    const typedDay = format.moment(readText(form, `${day.field}.start`), 'start');
+    const isReadable = typeof typedDay === 'string' && typedDay !== '';
+    if (isReadable && format.field(typedDay) !== format.field(day.moment)) {
+      const days = { day: format.day(typedDay), before: format.day(day.moment) };
+      lines.push([t('common.date'), t('money.correct.otherDay', days)]);
+    }
+  }
   if (lines.length === 0) return <Notice>{t('money.correct.noFigureChanges')}</Notice>;
   return (
     <section aria-live="polite">

@@ -11,26 +11,30 @@ export function correctOwnEntry(visit: MemberVisit, { book, item }: CorrectedPro
   const { t } = visit;
   const { id: replaces, categoryAccount, party, dueAt, through } = item;
   const account = categoryAccount ?? '';
+  // `through` is the till that the money went through. An unpaid bill has none.
   // A bill in the party's favour is money that goes out, and a payment in its favour is money that came in.
   const isIn = (item.inFavourOf === 'PARTY') === Boolean(through);
   const isRefund = account.startsWith('expense') === isIn;
-  const unpaid = !through && { isUnpaid: 'true', supplierId: party?.id, dueAt: dueAt ?? undefined };
-  const categories = { [account]: book.nameCategory(account), ...listCategories(visit, book, account.slice(0, 7)) };
+  const unpaidValues = !through && { isUnpaid: 'true', supplierId: party?.id, dueAt: dueAt ?? undefined };
+  // The category can change only within its side. The account begins with it: "expense" or "revenue".
+  const side = account.slice(0, 'expense'.length);
+  const categories = { [account]: book.nameCategory(account), ...listCategories(visit, book, side) };
+  const listAffected = (readField: (name: string) => string) => {
+    const category = [categories[readField('account')] ?? '', isRefund ? -1 : 1] as const;
+    if (!through) return [category, [t(isIn ? 'money.tabs.receivables' : 'money.tabs.payables'), 1]] as const;
+    const till = t.optional(`money.till.${readField('through')}`) ?? '';
+    return [category, [till, isIn ? 1 : -1]] as const;
+  };
   return (
     <CorrectionForm
       mutation="enterIncomeOrExpense"
-      values={{ book: book.consortium, replaces, isRefund: isRefund ? 'true' : undefined, ...unpaid }}
+      values={{ book: book.consortium, replaces, isRefund: isRefund ? 'true' : undefined, ...unpaidValues }}
       then={book.linkTo()}
       amount={item.amount}
-      day={['paidAt', ownDate(item)]}
+      day={{ field: 'paidAt', moment: ownDate(item) }}
       paper={item.evidence}
       choices={{ account, through: through ?? '' }}
-      affects={(valueOf) => [
-        [categories[valueOf('account')] ?? '', isRefund ? -1 : 1],
-        through
-          ? [t.optional(`money.till.${valueOf('through')}`) ?? '', isIn ? 1 : -1]
-          : [t(isIn ? 'money.tabs.receivables' : 'money.tabs.payables'), 1],
-      ]}
+      affects={listAffected}
     >
       {through && <TillField name="through" label={t('money.transfer.account')} value={through} {...previewed} />}
       <Input name="account" label={t('money.category')} options={categories} value={account} {...previewed} />
@@ -42,24 +46,25 @@ export function correctOwnEntry(visit: MemberVisit, { book, item }: CorrectedPro
 
 export function correctTransfer(visit: MemberVisit, { book, item }: CorrectedProps) {
   const { t } = visit;
-  const [from = '', to = ''] = [item.fromAccount, item.toAccount].map((account) => account?.toUpperCase());
+  const from = item.fromAccount?.toUpperCase() ?? '';
+  const to = item.toAccount?.toUpperCase() ?? '';
   // The API also takes accounts that the form for a new transfer does not offer.
   const recorded = Object.fromEntries([from, to].map((account) => [account, t.optional(`code.${account}`) ?? account]));
   const accounts: Readonly<Record<string, string>> = { ...recorded, ...listTransferAccounts(visit) };
   // These are sources of money: they grow with a transfer from them.
-  const signOf = (account: string) => (['RESERVE', 'LOAN', 'EQUITY', 'TAX'].includes(account) ? -1 : 1);
+  const getSign = (account: string) => (['RESERVE', 'LOAN', 'EQUITY', 'TAX'].includes(account) ? -1 : 1);
   return (
     <CorrectionForm
       mutation="enterTransfer"
       values={{ book: book.consortium, replaces: item.id }}
       then={book.linkTo()}
       amount={item.amount}
-      day={['datedAt', ownDate(item)]}
+      day={{ field: 'datedAt', moment: ownDate(item) }}
       paper={item.evidence}
       choices={{ from, to }}
-      affects={(valueOf) => [
-        [accounts[valueOf('from')] ?? '', -signOf(valueOf('from'))],
-        [accounts[valueOf('to')] ?? '', signOf(valueOf('to'))],
+      affects={(readField) => [
+        [accounts[readField('from')] ?? '', -getSign(readField('from'))],
+        [accounts[readField('to')] ?? '', getSign(readField('to'))],
       ]}
     >
       <Input name="from" label={t('money.transfer.from')} options={accounts} value={from} {...previewed} />
@@ -78,7 +83,7 @@ export function correctWriteOff({ t, format }: MemberVisit, { book, item }: Corr
       then={book.linkTo()}
       amount={item.amount}
       // The write-off of next year's dues has their date, which nobody can enter yet.
-      day={ownDate(item) <= format.now ? ['datedAt', ownDate(item)] : undefined}
+      day={ownDate(item) <= format.now ? { field: 'datedAt', moment: ownDate(item) } : undefined}
       affects={() => [
         [t('money.entryKinds.WRITE_OFF'), 1],
         [stillOpen, -1],
@@ -93,7 +98,8 @@ export function correctBatchLine({ t, format, linkTo }: MemberVisit, { item }: C
   const { batch, batchLine } = item;
   if (!batch || !batchLine) return undefined;
   const { kind, party, amount } = batchLine;
-  const label = [t(`code.kind.${kind}`), ...(party ? [format.name(party)] : [])].join(', ');
+  const kindName = t(`code.kind.${kind}`);
+  const label = party ? `${kindName}, ${format.name(party)}` : kindName;
   return (
     <CorrectionForm
       mutation="reverseBatch"

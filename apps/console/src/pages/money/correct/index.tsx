@@ -29,11 +29,11 @@ export async function correctionPage(visit: MemberVisit, id: string): Promise<Pa
   const { name, kind } = getItemWords(visit, book, item);
   const recorded = joinWithCommas(name, name !== kind && kind, format.money(item.amount));
   const header = { back: [linkTo('money', 'items', id), name] as const, title: t('money.correct.title') };
-  if (!mayCorrect(visit, book, item))
-    return namingOwner(
-      book,
-      formPage(header, <Notice tone="wait">{t(findFlaw(item)?.key ?? 'money.correct.waits')}</Notice>),
-    );
+  if (!mayCorrect(visit, book, item)) {
+    // Either the entry does not count, or another correction waits for approval.
+    const reason = t(findFlaw(item)?.key ?? 'money.correct.waits');
+    return namingOwner(book, formPage(header, <Notice tone="wait">{reason}</Notice>));
+  }
   const form = await forms[correction](visit, { book, item });
   return form && namingOwner(book, formPage({ ...header, note: `${recorded}. ${t('money.correct.help')}` }, form));
 }

@@ -5,7 +5,10 @@ import type { Book } from '../book';
 import { findFlaw } from '../items/item-words';
 import type { Item } from '../items/items.query';
 
-/** Nobody changes the account of their own enterprise. In its own book, a consortium is not its officers' enterprise. */
+/**
+ * Nobody may change the account of their own enterprise. The exception is a consortium's own account in its book, which
+ * its officers keep.
+ */
 export const mayChangeAccount = ({ who }: MemberVisit, book: Book, party: { readonly id: string } | null): boolean =>
   book.mayRecord && !who.me?.enterprises.some(({ id }) => id === party?.id && id !== book.ownerId);
 
@@ -14,7 +17,9 @@ export function findCorrection({ kind, action, batch, categoryAccount, undoes, i
   if (undoes || id.endsWith('_diff')) return undefined;
   if (kind === 'WRITE_OFF') return 'writeOff';
   if (batch) return 'batchLine';
-  if (/^PAYMENT|^DEPOSIT$|^ADVANCE$/.test(kind)) return action?.__typename === 'Consortium' ? undefined : 'payment';
+  const isPayment = kind.startsWith('PAYMENT') || kind === 'DEPOSIT' || kind === 'ADVANCE';
+  // A payment that names a consortium as its joint action is a loan.
+  if (isPayment) return action?.__typename === 'Consortium' ? undefined : 'payment';
   if (action) return undefined;
   if (categoryAccount) return 'ownEntry';
   return kind === 'TRANSFER' ? 'transfer' : undefined;

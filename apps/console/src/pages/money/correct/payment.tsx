@@ -9,25 +9,29 @@ import { ownDate, type CorrectedProps } from './correct.query';
 import { CorrectionForm, previewed } from './correction-form';
 import { mayChangeAccount } from './offer';
 
-const at = 'payments.0.';
+/** `enterPayments` takes a list, and this form fills in its first payment. */
+const prefix = 'payments.0.';
 
 /** The parties to which the payment can move, after its own. A payment in another currency stays with its bill. */
-async function loadParties(visit: MemberVisit, { book, item }: CorrectedProps, present: Named): Promise<Named[]> {
-  if (item.foreignAmount) return [present];
+async function loadParties(visit: MemberVisit, { book, item }: CorrectedProps, recordedParty: Named): Promise<Named[]> {
+  if (item.foreignAmount) return [recordedParty];
   const isForSupplier = item.party ? item.party.__typename === 'Supplier' : item.inFavourOf === 'ASSOCIATION';
-  const parties = await (isForSupplier ? loadActiveSuppliers : loadMembers)(visit);
-  const others = parties.filter((party) => party.id !== present.id && party.name !== null);
-  return [present, ...others.filter((party) => mayChangeAccount(visit, book, party))];
+  const parties = await (isForSupplier ? loadActiveSuppliers(visit) : loadMembers(visit));
+  const others = parties.filter((party) => party.id !== recordedParty.id && party.name !== null);
+  return [recordedParty, ...others.filter((party) => mayChangeAccount(visit, book, party))];
 }
 
-/** The bills that it names, its payer, and the joint action that it is an advance for. A kind begins with a small letter. */
+/**
+ * The fields that the correction keeps: the payment's bills, its payer, and the joint action that it is an advance for.
+ */
 function listPurposes({ settles, furtherBills, payer, payingBook, action }: CorrectedProps['item']) {
   return {
     obligationId: settles?.id,
-    ...Object.fromEntries(furtherBills.map(({ id }, place) => [`furtherObligationIds.${place}`, id])),
+    ...Object.fromEntries(furtherBills.map(({ id }, index) => [`furtherObligationIds.${index}`, id])),
     ...(payer && { 'payer.id': payer.id, 'payer.kind': payer.__typename === 'Supplier' ? 'SUPPLIER' : 'MEMBER' }),
     ...(payingBook && { 'payer.id': payingBook, 'payer.kind': 'BOOK' }),
     'advanceFor.id': action?.id,
+    // The type "BulkPurchase" is the kind "bulkPurchase".
     'advanceFor.kind': action?.__typename.replace(/^./, (letter) => letter.toLowerCase()),
   };
 }
@@ -35,30 +39,37 @@ function listPurposes({ settles, furtherBills, payer, payingBook, action }: Corr
 export async function correctPayment(visit: MemberVisit, props: CorrectedProps) {
   const { t, format } = visit;
   const { book, item } = props;
-  const sign = item.inFavourOf === 'PARTY' ? 1 : -1;
-  const payment = toPaymentValues(book, item.party, sign > 0 ? 'IN' : 'OUT', listPurposes(item));
-  const { [`${at}party.id`]: partyId = '', ...hidden } = payment;
+  const isIn = item.inFavourOf === 'PARTY';
+  const payment = toPaymentValues(book, item.party, isIn ? 'IN' : 'OUT', listPurposes(item));
+  const { [`${prefix}party.id`]: partyId = '', ...hidden } = payment;
   const parties = await loadParties(visit, props, item.party ?? { id: partyId, name: t('money.correct.noParty') });
-  const nameOf = (id: string) => format.name(parties.find((party) => party.id === id));
+  const getPartyName = (id: string) => format.name(parties.find((party) => party.id === id));
+  // A payment that went through no till is tax that was withheld.
   const { foreignAmount, through } = item;
+  const listAffected = (readField: (name: string) => string) => {
+    const till = t.optional(`money.till.${readField(`${prefix}through`)}`) ?? t('code.TAX');
+    const name = getPartyName(readField(`${prefix}party.id`));
+    const paidByOrTo = t(isIn ? 'money.correct.paidBy' : 'money.correct.paidTo', { name });
+    return [
+      [till, isIn ? 1 : -1],
+      [paidByOrTo, 1],
+    ] as const;
+  };
   return (
     <CorrectionForm
       mutation="enterPayments"
-      values={{ [`${at}replaces`]: item.id }}
+      values={{ [`${prefix}replaces`]: item.id }}
       then={book.linkTo()}
-      at={at}
+      prefix={prefix}
       amount={item.amount}
-      day={[`${at}paidAt`, ownDate(item)]}
+      day={{ field: `${prefix}paidAt`, moment: ownDate(item) }}
       paper={item.evidence}
-      choices={{ [`${at}party.id`]: partyId, [`${at}through`]: through ?? 'TAX' }}
-      affects={(valueOf) => [
-        [t.optional(`money.till.${valueOf(`${at}through`)}`) ?? t('code.TAX'), sign],
-        [t(sign > 0 ? 'money.correct.paidBy' : 'money.correct.paidTo', { name: nameOf(valueOf(`${at}party.id`)) }), 1],
-      ]}
+      choices={{ [`${prefix}party.id`]: partyId, [`${prefix}through`]: through ?? 'TAX' }}
+      affects={listAffected}
     >
       {foreignAmount && (
         <Input
-          name={`${at}foreignAmount`}
+          name={`${prefix}foreignAmount`}
           label={t('money.foreign.sent', { currency: foreignAmount.currency })}
           currency={foreignAmount.currency}
           value={foreignAmount}
@@ -68,7 +79,7 @@ export async function correctPayment(visit: MemberVisit, props: CorrectedProps) 
         />
       )}
       <Input
-        name={`${at}party.id`}
+        name={`${prefix}party.id`}
         label={t('money.columns.party')}
         options={parties}
         value={partyId}
@@ -76,12 +87,12 @@ export async function correctPayment(visit: MemberVisit, props: CorrectedProps) 
         {...previewed}
       />
       {through ? (
-        <TillField name={`${at}through`} value={through} {...previewed} />
+        <TillField name={`${prefix}through`} value={through} {...previewed} />
       ) : (
-        <Hidden values={{ [`${at}through`]: 'TAX' }} />
+        <Hidden values={{ [`${prefix}through`]: 'TAX' }} />
       )}
-      <Input name={`${at}reference`} label={t('money.referenceIfAny')} value={getReference(item)} size={24} />
-      <Hidden values={{ ...hidden, recordedPartyId: partyId, [`else.${at}reference`]: noReference }} />
+      <Input name={`${prefix}reference`} label={t('money.referenceIfAny')} value={getReference(item)} size={24} />
+      <Hidden values={{ ...hidden, recordedPartyId: partyId, [`else.${prefix}reference`]: noReference }} />
     </CorrectionForm>
   );
 }

@@ -2,7 +2,10 @@ import { Card, Form, Input, Notice } from '../../../components';
 import type { ItemProps } from './item-forms';
 import { useVisit } from '../../../visit';
 
-/** For a payment that counts from a later day in the member's record, because it has no receipt. */
+/**
+ * Adds a receipt to a payment that was entered late. Without one, the payment counts from a later day in the member's
+ * record of reliability.
+ */
 export function EvidenceForm({ item, isWaiting }: ItemProps & { readonly isWaiting: boolean }) {
   const { t } = useVisit();
   if (isWaiting) return <Notice tone="wait">{t('money.evidence.waiting')}</Notice>;

@@ -22,6 +22,7 @@ interface BillFormProps extends ItemProps, WithChildren {
 /** The card that records the payment of an open item. */
 export function BillForm({ book, item, then, note, children }: BillFormProps) {
   const { t } = useVisit();
+  // The payment names the bill that it settles. A refund names none, and nor does the payment of a reversal.
   const obligationId = isCredit(item) || item.undoes ? undefined : item.id;
   return (
     <Card title={t(isCredit(item) ? 'money.item.refund' : 'money.cash.title')} note={note}>
@@ -75,7 +76,10 @@ export function WriteOffForm({ item, then }: ItemProps) {
   );
 }
 
-/** A mistake never happened, so its reversal has the entry's own date. The field `cause` has that date, or else `LATER`. */
+/**
+ * The reversal of a mistake gets the date of the wrong entry, as if that had never been made. The field `cause` has
+ * that date, or `LATER` if the entry was right and is undone by something that happened later.
+ */
 export const dateMistakeLikeItsEntry: Check = (form) => {
   const cause = readText(form, 'cause');
   if (cause && cause !== 'LATER') {
@@ -91,9 +95,9 @@ const reopensDebts = ({ party, inFavourOf }: Item): boolean => party !== null &&
 export function ReverseForm({ book, item }: ItemProps) {
   const { t, format, address } = useVisit();
   const amount = format.money(item.amount);
-  const at = item.belongsAt ?? item.datedAt;
-  const values = { day: format.day(at), money: item.paidAt ? 'yes' : 'no' };
-  const causes = { [at]: t('money.reversal.mistake', values), LATER: t('money.reversal.later', values) };
+  const entryDate = item.belongsAt ?? item.datedAt;
+  const values = { day: format.day(entryDate), money: item.paidAt ? 'yes' : 'no' };
+  const causes = { [entryDate]: t('money.reversal.mistake', values), LATER: t('money.reversal.later', values) };
   return (
     <FoldedForm
       mutation="reverseItem"
@@ -106,7 +110,7 @@ export function ReverseForm({ book, item }: ItemProps) {
       done={t('money.reversal.done', { amount })}
     >
       {item.kind.startsWith('PAYMENT') && <p>{t('money.reversal.help')}</p>}
-      {at <= format.now && (
+      {entryDate <= format.now && (
         <>
           <Field name="cause" type="radio" label={t('money.reversal.cause', values)} options={causes} required />
           <Input name="datedAt" day="start" label={t('money.reversal.day')} hint={t('money.datedAtHelp')} />

@@ -32,7 +32,12 @@ function nameOfShareItem({ t }: MemberVisit, { id, action }: Item): string | und
   return kind && action?.__typename === 'Consortium' ? t('consortium.own.item', { kind }) : undefined;
 }
 
-/** The two lines that name an item. Without a party, the first is its joint action, its category or its kind. */
+/**
+ * Words an item for lists and headings.
+ * - `name` is its party or, without one, its joint action, its category or its kind.
+ * - `purpose` says what it is for.
+ * - `details` stands below the name. It is the purpose, without what the name says already.
+ */
 export function getItemWords(visit: MemberVisit, book: Book, item: Item) {
   const party = getPartyName(visit, book, item);
   const kind = entryName(visit.t, { kind: item.kind, item });
@@ -58,11 +63,11 @@ export function dueInWords(
   return t('money.overdue', { days: countDaysOverdue(format, dueAt) });
 }
 
-export function DueBadge({ of }: { readonly of: Parameters<typeof dueInWords>[1] }) {
-  const words = dueInWords(useVisit(), of);
-  return words ? (
-    <Badge tone={of.dispute ? 'wait' : of.standing === 'OVERDUE' ? 'bad' : undefined}>{words}</Badge>
-  ) : null;
+export function DueBadge({ of: item }: { readonly of: Pick<Item, 'dueAt' | 'standing' | 'dispute'> }) {
+  const words = dueInWords(useVisit(), item);
+  if (!words) return null;
+  if (item.dispute) return <Badge tone="wait">{words}</Badge>;
+  return <Badge tone={item.standing === 'OVERDUE' ? 'bad' : undefined}>{words}</Badge>;
 }
 
 /** Why an entry does not count; undefined if it does. Nothing is left of the amount of one that was reversed. */

@@ -1,25 +1,23 @@
 // One bill, payment or correction, with what can be done about it.
-import { graphql } from '../../../api/graphql';
+import { graphql, type ResultField } from '../../../api/graphql';
 import { Badge, Card, Facts, LinkButton, Notice } from '../../../components';
 import type { PageContent } from '../../../frame';
-import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join';
 import { isViewer, useMemberVisit, type MemberVisit } from '../../../visit';
 import { loadBook, namingOwner, withQuery } from '../book';
-import { CorrectButton, mayChangeAccount, mayCorrect } from '../correct/offer';
 import { CheckNotice } from './check-notice';
 import { differenceFields, factsOfDifference } from './difference';
 import { describeDays } from '../../../parts/money/entry-name';
-import { CurrencyOfPayment, ForeignPayForm } from './foreign-payment';
-import { PayForm, ReverseForm, WithdrawLineForm, WriteOffForm, type ItemProps } from './item-forms';
-import { DueBadge, findFlaw, hasReceipt, isCredit, getItemWords } from './item-words';
+import { OfferedForms } from './offered-forms';
+import type { ItemProps } from './item-forms';
+import { DueBadge, findFlaw, hasReceipt, getItemWords } from './item-words';
 import { EvidenceForm } from './evidence-form';
 import { itemFields } from './items.query';
 import { noticeFields } from '../account/notice.query';
-import { less, isAboveZero } from '../../../parts/money/amounts';
+import { isAboveZero } from '../../../parts/money/amounts';
 import { noteOtherParts } from './other-parts';
 import { withCostNotes } from './unnamed-costs';
-import { waitingFor, loadWaiting, type Waiting } from './waiting';
+import { waitingFor, loadWaiting } from './waiting';
 import { withHeader } from '../../../parts/page-content';
 
 const document = graphql(
@@ -77,22 +75,22 @@ const document = graphql(
   [itemFields, differenceFields, noticeFields],
 );
 
+type ItemDetails = Extract<ResultField<typeof document, 'node'>, { __typename: 'AccountItem' }>;
+
 export async function itemPage(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, format } = visit;
   const { node } = await visit.query(document, { id });
   if (node?.__typename !== 'AccountItem') return undefined;
   const book = await loadBook(visit, node.book?.id);
+  // `item` is the node, with a note on what it is if it has no party.
   const [item = node] = book.consortium ? [] : await withCostNotes(visit, [node]);
   const waiting = waitingFor(item, await loadWaiting(visit, book.id, item.party?.id ?? book.id));
   const { name, kind, details } = getItemWords(visit, book, item);
   const flaw = findFlaw(item);
   const isOpen = isAboveZero(item.open);
   const back = isOpen ? book.backTo(item.inFavourOf === 'PARTY' ? 'payables' : 'receivables') : book.back;
-  const personOf = (person: typeof node.decidedBy) => person && format.name(person);
-  const nameOf = (account: string | null) =>
-    account &&
-    (t.optional(`money.till.${account.toUpperCase()}`) ?? t.optional(`money.transfer.${account.toUpperCase()}`));
-  const isCorrected = item.correction?.status === 'ENTERED';
+  const hasWaitingCorrection = item.correction?.status === 'ENTERED';
+  const isChangeable = book.mayRecord && !flaw;
   const props = { book, item, then: back[0] };
   const page = withHeader(
     {
@@ -116,47 +114,61 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
           <a href={visit.linkTo('tasks')}>{t('money.item.withdrawInTasks')}</a>
         </Notice>
       )}
-      {isCorrected && <Notice tone="wait">{t('money.correct.waits')}</Notice>}
-      <Card>
-        <Facts
-          of={[
-            [t('common.date'), describeDays(visit, { ...item, at: item.recordedAt })],
-            [t('money.evidence.countedAt'), node.countedAt && format.day(node.countedAt)],
-            [t('money.transfer.from'), nameOf(node.fromAccount)],
-            [t('money.transfer.to'), nameOf(node.toAccount)],
-            [t('money.reference'), item.reference ?? (isOpen && node.paymentReference)],
-            [t('money.reason'), item.reason !== item.reference && item.reason],
-            [t('money.item.enteredBy'), personOf(node.enteredBy)],
-            [
-              t(item.status === 'REJECTED' ? 'common.rejectedBy' : 'common.approvedBy'),
-              !item.isWithdrawn && personOf(node.decidedBy),
-            ],
-            [t('common.amount'), item.amount],
-            [t('change.field.aboveLimit'), node.aboveLimit],
-            ...factsOfDifference(visit, node),
-          ]}
-          total={[t('money.columns.open'), isOpen && item.open]}
-        />
-      </Card>
+      {hasWaitingCorrection && <Notice tone="wait">{t('money.correct.waits')}</Notice>}
+      {showFacts(visit, node)}
       {item.kind === 'CHARGE' && (await noteOtherParts(visit, id, (partId) => visit.linkTo('money', 'items', partId)))}
       {isOpen && node.notice?.status === 'OPEN' && <CheckNotice {...props} notice={node.notice} />}
-      {book.mayRecord && !flaw && node.countedAt && item.status === 'POSTED' && (
+      {isChangeable && node.countedAt && item.status === 'POSTED' && (
         <EvidenceForm {...props} isWaiting={node.addedEvidence !== null} />
       )}
-      {book.mayRecord && !flaw && !isCorrected && (
-        <Forms {...props} waiting={waiting} foreignOpen={node.foreignOpen} line={node.batchLine} />
+      {isChangeable && !hasWaitingCorrection && (
+        <OfferedForms {...props} waiting={waiting} foreignOpen={node.foreignOpen} line={node.batchLine} />
       )}
     </>,
   );
   return namingOwner(book, page);
 }
 
-const invoiced: readonly string[] = ['BulkPurchase', 'OrderRound'];
+/** `Facts` leaves out the lines that have no value. */
+function showFacts(visit: MemberVisit, item: ItemDetails) {
+  const { t, format } = visit;
+  const isOpen = isAboveZero(item.open);
+  const namePerson = (person: ItemDetails['decidedBy']) => person && format.name(person);
+  const nameAccount = (account: string | null) => {
+    const code = account?.toUpperCase();
+    return code && (t.optional(`money.till.${code}`) ?? t.optional(`money.transfer.${code}`));
+  };
+  const decisionLabel = t(item.status === 'REJECTED' ? 'common.rejectedBy' : 'common.approvedBy');
+  return (
+    <Card>
+      <Facts
+        of={[
+          [t('common.date'), describeDays(visit, { ...item, at: item.recordedAt })],
+          [t('money.evidence.countedAt'), item.countedAt && format.day(item.countedAt)],
+          [t('money.transfer.from'), nameAccount(item.fromAccount)],
+          [t('money.transfer.to'), nameAccount(item.toAccount)],
+          [t('money.reference'), item.reference ?? (isOpen && item.paymentReference)],
+          [t('money.reason'), item.reason !== item.reference && item.reason],
+          [t('money.item.enteredBy'), namePerson(item.enteredBy)],
+          [decisionLabel, !item.isWithdrawn && namePerson(item.decidedBy)],
+          [t('common.amount'), item.amount],
+          [t('change.field.aboveLimit'), item.aboveLimit],
+          ...factsOfDifference(visit, item),
+        ]}
+        total={[t('money.columns.open'), isOpen && item.open]}
+      />
+    </Card>
+  );
+}
 
+const actionsWithInvoices: readonly string[] = ['BulkPurchase', 'OrderRound'];
+
+/** Links to the papers and pages that belong to the item. */
 function Papers({ book, item }: ItemProps) {
   const { t, linkTo } = useMemberVisit();
   const { id, party, action, kind, dispute } = item;
-  const hasInvoice = kind === 'CHARGE' && !item.isPrepayment && action && invoiced.includes(action.__typename);
+  const hasInvoice =
+    kind === 'CHARGE' && !item.isPrepayment && action && actionsWithInvoices.includes(action.__typename);
   return (
     <>
       {hasReceipt(item) && <LinkButton href={linkTo('print', 'receipt', id)}>{t('print.receiptTitle')}</LinkButton>}
@@ -172,59 +184,6 @@ function Papers({ book, item }: ItemProps) {
         <LinkButton href={linkTo('money', 'batches', item.batch.id)}>{item.purpose ?? t('opening.title')}</LinkButton>
       )}
       {dispute && <LinkButton href={linkTo('disputes', id)}>{t('money.viewDispute')}</LinkButton>}
-    </>
-  );
-}
-
-interface FormsProps extends ItemProps {
-  /** The line of dues or of an opening list that it is. */
-  readonly line: { readonly party: { readonly id: string } | null } | null;
-  readonly waiting: readonly Waiting[];
-  /** What is open of a bill in another currency, in that currency. */
-  readonly foreignOpen: Money | null;
-}
-
-/** Nothing is offered twice: a payment only for what no waiting entry covers, and a correction only if none waits. */
-function Forms({ waiting, foreignOpen, line, ...props }: FormsProps) {
-  const visit = useMemberVisit();
-  const { book, item } = props;
-  // A waiting payment in another currency is taken to cover all that is open.
-  const uncovered = waiting.reduce(
-    (open, { amount, foreignAmount }) => less(open, foreignAmount ? open : amount.amount),
-    item.open.amount,
-  );
-  const isReserved = item.isReserved && isCredit(item);
-  // Payments, write-offs, reversals and transfers can be reversed here, with three exceptions. A payment's difference
-  // (`_diff`) is reversed with the payment. A batch's entry without a party is changed only with its batch. A joint
-  // action's transfer is corrected in that action.
-  const canBeReversed =
-    Boolean(item.paidAt ?? (!item.batch && !item.id.endsWith('_diff') && item.categoryAccount)) ||
-    (['WRITE_OFF', 'REVERSAL'].includes(item.kind) && !item.id.endsWith('_diff') && !(item.batch && !item.party)) ||
-    (item.kind === 'TRANSFER' && !item.action);
-  const mayBeForeign = item.kind === 'INVOICE' && Number(uncovered) > 0;
-  const isForeign =
-    mayBeForeign && (visit.address.searchParams.get('paid') ?? (foreignOpen && 'foreign')) === 'foreign';
-  const canBeWrittenOff = Number(uncovered) > 0 && !isReserved && !item.undoes;
-  return (
-    <>
-      {Number(uncovered) > 0 &&
-        (isReserved ? (
-          <Notice>{visit.t('money.reservedFor', { action: item.action?.title ?? '' })}</Notice>
-        ) : (
-          !isForeign && <PayForm {...props} amount={uncovered} />
-        ))}
-      {isForeign && <ForeignPayForm {...props} open={foreignOpen} />}
-      {mayBeForeign && <CurrencyOfPayment {...props} isForeign={isForeign} />}
-      {waiting.length === 0 &&
-        mayChangeAccount(visit, book, item.party) &&
-        (canBeWrittenOff || canBeReversed || line) && (
-          <Card>
-            {(canBeReversed || line) && mayCorrect(visit, book, item) && <CorrectButton itemId={item.id} />}
-            {canBeWrittenOff && <WriteOffForm {...props} />}
-            {line && <WithdrawLineForm {...props} partyId={line.party?.id} />}
-            {canBeReversed && <ReverseForm {...props} />}
-          </Card>
-        )}
     </>
   );
 }

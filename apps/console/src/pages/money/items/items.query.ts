@@ -147,8 +147,8 @@ export type Item = ResultOf<typeof itemFields> & { readonly note?: string; reado
 export type Selection = Omit<VariablesOf<typeof document>, 'book' | 'first' | 'after' | 'partyId'>;
 
 /**
- * The items that the address asks for: a page, all for a download, or all of the parties that a search finds. `limit`
- * says why the list is not what was asked for.
+ * Loads the items that the address asks for: one page, all for a download, or all of the parties that a search finds.
+ * If the list could not be sorted or the search found too many parties, `limit` is the key of a text that says so.
  */
 export async function loadItems(visit: MemberVisit, book: Book, selection: Selection) {
   const search = visit.address.searchParams.get('q')?.trim();
@@ -158,7 +158,7 @@ export async function loadItems(visit: MemberVisit, book: Book, selection: Selec
   return { rows: { ...rows, nodes: await withNotes(visit, book, rows.nodes) }, limit };
 }
 
-/** In a consortium's book, an item without a party can also be owed by the association. */
+/** A consortium's book gets no notes, since an item without a party there can also be owed by the association. */
 const withNotes = async (visit: MemberVisit, book: Book, items: readonly Item[]): Promise<readonly Item[]> =>
   book.consortium ? items : withCostNotes(visit, items);
 
@@ -170,12 +170,14 @@ export async function beginItems(visit: MemberVisit, book: Book, selection: Sele
   });
 }
 
-/** The API sorts a few thousand items. A longer list, and one that is loaded whole, is in the order of recording. */
+/**
+ * The API refuses to sort more than a few thousand items. Such a list, and a download, is in the order of recording.
+ */
 async function loadItemPage(visit: MemberVisit, book: Book, selection: Selection) {
   const load = (order: Selection) =>
     loadPage(visit, async ({ first, after }) => {
-      const asked = { ...selection, ...order, book: book.id, first, after };
-      return (await visit.query(document, asked)).accountItems;
+      const variables = { ...selection, ...order, book: book.id, first, after };
+      return (await visit.query(document, variables)).accountItems;
     });
   if (isDownload(visit)) return { rows: await load({ orderBy: null, descending: null }), limit: undefined };
   try {
@@ -189,9 +191,9 @@ async function loadItemPage(visit: MemberVisit, book: Book, selection: Selection
 async function searchItems({ query }: MemberVisit, book: Book, selection: Selection, search: string) {
   const { enterprises, suppliers } = await query(partiesDocument, { search });
   const parties = [enterprises, suppliers].flatMap((list) => list?.nodes ?? []);
-  const asked = { ...selection, orderBy: null, descending: null, book: book.id, first: 100 };
+  const variables = { ...selection, orderBy: null, descending: null, book: book.id, first: 100 };
   const lists = parties.map(({ id: partyId }) =>
-    loadAll(async (after) => (await query(document, { ...asked, partyId, after })).accountItems),
+    loadAll(async (after) => (await query(document, { ...variables, partyId, after })).accountItems),
   );
   const nodes = (await Promise.all(lists)).flat();
   const hasMore = [enterprises, suppliers].some((list) => list?.pageInfo.hasNextPage);
@@ -203,6 +205,6 @@ async function searchItems({ query }: MemberVisit, book: Book, selection: Select
 
 /** The few items of a book that were entered last and wait for a second person. */
 export async function loadLatestWaiting({ query }: MemberVisit, book: Book): Promise<readonly Item[]> {
-  const asked = { book: book.id, first: 5, status: 'ENTERED', orderBy: 'RECORDED', descending: true } as const;
-  return (await query(document, asked)).accountItems?.nodes ?? [];
+  const variables = { book: book.id, first: 5, status: 'ENTERED', orderBy: 'RECORDED', descending: true } as const;
+  return (await query(document, variables)).accountItems?.nodes ?? [];
 }

@@ -8,22 +8,29 @@ import { beginItems, type Item, type Selection } from './items.query';
 
 const rowsInBatch = 100;
 
-/** The API has the items of one moment in the opposite order. They can reach over several of its pages. */
+/**
+ * The API lists items with the same `datedAt` in the opposite order, so each such group is reversed. A group can reach
+ * over several batches, and is held back until it is complete.
+ */
 async function* reverseEachMoment(batches: Batches<Item>): AsyncGenerator<Item[], void> {
-  const ofMoment: Item[] = [];
+  let group: Item[] = [];
   for await (const items of batches) {
-    const ordered: Item[][] = [];
+    const completeGroups: Item[][] = [];
     for (const item of items) {
-      if (item.datedAt !== ofMoment[0]?.datedAt) ordered.push(ofMoment.splice(0).reverse());
-      ofMoment.push(item);
+      if (item.datedAt !== group[0]?.datedAt) {
+        completeGroups.push(group.toReversed());
+        group = [];
+      }
+      group.push(item);
     }
-    yield* chunk(ordered.flat(), rowsInBatch);
+    yield* chunk(completeGroups.flat(), rowsInBatch);
   }
-  yield* chunk(ofMoment.reverse(), rowsInBatch);
+  yield* chunk(group.toReversed(), rowsInBatch);
 }
 
 export async function beginLatestFirst(visit: MemberVisit, book: Book, filter: Selection): Promise<LongList<Item>> {
   const list = await beginItems(visit, book, { ...filter, orderBy: 'DATE', descending: true });
   const later = reverseEachMoment(batchesOf(list));
-  return { ...list, nodes: (await later.next()).value ?? [], later };
+  const firstBatch = await later.next();
+  return { ...list, nodes: firstBatch.value ?? [], later };
 }

@@ -26,17 +26,22 @@ const document = graphql(`
   }
 `);
 
-/** A notice for each other part of the item's bill. @param pageOf the same page for another part */
-export async function noteOtherParts(visit: MemberVisit, itemId: string, pageOf: (partId: string) => string) {
+/**
+ * Returns a notice for each other part of the item's bill.
+ * @param linkToPart gives the address of the same page for another part
+ */
+export async function noteOtherParts(visit: MemberVisit, itemId: string, linkToPart: (partId: string) => string) {
   const { t, format } = visit;
-  const { node: bill } = await visit.query(document, { id: itemId.replace(/-part\d+$/, '') });
+  // A further part has the id of the first one, with an ending such as "-part2".
+  const billId = itemId.replace(/-part\d+$/, '');
+  const { node: bill } = await visit.query(document, { id: billId });
   const parts = bill?.__typename === 'AccountItem' ? [bill, ...bill.furtherParts] : [];
   return parts
     .filter(({ id, amount }) => id !== itemId && !isZero(amount))
     .map(({ id, amount }) => (
       <Notice>
         {t('money.item.onlyThisPart')}{' '}
-        <a href={pageOf(id)}>{t('money.item.otherPart', { amount: format.money(amount) })}</a>
+        <a href={linkToPart(id)}>{t('money.item.otherPart', { amount: format.money(amount) })}</a>
       </Notice>
     ));
 }

@@ -1,3 +1,4 @@
+// The costs and grants of a joint action can be items without a party. Lists show a note that says what they are.
 import { flatMapAsync, uniq } from 'es-toolkit';
 import { graphql } from '../../../api/graphql';
 import { joinWithCommas } from '../../../texts/join';
@@ -39,27 +40,34 @@ interface Item {
   readonly action: { readonly id: string } | null;
 }
 
+/** An item of the kind `ADVANCED` is a cost, and a `CHARGE` is a grant that is still to come in. */
 const isUnnamed = ({ party, action, kind }: Item) => !party && action && (kind === 'ADVANCED' || kind === 'CHARGE');
 
+/** Loads the purposes of a shared asset's latest 100 running costs, and the grantors of a joint action's grants. */
+async function loadDescriptions({ query, t }: MemberVisit, actionId: string) {
+  const { node } = await query(document, { id: actionId });
+  if (!node || !('fundings' in node)) return [];
+  const costs = ('costs' in node && node.costs?.nodes) || [];
+  const grants = node.fundings.flatMap((funding) => funding.grants);
+  return [
+    ...costs.map(({ id, category }) => ({ id, text: t(`money.costPurposes.${category}`) })),
+    ...grants.map(({ id, grantor }) => ({ id, text: grantor })),
+  ];
+}
+
 /**
- * Adds a note to each item without a party. That of a grant names its grantor. That of a cost says that no payee was
- * named and, for the latest 100 running costs of a shared asset, what it is for. Both have the same id as their item.
+ * Adds a note to each item without a party. A grant's note names its grantor. A cost's note says that no payee was
+ * named and, if that is known, what it is for.
  */
-export async function withCostNotes<One extends Item>({ query, t }: MemberVisit, items: readonly One[]) {
-  const actionIds = uniq(items.filter(isUnnamed).map(({ action }) => action!.id));
-  const words = await flatMapAsync(actionIds, async (id) => {
-    const { node } = await query(document, { id });
-    if (!node || !('fundings' in node)) return [];
-    const costs = ('costs' in node && node.costs?.nodes) || [];
-    return [
-      ...costs.map(({ id, category }) => ({ id, text: t(`money.costPurposes.${category}`) })),
-      ...node.fundings.flatMap(({ grants }) => grants).map(({ id, grantor: text }) => ({ id, text })),
-    ];
-  });
+export async function withCostNotes<Listed extends Item>(visit: MemberVisit, items: readonly Listed[]) {
+  const { t } = visit;
+  const actionIds = uniq(items.filter(isUnnamed).flatMap(({ action }) => action?.id ?? []));
+  const descriptions = await flatMapAsync(actionIds, (actionId) => loadDescriptions(visit, actionId));
   return items.map((item) => {
     if (!isUnnamed(item)) return item;
-    const text = words.find(({ id }) => id === item.id)?.text;
-    const ofGrant = text ? t('money.grantFrom', { grantor: text }) : t('money.noPayer');
-    return { ...item, note: item.kind === 'CHARGE' ? ofGrant : joinWithCommas(text, t('money.noPayee')) };
+    // A cost or a grant has the same id as its item.
+    const text = descriptions.find(({ id }) => id === item.id)?.text;
+    if (item.kind !== 'CHARGE') return { ...item, note: joinWithCommas(text, t('money.noPayee')) };
+    return { ...item, note: text ? t('money.grantFrom', { grantor: text }) : t('money.noPayer') };
   });
 }

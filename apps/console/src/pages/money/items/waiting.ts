@@ -44,12 +44,14 @@ export type Waiting = ResultRow<typeof document, 'waiting'>;
 /** A bank statement can leave thousands waiting. Lists look at this many pages of them. */
 const mostPages = 10;
 
-/** All that wait on the account of one party or, without a party, the first thousand of the book. */
+/** Loads all entries that wait on the account of one party or, without a party, the first thousand of the book. */
 export function loadWaiting({ query }: MemberVisit, book: string, partyId: string | null = null): Promise<Waiting[]> {
-  let pages = 0;
-  return loadAll(async (after) =>
-    partyId || pages++ < mostPages ? (await query(document, { book, partyId, after })).waiting : null,
-  );
+  let pageCount = 0;
+  return loadAll(async (after) => {
+    if (!partyId && pageCount >= mostPages) return null;
+    pageCount++;
+    return (await query(document, { book, partyId, after })).waiting;
+  });
 }
 
 /**

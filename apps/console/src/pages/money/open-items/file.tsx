@@ -12,11 +12,14 @@ import { listHeadings } from '../../../downloads/columns';
 export async function openItemsFile(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, format } = visit;
   const { nodes } = (await loadItems(visit, book, { open: true })).rows;
-  const rows = byUrgency(visit, nodes).map(({ party, action, note, open, inFavourOf, dueAt }) => [
-    note ? joinWithCommas(action?.title, note) : party?.name,
-    ...(inFavourOf === 'ASSOCIATION' ? [Number(open.amount), null] : [null, Number(open.amount)]),
-    dueAt && { day: format.field(lastMomentBefore(dueAt)) },
-  ]);
+  const rows = byUrgency(visit, nodes).map(({ party, action, note, open, inFavourOf, dueAt }) => {
+    const name = note ? joinWithCommas(action?.title, note) : party?.name;
+    const isReceivable = inFavourOf === 'ASSOCIATION';
+    const toReceive = isReceivable ? Number(open.amount) : null;
+    const toPay = isReceivable ? null : Number(open.amount);
+    const dueDay = dueAt && { day: format.field(lastMomentBefore(dueAt)) };
+    return [name, toReceive, toPay, dueDay];
+  });
   const title = t('money.title');
   const body = (
     <>

@@ -37,19 +37,27 @@ const summaryDocument = graphql(
   [balanceFields],
 );
 
-const orders: Readonly<Record<string, Selection['orderBy']>> = { name: 'PARTY', status: 'DUE', open: 'OPEN' };
+const orderByColumn: Readonly<Record<string, Selection['orderBy']>> = { name: 'PARTY', status: 'DUE', open: 'OPEN' };
 
-/** `advance` is kept for a member's next bill, `reserved` for a joint action underway, and `later` counts next year. */
+/**
+ * Why an item is listed apart, and is not in the total. An `advance` is kept for a member's next bill, `reserved` money
+ * is for a joint action that is underway, and a `later` item counts in the next year.
+ */
 type Apart = 'reserved' | 'advance' | 'later' | undefined;
-type Row = Item & { readonly apart: Apart; readonly state: Apart | 'waiting' | 'reported' | 'refund' };
+
+type Row = Item & {
+  readonly apart: Apart;
+  /** Shown in place of the due date. A payment is `waiting` for approval, or was only `reported` by the member. */
+  readonly state: Apart | 'waiting' | 'reported' | 'refund';
+};
 
 export async function openItems(visit: MemberVisit, book: Book, side: Side): Promise<PageContent> {
   const { t, format, address } = visit;
   const { rows, limit, isWhole, summary } = await loadRows(visit, book, side);
   const apart = isWhole && !isDownload(visit) ? rows.nodes.filter((row) => row.apart) : [];
   const nodes = rows.nodes.filter((row) => !apart.includes(row));
-  const sum = (some: readonly Row[]) => sumValues(some.map(({ open }) => open)) as Money | undefined;
-  const overdue = isWhole && sum(nodes.filter(({ standing }) => standing === 'OVERDUE'));
+  const addUpOpen = (items: readonly Row[]) => sumValues(items.map(({ open }) => open)) as Money | undefined;
+  const overdue = isWhole && addUpOpen(nodes.filter(({ standing }) => standing === 'OVERDUE'));
   const count = isWhole ? nodes.length : rows.totalCount;
   const isNarrowed = ['q', 'show', 'after'].some((name) => address.searchParams.get(name));
   const name = t(`money.tabs.${side}`);
@@ -69,9 +77,9 @@ export async function openItems(visit: MemberVisit, book: Book, side: Side): Pro
         note={overdue && t('money.overdueTotal', { amount: format.money(overdue) })}
         rows={nodes.length > 0 || isNarrowed ? { ...rows, nodes } : []}
         fileCells={fileCells(visit, book)}
-        columns={buildColumns(visit, book, isWhole ? sum(nodes) : undefined)}
+        columns={buildColumns(visit, book, isWhole ? addUpOpen(nodes) : undefined)}
         filters={{ all: t('money.show.all'), overdue: t('money.show.overdue') }}
-        sortable={address.searchParams.get('q') ? [] : Object.keys(orders)}
+        sortable={address.searchParams.get('q') ? [] : Object.keys(orderByColumn)}
         hasSearch
         download="openItems"
         empty={
@@ -90,7 +98,7 @@ async function loadRows(visit: MemberVisit, book: Book, side: Side) {
   const { searchParams } = visit.address;
   const sort = searchParams.get('sort') ?? '';
   const column = sort.replace(/^-/, '');
-  const orderBy = Object.hasOwn(orders, column) ? orders[column] : undefined;
+  const orderBy = Object.hasOwn(orderByColumn, column) ? orderByColumn[column] : undefined;
   const [{ rows, limit }, waiting, { bookSummary: summary }] = await Promise.all([
     loadItems(visit, book, {
       open: true,
@@ -123,36 +131,39 @@ async function loadRows(visit: MemberVisit, book: Book, side: Side) {
 /** Overdue items first, then by the day on which they are due, and by name. Items without such a day come last. */
 export function byUrgency({ format }: MemberVisit, items: readonly Item[]): Item[] {
   // A key that sorts as text. "z" comes after every date.
-  const urgency = ({ standing, dueAt }: Item) =>
+  const toSortKey = ({ standing, dueAt }: Item) =>
     `${standing === 'OVERDUE' ? 0 : 1} ${dueAt ? format.field(dueAt) : 'z'}`;
   return items
-    .map((item) => ({ item, key: urgency(item) }))
+    .map((item) => ({ item, key: toSortKey(item) }))
     .sort((a, b) => format.compare(a.key, b.key) || format.compare(a.item.party?.name ?? '', b.item.party?.name ?? ''))
     .map(({ item }) => item);
 }
 
 const computePaid = ({ amount, open }: Item): Money => subtract(amount, open);
 
+function StatusBadge({ row }: { readonly row: Row }) {
+  const { t } = useMemberVisit();
+  if (!row.state) return <DueBadge of={row} />;
+  const isPending = row.state === 'waiting' || row.state === 'reported';
+  return <Badge tone={isPending ? 'wait' : undefined}>{t(`money.status.${row.state}`)}</Badge>;
+}
+
+const offersPayment = ({ state }: Row): boolean => state !== 'waiting' && state !== 'advance' && state !== 'reserved';
+
+/** @param total the sum below the open amounts, or true if the table is to add them up */
 function buildColumns(visit: MemberVisit, book: Book, total: Money | true | undefined): TableColumns<Row> {
   const { t, linkTo } = visit;
-  const pageOf = ({ id }: Row) => linkTo('money', 'items', id);
+  const linkToItem = ({ id }: Row) => linkTo('money', 'items', id);
   return {
     name: {
       label: t('money.columns.party'),
       value: (row) => getItemWords(visit, book, row).name,
       note: (row) => getItemWords(visit, book, row).details,
-      href: pageOf,
+      href: linkToItem,
     },
     status: {
       label: t('common.status'),
-      cell: (row) =>
-        row.state ? (
-          <Badge tone={row.state === 'waiting' || row.state === 'reported' ? 'wait' : undefined}>
-            {t(`money.status.${row.state}`)}
-          </Badge>
-        ) : (
-          <DueBadge of={row} />
-        ),
+      cell: (row) => <StatusBadge row={row} />,
       place: 'brief',
     },
     // What is left of a payment was never billed.
@@ -170,8 +181,8 @@ function buildColumns(visit: MemberVisit, book: Book, total: Money | true | unde
     action: book.mayRecord && {
       label: t('money.submitPayment'),
       cell: (row) =>
-        !['waiting', 'advance', 'reserved'].includes(row.state ?? '') && (
-          <LinkButton href={pageOf(row)} look="quiet">
+        offersPayment(row) && (
+          <LinkButton href={linkToItem(row)} look="quiet">
             {t('money.submitPayment')}
           </LinkButton>
         ),
@@ -187,16 +198,15 @@ function buildColumns(visit: MemberVisit, book: Book, total: Money | true | unde
 
 function fileCells(visit: MemberVisit, book: Book): FileCells<Row> {
   const { t } = visit;
-  const figure = (of: (row: Row) => Money) => (row: Row) => Number(of(row).amount);
   return {
     name: (row) => getPartyName(visit, book, row),
     purpose: (row) => getItemWords(visit, book, row).purpose,
     date: ({ datedAt }) => ({ at: datedAt }),
     due: ({ dueAt }) => dueAt && { at: lastMomentBefore(dueAt) },
     status: (row) => (row.state && row.state !== 'later' ? t(`money.status.${row.state}`) : dueInWords(visit, row)),
-    billed: figure(({ amount }) => amount),
-    paid: figure(computePaid),
-    open: figure(({ open }) => open),
+    billed: ({ amount }) => Number(amount.amount),
+    paid: (row) => Number(computePaid(row).amount),
+    open: ({ open }) => Number(open.amount),
     currency: ({ open }) => open.currency,
   };
 }

@@ -6,17 +6,21 @@ import type { Book } from '../book';
 import { beginItems, loadItems, type Item } from '../items/items.query';
 import { paymentCells } from './payments';
 
-/** Cash payments of release f4bd5063 have only their reference to show it. */
+/** A cash payment that release f4bd5063 recorded is known only by its reference, "Cash". */
 const isCash = ({ paidAt, reference, kind, through }: Item) =>
   paidAt && (reference === 'Cash' || (kind === 'PAYMENT_IN' && through === 'CASH'));
 
 const mostPayments = 100;
 
 async function loadLatestCash(visit: MemberVisit, book: Book): Promise<Item[]> {
-  if (visit.address.searchParams.get('q')?.trim())
-    return (await loadItems(visit, book, {})).rows.nodes.filter(isCash).slice(-mostPayments).reverse();
+  const isSearch = Boolean(visit.address.searchParams.get('q')?.trim());
+  if (isSearch) {
+    const { rows } = await loadItems(visit, book, {});
+    return rows.nodes.filter(isCash).slice(-mostPayments).reverse();
+  }
+  const latestFirst = await beginItems(visit, book, { orderBy: 'RECORDED', descending: true });
   const payments: Item[] = [];
-  for await (const items of batchesOf(await beginItems(visit, book, { orderBy: 'RECORDED', descending: true }))) {
+  for await (const items of batchesOf(latestFirst)) {
     payments.push(...items.filter(isCash));
     if (payments.length >= mostPayments) break;
   }

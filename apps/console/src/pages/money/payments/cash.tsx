@@ -34,18 +34,17 @@ const document = graphql(`
 async function loadPayers(visit: MemberVisit, search: string | null) {
   const load = async (membership: 'MEMBER' | 'FORMER' | 'NONE') =>
     (await visit.query(document, { search, membership })).enterprises;
-  const [waiting, ...lists] = await Promise.all([
+  const [waiting, members, formerMembers, nonMembers] = await Promise.all([
     loadWaiting(visit, 'association'),
     load('MEMBER'),
     load('FORMER'),
     load('NONE'),
   ]);
-  // The first list has the present members, who are all offered. The others are offered only if they owe something.
-  const payers = lists.flatMap((list, index) =>
-    (list?.nodes ?? []).filter(({ owed }) => index === 0 || isAboveZero(owed?.open)),
-  );
+  // All present members are offered. The others are offered only if they owe something.
+  const others = [formerMembers, nonMembers].flatMap((list) => list?.nodes ?? []);
+  const payers = [...(members?.nodes ?? []), ...others.filter(({ owed }) => isAboveZero(owed?.open))];
   return {
-    hasMore: lists.some((list) => list?.pageInfo.hasNextPage),
+    hasMore: [members, formerMembers, nonMembers].some((list) => list?.pageInfo.hasNextPage),
     payers: payers.map(({ id, name, owed }) => ({
       id,
       name: visit.format.name(name),

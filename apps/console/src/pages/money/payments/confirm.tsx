@@ -1,4 +1,5 @@
-// Payments that somebody else entered, to be compared with the bank statement, and other changes of accounts.
+// The page on which a second person approves entries: payments, which they compare with the bank statement, and other
+// changes of accounts. Each entry is a proposal, whose `changes` list the fields that were entered.
 import { graphql, type ResultRow } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
 import { Badge, Card, EmptyState, Input, Notice, Table, type TableColumns } from '../../../components';
@@ -66,36 +67,36 @@ const getCode = ({ changes }: Payment, field: string) => getNewValue(changes ?? 
 const hasField = ({ changes }: Payment, name: string): boolean => Boolean(changes?.some(({ field }) => field === name));
 
 /** The API lists every entry on an account as a payment. This is what the entry really is. */
-const getKind = (one: Payment) =>
-  getCode(one, 'kind') as 'PAYMENT' | 'INCOME' | 'EXPENSE' | 'WRITE_OFF' | 'TRANSFER' | 'REVERSAL';
+const getKind = (payment: Payment) =>
+  getCode(payment, 'kind') as 'PAYMENT' | 'INCOME' | 'EXPENSE' | 'WRITE_OFF' | 'TRANSFER' | 'REVERSAL';
 
 /** Payments, income and expenses are on the bank statement or in the cash box. */
-const movesMoney = (one: Payment): boolean => ['PAYMENT', 'INCOME', 'EXPENSE'].includes(getKind(one));
+const movesMoney = (payment: Payment): boolean => ['PAYMENT', 'INCOME', 'EXPENSE'].includes(getKind(payment));
 
-const isPaidOut = (one: Payment): boolean => movesMoney(one) && getCode(one, 'direction') === 'OUT';
+const isPaidOut = (payment: Payment): boolean => movesMoney(payment) && getCode(payment, 'direction') === 'OUT';
 
-/**
- * Whether the entry is a write-off, or a loan or an advance. These two name their joint action, and a refund does not.
- */
-const givesCredit = (one: Payment): boolean =>
-  getKind(one) === 'WRITE_OFF' || (isPaidOut(one) && hasField(one, 'action'));
+const isPaidIn = (payment: Payment): boolean => getKind(payment) === 'PAYMENT' && !isPaidOut(payment);
+
+/** Whether the entry is a write-off, a loan or an advance. The last two name a joint action, unlike a refund. */
+const givesCredit = (payment: Payment): boolean =>
+  getKind(payment) === 'WRITE_OFF' || (isPaidOut(payment) && hasField(payment, 'action'));
 
 /** The amount, below zero if it is paid out. */
-const signedAmount = (one: Payment): Money | null =>
-  one.amount && isPaidOut(one) ? { ...one.amount, amount: `-${one.amount.amount}` } : one.amount;
+const signedAmount = (payment: Payment): Money | null =>
+  payment.amount && isPaidOut(payment) ? { ...payment.amount, amount: `-${payment.amount.amount}` } : payment.amount;
 
 /**
  * What a transfer changes in each of its two accounts, such as "−50.00 in the bank, +50.00 in cash". The reserve is no
  * place for money: a transfer from it adds money that was not recorded before, and the reserve grows as well.
  */
-function describeTransfer({ t, format }: MemberVisit, one: Payment): string {
+function describeTransfer({ t, format }: MemberVisit, payment: Payment): string {
   const changes = (['from', 'to'] as const).map((side) => {
-    const account = getCode(one, side);
-    if (!account || !one.amount) return undefined;
+    const account = getCode(payment, side);
+    if (!account || !payment.amount) return undefined;
     // The reserve, loans and equity are sources of money: they grow with a transfer from them.
     const increases = (side === 'to') !== ['RESERVE', 'LOAN', 'EQUITY'].includes(account);
     const name = t.optional(`code.${account}`);
-    return `${increases ? '+' : '−'}${format.exact(one.amount)} ${name}`;
+    return `${increases ? '+' : '−'}${format.exact(payment.amount)} ${name}`;
   });
   return joinWithCommas(...changes);
 }
@@ -111,6 +112,7 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
   // The total is compared with the bank statement, so it has only new payments. A correction moves no money.
   const paid = payments.filter((payment) => movesMoney(payment) && !payment.doubts?.replaces);
   const total = sumValues(paid.map(signedAmount)) as Money | undefined;
+  // A viewer who keeps no books approves in place of an officer, unless the entries are in a consortium's book.
   const standsIn = !keepsBooks(visit) && !payments.some((payment) => hasField(payment, 'book'));
   const title = t('money.confirm.title');
   return withHeader(
@@ -129,9 +131,9 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
         pageSize={Infinity}
         download="confirm"
         fileCells={{
-          kind: (one) => describeKind(visit, one),
-          date: (one) => ({ at: one.paidAt ?? one.proposedAt }),
-          reference: (one) => one.reference,
+          kind: (payment) => describeKind(visit, payment),
+          date: (payment) => ({ at: payment.paidAt ?? payment.proposedAt }),
+          reference: (payment) => payment.reference,
         }}
         columns={buildColumns(visit)}
         select={{ name: 'each.decisions.*.', value: ({ id }) => `proposalId=${id}&verdict=FOR`, isTicked: isRoutine }}
@@ -145,55 +147,61 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
 }
 
 /** An entry without a party is the book's own. Only a payment into a consortium's book is from the association. */
-function getPartyName({ format, who }: MemberVisit, one: Payment): string {
-  const party = one.enterprise ?? one.supplier;
-  const isPaidIn = getKind(one) === 'PAYMENT' && !isPaidOut(one);
-  return (!party && !isPaidIn && getCode(one, 'book')) || format.name(party ?? who.association);
+function getPartyName({ format, who }: MemberVisit, payment: Payment): string {
+  const party = payment.enterprise ?? payment.supplier;
+  const bookName = !party && !isPaidIn(payment) && getCode(payment, 'book');
+  return bookName || format.name(party ?? who.association);
 }
 
-function describeKind({ t }: MemberVisit, one: Payment): string {
-  const kind = getKind(one);
-  return t(`money.entryKinds.${kind !== 'PAYMENT' ? kind : isPaidOut(one) ? 'PAYMENT_OUT' : 'PAYMENT_IN'}`);
+function describeKind({ t }: MemberVisit, payment: Payment): string {
+  const kind = getKind(payment);
+  if (kind !== 'PAYMENT') return t(`money.entryKinds.${kind}`);
+  return t(isPaidOut(payment) ? 'money.entryKinds.PAYMENT_OUT' : 'money.entryKinds.PAYMENT_IN');
 }
 
 function buildColumns(visit: MemberVisit): TableColumns<Payment> {
   const { t, format } = visit;
-  const note = (one: Payment) => (
+  const note = (payment: Payment) => (
     <>
-      <div>{joinWithCommas(describeKind(visit, one), describeTransfer(visit, one))}</div>
+      <div>{joinWithCommas(describeKind(visit, payment), describeTransfer(visit, payment))}</div>
       <div>
-        {one.proposedBy
-          ? t('money.confirm.enteredBy', { name: format.name(one.proposedBy) })
+        {payment.proposedBy
+          ? t('money.confirm.enteredBy', { name: format.name(payment.proposedBy) })
           : t('money.confirm.fromOtherBook')}
       </div>
-      {one.evidence?.path && <a href={one.evidence.path}>{t('common.viewPaper')}</a>}
-      <Owed one={one} />
-      {givesCredit(one) && <RecordInBrief of={one.enterprise} />}
+      {payment.evidence?.path && <a href={payment.evidence.path}>{t('common.viewPaper')}</a>}
+      <Owed payment={payment} />
+      {givesCredit(payment) && <RecordInBrief of={payment.enterprise} />}
     </>
   );
   return {
-    name: { label: t('money.columns.party'), value: (one) => getPartyName(visit, one), note },
+    name: { label: t('money.columns.party'), value: (payment) => getPartyName(visit, payment), note },
     changes: {
       label: t('common.details'),
-      cell: (one) => <Details one={one} />,
+      cell: (payment) => <Details payment={payment} />,
       place: 'full',
     },
     amount: {
       label: t('common.amount'),
       value: signedAmount,
-      cell: (one) => one.amount && <bdi>{format.exact(signedAmount(one)!).replace('-', '−')}</bdi>,
+      cell: (payment) => {
+        const amount = signedAmount(payment);
+        return amount && <bdi>{format.exact(amount).replace('-', '−')}</bdi>;
+      },
       place: 'key',
     },
   };
 }
 
 /** The warnings stand here, since this column has the whole width of a phone. */
-function Details({ one }: { readonly one: Payment }) {
+function Details({ payment }: { readonly payment: Payment }) {
   const { t, format } = useVisit();
-  const { reference, doubts } = one;
-  const stated = ['party', 'amount', 'kind', ...(getKind(one) === 'TRANSFER' ? ['from', 'to'] : [])];
-  if (reference === noReference) stated.push('reference');
-  if (reference === getCode(one, 'reason')) stated.push('reason');
+  const { reference, doubts } = payment;
+  // These fields are left out here, since the row shows them elsewhere or they say nothing.
+  const shownElsewhere = ['party', 'amount', 'kind'];
+  if (getKind(payment) === 'TRANSFER') shownElsewhere.push('from', 'to');
+  if (reference === noReference) shownElsewhere.push('reference');
+  if (reference === getCode(payment, 'reason')) shownElsewhere.push('reason');
   return (
     <>
       <Related as="replaces" to={doubts?.replaces} />
@@ -201,37 +209,39 @@ function Details({ one }: { readonly one: Payment }) {
       {doubts?.missing && (
         <Notice tone="bad">{t('money.confirm.belowZero', { amount: format.money(doubts.missing) })}</Notice>
       )}
-      <ChangesInBrief of={one} stated={stated} />
+      <ChangesInBrief of={payment} stated={shownElsewhere} />
     </>
   );
 }
 
 /** What a member owes the association and how much more it paid, to notice an amount that was mistyped. */
-function compareWithOwed(one: Payment) {
-  const open = unlessWithheld(() => one.enterprise?.owed?.open);
-  const isToAssociation = getKind(one) === 'PAYMENT' && !isPaidOut(one) && !hasField(one, 'book');
-  // A correction opens again what the wrong entry had paid.
-  return open && one.amount && isToAssociation && !one.doubts?.replaces
-    ? { open, more: subtract(one.amount, open) }
-    : undefined;
+function compareWithOwed(payment: Payment) {
+  const open = unlessWithheld(() => payment.enterprise?.owed?.open);
+  const isToAssociation = isPaidIn(payment) && !hasField(payment, 'book');
+  if (!open || !payment.amount || !isToAssociation) return undefined;
+  // A correction opens again what the wrong entry had paid, so it can't be compared with what is open.
+  if (payment.doubts?.replaces) return undefined;
+  return { open, overpaid: subtract(payment.amount, open) };
 }
 
-/** Only these are ticked beforehand. A warning, a write-off or a reversal needs a look. */
-const isRoutine = (one: Payment): boolean =>
-  !['WRITE_OFF', 'REVERSAL'].includes(getKind(one)) &&
-  !hasField(one, 'aboveLimit') &&
-  !Object.values(one.doubts ?? {}).some(Boolean) &&
-  !isAboveZero(compareWithOwed(one)?.more);
+/** Only routine entries are ticked beforehand. A warning, a write-off or a reversal needs a look. */
+const isRoutine = (payment: Payment): boolean =>
+  !['WRITE_OFF', 'REVERSAL'].includes(getKind(payment)) &&
+  !hasField(payment, 'aboveLimit') &&
+  !Object.values(payment.doubts ?? {}).some(Boolean) &&
+  !isAboveZero(compareWithOwed(payment)?.overpaid);
 
-function Owed({ one }: { readonly one: Payment }) {
+function Owed({ payment }: { readonly payment: Payment }) {
   const { t, format } = useVisit();
-  const owed = compareWithOwed(one);
+  const owed = compareWithOwed(payment);
   if (!owed) return null;
-  const { open, more } = owed;
+  const { open, overpaid } = owed;
   return (
     <div>
       {t('money.confirm.owes', { amount: format.exact(open) })}{' '}
-      {isAboveZero(more) && <Badge tone="bad">{t('money.cash.overpaid', { amount: format.exact(more) })}</Badge>}
+      {isAboveZero(overpaid) && (
+        <Badge tone="bad">{t('money.cash.overpaid', { amount: format.exact(overpaid) })}</Badge>
+      )}
     </div>
   );
 }

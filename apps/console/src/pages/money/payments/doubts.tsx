@@ -79,7 +79,9 @@ const document = graphql(
   [doubtFields],
 );
 
-/** Undefined if the API can't read what it was asked about, such as a list with an open question. */
+/**
+ * For a query's `catch`. It returns undefined if the API can't read the input, such as a list with an open question.
+ */
 export const unlessUnreadable = (error: unknown): undefined => {
   if (error instanceof QueryFailed && error.errors[0]?.extensions?.['code'] === 'BAD_USER_INPUT') return undefined;
   throw error;
@@ -112,43 +114,68 @@ export function Related({
   );
 }
 
-/** @param at what the names of the entry's fields begin with */
-async function askAboutEntry(form: FormData, visit: MemberVisit, at: string, isIn: boolean): Promise<Question[]> {
+function findAttachment(form: FormData, name: string): File | undefined {
+  const file = form.get(name);
+  return file instanceof File && file.size > 0 ? file : undefined;
+}
+
+const hashBytes = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex');
+
+interface EntryInForm {
+  /** What the names of the entry's fields begin with. */
+  readonly prefix?: string;
+  readonly direction: 'IN' | 'OUT';
+}
+
+/** Asks the API whether the entry repeats another one or takes a balance below zero, and words the questions. */
+async function askAboutEntry(form: FormData, visit: MemberVisit, entry: EntryInForm): Promise<Question[]> {
   const { format, query } = visit;
-  const read = (name: string) => readText(form, at + name) || null;
+  const { prefix = '', direction } = entry;
+  const read = (name: string) => readText(form, prefix + name) || null;
   const amount = format.read(read('amount.amount') ?? '', { currency: read('amount.currency') ?? '' });
   // The API says what is wrong with an unclear amount. The rows of a bank's list are compared in its preview.
   if (typeof amount !== 'string' || !amount) return [];
-  const file = form.get(`${at}evidence`);
-  const asked = {
+  const attachment = findAttachment(form, `${prefix}evidence`);
+  // A correction that keeps the day has the recorded moment in place of a typed day.
+  const recordedMoment = read('paidAt');
+  const typedTill = read('through') ?? read('from');
+  const variables = {
     book: read('book'),
     partyId: read('party.id') ?? read('supplierId') ?? read('book') ?? 'association',
     amount,
-    direction: isIn ? 'IN' : 'OUT',
-    through: tills.find((till) => till === (read('through') ?? read('from'))) ?? null,
-    day: read('paidAt.start') ?? (read('paidAt') && format.field(read('paidAt')!)),
+    direction,
+    through: tills.find((till) => till === typedTill) ?? null,
+    day: read('paidAt.start') ?? (recordedMoment && format.field(recordedMoment)),
     reference: read('reference'),
     account: read('account'),
     isUnpaid: form.has('isUnpaid'),
     replacesId: read('replaces'),
-    paper:
-      file instanceof File && file.size > 0
-        ? createHash('sha256')
-            .update(await file.bytes())
-            .digest('hex')
-        : read('evidence.sha256'),
-  } as const;
-  const { repeats, missing } = (await query(document, asked).catch(unlessUnreadable))?.entryDoubts ?? {};
-  return [
-    ...(repeats ? [question('REPEATED_ENTRY', repeats.id, { entry: nameEntry(visit, repeats) })] : []),
-    ...(missing ? [question('BELOW_ZERO', `below ${amount}`, { amount: format.money(missing) })] : []),
-  ];
+    paper: attachment ? hashBytes(await attachment.bytes()) : read('evidence.sha256'),
+  };
+  const data = await query(document, variables).catch(unlessUnreadable);
+  const { repeats, missing } = data?.entryDoubts ?? {};
+  const questions: Question[] = [];
+  if (repeats) questions.push(question('REPEATED_ENTRY', repeats.id, { entry: nameEntry(visit, repeats) }));
+  if (missing) questions.push(question('BELOW_ZERO', `below ${amount}`, { amount: format.money(missing) }));
+  return questions;
 }
 
-export const askAboutPayment: Ask = (form, visit) =>
-  askAboutEntry(form, visit, 'payments.0.', form.get('payments.0.direction') === 'IN');
-/** The API is told only where the money is from. It would take a corrected transfer into the cash box for one that is gone. */
-export const askAboutTransfer: Ask = (form, visit) =>
-  form.has('replaces') && /^(CASH|MOBILE)$/.test(readText(form, 'to')) ? [] : askAboutEntry(form, visit, '', false);
-export const askAboutIncomeOrExpense: Ask = (form, visit) =>
-  askAboutEntry(form, visit, '', readText(form, 'account').startsWith('expense') === form.has('isRefund'));
+export const askAboutPayment: Ask = (form, visit) => {
+  const direction = form.get('payments.0.direction') === 'IN' ? 'IN' : 'OUT';
+  return askAboutEntry(form, visit, { prefix: 'payments.0.', direction });
+};
+
+export const askAboutTransfer: Ask = (form, visit) => {
+  // The API is told only where the money comes from. If a transfer into cash or mobile money is corrected, it would
+  // take that money for gone.
+  const isIntoCashOrMobile = ['CASH', 'MOBILE'].includes(readText(form, 'to'));
+  if (form.has('replaces') && isIntoCashOrMobile) return [];
+  return askAboutEntry(form, visit, { direction: 'OUT' });
+};
+
+export const askAboutIncomeOrExpense: Ask = (form, visit) => {
+  const isExpense = readText(form, 'account').startsWith('expense');
+  const isRefund = form.has('isRefund');
+  const isIn = isExpense ? isRefund : !isRefund;
+  return askAboutEntry(form, visit, { direction: isIn ? 'IN' : 'OUT' });
+};

@@ -1,12 +1,16 @@
 // Asks about a payment whose date looks like a mistyped year.
+import { days } from '@jointly/kernel';
 import type { Ask } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { question } from '../../../forms/questions';
 import { shift } from '../../../texts/moments';
 
-const longAgo = 300 * 86_400_000;
+const longAgo = days(300);
 
-/** For the date field with this name. The question has no field, so that it hides no other question about the date. */
+/**
+ * Makes the question for the date field with this name. The question is not tied to that field, so that it hides no
+ * other question about the date.
+ */
 export const askAboutYear =
   (name: string): Ask =>
   (form, { format }) => {

@@ -1,3 +1,4 @@
+// Compares a payment with what its party owes, so that nobody enters it twice or with a mistyped amount.
 import { parsedField, readText } from '../../../forms/form-text';
 import { question, type Question } from '../../../forms/questions';
 import type { Visit } from '../../../visit';
@@ -25,17 +26,28 @@ export function owedAfterWaiting(partyId: string, owed: string, waiting: readonl
   return Number(after) > 0 ? after : less(owed, owed);
 }
 
-/** Asks whether an amount is right that is more than the member owes. The field `owed` has what members owe, with their names. */
+/** The hidden field `owed` has this as JSON. */
+type OwedByPartyId = Record<string, [name: string, amount: string]>;
+
+/** Asks whether the amount is right, if it is more than the member owes. */
 export function askAboutAmount(form: FormData, { format }: Pick<Visit, 'format'>): Question[] {
   const read = (name: string) => readText(form, `payments.0.${name}`);
-  const owed =
-    form.has('owed') && (parsedField(form.get('owed')) as Record<string, [string, string]>)[read('party.id')];
+  if (!form.has('owed')) return [];
+  const owedByPartyId = parsedField(form.get('owed')) as OwedByPartyId;
+  const owed = owedByPartyId[read('party.id')];
   if (!owed) return [];
-  const [who, open] = owed;
+  const [partyName, open] = owed;
   const currency = read('amount.currency');
   const amount = format.read(read('amount.amount'), { currency });
   // The API says what is wrong with an unclear amount.
   if (typeof amount !== 'string' || !(Number(amount) > Number(open))) return [];
-  const more = format.money({ amount: less(amount, open), currency });
-  return [question('MORE_THAN_OWED', `${read('party.id')} ${amount}`, { more, who }, 'payments.0.amount.amount')];
+  const excess = format.money({ amount: less(amount, open), currency });
+  return [
+    question(
+      'MORE_THAN_OWED',
+      `${read('party.id')} ${amount}`,
+      { more: excess, who: partyName },
+      'payments.0.amount.amount',
+    ),
+  ];
 }

@@ -10,19 +10,26 @@ import { listCategories } from '../categories';
 import { withHeader } from '../../../parts/page-content';
 import { TillField } from '../till';
 
-// The form proposes the bank, but money is missing or found where it is counted.
+/**
+ * Asks if a shortfall or an overage is booked in the bank. The form proposes the bank, but such money is counted cash.
+ */
 export const askAboutCountInBank: Ask = (form) =>
   /:(shortfall|overage)$/.test(readText(form, 'account')) && form.get('through') === 'BANK'
     ? [question('COUNTED_IN_BANK', 'bank', {}, 'through')]
     : [];
 
-/** @param prefix the beginning of the accounts of the categories that it offers */
+/**
+ * Makes the page with the form.
+ * @param kind chooses the title
+ * @param prefix limits the categories to those whose accounts begin with it, such as "expense" or "expense:shortfall"
+ */
 export const ownEntry =
   (kind: 'entry' | 'income' | 'expense' | 'shortfall' | 'surplus', prefix?: string) =>
   async (visit: MemberVisit, book: Book) => {
     const { t, format } = visit;
     const title = t(`money.forms.${kind}.title`);
     const options = listCategories(visit, book, prefix);
+    // Only the shortfall and the overage of a cash count name a single category.
     const isCount = prefix?.includes(':');
     const limit = book.mostForExpense && t('money.own.limit', { amount: format.money(book.mostForExpense) });
     return withHeader(

@@ -7,23 +7,23 @@ import type { Item } from '../items/items.query';
 import { TillField, type tills } from '../till';
 
 /**
- * The party in the input of a payment. An item without one is a cost of the book itself or, if the money comes in, it is
- * on the association's account.
+ * The party in the input of a payment. An item without one is a cost of the book itself or, if the money comes in, it
+ * is on the association's account.
  */
-export const toPartyFields = (book: Book, party: Item['party'], direction: string) => ({
-  'party.kind': party ? (party.__typename === 'Supplier' ? 'SUPPLIER' : 'MEMBER') : 'BOOK',
-  'party.id': party?.id ?? (direction === 'OUT' ? book.id : 'association'),
-});
+export function toPartyFields(book: Book, party: Item['party'], direction: string) {
+  if (!party) return { 'party.kind': 'BOOK', 'party.id': direction === 'OUT' ? book.id : 'association' };
+  return { 'party.kind': party.__typename === 'Supplier' ? 'SUPPLIER' : 'MEMBER', 'party.id': party.id };
+}
 
 /** The values of a form that enters one payment. */
 export const toPaymentValues = (
   book: Book,
   party: Item['party'],
   direction: string,
-  more: Readonly<Record<string, string | undefined>>,
+  otherFields: Readonly<Record<string, string | undefined>>,
 ) =>
   mapKeys(
-    { ...toPartyFields(book, party, direction), book: book.consortium, direction, ...more },
+    { ...toPartyFields(book, party, direction), book: book.consortium, direction, ...otherFields },
     (_, name) => `payments.0.${name}`,
   );
 
@@ -42,6 +42,7 @@ interface PaymentFieldsProps {
 
 export function PaymentFields({ currency, amount, label, through = 'BANK', owed }: PaymentFieldsProps) {
   const { t, format } = useVisit();
+  // The typed amount is compared with the proposed one or, without that, with what the chosen party owes.
   const expected = amount ?? (owed && { by: 'payments.0.party.id', of: mapValues(owed, ([, open]) => open) });
   return (
     <>

@@ -75,7 +75,7 @@ async function loadPayments(visit: MemberVisit, book: Book, filter: Selection) {
 export function WaitingEntries({ book, rows }: { book: Book; rows: readonly Item[] }) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const all = (
+  const showAllButton = (
     <LinkButton href={withQuery(book.linkTo('payments'), { show: 'waiting' })}>
       {t('money.cashBook.showAll')}
     </LinkButton>
@@ -84,7 +84,7 @@ export function WaitingEntries({ book, rows }: { book: Book; rows: readonly Item
     <Table
       id="waiting"
       title={t('money.show.waiting')}
-      action={all}
+      action={showAllButton}
       rows={rows}
       columns={buildColumns(visit, book, rows)}
     />
@@ -92,15 +92,24 @@ export function WaitingEntries({ book, rows }: { book: Book; rows: readonly Item
 }
 
 const isAmong = (kinds: readonly string[], { kind }: Item): boolean => kinds.includes(kind);
+
+/** Undefined for transfers, write-offs and other corrections. */
+function findDirectionByKind(item: Item): 'in' | 'out' | undefined {
+  if (isAmong(moneyIn, item)) return 'in';
+  return isAmong(moneyOut, item) ? 'out' : undefined;
+}
+
+const signs = { in: '+', out: '−' };
+
 export const getReference = ({ reference }: Pick<Item, 'reference'>) =>
   reference === noReference ? undefined : reference;
 
-/** An expense from a bank's list has the bank's text as both. */
+/** The reference and the reason, without a repeat: an expense from a bank's list has the bank's text as both. */
 export const getTexts = (item: Pick<Item, 'reference' | 'reason'>) => uniq([getReference(item), item.reason]);
 
-function buildColumns(visit: MemberVisit, book: Book, all: readonly Item[]): TableColumns<Item> {
+function buildColumns(visit: MemberVisit, book: Book, listedItems: readonly Item[]): TableColumns<Item> {
   const { t, linkTo } = visit;
-  const detailsOf = (item: Item) => {
+  const describeDetails = (item: Item) => {
     const { name, kind, details } = getItemWords(visit, book, item);
     // The details of an unpaid bill end with its reason.
     const texts = getTexts(item).filter((text) => !item.dueAt || text !== item.reason);
@@ -110,14 +119,14 @@ function buildColumns(visit: MemberVisit, book: Book, all: readonly Item[]): Tab
     name: {
       label: t('common.details'),
       value: (item) => getItemWords(visit, book, item).name,
-      note: detailsOf,
+      note: describeDetails,
       href: ({ id }) => linkTo('money', 'items', id),
     },
     date: { label: t('common.date'), day: 'datedAt', place: 'brief' },
     amount: {
       label: t('common.amount'),
       value: 'amount',
-      cell: (item) => showAmount(visit, item, all),
+      cell: (item) => showAmount(visit, item, listedItems),
       place: 'key',
     },
     status: { label: t('common.status'), cell: (item) => showStatus(visit, item), place: 'end' },
@@ -130,12 +139,13 @@ function buildColumns(visit: MemberVisit, book: Book, all: readonly Item[]): Tab
 }
 
 /** Payments have a sign. What was reversed is struck out, if its reversal is in the list to give the amount. */
-function showAmount({ format }: MemberVisit, item: Item, all: readonly Item[]) {
+function showAmount({ format }: MemberVisit, item: Item, listedItems: readonly Item[]) {
   if (isZero(item.amount)) {
-    const reversal = all.find(({ undoes, status }) => undoes?.id === item.id && status === 'POSTED');
+    const reversal = listedItems.find(({ undoes, status }) => undoes?.id === item.id && status === 'POSTED');
     return reversal ? <s>{format.exact(reversal.amount)}</s> : '–';
   }
-  const sign = isAmong(moneyIn, item) ? '+' : isAmong(moneyOut, item) ? '−' : '';
+  const direction = findDirectionByKind(item);
+  const sign = direction ? signs[direction] : '';
   const amount = <bdi>{sign + format.exact(item.amount)}</bdi>;
   return item.status === 'REJECTED' ? <s>{amount}</s> : amount;
 }
@@ -158,7 +168,7 @@ const isMoney = (account: string | null): boolean => /^(bank|cash|mobile)$/.test
 function findDirection(item: Item): 'in' | 'out' | undefined {
   const { kind, through, fromAccount, toAccount } = item;
   if (!through) return undefined;
-  if (kind !== 'TRANSFER') return isAmong(moneyIn, item) ? 'in' : isAmong(moneyOut, item) ? 'out' : undefined;
+  if (kind !== 'TRANSFER') return findDirectionByKind(item);
   if (isMoney(fromAccount)) return isMoney(toAccount) ? undefined : 'out';
   return isMoney(toAccount) && fromAccount !== 'reserve' && fromAccount !== 'loss' ? 'in' : undefined;
 }
@@ -166,7 +176,7 @@ function findDirection(item: Item): 'in' | 'out' | undefined {
 /** Only payments that count are under "Money in" and "Money out", so that these columns can be added up. */
 export function paymentCells(visit: MemberVisit, book: Book): FileCells<Item> {
   const { t } = visit;
-  const counted = (direction: 'in' | 'out') => (item: Item) =>
+  const getCountedAmount = (item: Item, direction: 'in' | 'out') =>
     findDirection(item) === direction && !findFlaw(item) ? Number(item.amount.amount) : undefined;
   return {
     date: ({ datedAt }) => ({ at: datedAt }),
@@ -175,8 +185,8 @@ export function paymentCells(visit: MemberVisit, book: Book): FileCells<Item> {
     purpose: (item) => joinWithCommas(getItemWords(visit, book, item).purpose, item.reason),
     reference: getReference,
     amount: ({ amount }) => Number(amount.amount),
-    in: counted('in'),
-    out: counted('out'),
+    in: (item) => getCountedAmount(item, 'in'),
+    out: (item) => getCountedAmount(item, 'out'),
     currency: ({ amount }) => amount.currency,
     status: (item) => t(findFlaw(item)?.key ?? 'money.status.approved'),
     recorded: ({ recordedAt }) => ({ at: recordedAt }),
