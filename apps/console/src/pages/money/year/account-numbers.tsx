@@ -2,7 +2,7 @@
 import { graphql } from '../../../api/graphql';
 import { Card, Form, Hidden, Input } from '../../../components';
 import type { PageContent } from '../../../frame';
-import type { MemberVisit } from '../../../visit';
+import { useVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { groupName } from '../../../parts/money/group-name';
 import { withHeader } from '../../../parts/page-content';
@@ -16,36 +16,42 @@ const document = graphql(`
   }
 `);
 
-const classifyGroup = (group: string) =>
-  /^(INCOME_|USE$|ACTION_(FEES|INCOME))/.test(group)
-    ? 'income'
-    : /^(EXPENSE_|ACTION_COSTS|LOSSES)/.test(group)
-      ? 'expenses'
-      : 'balance';
+/** The part of the annual statement in which a group of accounts stands. */
+function classifyGroup(group: string) {
+  if (/^(INCOME_|USE$|ACTION_(FEES|INCOME))/.test(group)) return 'income';
+  if (/^(EXPENSE_|ACTION_COSTS|LOSSES)/.test(group)) return 'expenses';
+  return 'balance';
+}
+
+interface NumberRowProps {
+  readonly group: string;
+  readonly number: string;
+  /** The row's index among all rows of the form. */
+  readonly index: number;
+}
+
+function NumberRow({ group, number, index }: NumberRowProps) {
+  const { t } = useVisit();
+  const name = groupName(t, group);
+  return (
+    <tr>
+      <th scope="row">{name}</th>
+      <td class="num">
+        <Hidden values={{ [`numbers.${index}.group`]: group }} />
+        <Input name={`numbers.${index}.number`} label={name} isLabelHidden value={number} size={8} required />
+      </td>
+    </tr>
+  );
+}
 
 export async function accountNumbers(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t } = visit;
-  const all = (await visit.query(document, { book: book.id })).accountNumbers ?? [];
+  const numbers = (await visit.query(document, { book: book.id })).accountNumbers ?? [];
   const journal = book.linkTo('journal');
-  const rowsOf = (part: string) =>
-    all.map(
+  const listRows = (part: string) =>
+    numbers.map(
       ({ group, number }, index) =>
-        classifyGroup(group) === part && (
-          <tr>
-            <th scope="row">{groupName(t, group)}</th>
-            <td class="num">
-              <Hidden values={{ [`numbers.${index}.group`]: group }} />
-              <Input
-                name={`numbers.${index}.number`}
-                label={groupName(t, group)}
-                isLabelHidden
-                value={number}
-                size={8}
-                required
-              />
-            </td>
-          </tr>
-        ),
+        classifyGroup(group) === part && <NumberRow group={group} number={number} index={index} />,
     );
   return withHeader(
     {
@@ -64,7 +70,7 @@ export async function accountNumbers(visit: MemberVisit, book: Book): Promise<Pa
       {(['balance', 'income', 'expenses'] as const).map((part) => (
         <Card title={t(`year.parts.${part}`)}>
           <table aria-label={t(`year.parts.${part}`)}>
-            <tbody>{rowsOf(part)}</tbody>
+            <tbody>{listRows(part)}</tbody>
           </table>
         </Card>
       ))}

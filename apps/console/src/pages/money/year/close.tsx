@@ -57,21 +57,27 @@ const waitingDocument = graphql(
 
 type Figures = ResultOf<typeof document>;
 
-/** A year is closed without a note only if no entry waits, the bank was compared, and the cash agrees with the books. */
+/**
+ * A year is closed without a note only if no entry waits, the bank was compared, and the cash agrees with the books.
+ */
 export const requireNoteOnDoubts: Check = (form, { format }) => {
   const counted = format.read(readText(form, 'cashCounted.amount'), {
     currency: readText(form, 'cashCounted.currency'),
   });
   // The API says what is wrong with an unclear amount.
   const differs = typeof counted === 'string' && Number(counted) !== Number(form.get('cashInBooks'));
-  const fault = findKey({ WAITING: form.has('waiting'), BANK: !form.has('isBankCompared'), CASH: differs }, Boolean);
-  return fault && !readText(form, 'note').trim() ? question('NOTE_NEEDED', '', { fault }, 'note') : form;
+  const doubts = { WAITING: form.has('waiting'), BANK: !form.has('isBankCompared'), CASH: differs };
+  const firstDoubt = findKey(doubts, Boolean);
+  const hasNote = readText(form, 'note').trim() !== '';
+  return firstDoubt && !hasNote ? question('NOTE_NEEDED', '', { fault: firstDoubt }, 'note') : form;
 };
 
 export async function closeYear(visit: MemberVisit, book: Book): Promise<PageContent | undefined> {
   const { t } = visit;
-  const { all, year: named } = await loadYears(visit, book);
-  const year = (!visit.address.searchParams.has('year') && all.find(({ isNextToClose }) => isNextToClose)) || named;
+  const { years, year: namedOrPresent } = await loadYears(visit, book);
+  // Unless the address names a year, the page is about the next one to close, if there is one.
+  const nextToClose = years.find(({ isNextToClose }) => isNextToClose);
+  const year = visit.address.searchParams.has('year') ? namedOrPresent : (nextToClose ?? namedOrPresent);
   if (!year) return undefined;
   const figures = await visit.query(document, { book: book.id, endsAt: year.endsAt });
   const isReopening = year.proposal?.kind === 'YEAR_REOPENING';
@@ -87,7 +93,7 @@ export async function closeYear(visit: MemberVisit, book: Book): Promise<PageCon
       isNarrow: true,
     },
     <>
-      {year.status !== 'CLOSED' && <Unfinished book={book} all={figures.unfinishedWork ?? []} />}
+      {year.status !== 'CLOSED' && <Unfinished book={book} work={figures.unfinishedWork ?? []} />}
       {year.proposal
         ? await loadProposalCard(visit, book, year.proposal.id)
         : form || <Notice>{t(`year.close.not.${year.status}`)}</Notice>}
@@ -95,10 +101,10 @@ export async function closeYear(visit: MemberVisit, book: Book): Promise<PageCon
   );
 }
 
-function Unfinished({ book, all }: InBook & { readonly all: NonNullable<Figures['unfinishedWork']> }) {
+function Unfinished({ book, work }: InBook & { readonly work: NonNullable<Figures['unfinishedWork']> }) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
-  const places = {
+  const links = {
     UNCONFIRMED_ENTRIES: linkTo('money', 'confirm'),
     UNAPPROVED_INVOICES: linkTo('tasks'),
     UNINVOICED_ORDERS: linkTo('purchases'),
@@ -108,14 +114,14 @@ function Unfinished({ book, all }: InBook & { readonly all: NonNullable<Figures[
     OVERDUE_DEBTS: withQuery(book.linkTo('receive'), { show: 'overdue' }),
     NEGATIVE_MONEY: book.linkTo(),
   };
-  if (all.length === 0) return <Notice tone="good">{t('year.close.nothingUnfinished')}</Notice>;
+  if (work.length === 0) return <Notice tone="good">{t('year.close.nothingUnfinished')}</Notice>;
   return (
     <TaskCard title={t('year.close.unfinished')} note={t('year.close.unfinishedHelp')}>
-      {all.map(({ kind, count, amount }) => (
+      {work.map(({ kind, count, amount }) => (
         <Task
           icon="warning"
           tone="wait"
-          href={hasLimitedPermit(visit) ? undefined : places[kind]}
+          href={hasLimitedPermit(visit) ? undefined : links[kind]}
           title={t(`year.unfinished.${kind}`, { count })}
           note={amount && format.money(amount)}
         />
@@ -128,9 +134,9 @@ function CountForm({ book, year, figures, title }: InBook & { year: Year; figure
   const visit = useMemberVisit();
   const { t, format } = visit;
   const { currency } = book;
-  const balanceOf = (name: string) =>
+  const getBalance = (name: string) =>
     figures.trialBalance?.find(({ account }) => account === name)?.balance ?? { amount: '0', currency };
-  const cash = balanceOf('cash');
+  const cash = getBalance('cash');
   const waiting = figures.unfinishedWork?.find(({ kind }) => kind === 'UNCONFIRMED_ENTRIES')?.count;
   const lastDay = lastMomentBefore(year.endsAt);
   const statement = linkToYear(visit, book, 'statement', year);
@@ -150,8 +156,8 @@ function CountForm({ book, year, figures, title }: InBook & { year: Year; figure
         <Hidden values={{ cashInBooks: cash.amount, waiting }} />
         <Checkbox name="isBankCompared">
           {t('year.close.bankCompared', {
-            bank: format.money(balanceOf('bank')),
-            mobile: format.money(balanceOf('mobile')),
+            bank: format.money(getBalance('bank')),
+            mobile: format.money(getBalance('mobile')),
           })}
         </Checkbox>
         {book.link('bank', 'money.importStatement')}

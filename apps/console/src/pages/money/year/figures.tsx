@@ -1,14 +1,16 @@
 // The figures of a statement, as the page and the paper show them.
+import { days } from '@jointly/kernel';
 import { lastMomentBefore, shift } from '../../../texts/moments';
 import { useVisit, type Visit } from '../../../visit';
-import { buildParts, type Line, type Part, type Statement } from './statement.query';
+import { buildParts, type Line, type Part } from './statement-parts';
+import type { Statement } from './statement.query';
 import { nameOfYear } from '../../../parts/money/year-name';
 import { isZero } from '../../../parts/money/amounts';
 
 /** The names of the year and of the one before. */
 export function yearNames(visit: Visit, { year }: Statement): [string, string] {
   // A day early in the year before, which is enough to name that year.
-  const startsAt = shift(year.startsAt, -364 * 86_400_000);
+  const startsAt = shift(year.startsAt, -days(364));
   return [nameOfYear(visit, year), nameOfYear(visit, { startsAt, endsAt: year.startsAt })];
 }
 
@@ -32,30 +34,34 @@ function PartTable({ part, statement }: PartProps) {
   const visit = useVisit();
   const { title, lines, total, result } = part;
   const { income, expenses, assets, liabilities, funds, membersSaved } = statement;
-  const wasKept = hasPreviousAmount([...income.rows, ...expenses.rows, ...membersSaved]);
-  const hasPrevious = wasKept || hasPreviousAmount([...assets.rows, ...liabilities.rows, ...funds.rows]);
+  const wasKeptLastYear = hasPreviousAmount([...income.rows, ...expenses.rows, ...membersSaved]);
+  const hasPrevious = wasKeptLastYear || hasPreviousAmount([...assets.rows, ...liabilities.rows, ...funds.rows]);
   const [name, previousName] = yearNames(visit, statement);
-  const row = ({ label, amount, previous, isSubtotal, isOfYear = part.isOfYear }: Line) => (
-    <tr class={isSubtotal ? 'subtotal' : undefined}>
-      <th scope="row">{label}</th>
-      <td class="num">{visit.format.exact(amount)}</td>
-      {hasPrevious && <td class="num">{previous && (wasKept || !isOfYear) ? visit.format.exact(previous) : '–'}</td>}
-    </tr>
-  );
+  const showLine = ({ label, amount, previous, isSubtotal, isOfYear = part.isOfYear }: Line) => {
+    const isPreviousKnown = previous && (wasKeptLastYear || !isOfYear);
+    return (
+      <tr class={isSubtotal ? 'subtotal' : undefined}>
+        <th scope="row">{label}</th>
+        <td class="num">{visit.format.exact(amount)}</td>
+        {hasPrevious && <td class="num">{isPreviousKnown ? visit.format.exact(previous) : '–'}</td>}
+      </tr>
+    );
+  };
+  const yearHeadings = hasPrevious ? [name, previousName] : [name];
   return (
     <table class="sums" aria-label={title}>
       <thead>
         <tr>
           <th scope="col">{title}</th>
-          {[name, ...(hasPrevious ? [previousName] : [])].map((year) => (
+          {yearHeadings.map((year) => (
             <th scope="col" class="num">
               {year}
             </th>
           ))}
         </tr>
       </thead>
-      <tbody>{lines.map(row)}</tbody>
-      <tfoot>{[total, result].map((line) => line && row(line))}</tfoot>
+      <tbody>{lines.map(showLine)}</tbody>
+      <tfoot>{[total, result].map((line) => line && showLine(line))}</tfoot>
     </table>
   );
 }
@@ -63,14 +69,23 @@ function PartTable({ part, statement }: PartProps) {
 type Parts = ReturnType<typeof buildParts>;
 
 /** The tables of these parts. What members saved is left out if there is nothing. */
-export function PartTables({ of, parts }: { readonly of: Statement; readonly parts: readonly (keyof Parts)[] }) {
-  const all = buildParts(useVisit(), of);
+export function PartTables({
+  of: statement,
+  parts,
+}: {
+  readonly of: Statement;
+  readonly parts: readonly (keyof Parts)[];
+}) {
+  const allParts = buildParts(useVisit(), statement);
   return parts.map(
-    (name) => (name !== 'saved' || all.saved.lines.length > 0) && <PartTable part={all[name]} statement={of} />,
+    (name) =>
+      (name !== 'saved' || allParts.saved.lines.length > 0) && (
+        <PartTable part={allParts[name]} statement={statement} />
+      ),
   );
 }
 
-/** The count with which the year was closed, in the year's own column. */
+/** The cash that was counted when the year was closed, beside the cash in the books. */
 export function CashCount({ statement }: { readonly statement: Statement }) {
   const { t, format } = useVisit();
   const count = statement.closing && statement.cashCount;

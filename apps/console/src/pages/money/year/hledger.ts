@@ -10,8 +10,8 @@ export interface Posting {
   readonly class: keyof typeof classes;
   readonly number: string;
   readonly name: string;
-  /** Its party or joint action; empty for none. */
-  readonly of: string;
+  /** The name of its party or joint action; empty for none. */
+  readonly subaccount: string;
   readonly amount: Money;
 }
 
@@ -26,11 +26,11 @@ export interface Transaction {
 
 /** The top accounts, with the letters by which hledger knows their types. */
 const classes = {
-  ASSET: ['assets', 'A'],
-  LIABILITY: ['liabilities', 'L'],
-  EQUITY: ['equity', 'E'],
-  INCOME: ['income', 'R'],
-  EXPENSE: ['expenses', 'X'],
+  ASSET: { name: 'assets', type: 'A' },
+  LIABILITY: { name: 'liabilities', type: 'L' },
+  EQUITY: { name: 'equity', type: 'E' },
+  INCOME: { name: 'income', type: 'R' },
+  EXPENSE: { name: 'expenses', type: 'X' },
 } as const;
 
 /** In hledger's format, a semicolon begins a comment, a bar ends the payee, and two blanks end an account's name. */
@@ -41,35 +41,43 @@ const toAccountPart = (text: string): string => sanitize(text.replaceAll(':', ' 
 
 /** The accounts and currencies that the transactions of a file have used so far. */
 class Declarations {
+  /** The names in the file, by the accounts' names in the API. */
   private readonly names = new Map<string, string>();
-  private readonly uses = new Map<string, number>();
+  /** For each name that is taken, the highest number that was tried after it. */
+  private readonly lastNumbers = new Map<string, number>();
+  /** The number of decimals, by currency. */
   private readonly decimals = new Map<string, number>();
 
-  /** The name of the posting's account in the file. Two members may have the same name, and still get an account each. */
+  /**
+   * The name of the posting's account in the file. Two members may have the same name, and still get an account each.
+   */
   use(posting: Posting): string {
     const { account, amount } = posting;
     this.decimals.set(amount.currency, countDecimals(amount.amount));
-    return getOrAdd(this.names, account, () => this.chooseName(posting));
+    return getOrAdd(this.names, account, () => this.reserveName(posting));
   }
 
   write(): string[] {
     return [
       ...[...this.decimals].map(([currency, count]) => `commodity 1000.${'0'.repeat(count)} ${currency}`),
       '',
-      ...Object.values(classes).map(([name, type]) => `account ${name}  ; type: ${type}`),
+      ...Object.values(classes).map(({ name, type }) => `account ${name}  ; type: ${type}`),
       ...[...this.names].map(([account, name]) => `account ${name}  ; id: ${account}`).sort(),
     ];
   }
 
-  private chooseName({ number, name, of, ...posting }: Posting): string {
-    const { uses } = this;
-    const wanted = [classes[posting.class][0], toAccountPart(`${number} ${name}`), toAccountPart(of)]
-      .filter(Boolean)
-      .join(':');
+  /** Chooses a name such as "assets:1200 Members:Ama". If that is taken, it gets the ending " #2", " #3" and so on. */
+  private reserveName({ class: accountClass, number, name, subaccount }: Posting): string {
+    const parts = [classes[accountClass].name, toAccountPart(`${number} ${name}`), toAccountPart(subaccount)];
+    const wanted = parts.filter(Boolean).join(':');
     let unique = wanted;
-    // Counts up until "name #2", "name #3" … is free.
-    while (uses.has(unique)) unique = `${wanted} #${uses.set(wanted, uses.get(wanted)! + 1).get(wanted)}`;
-    uses.set(unique, 1);
+    let ending = this.lastNumbers.get(wanted) ?? 1;
+    while (this.lastNumbers.has(unique)) {
+      ending++;
+      unique = `${wanted} #${ending}`;
+    }
+    this.lastNumbers.set(wanted, ending);
+    this.lastNumbers.set(unique, 1);
     return unique;
   }
 }
@@ -77,14 +85,14 @@ class Declarations {
 const asLines = (lines: readonly string[]): string => `${lines.join('\n')}\n`;
 
 function writeTransaction({ day, code, description, tags = {}, postings }: Transaction, declarations: Declarations) {
-  const comment = Object.entries(tags).flatMap(([tag, value]) => (value ? `${tag}: ${value}` : []));
-  return asLines([
-    '',
-    `${day} (${code ?? ''}) ${sanitize(description)}${comment.length > 0 ? `  ; ${comment.join(', ')}` : ''}`,
-    ...postings.map(
-      (posting) => `    ${declarations.use(posting)}  ${posting.amount.amount} ${posting.amount.currency}`,
-    ),
-  ]);
+  const tagTexts = Object.entries(tags).flatMap(([tag, value]) => (value ? `${tag}: ${value}` : []));
+  const comment = tagTexts.length > 0 ? `  ; ${tagTexts.join(', ')}` : '';
+  const heading = `${day} (${code ?? ''}) ${sanitize(description)}${comment}`;
+  const postingLines = postings.map((posting) => {
+    const { amount, currency } = posting.amount;
+    return `    ${declarations.use(posting)}  ${amount} ${currency}`;
+  });
+  return asLines(['', heading, ...postingLines]);
 }
 
 /**
@@ -97,7 +105,7 @@ export async function* hledgerJournal(title: string, batches: Batches<Transactio
   const texts: string[] = [];
   for await (const transactions of batches) {
     texts.push(transactions.map((transaction) => writeTransaction(transaction, declarations)).join(''));
-    // The loop ends here if the browser has gone.
+    // Yielding nothing lets the caller end the loop if the browser has gone.
     yield '';
   }
   yield asLines(declarations.write());

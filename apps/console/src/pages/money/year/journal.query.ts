@@ -98,7 +98,9 @@ export async function loadJournal(visit: MemberVisit, { id: book }: Book, period
   return withoutRepeats(await beginList((after) => load({ first: 100, after })), ({ sequence }) => sequence);
 }
 
-/** A file with more entries would need more than the work budget that a person can save up by default. */
+/**
+ * The API limits the work that it does for one person. By default, a file with more entries would exceed that budget.
+ */
 export const mostEntriesInFile = 15_000;
 
 export const fitsInFile = async (visit: MemberVisit, { id: book }: Book, period: Period): Promise<boolean> =>
@@ -114,7 +116,7 @@ export const getAccountNames = (
   { account, group, party, action }: AccountAmount,
 ) => ({
   name: book.categories.find((category) => category.account === account)?.name ?? groupName(t, group),
-  of: party ? format.name(party) : (action?.title ?? ''),
+  subaccount: party ? format.name(party) : (action?.title ?? ''),
 });
 
 /** Such as "Payment received, Ama's Farm" and "Transfer 17". */

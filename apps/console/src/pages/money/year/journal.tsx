@@ -28,12 +28,14 @@ export async function journal(visit: MemberVisit, book: Book): Promise<PageConte
   const { t, address } = visit;
   const period = readPeriod(visit);
   const title = t('year.journal.title');
-  const days = ['from', 'until'].map((name) => address.searchParams.get(name));
-  const name = [title, book.name, ...days].filter(Boolean).join(' ');
+  const typedFrom = address.searchParams.get('from');
+  const typedUntil = address.searchParams.get('until');
+  const name = [title, book.name, typedFrom, typedUntil].filter(Boolean).join(' ');
   // A day that can't be read must not give a file of another period. The page then says what is wrong.
-  const isPeriodValid = [period.start, period.end].every((moment, index) => moment ?? !days[index]);
+  const isPeriodValid = (!typedFrom || period.start !== null) && (!typedUntil || period.end !== null);
   const isTooLong = isPeriodValid && !(await fitsInFile(visit, book, period));
-  const download = isPeriodValid && !isTooLong && address.searchParams.get('download');
+  const canDownload = isPeriodValid && !isTooLong;
+  const download = canDownload && address.searchParams.get('download');
   const isListed = download || (isPeriodValid && !isDownload(visit));
   const entries = isListed ? await loadJournal(visit, book, period) : asOnePage<Entry>([]);
   if (download === 'hledger') {
@@ -46,7 +48,7 @@ export async function journal(visit: MemberVisit, book: Book): Promise<PageConte
       back: [book.linkTo('statement'), t('money.tabs.statement')],
       title,
       note: t('year.journal.help'),
-      actions: <Actions book={book} hasDownload={isPeriodValid && !isTooLong} />,
+      actions: <Actions book={book} hasDownload={canDownload} />,
     },
     <>
       <PeriodForm />
@@ -78,13 +80,14 @@ function Actions({ book, hasDownload }: { book: Book; hasDownload: boolean }) {
 }
 
 const isCredit = ({ amount }: AccountAmount): boolean => amount.amount.startsWith('-');
+const isDebit = (line: AccountAmount): boolean => !isCredit(line);
 
 function buildColumns(visit: MemberVisit, book: Book): TableColumns<Entry> {
   const { t, format, linkTo } = visit;
-  const side = (isOnSide: (line: AccountAmount) => boolean) => (entry: Entry) =>
-    entry.lines.filter(isOnSide).map((line) => {
-      const { name, of } = getAccountNames(visit, book, line);
-      return <div>{joinWithCommas(`${line.number} ${name}`, of)}</div>;
+  const showAccounts = (lines: readonly AccountAmount[]) =>
+    lines.map((line) => {
+      const { name, subaccount } = getAccountNames(visit, book, line);
+      return <div>{joinWithCommas(`${line.number} ${name}`, subaccount)}</div>;
     });
   return {
     entry: {
@@ -98,11 +101,15 @@ function buildColumns(visit: MemberVisit, book: Book): TableColumns<Entry> {
         ),
     },
     date: { label: t('common.date'), value: ({ datedAt }) => ({ at: datedAt }), place: 'brief' },
-    debit: { label: t('year.journal.debit'), cell: side((line) => !isCredit(line)), place: 'full' },
-    credit: { label: t('year.journal.credit'), cell: side(isCredit), place: 'full' },
+    debit: { label: t('year.journal.debit'), cell: ({ lines }) => showAccounts(lines.filter(isDebit)), place: 'full' },
+    credit: {
+      label: t('year.journal.credit'),
+      cell: ({ lines }) => showAccounts(lines.filter(isCredit)),
+      place: 'full',
+    },
     amount: {
       label: t('common.amount'),
-      value: ({ lines }) => sumValues(lines.filter((line) => !isCredit(line)).map(({ amount }) => amount)),
+      value: ({ lines }) => sumValues(lines.filter(isDebit).map(({ amount }) => amount)),
       place: 'key',
     },
   };
@@ -112,17 +119,29 @@ function buildColumns(visit: MemberVisit, book: Book): TableColumns<Entry> {
 function buildSheet(visit: MemberVisit, book: Book, name: string, { nodes, later }: LongList<Entry>): Sheet {
   const { t, format } = visit;
   const day = (at: string | null) => at && { day: format.field(at) };
-  const rowsOf = (entry: Entry) => {
+  const buildEntryRows = (entry: Entry) => {
     const text = describeEntry(visit, entry);
     return entry.lines.map((line) => {
-      const { name: account, of } = getAccountNames(visit, book, line);
+      const { name: account, subaccount } = getAccountNames(visit, book, line);
       const amount = { amount: line.amount.amount.replace('-', '') };
-      const sides = isCredit(line) ? [null, amount] : [amount, null];
-      const more = [line.amount.currency, day(entry.belongsAt), day(entry.recordedAt)];
-      return [entry.sequence, day(entry.datedAt), line.number, account, of, text, ...sides, ...more];
+      const debit = isDebit(line) ? amount : null;
+      const credit = isCredit(line) ? amount : null;
+      return [
+        entry.sequence,
+        day(entry.datedAt),
+        line.number,
+        account,
+        subaccount,
+        text,
+        debit,
+        credit,
+        line.amount.currency,
+        day(entry.belongsAt),
+        day(entry.recordedAt),
+      ];
     });
   };
-  const toRows = (entries: readonly Entry[]) => entries.flatMap(rowsOf);
+  const toRows = (entries: readonly Entry[]) => entries.flatMap(buildEntryRows);
   return { name, head: listHeadings(t, 'journal'), rows: toRows(nodes), later: later && mapBatches(later, toRows) };
 }
 
@@ -134,15 +153,15 @@ async function loadTransactions(
   entries: LongList<Entry>,
 ): Promise<Batches<Transaction>> {
   const { t, format } = visit;
-  const postingsOf = (lines: readonly AccountAmount[]) =>
+  const toPostings = (lines: readonly AccountAmount[]) =>
     lines.map((line) => ({ ...line, ...getAccountNames(visit, book, line) }));
-  const opening = start ? postingsOf(await loadOpening(visit, book, start)) : [];
+  const opening = start ? toPostings(await loadOpening(visit, book, start)) : [];
   const toTransaction = (entry: Entry): Transaction => ({
     day: format.field(entry.datedAt),
     code: entry.sequence,
     description: describeEntry(visit, entry),
     tags: { recorded: format.field(entry.recordedAt), belongs: entry.belongsAt && format.field(entry.belongsAt) },
-    postings: postingsOf(entry.lines),
+    postings: toPostings(entry.lines),
   });
   const later = mapBatches(batchesOf(entries), (batch) => batch.map(toTransaction));
   if (!start || opening.length === 0) return later;

@@ -7,7 +7,8 @@ import type { MemberVisit } from '../../../visit';
 import { Seal, sealFields } from '../../../parts/print/seal';
 import type { Book } from '../book';
 import { balanceDay, CashCount, PartTables, stateInWords, yearNames } from './figures';
-import { buildParts, loadStatement, type Part, type Statement } from './statement.query';
+import { buildParts, type Part } from './statement-parts';
+import { loadStatement, type Statement } from './statement.query';
 import { linkToYear, loadYears } from './years';
 import { nameOfYear } from '../../../parts/money/year-name';
 import { printPage } from '../../../parts/page-content';
@@ -46,10 +47,10 @@ export async function printedStatement(visit: MemberVisit, book: Book): Promise<
   const title = t(year.status === 'CLOSED' || closing ? 'year.printTitle' : 'year.draftTitle', {
     year: nameOfYear(visit, year),
   });
-  const signers = { proposed: statement.proposerName, approved: statement.approverName };
-  const signatures = (['proposed', 'approved'] as const).map((step) =>
-    t(`year.signs.${step}`, { name: signers[step] ?? '' }),
-  );
+  const signatures = [
+    t('year.signs.proposed', { name: statement.proposerName ?? '' }),
+    t('year.signs.approved', { name: statement.approverName ?? '' }),
+  ];
   return printPage(
     {
       back: [linkToYear(visit, book, 'statement', year), t('money.tabs.statement')],
@@ -76,16 +77,16 @@ export async function printedStatement(visit: MemberVisit, book: Book): Promise<
   );
 }
 
+/** The download has the lines and the total of each part, without subtotals. */
+function buildRows({ title, lines, total }: Part) {
+  const listed = lines.filter(({ isSubtotal }) => !isSubtotal);
+  if (total) listed.push(total);
+  return listed.map(({ label, amount, previous }) => [title, label, amount, previous]);
+}
+
 function buildSheet(visit: MemberVisit, name: string, statement: Statement): Sheet {
   const { income, expenses, assets, liabilities, saved } = buildParts(visit, statement);
-  const rows = [income, expenses, assets, liabilities, saved].flatMap(({ title, lines, total }: Part) =>
-    [...lines.filter(({ isSubtotal }) => !isSubtotal), ...(total ? [total] : [])].map(({ label, amount, previous }) => [
-      title,
-      label,
-      amount,
-      previous!,
-    ]),
-  );
+  const rows = [income, expenses, assets, liabilities, saved].flatMap(buildRows);
   const [year, previous] = yearNames(visit, statement);
   const { currency } = statement.surplus;
   return { name, head: listHeadings(visit.t, 'annualStatement', { year, previous, currency }), rows };

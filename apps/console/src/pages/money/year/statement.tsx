@@ -28,7 +28,7 @@ interface InYear {
 
 export async function statementPage(visit: MemberVisit, book: Book): Promise<PageContent | undefined> {
   const { t } = visit;
-  const { all, year } = await loadYears(visit, book);
+  const { years, year } = await loadYears(visit, book);
   const statement = year && (await loadStatement(visit, book, year));
   if (!year || !statement) return undefined;
   const inYear = { book, year };
@@ -42,10 +42,10 @@ export async function statementPage(visit: MemberVisit, book: Book): Promise<Pag
           <small>{stateInWords(visit, statement, year.status === 'CLOSED')}</small>
         </div>
         <Row>
-          {all.length > 1 && (
+          {years.length > 1 && (
             <Menu label={t('year.change')}>
-              {all.map((one) => (
-                <a href={linkToYear(visit, book, 'statement', one)}>{nameOfYear(visit, one)}</a>
+              {years.map((listedYear) => (
+                <a href={linkToYear(visit, book, 'statement', listedYear)}>{nameOfYear(visit, listedYear)}</a>
               ))}
             </Menu>
           )}
@@ -55,7 +55,7 @@ export async function statementPage(visit: MemberVisit, book: Book): Promise<Pag
           </LinkButton>
         </Row>
       </div>
-      <NextStep {...inYear} all={all} />
+      <NextStep {...inYear} years={years} />
       <Figures book={book} statement={statement} />
       {statement.lateEntryCount > 0 && <Notice>{t('year.lateEntries', { count: statement.lateEntryCount })}</Notice>}
       <Notice>{t('year.passedOn')}</Notice>
@@ -66,16 +66,22 @@ export async function statementPage(visit: MemberVisit, book: Book): Promise<Pag
 }
 
 /** Leads to what waits for a second person, or else to the year that can be closed. */
-function NextStep({ book, year, all }: InYear & { readonly all: readonly Year[] }) {
+function NextStep({ book, year, years }: InYear & { readonly years: readonly Year[] }) {
+  const waiting = years.find(({ proposal }) => proposal);
+  if (waiting) {
+    const step = waiting.proposal?.kind === 'YEAR_CLOSING' ? 'closing' : 'reopening';
+    return <StepNotice book={book} year={waiting} step={step} />;
+  }
+  const toClose = [year, ...years].find(({ isNextToClose, wasKept }) => isNextToClose && wasKept);
+  return book.mayRecord && toClose ? <StepNotice book={book} year={toClose} step="close" /> : null;
+}
+
+function StepNotice({ book, year, step }: InYear & { readonly step: 'close' | 'closing' | 'reopening' }) {
   const visit = useMemberVisit();
-  const waiting = all.find(({ proposal }) => proposal);
-  const next = waiting ?? (book.mayRecord && [year, ...all].find((one) => one.isNextToClose && one.wasKept));
-  if (!next) return null;
-  const step = !waiting ? 'close' : waiting.proposal?.kind === 'YEAR_CLOSING' ? 'closing' : 'reopening';
   return (
     <Notice tone="wait">
-      <a href={linkToYear(visit, book, 'close-year', next)}>
-        {visit.t(`year.next.${step}`, { year: nameOfYear(visit, next) })}
+      <a href={linkToYear(visit, book, 'close-year', year)}>
+        {visit.t(`year.next.${step}`, { year: nameOfYear(visit, year) })}
       </a>
     </Notice>
   );

@@ -33,10 +33,10 @@ const getLastDay = ({ format }: Visit, { endsAt }: Year): string => format.field
 
 /** Without a year in the address, it is the present one. `year` is undefined if the book has no such year. */
 export async function loadYears(visit: MemberVisit, book: Book) {
-  const { financialYears: all } = await visit.query(document, { book: book.id });
-  if (!all) throw new Withheld();
-  const asked = visit.address.searchParams.get('year');
-  return { all, year: asked ? all.find((year) => getLastDay(visit, year) === asked) : all[0] };
+  const { financialYears: years } = await visit.query(document, { book: book.id });
+  if (!years) throw new Withheld();
+  const lastDay = visit.address.searchParams.get('year');
+  return { years, year: lastDay ? years.find((year) => getLastDay(visit, year) === lastDay) : years[0] };
 }
 
 export const linkToYear = (visit: Visit, book: Book, page: string, year: Year, number?: number): string =>

@@ -1,0 +1,113 @@
+// Arranges an annual statement in parts with labelled lines and totals, for the page, the paper and the download.
+import type { NameIn } from '@jointly/languages';
+import { sumValues } from '../../../components/table/columns';
+import { subtract, isZero, negate } from '../../../parts/money/amounts';
+import { categoryName, groupName } from '../../../parts/money/group-name';
+import type { Money } from '../../../texts/formatter';
+import type { Visit } from '../../../visit';
+import type { Statement } from './statement.query';
+
+export interface Line {
+  readonly label: string;
+  readonly amount: Money;
+  /** Absent for a figure that the year before does not have. */
+  readonly previous?: Money;
+  /** Set for the sum of the lines above it. Downloads leave it out. */
+  readonly isSubtotal?: boolean;
+  /** Set for what happened within the year, unlike a balance. */
+  readonly isOfYear?: boolean;
+}
+
+/** A part of a statement. */
+export interface Part extends Pick<Line, 'isOfYear'> {
+  readonly title: string;
+  readonly lines: readonly Line[];
+  readonly total?: Line;
+  /** Below the total, such as the surplus. */
+  readonly result?: Line;
+}
+
+type Section = 'income' | 'expenses' | 'assets' | 'liabilities' | 'funds';
+
+/** Proven savings, less what the association bore. Estimates come last, since they are in no total. */
+function listSavings(t: Visit['t'], { membersSaved, borneByAssociation: borne, saved }: Statement): Line[] {
+  const listLines = (isHard: boolean): Line[] =>
+    membersSaved
+      .filter((line) => line.isHard === isHard)
+      .map(({ amount, previous }) => ({ label: t(isHard ? 'year.savedHard' : 'year.savedSoft'), amount, previous }));
+  const proven = listLines(true);
+  const estimated = listLines(false);
+  if (!borne || !saved || [borne.amount, borne.previous].every(isZero)) return [...proven, ...estimated];
+  return [
+    ...proven,
+    { label: t('results.borne'), amount: negate(borne.amount), previous: negate(borne.previous) },
+    { label: t('results.saved'), ...saved, isSubtotal: true },
+    ...estimated,
+  ];
+}
+
+type Row = Statement[Section]['rows'][number];
+
+function toLine(t: Visit['t'], section: Section, row: Row): Line {
+  const { group, categoryAccount, actionTitle, amount, previous } = row;
+  const name = categoryAccount
+    ? categoryName(t, categoryAccount, row.categoryName)
+    : (t.optional(`year.${section}.${group}`) ?? groupName(t, group));
+  const label = actionTitle ? t('year.ofAction', { name, action: actionTitle }) : name;
+  return { label, amount, previous };
+}
+
+/** Adds up the lines for the year and for the one before. Subtotals are not counted again. */
+function addUpLines(lines: readonly Line[], zero: Money) {
+  const counted = lines.filter(({ isSubtotal }) => !isSubtotal);
+  return {
+    amount: sumValues([zero, ...counted.map(({ amount }) => amount)]) as Money,
+    previous: sumValues([zero, ...counted.map(({ previous }) => previous)]) as Money,
+  };
+}
+
+// The assets are listed in this order. The last pattern matches every group that begins with none of these names.
+const moneyGroups = /^(BANK|CASH|MOBILE)$/;
+const receivableGroups = /^(MEMBERS|SUPPLIERS|OTHER_PARTIES)$/;
+const otherAssetGroups = /^(?!BANK|CASH|MOBILE|MEMBERS|SUPPLIERS|OTHER_PARTIES)/;
+
+export function buildParts({ t }: Visit, statement: Statement) {
+  const { surplus, previousSurplus } = statement;
+  // Zero with the decimals of the currency, such as "0.00".
+  const zero = subtract(surplus, surplus);
+
+  const listLines = (section: Section, groups?: RegExp): Line[] =>
+    statement[section].rows.filter(({ group }) => !groups || groups.test(group)).map((row) => toLine(t, section, row));
+
+  const buildTotal = (name: NameIn<'year.totals'>, lines: readonly Line[]): Line => ({
+    label: t(`year.totals.${name}`),
+    ...addUpLines(lines, zero),
+  });
+
+  const withSubtotal = (name: NameIn<'year.totals'>, lines: Line[]): Line[] =>
+    lines.length > 0 ? [...lines, { ...buildTotal(name, lines), isSubtotal: true }] : [];
+
+  const buildPart = (name: Exclude<Section, 'funds'>, lines: Line[]): Part => ({
+    title: t(`year.parts.${name}`),
+    lines,
+    total: buildTotal(name, lines),
+    isOfYear: name === 'income' || name === 'expenses',
+  });
+
+  // The year's surplus or deficit stands below the expenses, and again among the funds.
+  const result = { label: t('year.result'), amount: surplus, previous: previousSurplus, isOfYear: true };
+  return {
+    income: buildPart('income', listLines('income')),
+    expenses: { ...buildPart('expenses', listLines('expenses')), result },
+    assets: buildPart('assets', [
+      ...withSubtotal('money', listLines('assets', moneyGroups)),
+      ...withSubtotal('receivables', listLines('assets', receivableGroups)),
+      ...listLines('assets', otherAssetGroups),
+    ]),
+    liabilities: buildPart('liabilities', [
+      ...withSubtotal('debts', listLines('liabilities')),
+      ...withSubtotal('funds', [...listLines('funds'), result]),
+    ]),
+    saved: { title: t('year.parts.saved'), lines: listSavings(t, statement), isOfYear: true } satisfies Part,
+  };
+}
