@@ -1,4 +1,5 @@
 // What the pages of one book share: whose it is, the header and the tabs.
+// A book is a set of accounts. The association has one, and so has each consortium.
 import type { Key } from '@jointly/languages';
 import type { ComponentChildren } from 'preact';
 import { graphql } from '../../api/graphql';
@@ -54,8 +55,9 @@ export async function loadBook(visit: MemberVisit, consortium: string | undefine
     book: id,
     isConsortium: Boolean(consortium),
   });
+  // The association's own book has no `owner`, and so none of these fields.
   const { title = '', phase, enterprise, spending, officers = [] } = owner && 'title' in owner ? owner : {};
-  const keepers = officers.filter(({ office }) => office !== 'BOARD').map(({ person }) => person?.id);
+  const bookkeeperIds = officers.filter(({ office }) => office !== 'BOARD').map(({ person }) => person?.id);
   const back = [linkTo(), t('money.title')] as const;
   return {
     id,
@@ -70,12 +72,15 @@ export async function loadBook(visit: MemberVisit, consortium: string | undefine
     categories: categories ?? [],
     nameCategory: (account: string) =>
       categoryName(t, account, categories?.find((category) => category.account === account)?.name),
-    /** A consortium's book is kept by its elected officers. The association's help while it has no two, and at its end. */
+    /**
+     * A consortium's book is kept by its elected officers. The association's officers may record too while it has fewer
+     * than two of them, and after it is dissolved.
+     */
     mayRecord:
-      keepers.includes(visit.who.me?.person?.id) ||
-      (keepsBooks(visit) && (keepers.length < 2 || phase === 'DISSOLVED')),
+      bookkeeperIds.includes(visit.who.me?.person?.id) ||
+      (keepsBooks(visit) && (bookkeeperIds.length < 2 || phase === 'DISSOLVED')),
     /** Until a consortium has an officer, only the payments of its founders are recorded. */
-    isFounding: Boolean(consortium) && keepers.length === 0,
+    isFounding: Boolean(consortium) && bookkeeperIds.length === 0,
     toApproveCount: proposals?.filter(({ kind }) => kind === 'PAYMENT').length ?? 0,
     linkTo,
     /** A link to one of its pages, with its text. */
@@ -83,7 +88,7 @@ export async function loadBook(visit: MemberVisit, consortium: string | undefine
     /** For a page's header: the way back to the book, or to one of its tabs. */
     back,
     backTo: (tab: Tab) =>
-      listTabs(visit).includes(tab) ? ([linkTo(...paths[tab]), t(`money.tabs.${tab}`)] as const) : back,
+      listTabs(visit).includes(tab) ? ([linkTo(...tabPaths[tab]), t(`money.tabs.${tab}`)] as const) : back,
     /** The printed account of one party, or those of all members. */
     linkToStatement: (partyId?: string) =>
       withQuery(partyId ? visit.linkTo('print', 'statement', partyId) : visit.linkTo('print', 'statements', 'all'), {
@@ -114,12 +119,18 @@ function WithTextsOfConsortium({ children }: { readonly children: ComponentChild
 }
 
 /** The tabs of a book in their order, with their paths. */
-const paths = { cashBook: [], receivables: ['receive'], payables: ['pay'], dues: ['dues'], statement: ['statement'] };
-type Tab = keyof typeof paths;
+const tabPaths = {
+  cashBook: [],
+  receivables: ['receive'],
+  payables: ['pay'],
+  dues: ['dues'],
+  statement: ['statement'],
+};
+type Tab = keyof typeof tabPaths;
 
-/** The other tabs show what is open today, which a permit for a period does not cover. */
+/** A viewer whose permit is limited to a period gets two tabs. The others show what is open today. */
 const listTabs = (visit: MemberVisit): readonly Tab[] =>
-  hasLimitedPermit(visit) ? ['cashBook', 'statement'] : (Object.keys(paths) as Tab[]);
+  hasLimitedPermit(visit) ? ['cashBook', 'statement'] : (Object.keys(tabPaths) as Tab[]);
 
 /** The top of each tab of a book. */
 export function BookHeader({ book, tab }: InBook & { readonly tab: Tab }) {
@@ -128,11 +139,11 @@ export function BookHeader({ book, tab }: InBook & { readonly tab: Tab }) {
   const { consortium, name, currency, toApproveCount } = book;
   // Few consortia charge dues, so theirs are under "More".
   const tabs = listTabs(visit)
-    .filter((one) => !consortium || one !== 'dues' || one === tab)
-    .map((one) => ({
-      href: book.linkTo(...paths[one]),
-      label: t(`money.tabs.${one}`),
-      isCurrent: one === tab,
+    .filter((listedTab) => !consortium || listedTab !== 'dues' || listedTab === tab)
+    .map((listedTab) => ({
+      href: book.linkTo(...tabPaths[listedTab]),
+      label: t(`money.tabs.${listedTab}`),
+      isCurrent: listedTab === tab,
     }));
   return (
     <>
@@ -182,6 +193,11 @@ function Actions({ book }: InBook) {
 
 /** A link with more parameters. Those without a value are left out. */
 export function withQuery(link: string, values: Readonly<Record<string, string | undefined>>): string {
-  const query = new URLSearchParams(Object.entries(values).flatMap(([name, value]) => (value ? [[name, value]] : [])));
-  return query.size > 0 ? `${link}${link.includes('?') ? '&' : '?'}${query}` : link;
+  const query = new URLSearchParams();
+  for (const [name, value] of Object.entries(values)) {
+    if (value) query.append(name, value);
+  }
+  if (query.size === 0) return link;
+  const separator = link.includes('?') ? '&' : '?';
+  return `${link}${separator}${query}`;
 }

@@ -1,3 +1,4 @@
+// Leads from an address below `/money` to a page of the association's book, or of a consortium's.
 import type { PageContent } from '../../frame';
 import { speakingOfConsortium } from '../../parts/joint-actions/book';
 import { isDownload, type MemberVisit } from '../../visit';
@@ -29,8 +30,10 @@ type BookPage = (visit: MemberVisit, book: Book) => PageContent | Promise<PageCo
 type BookPages = Readonly<Record<string, BookPage>>;
 
 /** The cash book. Programs download the open items at this address, and saved links filter the payments. */
-const firstPage: BookPage = (visit, book) =>
-  (isDownload(visit) ? openItemsFile : asksForPayments(visit) ? payments : cashBook)(visit, book);
+const firstPage: BookPage = (visit, book) => {
+  if (isDownload(visit)) return openItemsFile(visit, book);
+  return asksForPayments(visit) ? payments(visit, book) : cashBook(visit, book);
+};
 
 const lists: BookPages = {
   '': firstPage,
@@ -60,20 +63,24 @@ const forms: BookPages = {
   charge: chargeMembers,
   'charge-dues': chargeDues,
 };
-const ofAssociation: BookPages = {
-  cash: (visit, book) => (isDownload(visit) ? cashFile : cash)(visit, book),
+const associationForms: BookPages = {
+  cash: (visit, book) => (isDownload(visit) ? cashFile(visit, book) : cash(visit, book)),
   details: paymentDetails,
 };
+
+/** The pages that the viewer may open in this book, by their paths. */
+function listPages(book: Book): BookPages {
+  // Saved links to a consortium's forms stay open to all who read its book.
+  if (book.consortium) return { ...lists, ...forms, lend };
+  return book.mayRecord ? { ...lists, ...forms, ...associationForms } : lists;
+}
 
 /** A page of the association's books, or of a consortium's. */
 export async function books(visit: MemberVisit, consortium?: string, part = ''): Promise<PageContent | undefined> {
   const book = await loadBook(visit, consortium);
-  const pages: BookPages = {
-    ...lists,
-    // Saved links to a consortium's forms stay open to all who read its book.
-    ...((book.mayRecord || consortium) && { ...forms, ...(consortium ? { lend } : ofAssociation) }),
-  };
+  const pages = listPages(book);
+  const showPage = Object.hasOwn(pages, part) ? pages[part] : undefined;
   const t = consortium ? speakingOfConsortium(visit.t) : visit.t;
-  const page = Object.hasOwn(pages, part) ? await pages[part]!({ ...visit, t }, book) : undefined;
+  const page = showPage && (await showPage({ ...visit, t }, book));
   return page && namingOwner(book, page);
 }

@@ -2,11 +2,11 @@
 import { randomBytes } from 'node:crypto';
 import { Card, Checkbox, FoldedForm, Form, Input } from '../../components';
 import { joinWithCommas } from '../../texts/join';
-import type { MemberVisit } from '../../visit';
+import { useVisit, type MemberVisit } from '../../visit';
 import type { Book } from './book';
 import { withHeader } from '../../parts/page-content';
 
-/** Dues and payments book the others by themselves. */
+/** Leaves out the categories that are booked automatically: dues, joining fees and the differences of payments. */
 const listChosenByHand = (book: Book) =>
   book.categories.filter(({ account }) => !/:(dues|joining_fees|exchange|differences)$/.test(account));
 
@@ -15,40 +15,54 @@ const listChosenByHand = (book: Book) =>
  * @param prefix the beginning of their accounts. Without it, each name says whether it is income or an expense.
  */
 export function listCategories({ t }: MemberVisit, book: Book, prefix = ''): Record<string, string> {
-  const options = listChosenByHand(book).flatMap(({ account, isHidden }) => {
+  const getLabel = (account: string): string => {
     const name = book.nameCategory(account);
-    const label = prefix
-      ? name
-      : t(account.startsWith('expense') ? 'money.categories.expense' : 'money.categories.income', { name });
-    return account.startsWith(prefix) && (!isHidden || account === prefix) ? [[account, label] as const] : [];
-  });
-  return Object.fromEntries(options.toSorted(([, one], [, other]) => one.localeCompare(other)));
+    if (prefix) return name;
+    return t(account.startsWith('expense') ? 'money.categories.expense' : 'money.categories.income', { name });
+  };
+  const options = listChosenByHand(book)
+    // A hidden category is offered only if the prefix is its whole account.
+    .filter(({ account, isHidden }) => account.startsWith(prefix) && (!isHidden || account === prefix))
+    .map(({ account }) => ({ account, label: getLabel(account) }))
+    .toSorted((a, b) => a.label.localeCompare(b.label));
+  return Object.fromEntries(options.map(({ account, label }) => [account, label]));
+}
+
+/** The name of an account has no digits or capitals, so a new one gets twelve random small letters. */
+function generateAccountName(): string {
+  const letterCodes = randomBytes(12).map((byte) => 'a'.charCodeAt(0) + (byte % 26));
+  return `own_${String.fromCharCode(...letterCodes)}`;
+}
+
+/** Renames or hides a category. */
+function CategoryForm({ book, category }: { readonly book: Book; readonly category: Book['categories'][number] }) {
+  const { t } = useVisit();
+  const { account, name, isHidden } = category;
+  return (
+    <FoldedForm
+      mutation="setCategory"
+      title={joinWithCommas(book.nameCategory(account), isHidden && t('money.categories.hidden'))}
+      submit={t('common.save')}
+      values={{ account, book: book.consortium }}
+    >
+      <Input name="name" value={name} />
+      <Checkbox name="isHidden" checked={isHidden ?? false}>
+        {t('money.categories.hide')}
+      </Checkbox>
+    </FoldedForm>
+  );
 }
 
 export function categories(visit: MemberVisit, book: Book) {
   const { t } = visit;
-  // An account has only small letters.
-  const newName = `own_${String.fromCharCode(...randomBytes(12).map((byte) => 97 + (byte % 26)))}`;
+  const newName = generateAccountName();
   const sides = {
     [`expense:${newName}`]: t('money.entryKinds.EXPENSE'),
     [`revenue:${newName}`]: t('money.entryKinds.INCOME'),
   };
-  const formsOf = (prefix: string) =>
+  const listForms = (prefix: string) =>
     listChosenByHand(book).map(
-      ({ account, name, isHidden }) =>
-        account.startsWith(prefix) && (
-          <FoldedForm
-            mutation="setCategory"
-            title={joinWithCommas(book.nameCategory(account), isHidden && t('money.categories.hidden'))}
-            submit={t('common.save')}
-            values={{ account, book: book.consortium }}
-          >
-            <Input name="name" value={name} />
-            <Checkbox name="isHidden" checked={isHidden ?? false}>
-              {t('money.categories.hide')}
-            </Checkbox>
-          </FoldedForm>
-        ),
+      (category) => category.account.startsWith(prefix) && <CategoryForm book={book} category={category} />,
     );
   return withHeader(
     { back: book.back, title: t('money.categories.title'), note: t('money.categories.help'), isNarrow: true },
@@ -63,8 +77,8 @@ export function categories(visit: MemberVisit, book: Book) {
           <Input name="account" label={t('common.type')} options={sides} type="radio" required />
         </Form>
       </Card>
-      <Card title={t('year.parts.expenses')}>{formsOf('expense')}</Card>
-      <Card title={t('year.parts.income')}>{formsOf('revenue')}</Card>
+      <Card title={t('year.parts.expenses')}>{listForms('expense')}</Card>
+      <Card title={t('year.parts.income')}>{listForms('revenue')}</Card>
     </>,
   );
 }

@@ -1,3 +1,5 @@
+// The mutations that the money pages' forms may send. Before one is sent, its `checks` complete or refuse the form, and
+// its `questions` ask the person to confirm what looks like a mistake.
 import { defineForm } from '../../forms/define-form';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { requireShown } from '../../parts/lists/load-list';

@@ -8,7 +8,7 @@ import { itemPage } from './items/item';
 import { route, needsId } from '../../page';
 
 const itemOrCorrection = (visit: MemberVisit, id: string, part?: string) =>
-  (part === 'correct' ? correctionPage : itemPage)(visit, id);
+  part === 'correct' ? correctionPage(visit, id) : itemPage(visit, id);
 
 /** `/money`: a member's account or, for people who keep them, the books. A consortium's are at `/money/<its id>`. */
 export const money = route(

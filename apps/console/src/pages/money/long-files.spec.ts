@@ -6,7 +6,7 @@ const pageOf = (pages: readonly (readonly object[])[], { after }: Asked) => {
   return { nodes: pages[index], pageInfo: { hasNextPage: index + 1 < pages.length, endCursor: `${index + 1}` } };
 };
 
-it('The file of the cash book adds up, although an entry was posted behind its lines while it was sent', async () => {
+it('The cash book’s download adds up, even if an entry with an earlier date is posted while it is sent', async () => {
   const line = (amount: string, balance: string) => ({
     ...{ at: '2026-02-01T08:00:00Z', datedAt: '2026-02-01T08:00:00Z', item: null },
     movements: [{ account: 'BANK', amount: etb(amount), balance: etb(balance) }],
@@ -22,7 +22,7 @@ it('The file of the cash book adds up, although an entry was posted behind its l
   expect(sheet?.rows.map((row) => row[4])).toEqual(balances.map((amount) => ({ amount })));
 });
 
-it('The file of payments has the latest first, and those of one moment in the order of their recording', async () => {
+it('The download of payments lists the latest first, and payments of the same moment in the order of recording', async () => {
   const paid = (name: string, day: number) =>
     item({ kind: 'PAYMENT_IN', party: member(name), datedAt: `2026-02-0${day}T08:00:00Z` });
   const pages = [[paid('A', 3), paid('D', 2)], [paid('C', 2)], [paid('B', 2), paid('F', 1), paid('E', 1)]];
@@ -31,7 +31,7 @@ it('The file of payments has the latest first, and those of one moment in the or
   expect(sheet?.rows.map(([, name]) => name)).toEqual([...'ABCDEF']);
 });
 
-it('The file of the cash book breaks off if a reopened year makes a line come twice', async () => {
+it('The cash book’s download breaks off if a year is reopened meanwhile and a line comes twice', async () => {
   const line = (id: string) => ({
     ...{ at: '2026-02-01T08:00:00Z', datedAt: '2026-02-01T08:00:00Z', item: item({ id, kind: 'PAYMENT_IN' }) },
     movements: [{ account: 'BANK', amount: etb('1.00'), balance: etb('1.00') }],

@@ -1,6 +1,7 @@
 import { Field } from '../../components';
 import { useVisit } from '../../visit';
 
+/** The accounts in which a book keeps money: the bank account, the cash box, and mobile money. */
 export const tills = ['BANK', 'CASH', 'MOBILE'] as const;
 
 interface TillProps {

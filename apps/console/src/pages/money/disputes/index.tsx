@@ -24,16 +24,16 @@ export const dispute: Page = async (visit, id) => {
   // can dispute the line now, or why not.
   const { node, lineActions, proposals } = await visit.query(disputeDocument, { id, firm: firm?.id ?? '-', isLine });
   if (!node) return undefined;
-  const found = findDispute(node, id, firm);
-  const amount = found?.amount ?? (node.__typename === 'AccountItem' ? node.charged : null);
+  const latestDispute = findDispute(node, id, firm);
+  const amount = latestDispute?.amount ?? (node.__typename === 'AccountItem' ? node.charged : null);
   return withHeader(
     {
       back: seesMoney(visit) ? [linkTo('money'), t('navigation.to.money')] : undefined,
       title: getTitle(visit, node),
-      note: joinWithCommas(node.__typename === 'AccountItem' && billFor(visit, node), found?.enterprise?.name),
+      note: joinWithCommas(node.__typename === 'AccountItem' && billFor(visit, node), latestDispute?.enterprise?.name),
     },
     <>
-      {found && <ProposalsToDecide all={proposalsAbout(found.id, proposals)} />}
+      {latestDispute && <ProposalsToDecide all={proposalsAbout(latestDispute.id, proposals)} />}
       {node.__typename === 'AccountItem' && (await noteOtherParts(visit, id, (partId) => linkTo('disputes', partId)))}
       <Columns>
         <Stack>
@@ -42,15 +42,15 @@ export const dispute: Page = async (visit, id) => {
               <Figure value={amount} />
             </Card>
           )}
-          {found && <Statements dispute={found} />}
+          {latestDispute && <Statements dispute={latestDispute} />}
         </Stack>
         <Stack>
-          {found && <Steps dispute={found} />}
+          {latestDispute && <Steps dispute={latestDispute} />}
           {firm && lineActions && maySend({ viewerActions: lineActions }, 'openDispute') && (
             <DisputeForm firm={firm} lineId={id} />
           )}
-          {!found && lineActions?.length === 0 && <Notice>{t('dispute.nothingToDispute')}</Notice>}
-          {!found && lineActions?.map(({ refusal }) => refusal && <Notice>{format.refusal(refusal)}</Notice>)}
+          {!latestDispute && lineActions?.length === 0 && <Notice>{t('dispute.nothingToDispute')}</Notice>}
+          {!latestDispute && lineActions?.map(({ refusal }) => refusal && <Notice>{format.refusal(refusal)}</Notice>)}
         </Stack>
       </Columns>
     </>,
@@ -61,9 +61,15 @@ export const dispute: Page = async (visit, id) => {
 function findDispute(node: DisputeOrLine, id: string, firm: Firm | undefined): Dispute | undefined {
   if (node.__typename === 'Dispute') return node;
   if (node.__typename === 'AccountItem') return node.lastDispute ?? undefined;
-  const all =
-    node.__typename === 'Booking' ? node.asset?.disputes : node.__typename === 'JointSale' ? node.disputes : undefined;
-  return all?.findLast(({ subject, enterprise }) => subject?.id === id && (!firm || enterprise?.id === firm.id));
+  return listDisputesNearLine(node)?.findLast(
+    ({ subject, enterprise }) => subject?.id === id && (!firm || enterprise?.id === firm.id),
+  );
+}
+
+/** The disputes of the joint action that a booking or a sale belongs to. They can be about other lines too. */
+function listDisputesNearLine(node: DisputeOrLine): readonly Dispute[] | undefined {
+  if (node.__typename === 'Booking') return node.asset?.disputes;
+  return node.__typename === 'JointSale' ? node.disputes : undefined;
 }
 
 function getTitle({ t, format }: MemberVisit, node: DisputeOrLine): string {

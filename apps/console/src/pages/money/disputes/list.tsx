@@ -32,7 +32,7 @@ const document = graphql(`
   }
 `);
 
-const ofBatches = graphql(`
+const batchDisputesDocument = graphql(`
   query BatchDisputes {
     batchDisputes {
       id
@@ -57,23 +57,23 @@ const ofBatches = graphql(`
 `);
 
 /** The disputes about dues and opening items. They belong to no joint action, so they have a query of their own. */
-async function loadBatchDisputes({ t, query }: MemberVisit): Promise<Listed[]> {
-  const { batchDisputes } = await query(ofBatches);
-  return (batchDisputes ?? []).map(({ subject, ...one }) => ({
-    ...one,
+async function loadBatchDisputes({ t, query }: MemberVisit): Promise<ListedDispute[]> {
+  const { batchDisputes } = await query(batchDisputesDocument);
+  return (batchDisputes ?? []).map(({ subject, ...dispute }) => ({
+    ...dispute,
     title: (subject?.__typename === 'AccountItem' && subject.purpose) || t('money.entryKinds.OPENING'),
   }));
 }
 
 type Action = ResultRow<typeof document, 'jointActions'>;
-type Listed = Action['disputes'][number] & Pick<Action, 'title'>;
+type ListedDispute = Action['disputes'][number] & Pick<Action, 'title'>;
 
 /** All disputes that the viewer may see, the latest first. */
 export async function disputes(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
   const actions = await loadAll(async (after) => (await visit.query(document, { after })).jointActions);
-  const all = actions
-    .flatMap((action): Listed[] => action.disputes.map((dispute) => ({ ...dispute, title: action.title })))
+  const rows = actions
+    .flatMap((action): ListedDispute[] => action.disputes.map((dispute) => ({ ...dispute, title: action.title })))
     .concat(await loadBatchDisputes(visit))
     .sort((a, b) => (a.openedAt < b.openedAt ? 1 : -1));
   const title = t('dispute.list.title');
@@ -82,18 +82,18 @@ export async function disputes(visit: MemberVisit): Promise<PageContent> {
     { back: seesMoney(visit) ? [linkTo('money'), t('navigation.to.money')] : undefined, title },
     <Table
       name={title}
-      rows={all}
-      hasSearch={all.length > 8}
+      rows={rows}
+      hasSearch={rows.length > 8}
       download="disputes"
       columns={{
         action: {
           label: t('change.field.action'),
           value: 'title',
-          href: (one) => linkTo('disputes', one.id),
+          href: (dispute) => linkTo('disputes', dispute.id),
         },
-        member: { label: t('change.field.enterpriseId'), value: (one) => one.enterprise?.name },
+        member: { label: t('change.field.enterpriseId'), value: (dispute) => dispute.enterprise?.name },
         opened: { label: t('change.field.incurredAt'), day: 'openedAt' },
-        reason: { label: t('change.field.reason'), value: (one) => t(`dispute.reasons.${one.reason}`) },
+        reason: { label: t('change.field.reason'), value: (dispute) => t(`dispute.reasons.${dispute.reason}`) },
         amount: { label: t('change.field.amount'), value: 'amount' },
         status: {
           label: t('common.status'),

@@ -1,3 +1,4 @@
+// What the page of one dispute loads.
 import type { ResultOf } from 'gql.tada';
 import { graphql, type ResultField } from '../../../api/graphql';
 import { proposalFields } from '../../../parts/approvals/decisions';

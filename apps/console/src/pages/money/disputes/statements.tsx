@@ -12,7 +12,7 @@ export function Statements({ dispute }: StatementsProps) {
   const { t, format, linkTo } = visit;
   const { status, reason, endsAt, statements, outcomes } = dispute;
   // Without an amount or an excuse, the disputed item stays as it was.
-  const result = ({ amount, excused }: Dispute['outcomes'][number]): string =>
+  const describeResult = ({ amount, excused }: Dispute['outcomes'][number]): string =>
     [
       amount && t('dispute.correctedAmount', { amount: format.money(amount) }),
       excused && t('dispute.excused'),
@@ -20,7 +20,7 @@ export function Statements({ dispute }: StatementsProps) {
     ]
       .filter(Boolean)
       .join('. ');
-  const said = statements.map(({ saidAt, saidBy, statement, evidence }) => ({
+  const statementEntries = statements.map(({ saidAt, saidBy, statement, evidence }) => ({
     text: format.name(statement),
     at: saidAt,
     note: (
@@ -33,10 +33,10 @@ export function Statements({ dispute }: StatementsProps) {
     status === 'TURNED_DOWN' && decidedBy && decidedBy.id === proposedBy?.id
       ? t('dispute.outcomeWithdrawn')
       : t(`dispute.outcomes.${status}`);
-  const proposed = outcomes.map((outcome) => ({
+  const outcomeEntries = outcomes.map((outcome) => ({
     text: (
       <>
-        <b>{result(outcome)}</b> {outcome.grounds}
+        <b>{describeResult(outcome)}</b> {outcome.grounds}
       </>
     ),
     note: `${format.name(outcome.proposedBy)}, ${describeStatus(outcome)}`,
@@ -51,7 +51,7 @@ export function Statements({ dispute }: StatementsProps) {
           {t('dispute.noMediators')} <a href={linkTo('people')}>{t('people.officers.title')}</a>
         </Notice>
       )}
-      <Timeline entries={[...said, ...proposed].reverse()} />
+      <Timeline entries={[...statementEntries, ...outcomeEntries].reverse()} />
     </Card>
   );
 }

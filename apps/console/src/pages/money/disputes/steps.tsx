@@ -31,7 +31,6 @@ export function DisputeForm({ firm, lineId }: { readonly firm: Firm; readonly li
  * withdraw it.
  */
 export function Steps({ dispute }: { readonly dispute: Dispute }) {
-  const { t } = useVisit();
   const { id, amount, status } = dispute;
   // Only the member that opened the dispute can withdraw it.
   const openedByViewer = maySend(dispute, 'withdrawDispute');
@@ -47,30 +46,35 @@ export function Steps({ dispute }: { readonly dispute: Dispute }) {
       values={{ disputeId: id }}
       fieldsOf={(step) => {
         if (step === 'withdrawDispute') return null;
-        if (step === 'addDisputeStatement')
-          return (
-            <>
-              <Input name="statement" type="textarea" />
-              <Input name="evidence" />
-            </>
-          );
-        return (
-          <>
-            {amount && (
-              <Input
-                name="amount"
-                label={t('dispute.newAmount', { currency: amount.currency })}
-                currency={amount.currency}
-                expected={amount}
-              />
-            )}
-
-            <Checkbox name="excused">{t('dispute.excused')}</Checkbox>
-
-            <Input name="grounds" type="textarea" label={t('common.reason')} />
-          </>
-        );
+        return step === 'addDisputeStatement' ? <StatementFields /> : <OutcomeFields amount={amount} />;
       }}
     />
+  );
+}
+
+function StatementFields() {
+  return (
+    <>
+      <Input name="statement" type="textarea" />
+      <Input name="evidence" />
+    </>
+  );
+}
+
+function OutcomeFields({ amount }: Pick<Dispute, 'amount'>) {
+  const { t } = useVisit();
+  return (
+    <>
+      {amount && (
+        <Input
+          name="amount"
+          label={t('dispute.newAmount', { currency: amount.currency })}
+          currency={amount.currency}
+          expected={amount}
+        />
+      )}
+      <Checkbox name="excused">{t('dispute.excused')}</Checkbox>
+      <Input name="grounds" type="textarea" label={t('common.reason')} />
+    </>
   );
 }

@@ -54,7 +54,7 @@ function DetailsForm({ title, details, form }: DetailsProps) {
   );
 }
 
-async function buyerForm(visit: MemberVisit, enterpriseId: string) {
+async function loadBuyerForm(visit: MemberVisit, enterpriseId: string) {
   const { enterprise } = await visit.query(buyerDocument, { id: enterpriseId });
   if (!enterprise?.buyerDetails) return null;
   const title = visit.format.name(enterprise);
@@ -67,7 +67,7 @@ async function buyerForm(visit: MemberVisit, enterpriseId: string) {
   );
 }
 
-async function sellerForm(visit: MemberVisit, book: string | null) {
+async function loadSellerForm(visit: MemberVisit, book: string | null) {
   const { t } = visit;
   const { sellerDetails } = await visit.query(sellerDocument, { book });
   return (
@@ -104,6 +104,6 @@ export async function detailsPage(visit: MemberVisit): Promise<PageContent> {
       back: [linkTo('invoices'), t('invoices.title')],
       isNarrow: true,
     },
-    await (buyer ? buyerForm(visit, buyer) : sellerForm(visit, book)),
+    await (buyer ? loadBuyerForm(visit, buyer) : loadSellerForm(visit, book)),
   );
 }

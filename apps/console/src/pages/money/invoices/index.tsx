@@ -1,6 +1,6 @@
 // Members' invoices: the list, and one or many to print. See docs/domain/money.md.
 import { graphql } from '../../../api/graphql';
-import { EmptyState, FoldedForm, LinkButton, loadLongList, Table } from '../../../components';
+import { EmptyState, FoldedForm, LinkButton, loadLongList, Table, type TableColumns } from '../../../components';
 import type { PageContent } from '../../../frame';
 import type { Page } from '../../../page';
 import { lastMomentBefore } from '../../../texts/moments';
@@ -51,8 +51,10 @@ const document = graphql(
   [invoiceFields],
 );
 
+/** The form that issues an invoice again, after the details of its seller or buyer were corrected. */
 function Replace({ invoice: { id, enterprise, book } }: { readonly invoice: Invoice }) {
   const { t, linkAs } = useMemberVisit();
+  const whoseDetails = book ? { book: book.id } : { member: enterprise?.id };
   return (
     <div class="no-print">
       <FoldedForm
@@ -63,30 +65,24 @@ function Replace({ invoice: { id, enterprise, book } }: { readonly invoice: Invo
         then={withQuery(linkAs(undefined, 'invoices'), { member: enterprise?.id, book: book?.id })}
       >
         <p>{t('invoices.replace.about')}</p>
-        <a
-          href={withQuery(
-            linkAs(undefined, 'invoices', 'details'),
-            book ? { book: book.id } : { member: enterprise?.id },
-          )}
-        >
-          {t('invoices.details.title')}
-        </a>
+        <a href={withQuery(linkAs(undefined, 'invoices', 'details'), whoseDetails)}>{t('invoices.details.title')}</a>
       </FoldedForm>
     </div>
   );
 }
 
-function sheetsPage(visit: MemberVisit, title: string, all: readonly Invoice[], next?: string): PageContent {
+function sheetsPage(visit: MemberVisit, title: string, printed: readonly Invoice[], next?: string): PageContent {
   const { t, linkTo } = visit;
-  const [only] = all.length === 1 && keepsBooks(visit) ? all : [];
+  const single = printed.length === 1 ? printed[0] : undefined;
+  const mayReplace = keepsBooks(visit) && single?.kind === 'INVOICE' && !single.replacedByNumber;
   const book = firmShown(visit) ? undefined : visit.book?.id;
   const actions = next && <LinkButton href={next}>{t('invoices.next')}</LinkButton>;
   return printPage(
     { title, back: [withQuery(linkTo('invoices'), { book }), t('invoices.title')], actions },
     // The address of a single invoice does not name its book, so the frame's visit lacks it.
     <VisitContext.Provider value={visit}>
-      {only?.kind === 'INVOICE' && !only.replacedByNumber && <Replace invoice={only} />}
-      {all.map((invoice) => (
+      {mayReplace && <Replace invoice={single} />}
+      {printed.map((invoice) => (
         <InvoiceSheet invoice={invoice} />
       ))}
     </VisitContext.Provider>,
@@ -95,17 +91,19 @@ function sheetsPage(visit: MemberVisit, title: string, all: readonly Invoice[], 
 
 /** The invoices of the viewer's firm, or all of a book. The address can name a consortium's book, or one member. */
 async function listPage(visit: MemberVisit, actionId: string | null): Promise<PageContent> {
-  const { t, format, linkTo, linkAs, address, query } = visit;
+  const { t, linkTo, linkAs, address, query } = visit;
   const firm = address.searchParams.get('book') ? undefined : firmShown(visit);
   const book = address.searchParams.get('book') ?? (firm ? null : (visit.book?.id ?? null));
-  const only = { actionId, book, enterpriseId: firm?.id ?? address.searchParams.get('member') };
+  const filter = { actionId, book, enterpriseId: firm?.id ?? address.searchParams.get('member') };
   const rows = await loadLongList(
     visit,
-    async ({ first, after }) => (await query(listDocument, { first, after, ...only })).memberInvoices,
+    async ({ first, after }) => (await query(listDocument, { first, after, ...filter })).memberInvoices,
   );
   const { nodes } = rows;
   const title = t('invoices.title');
-  if (address.searchParams.has('print') || (firm && actionId && nodes.length > 0 && !isDownload(visit)))
+  // A member that asks for its invoices of one joint action gets the sheets at once, without the list.
+  const skipsList = firm && actionId && nodes.length > 0 && !isDownload(visit);
+  if (address.searchParams.has('print') || skipsList)
     return sheetsPage(visit, title, nodes, linkToNextPage(visit, rows));
   const details = book
     ? `${linkAs(undefined, 'invoices', 'details')}?${new URLSearchParams({ book })}`
@@ -126,26 +124,7 @@ async function listPage(visit: MemberVisit, actionId: string | null): Promise<Pa
       name={title}
       rows={rows}
       download={firm ? 'invoices.own' : 'invoices'}
-      columns={{
-        number: {
-          label: t('invoices.number'),
-          value: (one) => `${t(`invoices.kind.${one.kind}`)} ${one.number}`,
-          href: (one) => linkTo('invoices', one.id),
-        },
-        member: !firm && {
-          label: t('common.member'),
-          value: (one) => format.name(one.buyer),
-          place: 'full',
-        },
-        action: { label: t('invoices.for'), value: 'title', place: 'brief' },
-        issued: { label: t('invoices.issued'), day: 'issuedAt', place: 'brief' },
-        due: {
-          label: t('invoices.due'),
-          value: (one) => (one.kind === 'INVOICE' ? { at: lastMomentBefore(one.dueAt) } : null),
-          place: 'brief',
-        },
-        total: { label: t('round.sum.total'), value: 'total', place: 'key' },
-      }}
+      columns={buildColumns(visit, { hasMember: !firm })}
       empty={
         <EmptyState icon="paper" title={t('invoices.empty')}>
           {t('invoices.about')}
@@ -155,13 +134,35 @@ async function listPage(visit: MemberVisit, actionId: string | null): Promise<Pa
   );
 }
 
-/** `/invoices/for/<id>` has those of one joint action. */
+function buildColumns(
+  { t, format, linkTo }: MemberVisit,
+  { hasMember }: { readonly hasMember: boolean },
+): TableColumns<Invoice> {
+  return {
+    number: {
+      label: t('invoices.number'),
+      value: (invoice) => `${t(`invoices.kind.${invoice.kind}`)} ${invoice.number}`,
+      href: (invoice) => linkTo('invoices', invoice.id),
+    },
+    member: hasMember && { label: t('common.member'), value: (invoice) => format.name(invoice.buyer), place: 'full' },
+    action: { label: t('invoices.for'), value: 'title', place: 'brief' },
+    issued: { label: t('invoices.issued'), day: 'issuedAt', place: 'brief' },
+    due: {
+      label: t('invoices.due'),
+      value: (invoice) => (invoice.kind === 'INVOICE' ? { at: lastMomentBefore(invoice.dueAt) } : null),
+      place: 'brief',
+    },
+    total: { label: t('round.sum.total'), value: 'total', place: 'key' },
+  };
+}
+
+/** `/invoices` lists invoices, `/invoices/for/<id>` those of one joint action, and `/invoices/<id>` prints one. */
 export const invoices: Page = async (visit, id, actionId) => {
   if (!id || id === 'for') return listPage(visit, actionId ?? visit.address.searchParams.get('action'));
   if (id === 'details') return detailsPage(visit);
   const { node } = await visit.query(document, { id });
   if (node?.__typename !== 'MemberInvoice') return undefined;
-  return sheetsPage(await withBook(visit, node.book?.id), `${visit.t(`invoices.kind.${node.kind}`)} ${node.number}`, [
-    node,
-  ]);
+  const visitInBook = await withBook(visit, node.book?.id);
+  const title = `${visit.t(`invoices.kind.${node.kind}`)} ${node.number}`;
+  return sheetsPage(visitInBook, title, [node]);
 };

@@ -91,23 +91,26 @@ export type Invoice = ResultOf<typeof invoiceFields>;
 /** Hours with endless decimals are clearer in minutes: 1.116667 h is "1 h 7 min". */
 export function inMinutesIfUneven(value: string, unit: string) {
   const minutes = Math.round(Number(value) * 60);
-  const isUneven = unit === 'h' && /\.\d{6}$/.test(value) && Math.abs(minutes / 60 - Number(value)) < 1e-6;
-  if (!isUneven) return { value, unit };
+  const hasSixDecimals = /\.\d{6}$/.test(value);
+  const isWholeMinutes = Math.abs(minutes / 60 - Number(value)) < 1e-6;
+  if (unit !== 'h' || !hasSixDecimals || !isWholeMinutes) return { value, unit };
   const sign = minutes < 0 ? '−' : '';
   const length = Math.abs(minutes);
-  return `${sign}${length < 60 ? '' : `${Math.floor(length / 60)} h `}${length % 60} min`;
+  const hours = length < 60 ? '' : `${Math.floor(length / 60)} h `;
+  return `${sign}${hours}${length % 60} min`;
 }
 
 type Line = Pick<Invoice['lines'][number], 'kind' | 'name' | 'isCorrection' | 'amount'>;
 
-/** The name of a machine's use is its local time, such as "2026-03-02 08:00–11:07". */
+/** The name of a machine's use is its local time, such as "2026-03-02 08:00–11:07". The end can have a day too. */
 const timeOfUse = /^(\d{4}-\d\d-\d\d) (\d\d:\d\d)–(?:(\d{4}-\d\d-\d\d) )?(\d\d:\d\d)$/;
 
 function describeUse({ t, format }: Visit, { name, isCorrection, amount }: Line): string | undefined {
   const [, day, from, lastDay = day, until] = timeOfUse.exec(name ?? '') ?? [];
   const start = `${day}T${from}Z`;
   const end = `${lastDay}T${until}Z`;
-  if (!day || Number.isNaN(Date.parse(start) + Date.parse(end))) return undefined;
+  if (!day || Number.isNaN(Date.parse(start)) || Number.isNaN(Date.parse(end))) return undefined;
+  // The times are local already. They are read and written as UTC, so that they stay as they are.
   const asWritten = format.inZone('UTC');
   const time = `${asWritten.dayAndYear(start)}, ${asWritten.span({ start, end })}`;
   // Older invoices don't mark their corrections.
@@ -118,7 +121,8 @@ export function describeLine(visit: Visit, line: Line): string {
   const { kind, name } = line;
   const kindInWords = visit.t(`invoices.line.${kind}`);
   if (kind === 'DEPOSIT' || kind === 'EMPTIES') return `${kindInWords}: ${name}`;
-  return (kind === 'OTHER' ? describeUse(visit, line) : undefined) ?? name ?? kindInWords;
+  const use = kind === 'OTHER' ? describeUse(visit, line) : undefined;
+  return use ?? name ?? kindInWords;
 }
 
 function Lines({ invoice: { lines, taxes, number, total } }: { readonly invoice: Invoice }) {
