@@ -3,13 +3,14 @@ import { Decimal } from 'decimal.js';
 import { Hidden, Input, type InputProps } from '../../components';
 import type { Ask } from '../../forms/define-form';
 import { parsedField, readText } from '../../forms/form-text';
-import { question } from '../../forms/questions';
+import { question, type Question } from '../../forms/questions';
 import { toDecimal, type GivenFigure } from '../../components/expected';
 import type { Money } from '../../texts/formatter';
 import type { Visit } from '../../visit';
 
 /** What a typed figure is compared with. It travels in a hidden field of the form. */
 interface Comparison {
+  /** The name of the field with the typed figure. */
   readonly path: string;
   readonly figure: string;
   readonly currency?: string | undefined;
@@ -26,19 +27,20 @@ export function CorrectedInput({ follows, unit, ...input }: CorrectedProps) {
   if (value === undefined) return <Input {...input} {...(unit && { unit })} />;
   // A meter's reading is a plain number, and has its unit only in the question.
   const isQuantity = typeof value === 'object' && value !== null && 'value' in value;
-  const path = currency ? `${name}.amount` : isQuantity ? `${name}.value` : name;
+  const pathWithoutCurrency = isQuantity ? `${name}.value` : name;
+  const path = currency ? `${name}.amount` : pathWithoutCurrency;
   const shownUnit = isQuantity && 'unit' in value ? String(value.unit) : unit;
   return (
     <>
       <Input hint={follows} required {...input} {...(isQuantity && unit && { unit })} expected={null} />
-      <RecordedFigure of={value} unit={shownUnit} {...{ path, currency, follows }} />
+      <RecordedFigure of={value} unit={shownUnit} path={path} currency={currency} follows={follows} />
     </>
   );
 }
 
-/** What the field at `path` has recorded. A form can have several, and needs the question `showCorrection`. */
-export function RecordedFigure({ of, ...field }: Omit<Comparison, 'figure'> & { readonly of: GivenFigure }) {
-  const recorded: Comparison = { ...field, figure: toDecimal(of) ?? '0' };
+/** Hides the recorded figure of the field at `path` in the form. The form needs the question `showCorrection`. */
+export function RecordedFigure({ of: value, ...field }: Omit<Comparison, 'figure'> & { readonly of: GivenFigure }) {
+  const recorded: Comparison = { ...field, figure: toDecimal(value) ?? '0' };
   return <Hidden values={{ recordedFigure: JSON.stringify(recorded) }} />;
 }
 
@@ -50,36 +52,60 @@ export function Planned({ name, amount: { amount, currency } }: { readonly name:
 
 const isDecimal = (text: unknown): text is string => typeof text === 'string' && /^\d+(\.\d+)?$/.test(text);
 
-/** The API says what is wrong with an unclear figure. */
+/** Compares the typed figure with the hidden one. Undefined if one is unclear: the API then says what is wrong. */
 function compare(form: FormData, comparison: Partial<Comparison>, { format }: Visit) {
   const { path = '', figure, currency, unit = '', follows = '' } = comparison;
   const typed = format.read(readText(form, path), currency ? { currency, isPrice: true } : {});
   if (!isDecimal(typed) || !isDecimal(figure)) return undefined;
   const difference = new Decimal(typed).minus(figure);
-  const write = (value: string) => format.quantity({ value, unit: currency ?? unit }).trim();
-  const figures = { before: write(figure), typed: write(typed), difference: write(difference.abs().toFixed()) };
+  const formatFigure = (value: string) => format.quantity({ value, unit: currency ?? unit }).trim();
+  const figures = {
+    before: formatFigure(figure),
+    typed: formatFigure(typed),
+    difference: formatFigure(difference.abs().toFixed()),
+  };
   const values = { ...figures, follows, direction: difference.isNegative() ? 'less' : 'more' };
-  return { difference, ask: (code: string) => [question(code, `${path}=${figure}:${typed}`, values, path)] };
+  // The question is asked again if either figure changes.
+  return { difference, path, values, subject: `${path}=${figure}:${typed}` };
 }
 
 /** A round's delivery shows up to 250 lines. */
 const mostCompared = 250;
 
-const askIf =
-  (field: string, code: string, isAsked: (difference: Decimal) => boolean): Ask =>
-  (form, visit) =>
-    form
-      .getAll(field)
-      .slice(0, mostCompared)
-      .flatMap((comparison) => {
-        const compared = compare(form, parsedField(comparison), visit);
-        return compared && isAsked(compared.difference) ? compared.ask(code) : [];
-      });
+interface DifferenceRule {
+  /** The name of the hidden fields with the comparisons. */
+  readonly field: 'recordedFigure' | 'plannedFigure';
+  readonly code: string;
+  /** The difference is the typed figure less the hidden one. */
+  readonly isAsked: (difference: Decimal) => boolean;
+}
 
-export const showCorrection = askIf('recordedFigure', 'FIGURE_CORRECTED', (difference) => !difference.isZero());
-export const askAboutPlannedPrice = askIf(
-  'plannedFigure',
-  'PRICE_NOT_AS_PLANNED',
-  (difference) => !difference.isZero(),
-);
-export const askAboveTarget = askIf('plannedFigure', 'ABOVE_FUNDING_TARGET', (difference) => difference.gt(0));
+function askAboutDifferences({ field, code, isAsked }: DifferenceRule): Ask {
+  return (form, visit) => {
+    const questions: Question[] = [];
+    for (const comparison of form.getAll(field).slice(0, mostCompared)) {
+      const compared = compare(form, parsedField(comparison), visit);
+      if (compared && isAsked(compared.difference))
+        questions.push(question(code, compared.subject, compared.values, compared.path));
+    }
+    return questions;
+  };
+}
+
+export const showCorrection = askAboutDifferences({
+  field: 'recordedFigure',
+  code: 'FIGURE_CORRECTED',
+  isAsked: (difference) => !difference.isZero(),
+});
+
+export const askAboutPlannedPrice = askAboutDifferences({
+  field: 'plannedFigure',
+  code: 'PRICE_NOT_AS_PLANNED',
+  isAsked: (difference) => !difference.isZero(),
+});
+
+export const askAboveTarget = askAboutDifferences({
+  field: 'plannedFigure',
+  code: 'ABOVE_FUNDING_TARGET',
+  isAsked: (difference) => difference.gt(0),
+});

@@ -35,13 +35,14 @@ export function EarlierPaper({ of: paper, isHidden = false, ...field }: EarlierP
   );
 }
 
+/** Fills in the form's `evidence` with the earlier paper, unless a new one was attached or named. */
 export const citeEarlierPaper: Check = (form) => {
-  const hasPaper = [...form].some(
+  const hasNewPaper = [...form].some(
     ([name, value]) => name.startsWith('evidence') && (typeof value === 'string' ? value : value.size),
   );
   for (const field of ['uri', 'sha256']) {
     const earlier = readText(form, `earlierPaper.${field}`);
-    if (earlier && !hasPaper) form.set(`evidence.${field}`, earlier);
+    if (earlier && !hasNewPaper) form.set(`evidence.${field}`, earlier);
   }
   return form;
 };

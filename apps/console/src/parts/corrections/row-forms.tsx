@@ -30,9 +30,10 @@ export type FormsOf<Entry> = (row: Entry) => Some<RowForm>;
 export const isOpened = ({ address }: Visit, mutation: Mutation): boolean =>
   address.searchParams.get('form') === mutation;
 
+/** The page's address with these values for `form` and `row`. Without them, it is the address with no form open. */
 function addressWith({ address }: Visit, opened: Readonly<Record<string, string>> = {}): string {
-  const kept = [...address.searchParams].filter(([name]) => name !== 'form' && name !== 'row');
-  const query = new URLSearchParams([...kept, ...Object.entries(opened)]);
+  const otherParameters = [...address.searchParams].filter(([name]) => name !== 'form' && name !== 'row');
+  const query = new URLSearchParams([...otherParameters, ...Object.entries(opened)]);
   return query.size > 0 ? `${address.pathname}?${query}` : address.pathname;
 }
 
@@ -51,23 +52,26 @@ export const FormsInCell = ({ children }: { readonly children: ComponentChildren
   </div>
 );
 
-/** The last column of a table, with the links. A table without any has none. */
-export const linksColumn = <Entry extends Identified>(
+/** The last column of a table, with the links to each row's forms. False if no row has a form. */
+export function linksColumn<Entry extends Identified>(
   { t }: Visit,
   rows: readonly Entry[],
-  formsOf: FormsOf<Entry>,
-): Column<Entry> | false =>
-  rows.some((row) => formsOf(row).some(Boolean)) && {
+  listForms: FormsOf<Entry>,
+): Column<Entry> | false {
+  const hasForms = (row: Entry) => listForms(row).some(Boolean);
+  if (!rows.some(hasForms)) return false;
+  return {
     label: t('equipment.booking.actions'),
     // The cell lays out its own child as a block, which would remove the gaps between the links.
     cell: (row) =>
-      formsOf(row).some(Boolean) && (
+      hasForms(row) && (
         <div>
-          <FormLinks row={row} forms={formsOf(row)} />
+          <FormLinks row={row} forms={listForms(row)} />
         </div>
       ),
     place: 'end',
   };
+}
 
 interface OpenedFormProps<Entry> {
   readonly rows: readonly Entry[];
@@ -84,7 +88,15 @@ export function OpenedForm<Entry extends Identified>({ rows, formsOf }: OpenedFo
   const back = addressWith(visit);
   return (
     <Card id="form" title={title} note={note}>
-      <Form {...{ mutation, values, submit, done }} then={back} cancel={back} look={isDangerous ? 'danger' : 'primary'}>
+      <Form
+        mutation={mutation}
+        values={values}
+        submit={submit}
+        done={done}
+        then={back}
+        cancel={back}
+        look={isDangerous ? 'danger' : 'primary'}
+      >
         {fields}
       </Form>
     </Card>

@@ -1,3 +1,4 @@
+// The card on which a member sees, makes or changes its pledge to a joint action's funding.
 import { maySend } from '../../api/mutations';
 import { Card, Figure, Form } from '../../components';
 import { useVisit, type Firm, type Visit } from '../../visit';
@@ -5,7 +6,9 @@ import { counts, isWrittenOff, latestAmount, type Funded, type Funding, type Ple
 import { CorrectedInput, Planned } from '../corrections/compared-figures';
 import { SinceLastChange } from './pledge-forms';
 
-/** The member's contribution: the most that it may be until the funding is complete, and the exact amount afterwards. */
+/**
+ * The member's contribution: the most that it may be until the funding is complete, and the exact amount afterwards.
+ */
 export function Contribution({ firm, action }: { readonly firm: Firm; readonly action: Funded }) {
   const visit = useVisit();
   const { t, format } = visit;

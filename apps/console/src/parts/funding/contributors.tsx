@@ -1,3 +1,4 @@
+// The table of a funding's contributors: the grantors, and the members that have pledged.
 import { maySend } from '../../api/mutations';
 import { EmptyState, Table } from '../../components';
 import { useMemberVisit, type MemberVisit } from '../../visit';
@@ -6,7 +7,7 @@ import { isAboveZero } from '../money/amounts';
 import type { Named } from '../pickers/parties';
 import { advanceForm, grantForms, lateGrantForm, loadAdvancers } from './mending';
 import { latePledgeForm, loadPledgers, pledgeForms } from './pledge-forms';
-import { counts, isWrittenOff, latestAmount, wasCalled, type Funded, type Funding } from './query';
+import { counts, isWrittenOff, latestAmount, wasCalled, type Funded, type Funding, type Pledge } from './query';
 
 const statusTones = {
   PLEDGED: undefined,
@@ -17,7 +18,7 @@ const statusTones = {
   WRITTEN_OFF: undefined,
 } as const;
 
-/** `members` is null where even their number is hidden. */
+/** Whether there are pledges that the viewer may not see. `members` is their number, or null if that is hidden too. */
 const hidesPledges = ({ members, pledges }: Funding): boolean =>
   members === null || members > pledges.filter(({ status }) => status !== 'WITHDRAWN').length;
 
@@ -33,6 +34,13 @@ export const loadFormOptions = async (visit: MemberVisit): Promise<readonly Name
   ...(await loadPledgers(visit)),
 ];
 
+function getPledgeStatus(pledge: Pledge) {
+  if (pledge.status === 'RECEIVED' && isWrittenOff(pledge)) return 'WRITTEN_OFF';
+  // The table has only the pledges that count, and each of their statuses has a tone.
+  return pledge.status as keyof typeof statusTones;
+}
+
+/** The rows of the table. `share` is what the contributor really gives, which is known once the funding is closed. */
 const listContributors = (visit: MemberVisit, { action, options = [] }: ContributorsProps, funding: Funding) => [
   ...funding.grants.map((grant) => ({
     id: grant.id,
@@ -45,9 +53,7 @@ const listContributors = (visit: MemberVisit, { action, options = [] }: Contribu
   ...funding.pledges.filter(counts).map((pledge) => ({
     id: pledge.id,
     name: pledge.enterprise?.name,
-    status: (pledge.status === 'RECEIVED' && isWrittenOff(pledge)
-      ? 'WRITTEN_OFF'
-      : pledge.status) as keyof typeof statusTones,
+    status: getPledgeStatus(pledge),
     pledged: pledge.amount,
     share: pledge.called ? latestAmount(pledge) : undefined,
     forms: pledgeForms(visit, action, funding, pledge, options),
@@ -62,17 +68,18 @@ export function Contributors(props: ContributorsProps) {
   const fundings = action.fundings.filter(({ outcome }) => outcome !== 'FAILED' && outcome !== 'CANCELLED');
   const rows = fundings.flatMap((funding) => listContributors(visit, props, funding));
   const isPartial = fundings.some(hidesPledges);
-  const total = !isPartial || undefined;
-  const adding = [latePledgeForm(visit, action, options), lateGrantForm(visit, action, options)];
+  // A list that lacks some pledges shows no totals.
+  const total = isPartial ? undefined : true;
+  const addingForms = [latePledgeForm(visit, action, options), lateGrantForm(visit, action, options)];
   return (
     <>
-      <OpenedForm rows={[action]} formsOf={() => adding} />
+      <OpenedForm rows={[action]} formsOf={() => addingForms} />
       <OpenedForm rows={rows} formsOf={({ forms }) => forms} />
       <Table
         id="contributors"
         title={t('funding.contributors')}
         note={isPartial && t('funding.othersHidden')}
-        action={<FormLinks row={action} forms={adding} />}
+        action={<FormLinks row={action} forms={addingForms} />}
         rows={rows}
         hasSearch={rows.length > 10}
         download="contributors"
@@ -81,8 +88,8 @@ export function Contributors(props: ContributorsProps) {
           name: { label: t('funding.contributor'), value: format.name },
           status: {
             label: t('funding.status'),
-            value: (one) => t(`funding.statuses.${one.status}`),
-            tone: (one) => statusTones[one.status],
+            value: (contributor) => t(`funding.statuses.${contributor.status}`),
+            tone: (contributor) => statusTones[contributor.status],
           },
           pledged: { label: t('funding.statuses.PLEDGED'), value: 'pledged', total, place: 'key' },
           share: rows.some(({ share }) => share) && { label: t('funding.share'), value: 'share', total },

@@ -13,7 +13,7 @@ interface Cost {
   readonly corrects: string | null;
 }
 
-/** Leaves out the costs that a correction has replaced. The correction has their amount as `was`. */
+/** Leaves out the costs that a correction has replaced. The correction gets the replaced amount as `was`. */
 export function withoutReplaced<Entry extends Cost>(costs: readonly Entry[]) {
   const amounts = new Map(costs.map(({ id, amount }) => [id, amount]));
   const replaced = new Set(costs.flatMap(({ status, corrects }) => (status === 'COUNTED' ? corrects : [])));

@@ -1,4 +1,5 @@
-// The forms that mend a funding and its grants.
+// The forms that change a funding and its grants afterwards. A funding raises money for a joint action, from members'
+// pledges and from grants. When it is closed with its target reached, the pledges are called: members must pay them.
 import { maySend } from '../../api/mutations';
 import { Input, ReasonField, type Some } from '../../components';
 import { isStaff, useVisit, type MemberVisit } from '../../visit';
@@ -10,50 +11,67 @@ import { GrantorField, type Suppliers } from './creditor';
 import { canChange, wasCalled, type Funded, type Funding, type Grant } from './query';
 import { hasRightTo } from './rights';
 
-const closed = 'FUNDING_CLOSED';
+const fundingClosedCode = 'FUNDING_CLOSED';
 
 /** The forms about the funding as a whole. */
-export function wholeFundingForms(visit: MemberVisit, action: Funded, funding: Funding): Some<RowForm> {
-  const { target, closesAt, outcome } = funding;
+export const wholeFundingForms = (visit: MemberVisit, action: Funded, funding: Funding): Some<RowForm> => [
+  deadlineForm(visit, action, funding),
+  targetForm(visit, action, funding),
+  callOffForm(visit, action, funding),
+];
+
+function deadlineForm(visit: MemberVisit, action: Funded, { outcome, closesAt }: Funding): RowForm | false {
   const { t } = visit;
-  const { id: actionId, currency } = action;
-  const holding = action.fundings.findLast((one) => !one.outcome || one.outcome === 'REACHED');
-  return [
-    !outcome &&
-      maySend(action, 'moveFundingDeadline') && {
-        ...mendingWords(visit, 'moveDate', t('funding.lastDay')),
-        mutation: 'moveFundingDeadline',
-        note: t('funding.moveHelp'),
-        values: { actionId },
-        fields: <Input name="closesAt" day="end" label={t('funding.lastDay')} value={closesAt} />,
-      },
-    (!outcome || ((outcome === 'REACHED' || outcome === 'SPENT') && funding === action.fundings.at(-1))) &&
-      maySend(action, 'correctFundingTarget') && {
-        ...mendingWords(visit, 'correct', t('funding.target')),
-        mutation: 'correctFundingTarget',
-        note: t(outcome ? 'funding.targetHelpAfterCall' : 'funding.targetHelp'),
-        values: { actionId },
-        fields: (
-          <CorrectedInput
-            name="target"
-            label={t('funding.targetIn', { currency })}
-            currency={currency}
-            value={target}
-          />
-        ),
-      },
-    maySend(action, 'cancelFunding') &&
-      (holding || (outcome === 'CANCELLED' && wasCalled(funding))) && {
-        ...mendingWords(visit, 'callOff', t('equipment.tabs.funding')),
-        ...(!holding && { label: t('funding.recountLoss'), title: t('funding.recountLoss') }),
-        mutation: 'cancelFunding',
-        note: t(outcome ? 'funding.callOffRaisedHelp' : 'funding.callOffHelp'),
-        values: { actionId, fundingId: holding?.id },
-        fields: <ReasonField />,
-      },
-  ];
+  if (outcome || !maySend(action, 'moveFundingDeadline')) return false;
+  return {
+    ...mendingWords(visit, 'moveDate', t('funding.lastDay')),
+    mutation: 'moveFundingDeadline',
+    note: t('funding.moveHelp'),
+    values: { actionId: action.id },
+    fields: <Input name="closesAt" day="end" label={t('funding.lastDay')} value={closesAt} />,
+  };
 }
 
+/** The target can be corrected while the funding is open, and afterwards if it is the latest one and has succeeded. */
+function targetForm(visit: MemberVisit, action: Funded, funding: Funding): RowForm | false {
+  const { t } = visit;
+  const { currency } = action;
+  const { target, outcome } = funding;
+  const hasSucceeded = outcome === 'REACHED' || outcome === 'SPENT';
+  const isCorrectable = !outcome || (hasSucceeded && funding === action.fundings.at(-1));
+  if (!isCorrectable || !maySend(action, 'correctFundingTarget')) return false;
+  return {
+    ...mendingWords(visit, 'correct', t('funding.target')),
+    mutation: 'correctFundingTarget',
+    note: t(outcome ? 'funding.targetHelpAfterCall' : 'funding.targetHelp'),
+    values: { actionId: action.id },
+    fields: (
+      <CorrectedInput name="target" label={t('funding.targetIn', { currency })} currency={currency} value={target} />
+    ),
+  };
+}
+
+/**
+ * Calls off the latest funding that is open or still holds its money. Without one, the same mutation calculates again
+ * what members lost in a funding that was called off after their pledges were called.
+ */
+function callOffForm(visit: MemberVisit, action: Funded, funding: Funding): RowForm | false {
+  const { t } = visit;
+  if (!maySend(action, 'cancelFunding')) return false;
+  const active = action.fundings.findLast(({ outcome }) => !outcome || outcome === 'REACHED');
+  const form: RowForm = {
+    ...mendingWords(visit, 'callOff', t('equipment.tabs.funding')),
+    mutation: 'cancelFunding',
+    note: t(funding.outcome ? 'funding.callOffRaisedHelp' : 'funding.callOffHelp'),
+    values: { actionId: action.id, fundingId: active?.id },
+    fields: <ReasonField />,
+  };
+  if (active) return form;
+  const mayHaveLoss = funding.outcome === 'CANCELLED' && wasCalled(funding);
+  return mayHaveLoss && { ...form, label: t('funding.recountLoss'), title: t('funding.recountLoss') };
+}
+
+/** Asks whether and when money that is not spent goes back to the grantor. */
 function RepaymentField({ value }: { readonly value: Grant['goesBack'] }) {
   const { t } = useVisit();
   const options = t.labels('funding.repayments', ['FIRST', 'ALIKE', 'NEVER']);
@@ -96,10 +114,13 @@ export const lateGrantForm = (visit: MemberVisit, action: Funded, suppliers: rea
     ),
   };
 
+/** Whether the grantor still has something to pay: it has not paid, and its share did not end at zero. */
+const isOutstanding = ({ isPaid, borne }: Grant): boolean => !isPaid && !(borne && isZero(borne));
+
 export function grantForms(visit: MemberVisit, action: Funded, funding: Funding, grant: Grant): Some<RowForm> {
   const { t, format } = visit;
-  const { id: grantId, amount, goesBack, isPaid, borne } = grant;
-  if (!isStaff(visit) || !hasRightTo(action, 'recordGrant', closed)) return [];
+  const { id: grantId, amount, goesBack } = grant;
+  if (!isStaff(visit) || !hasRightTo(action, 'recordGrant', fundingClosedCode)) return [];
   const name = format.name({ name: grant.grantor });
   const follows = t(funding.outcome ? 'funding.follows.calledGrant' : 'funding.follows.grant');
   return [
@@ -115,14 +136,13 @@ export function grantForms(visit: MemberVisit, action: Funded, funding: Funding,
         </>
       ),
     },
-    !isPaid &&
-      !(borne && isZero(borne)) && {
-        ...mendingWords(visit, 'withdraw', name),
-        mutation: 'withdrawGrant',
-        note: t('funding.withdrawGrantHelp'),
-        values: { grantId },
-        fields: <ReasonField />,
-      },
+    isOutstanding(grant) && {
+      ...mendingWords(visit, 'withdraw', name),
+      mutation: 'withdrawGrant',
+      note: t('funding.withdrawGrantHelp'),
+      values: { grantId },
+      fields: <ReasonField />,
+    },
   ];
 }
 
@@ -132,7 +152,10 @@ export const loadAdvancers = async (visit: MemberVisit): Promise<readonly Named[
     ? loadActiveSuppliers(visit)
     : [];
 
-/** Officers record that a supplier or nobody advances a grant. Only a member's own delegate offers the member's money. */
+/**
+ * Somebody can advance a grant until the grantor pays it, and is then the grant's `bridge`. Officers record that a
+ * supplier or nobody does so. Only a member's own delegate can offer the member's money.
+ */
 export function advanceForm(
   visit: MemberVisit,
   action: Funded,
@@ -140,15 +163,15 @@ export function advanceForm(
   advancers: readonly Named[],
 ): RowForm | false {
   const { t, format, firm } = visit;
-  const { id: grantId, party, bridge, isPaid, borne } = grant;
-  if (!party || isPaid || (borne && isZero(borne))) return false;
+  const { id: grantId, party, bridge } = grant;
+  if (!party || !isOutstanding(grant)) return false;
   const title = t('funding.advanceOf', { grantor: format.name({ name: grant.grantor }) });
   const form = { mutation: 'bridgeGrant', title, note: t('funding.advanceHelp'), submit: t('common.save') } as const;
   const letter = <Input name="evidence" label={t('funding.grantLetter')} />;
-  if (isStaff(visit) && hasRightTo(action, 'recordGrant', closed)) {
+  if (isStaff(visit) && hasRightTo(action, 'recordGrant', fundingClosedCode)) {
     const chooser = <Input name="partyId" options={advancers} blank={t('funding.nobody')} value={bridge?.id} />;
     return { ...form, label: t('field.partyId'), values: { grantId }, fields: [chooser, letter] };
   }
-  if (!firm || bridge || !hasRightTo(action, 'pledge', closed)) return false;
+  if (!firm || bridge || !hasRightTo(action, 'pledge', fundingClosedCode)) return false;
   return { ...form, label: t('funding.advance'), values: { grantId, partyId: firm.id }, fields: letter };
 }

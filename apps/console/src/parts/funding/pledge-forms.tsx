@@ -15,7 +15,10 @@ const mayMend = (visit: MemberVisit, action: Funded, funding: Funding): boolean 
 export const loadPledgers = async (visit: MemberVisit): Promise<readonly Named[]> =>
   isCoordinator(visit) && isOpened(visit, 'correctPledge') ? membersByName(visit) : [];
 
-/** The same entry is no repeat once another funding has begun, or once a pledge was withdrawn. */
+/**
+ * A hidden field that changes when a funding ends or a pledge is withdrawn. A form with the same values is then a new
+ * request, and is not taken for a repeat of the earlier one.
+ */
 export function SinceLastChange({ action: { fundings } }: { readonly action: Funded }) {
   const withdrawn = fundings.at(-1)?.pledges.filter(({ status }) => status === 'WITHDRAWN') ?? [];
   const ended = fundings.filter(({ outcome }) => outcome);
@@ -26,6 +29,7 @@ function SignedPledge() {
   return <Input name="evidence" label={useVisit().t('funding.signedPledge')} required />;
 }
 
+/** The forms that correct or withdraw a pledge. A coordinator gets none for the pledge of their own enterprise. */
 export function pledgeForms(
   visit: MemberVisit,
   action: Funded,
@@ -41,31 +45,34 @@ export function pledgeForms(
   const values = { actionId: action.id, enterpriseId: enterprise.id };
   const correction = { note, ...mendingWords(visit, 'correct', format.name(enterprise)) };
   const figure = { name: 'amount', currency: amount.currency, value: amount };
+  // While the funding is open, a new pledge replaces the wrong one.
+  const correctOpenPledge = (): RowForm => ({
+    ...correction,
+    mutation: 'pledge',
+    values,
+    fields: [<CorrectedInput {...figure} />, <Planned name="amount" amount={funding.target} />, <SignedPledge />],
+  });
+  // Once it is closed, the correction can also move the pledge to another member.
+  const correctCalledPledge = (): RowForm => ({
+    ...correction,
+    mutation: 'correctPledge',
+    values: { actionId: action.id, corrects: pledge.id },
+    fields: [
+      <Input
+        name="enterpriseId"
+        label={t('common.member')}
+        hint={t('funding.rightMemberHelp')}
+        options={uniqBy([...members, enterprise], ({ id }) => id)}
+        value={enterprise.id}
+      />,
+      <CorrectedInput {...figure} follows={t('funding.follows.pledge')} />,
+      <SignedPledge />,
+    ],
+  });
+  const isLatestFunding = funding === action.fundings.at(-1);
   return [
-    funding.outcome
-      ? {
-          ...correction,
-          mutation: 'correctPledge',
-          values: { actionId: action.id, corrects: pledge.id },
-          fields: [
-            <Input
-              name="enterpriseId"
-              label={t('common.member')}
-              hint={t('funding.rightMemberHelp')}
-              options={uniqBy([...members, enterprise], ({ id }) => id)}
-              value={enterprise.id}
-            />,
-            <CorrectedInput {...figure} follows={t('funding.follows.pledge')} />,
-            <SignedPledge />,
-          ],
-        }
-      : {
-          ...correction,
-          mutation: 'pledge',
-          values,
-          fields: [<CorrectedInput {...figure} />, <Planned name="amount" amount={funding.target} />, <SignedPledge />],
-        },
-    funding === action.fundings.at(-1) && {
+    funding.outcome ? correctCalledPledge() : correctOpenPledge(),
+    isLatestFunding && {
       ...mendingWords(visit, 'withdraw', format.name(enterprise)),
       mutation: 'withdrawPledge',
       note: funding.outcome ? t('funding.withdrawCalledHelp') : note,

@@ -4,8 +4,8 @@ import { isAboveZero } from '../money/amounts';
 import type { WithViewerActions } from './rights';
 
 /**
- * Money that members and others give for a joint action. A member pledges an `amount`. Once the target is reached, a part
- * of it is `called`. What was spent or lost of it in the end is `borne`.
+ * Money that members and others give for a joint action. A member pledges an `amount`. Once the target is reached, a
+ * part of it is `called`. What was spent or lost of it in the end is `borne`.
  */
 export const fundingFields = graphql(`
   fragment FundingFields on Funding {

@@ -48,11 +48,13 @@ export const askAboutSecondGrant: Ask = async (form, visit) => {
   const action = id ? (await visit.query(document, { id })).node : null;
   const fundings = action && 'fundings' in action ? action.fundings : [];
   // The grants of an attempt that failed are recorded again for the next one.
-  const grants = fundings.flatMap(({ outcome, grants: all }) => (!outcome || outcome === 'REACHED' ? all : []));
-  const same = grants.filter(
+  const grants = fundings
+    .filter(({ outcome }) => !outcome || outcome === 'REACHED')
+    .flatMap((funding) => funding.grants);
+  const sameGrants = grants.filter(
     ({ grantor, amount }) =>
       isNearlySame(grantor ?? '', readText(form, 'grantor')) && hasFigure(form, visit, 'amount.amount', amount.amount),
   );
-  const [first] = same;
-  return first ? askAboutRepeated(same.length, first.grantor, visit.format.money(first.amount)) : [];
+  const [first] = sameGrants;
+  return first ? askAboutRepeated(sameGrants.length, first.grantor, visit.format.money(first.amount)) : [];
 };

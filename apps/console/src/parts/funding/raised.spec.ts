@@ -18,7 +18,7 @@ it.each([
   expect(totalShown(outcome)).toBe(total);
 });
 
-it('Money counts as raised beyond a price only while its funding holds it', () => {
+it('Money raised beyond a price counts only while its funding still holds the money', () => {
   const sums = { target: birr('100.00'), pledged: birr('70.00'), granted: birr('40.00') };
   const fundings = ['CANCELLED', 'REACHED'].map((outcome) => ({ ...sums, outcome }) as unknown as Funding);
   expect(['80.00', '100.00'].map((price) => raisedBeyond(birr(price), fundings))).toEqual([birr('20.00'), undefined]);

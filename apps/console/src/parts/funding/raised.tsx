@@ -1,3 +1,4 @@
+// How much a funding has raised, from members' pledges and from grants.
 import { Decimal } from 'decimal.js';
 import { compact } from 'es-toolkit';
 import { Badge, Card, Figure, Meter } from '../../components';
@@ -18,14 +19,16 @@ export function raisedBy({
 }: Pick<Funding, 'target' | 'pledged' | 'granted' | 'outcome'>) {
   if (!pledged) return undefined;
   // After the funding is closed, members owe no more than is needed, and nothing if it failed or was cancelled.
-  const needed =
-    outcome === 'FAILED' || outcome === 'CANCELLED' ? 0 : Decimal.max(0, Decimal.sub(target.amount, granted.amount));
+  const hasFailed = outcome === 'FAILED' || outcome === 'CANCELLED';
+  const needed = hasFailed ? 0 : Decimal.max(0, Decimal.sub(target.amount, granted.amount));
   const fromMembers = outcome ? Decimal.min(pledged.amount, needed) : new Decimal(pledged.amount);
   const decimals = countDecimals(target.amount);
   return { amount: fromMembers.plus(granted.amount).toFixed(decimals), currency: target.currency };
 }
 
-/** What was raised and not needed for this price. Undefined if that is nothing, or if the viewer may not see the sums. */
+/**
+ * What was raised and not needed for this price. Undefined if that is nothing, or if the viewer may not see the sums.
+ */
 export function raisedBeyond(price: Money, fundings: readonly Funding[]): Money | undefined {
   const raised = fundings.filter(({ outcome }) => outcome === 'REACHED').map(raisedBy);
   const total = raised.includes(undefined) ? undefined : sum(compact(raised));
@@ -39,7 +42,7 @@ const waitsForWithdrawals = ({ viewerActions }: Funded): boolean =>
 
 const outcomeTones = { REACHED: 'good', SPENT: undefined, FAILED: 'bad', CANCELLED: 'bad' } as const;
 
-/** How far the latest funding is. If the viewer may not see the sum yet, what is needed. */
+/** Shows the progress of the latest funding. A viewer who may not see the sum yet sees only the target. */
 export function Raised({ action }: { readonly action: Funded }) {
   const visit = useMemberVisit();
   const { t, format } = visit;
@@ -48,6 +51,7 @@ export function Raised({ action }: { readonly action: Funded }) {
   const forms = wholeFundingForms(visit, action, funding);
   const { target, outcome, closesAt } = funding;
   const raised = raisedBy(funding);
+  // The target was reached, but the sum has fallen below it since.
   const isLowered = outcome === 'REACHED' && raised !== undefined && isAboveZero(subtract(target, raised));
   const status = !isLowered && (
     <Badge tone={outcome ? outcomeTones[outcome] : 'wait'}>

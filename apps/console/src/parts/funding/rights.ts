@@ -5,8 +5,10 @@ export interface WithViewerActions {
 }
 
 /**
- * `viewerActions` has no commands on a single row. They are for the same people as another command, which may be refused
- * only for one of these reasons.
+ * Whether the viewer has the right to send a command: it is offered, or refused only for one of these reasons.
+ *
+ * `viewerActions` lists no commands about a single row, such as correcting one grant. So a page asks about a command
+ * that the same people may send, such as recording a grant, and ignores refusals that don't apply to the row.
  */
 export const hasRightTo = ({ viewerActions }: WithViewerActions, mutation: Mutation, ...reasons: string[]): boolean =>
   viewerActions.some(({ command, refusal }) => command === mutation && (!refusal || reasons.includes(refusal.code)));

@@ -95,20 +95,21 @@ function TermsFields({
   readonly currency: string;
 }) {
   const { t } = useVisit();
-  const rows = Array.from({ length: Math.min(mostReserves, reserves.length + 3) }, (_, place) => reserves[place]);
+  // The form has a row for each reserve, and up to three empty ones.
+  const rows = Array.from({ length: Math.min(mostReserves, reserves.length + 3) }, (_, index) => reserves[index]);
   return (
     <>
-      {rows.map((row, place) => (
-        <FieldGroup label={t('sharing.reserve', { number: place + 1 })}>
+      {rows.map((row, index) => (
+        <FieldGroup label={t('sharing.reserve', { number: index + 1 })}>
           <Input
-            name={`reserves.${place}.share`}
+            name={`reserves.${index}.share`}
             label={t('sharing.reserveShare')}
             value={row?.share}
             placeholder={showsNextRow}
           />
-          <Input name={`reserves.${place}.reserve`} label={t('sharing.reserveName')} value={row?.reserve} />
+          <Input name={`reserves.${index}.reserve`} label={t('sharing.reserveName')} value={row?.reserve} />
           <Input
-            name={`reserves.${place}.upTo`}
+            name={`reserves.${index}.upTo`}
             label={t('sharing.reserveLimit', { currency })}
             currency={currency}
             value={row?.upTo}
@@ -129,7 +130,7 @@ function Distributions({ action, distributions }: { readonly action: Funded } & 
   const rows = distributions.filter(({ undoes }) => !undoes).toReversed();
   const latest = rows.find(({ status }) => status === 'APPROVED');
   const mayUndo = hasRightTo(action, 'proposeDistribution', 'NO_SURPLUS', 'NOBODY_TO_SHARE', 'TOO_MANY_PARTS');
-  const formsOf = (row: (typeof rows)[number]): Some<RowForm> => [
+  const listForms = (row: (typeof rows)[number]): Some<RowForm> => [
     mayUndo &&
       row === latest && {
         ...mendingWords(visit, 'withdraw', t('sharing.ofDay', { day: format.shortDay(row.countedAt) })),
@@ -140,7 +141,7 @@ function Distributions({ action, distributions }: { readonly action: Funded } & 
   ];
   return (
     <>
-      <OpenedForm rows={rows} formsOf={formsOf} />
+      <OpenedForm rows={rows} formsOf={listForms} />
       <Table
         id="distributions"
         title={t('sharing.distributions')}
@@ -154,7 +155,7 @@ function Distributions({ action, distributions }: { readonly action: Funded } & 
             tone: ({ status }) => tones[status],
           },
           surplus: { label: t('common.amount'), value: 'surplus', place: 'key' },
-          actions: linksColumn(visit, rows, formsOf),
+          actions: linksColumn(visit, rows, listForms),
         }}
       />
     </>

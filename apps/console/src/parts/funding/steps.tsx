@@ -1,3 +1,4 @@
+// The officers' forms for a funding, which raises money for a joint action from members' pledges and from grants.
 import { maySend } from '../../api/mutations';
 import { Input } from '../../components';
 import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
@@ -38,7 +39,10 @@ export function FundingSteps({ action, members, needsMoney, target, suppliers }:
   const { t, format } = visit;
   const { currency } = action;
   const planned = action.fundings.at(-1)?.target;
-  const amount = [<Input name="amount" currency={currency} />, planned && <Planned name="amount" amount={planned} />];
+  const amountFields = [
+    <Input name="amount" currency={currency} />,
+    planned && <Planned name="amount" amount={planned} />,
+  ];
   const deadline = format.fieldInDays(14);
   const fields = {
     openFunding: (
@@ -51,7 +55,7 @@ export function FundingSteps({ action, members, needsMoney, target, suppliers }:
     pledge: (
       <>
         <Input name="enterpriseId" options={members} blank="" required />
-        {amount}
+        {amountFields}
         <Input name="evidence" label={t('funding.signedPledge')} required />
       </>
     ),
@@ -59,8 +63,8 @@ export function FundingSteps({ action, members, needsMoney, target, suppliers }:
   };
   const may = (step: keyof typeof fields) => maySend(action, step);
   const isRaising = isOpen(action);
-  const next = { openFunding: needsMoney && may('openFunding'), closeFunding: isRaising && may('closeFunding') };
-  const also = {
+  const nextSteps = { openFunding: needsMoney && may('openFunding'), closeFunding: isRaising && may('closeFunding') };
+  const otherSteps = {
     // The correction of a pledge has the same mutation, and its refusal would show in both forms.
     pledge: members.length > 0 && !isOpened(visit, 'pledge'),
     recordGrant: may('recordGrant'),
@@ -68,8 +72,8 @@ export function FundingSteps({ action, members, needsMoney, target, suppliers }:
   };
   return (
     <NextSteps
-      steps={offered(next)}
-      also={offered(also)}
+      steps={offered(nextSteps)}
+      also={offered(otherSteps)}
       values={{ actionId: action.id }}
       fieldsOf={(step) => fields[step] && [fields[step], <SinceLastChange action={action} />]}
     />

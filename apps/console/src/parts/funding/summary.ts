@@ -61,6 +61,9 @@ export function fundingFigures({ t }: Visit, fundings: readonly Funding[]): Summ
   ];
 }
 
+/**
+ * `amount` is what a contributor promised. `share` is what it really gives, which is known once the funding is closed.
+ */
 const listContributors = ({ grants, pledges, outcome }: Funding) => [
   ...grants.map(({ id, grantor, amount, borne }) => ({
     id,
@@ -77,8 +80,8 @@ const listContributors = ({ grants, pledges, outcome }: Funding) => [
 ];
 
 export function contributorList({ t, format }: Visit, fundings: readonly Funding[]): SummaryList {
-  const standing = fundings.filter(({ outcome }) => outcome !== 'FAILED' && outcome !== 'CANCELLED');
-  return listOf(t('funding.contributors'), standing.flatMap(listContributors), {
+  const countedFundings = fundings.filter(({ outcome }) => outcome !== 'FAILED' && outcome !== 'CANCELLED');
+  return listOf(t('funding.contributors'), countedFundings.flatMap(listContributors), {
     name: { label: t('funding.contributor'), value: format.name },
     pledged: { label: t('funding.statuses.PLEDGED'), value: 'amount', total: true, place: 'key' },
     share: { label: t('funding.share'), value: 'share', total: true },

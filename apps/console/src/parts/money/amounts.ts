@@ -8,19 +8,23 @@ import type { Money } from '../../texts/formatter';
 const keepDecimals = (result: Decimal, ...amounts: readonly string[]): string =>
   result.toFixed(Math.max(...amounts.map(countDecimals)));
 
-export const plus = (amount: string, other: string): string =>
-  keepDecimals(new Decimal(amount).plus(other), amount, other);
+export const plus = (amount: string, addend: string): string =>
+  keepDecimals(new Decimal(amount).plus(addend), amount, addend);
 
-export const less = (amount: string, other: string): string =>
-  keepDecimals(new Decimal(amount).minus(other), amount, other);
+export const less = (amount: string, subtrahend: string): string =>
+  keepDecimals(new Decimal(amount).minus(subtrahend), amount, subtrahend);
 
 /** A price with at least the decimals of its currency. It is never rounded. */
 export function priced({ amount, currency }: Money): Money {
   const [whole, decimals = ''] = amount.split('.');
-  return { amount: [whole, decimals.padEnd(currencyDigits(currency), '0')].filter(Boolean).join('.'), currency };
+  const paddedDecimals = decimals.padEnd(currencyDigits(currency), '0');
+  return { amount: [whole, paddedDecimals].filter(Boolean).join('.'), currency };
 }
 
-export const subtract = (money: Money, other: Money): Money => ({ ...money, amount: less(money.amount, other.amount) });
+export const subtract = (money: Money, subtrahend: Money): Money => ({
+  ...money,
+  amount: less(money.amount, subtrahend.amount),
+});
 
 export const add = (money: Money, ...others: readonly Money[]): Money => ({
   ...money,

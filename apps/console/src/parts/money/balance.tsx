@@ -46,7 +46,7 @@ export const balanceFields = graphql(`
 
 type Summary = ResultOf<typeof balanceFields>;
 
-/** Each main figure is the sum of its list. What is not in that sum is named beside it. */
+/** The three main figures of a book. Each has the amounts that it does not include, which are shown beside it. */
 const apartFrom = {
   money: [],
   receivables: ['notYetDue', 'settledNextYear'],
@@ -54,20 +54,20 @@ const apartFrom = {
 } as const;
 type Figure = keyof typeof apartFrom;
 
-const listApart = ({ t, format }: Visit, of: Summary, name: Figure) =>
+const listApart = ({ t, format }: Visit, summary: Summary, name: Figure) =>
   apartFrom[name]
-    .filter((one) => !isZero(of[one]))
-    .map((one) => [t(`money.apart.${one}`), format.money(of[one])] as const);
+    .filter((figure) => !isZero(summary[figure]))
+    .map((figure) => [t(`money.apart.${figure}`), format.money(summary[figure])] as const);
 
 /** All figures with their labels. */
-export const listFigures = (visit: Visit, of: Summary) =>
+export const listFigures = (visit: Visit, summary: Summary) =>
   (Object.keys(apartFrom) as Figure[]).flatMap((name) => [
-    [visit.t(`report.books.${name}`), visit.format.money(of[name])] as const,
-    ...listApart(visit, of, name),
+    [visit.t(`report.books.${name}`), visit.format.money(summary[name])] as const,
+    ...listApart(visit, summary, name),
   ]);
 
 export function BalanceStat({
-  of,
+  of: summary,
   name,
   href,
 }: {
@@ -77,13 +77,13 @@ export function BalanceStat({
 }) {
   const visit = useVisit();
   const { t } = visit;
-  const notes = listApart(visit, of, name).map(([label, amount]) => t('money.apartLine', { label, amount }));
-  return <Stat label={t(`home.balance.${name}`)} value={of[name]} href={href} note={joinWithDots(...notes)} />;
+  const notes = listApart(visit, summary, name).map(([label, amount]) => t('money.apartLine', { label, amount }));
+  return <Stat label={t(`home.balance.${name}`)} value={summary[name]} href={href} note={joinWithDots(...notes)} />;
 }
 
 /** Says what to check if the money on hand is below zero. */
-export function NegativeBalance({ of }: { readonly of: Money }) {
+export function NegativeBalance({ of: money }: { readonly of: Money }) {
   const { t } = useVisit();
-  if (Number(of.amount) >= 0) return null;
+  if (Number(money.amount) >= 0) return null;
   return <Notice tone="bad">{t('money.negativeBalance', { form: t('opening.page') })}</Notice>;
 }

@@ -51,22 +51,22 @@ export async function loadBillChanges(
 /** For `Facts`: the amounts that are added to what was billed, with their labels. */
 export function listBillChanges({ t }: Visit, changes: BillChanges | undefined) {
   if (!changes) return [];
-  const all = [
+  const facts = [
     [t('money.afterDispute'), changes.byDisputes],
     [t('benefits.writtenOff'), negate(changes.writtenOff)],
   ] as const;
-  return all.filter(([, amount]) => !isZero(amount));
+  return facts.filter(([, amount]) => !isZero(amount));
 }
 
-export function ChangedBills({ of }: { readonly of: BillChanges | undefined }) {
+export function ChangedBills({ of: changes }: { readonly of: BillChanges | undefined }) {
   const visit = useMemberVisit();
   const { t, linkAs } = visit;
-  if (!of) return null;
-  const { actionId, enterpriseId } = of;
+  if (!changes) return null;
+  const { actionId, enterpriseId } = changes;
   const link = <a href={linkAs(enterpriseId, 'benefits', enterpriseId, actionId)}>{t('benefits.seeBills')}</a>;
   return (
     <Card title={t('benefits.laterChanges')} footer={link}>
-      <Facts of={listBillChanges(visit, of)} />
+      <Facts of={listBillChanges(visit, changes)} />
     </Card>
   );
 }

@@ -29,16 +29,18 @@ export function billFor(
   { id, action, purpose, invoiceNumber, memberInvoice, booking }: Bill,
 ): string {
   // An asset can have a time zone of its own.
-  const local = action?.timeZone ? format.inZone(action.timeZone) : format;
+  const localFormat = action?.timeZone ? format.inZone(action.timeZone) : format;
   // A booking that was shortened late has both a fee and a bill for its use.
   const fee = booking?.fee;
+  const isFee = fee?.charge && fee.charge.id === id;
+  const nameInvoice = (number: string) =>
+    memberInvoice?.kind === 'CREDIT_NOTE'
+      ? `${t('invoices.kind.CREDIT_NOTE')} ${number}`
+      : t('purchase.history.invoice', { number });
   return joinWithCommas(
     purpose ?? action?.title,
-    fee?.charge && fee.charge.id === id ? t(feeNames[fee.cause]) : undefined,
-    booking && `${local.day(booking.start)}, ${local.span(booking)}`,
-    invoiceNumber &&
-      (memberInvoice?.kind === 'CREDIT_NOTE'
-        ? `${t('invoices.kind.CREDIT_NOTE')} ${invoiceNumber}`
-        : t('purchase.history.invoice', { number: invoiceNumber })),
+    isFee ? t(feeNames[fee.cause]) : undefined,
+    booking && `${localFormat.day(booking.start)}, ${localFormat.span(booking)}`,
+    invoiceNumber && nameInvoice(invoiceNumber),
   );
 }

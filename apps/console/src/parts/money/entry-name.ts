@@ -1,3 +1,4 @@
+// Names and dates the entries of an account, for a member's history and for statements.
 import type { NameIn, Translate } from '@jointly/languages';
 import { joinWithCommas } from '../../texts/join';
 import type { MemberVisit } from '../../visit';
@@ -11,8 +12,8 @@ interface Entry {
 }
 
 /**
- * What an entry of an account is called. A payment before the order has a name of its own, since it is no bill. So has
- * a correction after a dispute, which is known by its id: that of the dispute's outcome.
+ * What an entry of an account is called. A payment before the order has a name of its own, since it is no bill.
+ * So does a correction after a dispute, which has the id of the dispute's outcome.
  */
 export function entryName(t: Translate, { kind, item }: Pick<Entry, 'kind' | 'item'>): string {
   if (item?.isPrepayment && (kind === 'CHARGE' || kind === 'CREDIT')) return t(`money.beforeOrder.${kind}`);
@@ -48,21 +49,29 @@ export const countedFrom = (
   item: { readonly countedAt: string | null } | null,
 ) => item?.countedAt && t('money.evidence.countedFrom', { day: format.day(item.countedAt) });
 
-/** Whether both entries are steps of one correction. The ids of its steps differ only in the number at their end. */
-const isOneCorrection = (one: Entry, other: Entry): boolean =>
-  [one, other].every(({ kind }) => kind === 'CORRECTION') &&
-  one.at === other.at &&
-  one.item?.id.replace(/_\d+$/, '') === other.item?.id.replace(/_\d+$/, '');
+/** The ids of a correction's steps differ only in an ending such as "_2". */
+const getCorrectionId = ({ item }: Entry) => item?.id.replace(/_\d+$/, '');
 
-/** Shows the steps of a correction as one entry. @param entries the earliest first */
-export function withJoinedSteps<One extends Entry>(entries: readonly One[]): One[] {
-  const joined: One[] = [];
+const isOneCorrection = (earlier: Entry, later: Entry): boolean =>
+  earlier.kind === 'CORRECTION' &&
+  later.kind === 'CORRECTION' &&
+  earlier.at === later.at &&
+  getCorrectionId(earlier) === getCorrectionId(later);
+
+/**
+ * A correction can be booked in several steps. This joins them into one entry with their sum.
+ * @param entries the earliest first
+ */
+export function withJoinedSteps<Joined extends Entry>(entries: readonly Joined[]): Joined[] {
+  const joined: Joined[] = [];
   for (const entry of entries) {
     const before = joined.at(-1);
     if (before && isOneCorrection(before, entry)) {
       const amount = { ...entry.amount, amount: plus(before.amount.amount, entry.amount.amount) };
-      joined.splice(-1, 1, { ...entry, item: before.item, amount });
-    } else joined.push(entry);
+      joined[joined.length - 1] = { ...entry, item: before.item, amount };
+    } else {
+      joined.push(entry);
+    }
   }
   return joined;
 }

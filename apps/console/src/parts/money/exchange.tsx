@@ -1,3 +1,4 @@
+// The fields for prices in a foreign currency: the choice of the currency, and its exchange rate.
 import { Input, Tabs } from '../../components';
 import { useVisit, withParameter, type Visit } from '../../visit';
 
@@ -17,17 +18,23 @@ interface RateProps extends ExchangeProps {
 }
 
 /** Lets the officer enter prices in another currency, with the rate by which they are compared. */
-export function Exchange({ of, named, stated }: RateProps) {
+export function Exchange({ of: ownCurrency, named: priceCurrency, stated }: RateProps) {
+  const otherCurrencies = foreignCurrencies.filter((currency) => currency !== ownCurrency);
   return (
     <>
-      <Currencies all={[of, ...foreignCurrencies.filter((foreignCurrency) => foreignCurrency !== of)]} named={named} />
-      {named !== of && <Rate of={of} named={named} stated={stated} required />}
+      <Currencies all={[ownCurrency, ...otherCurrencies]} named={priceCurrency} />
+      {priceCurrency !== ownCurrency && <Rate of={ownCurrency} named={priceCurrency} stated={stated} required />}
     </>
   );
 }
 
 /** The fields of a rate, its source and its date. */
-export function Rate({ of, named, stated, required }: RateProps & { readonly required?: boolean }) {
+export function Rate({
+  of: ownCurrency,
+  named: priceCurrency,
+  stated,
+  required,
+}: RateProps & { readonly required?: boolean }) {
   const { t } = useVisit();
   return (
     <>
@@ -35,7 +42,7 @@ export function Rate({ of, named, stated, required }: RateProps & { readonly req
         name="exchange.rate"
         value={stated?.rate}
         expected={null}
-        label={t('purchase.exchange.rate', { foreignCurrency: named, ownCurrency: of })}
+        label={t('purchase.exchange.rate', { foreignCurrency: priceCurrency, ownCurrency })}
         required={required}
       />
       <Input
@@ -57,12 +64,18 @@ export function Rate({ of, named, stated, required }: RateProps & { readonly req
 }
 
 /** Links that choose the currency in which prices are entered. */
-export function Currencies({ all, named }: { readonly all: readonly string[]; readonly named: string }) {
+export function Currencies({
+  all: currencies,
+  named: priceCurrency,
+}: {
+  readonly all: readonly string[];
+  readonly named: string;
+}) {
   const visit = useVisit();
-  const tabs = all.map((one) => ({
-    href: withParameter(visit, 'currency', one),
-    label: one,
-    isCurrent: one === named,
+  const tabs = currencies.map((currency) => ({
+    href: withParameter(visit, 'currency', currency),
+    label: currency,
+    isCurrent: currency === priceCurrency,
   }));
   return <Tabs label={visit.t('purchase.exchange.pricesIn')} tabs={tabs} />;
 }
@@ -76,5 +89,6 @@ interface StatedRate {
 export const describeRate = (
   { format }: Visit,
   exchange: StatedRate | null,
-  { of, named }: ExchangeProps,
-): string | null => exchange && `1 ${named} = ${format.number(exchange.rate)} ${of}, ${exchange.source}`;
+  { of: ownCurrency, named: priceCurrency }: ExchangeProps,
+): string | null =>
+  exchange && `1 ${priceCurrency} = ${format.number(exchange.rate)} ${ownCurrency}, ${exchange.source}`;

@@ -33,10 +33,10 @@ interface GainProps {
 }
 
 /** What a member gains or loses by acting together: it bought or sold at another price than alone. */
-export function Gain({ of, title, comparison, note }: GainProps) {
+export function Gain({ of: stage, title, comparison, note }: GainProps) {
   const { t, format } = useVisit();
-  if (!of) return null;
-  const { baselineCost: alone, jointCost: together, saving } = of;
+  if (!stage) return null;
+  const { baselineCost: alone, jointCost: together, saving } = stage;
   // Together, a purchase costs less, but a sale brings more. So either of the two amounts can be the larger one.
   const lower = Math.min(Number(alone.amount), Number(together.amount));
   const compared = t(comparison, { together: format.exact(together), alone: format.exact(alone) });

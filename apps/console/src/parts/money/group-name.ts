@@ -2,10 +2,15 @@ import type { Translate } from '@jointly/languages';
 
 /** What a group of accounts is called. Those of income and expenses have the names of their categories. */
 export function groupName(t: Translate, group: string): string {
+  // The group "EXPENSE_RENT" has the side "EXPENSE" and the category "RENT".
   const [, side, category] = /^(INCOME|EXPENSE)_(.+)$/.exec(group) ?? [];
-  return t.optional(side ? `code.${side.toLowerCase()}Category.${category}` : `year.groups.${group}`) ?? group;
+  const key = side ? `code.${side.toLowerCase()}Category.${category}` : `year.groups.${group}`;
+  return t.optional(key) ?? group;
 }
+
+/** The account "revenue:dues" is in the group "INCOME_DUES". */
+const toGroup = (account: string): string => account.replace('revenue', 'income').replace(':', '_').toUpperCase();
 
 /** The name that the book gave a category, or else its standard name. */
 export const categoryName = (t: Translate, account: string, name?: string | null): string =>
-  name ?? groupName(t, account.replace('revenue', 'income').replace(':', '_').toUpperCase());
+  name ?? groupName(t, toGroup(account));

@@ -1,5 +1,5 @@
 // What a member has put into a consortium, and what it gets from it.
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultRow } from '../../api/graphql';
 import { Table } from '../../components';
 import type { Firm, MemberVisit } from '../../visit';
 import { isAboveZero } from './amounts';
@@ -28,10 +28,27 @@ const document = graphql(`
   }
 `);
 
-/** The table of a firm's capital and dividends, or null if it has none. An item's id says what it is. */
-export async function ownCapital({ t, format, query }: MemberVisit, firm: Firm, { id, title }: Consortium) {
+type Consortium = Readonly<Record<'id' | 'title', string>>;
+type Item = ResultRow<typeof document, 'accountItems'>;
+
+/** An item's id begins with what it is, such as "dividend" in "dividend_…". */
+const getItemKind = ({ id }: Item): string => id.replace(/_.*/, '');
+
+function describeStatus({ t, format }: MemberVisit, { kind, open, book, paymentReference }: Item): string {
+  if (!isAboveZero(open)) return t('consortium.own.paid');
+  return t(kind === 'CHARGE' ? 'consortium.own.toPay' : 'consortium.own.toGet', {
+    amount: format.money(open),
+    isDirect: String(Boolean(book)),
+    reference: paymentReference ?? '',
+  });
+}
+
+/** The table of a firm's capital and dividends, or null if it has none. */
+export async function ownCapital(visit: MemberVisit, firm: Firm, { id, title }: Consortium) {
+  const { t, format, query } = visit;
   const rows = (await query(document, { firm: firm.id, id })).accountItems?.nodes ?? [];
-  return rows.length === 0 ? null : (
+  if (rows.length === 0) return null;
+  return (
     <Table
       id={id}
       title={t('consortium.own.title', { title })}
@@ -39,15 +56,8 @@ export async function ownCapital({ t, format, query }: MemberVisit, firm: Firm, 
       columns={{
         what: {
           label: t('common.details'),
-          value: (item) => t('consortium.own.item', { kind: item.id.split('_')[0]! }),
-          note: ({ kind, open, book, paymentReference }) =>
-            isAboveZero(open)
-              ? t(kind === 'CHARGE' ? 'consortium.own.toPay' : 'consortium.own.toGet', {
-                  amount: format.money(open),
-                  isDirect: String(Boolean(book)),
-                  reference: paymentReference ?? '',
-                })
-              : t('consortium.own.paid'),
+          value: (item) => t('consortium.own.item', { kind: getItemKind(item) }),
+          note: (item) => describeStatus(visit, item),
         },
         day: { label: t('common.date'), value: ({ datedAt }) => format.dayAndYear(datedAt) },
         amount: { label: t('common.amount'), value: 'amount', place: 'key' },
@@ -55,5 +65,3 @@ export async function ownCapital({ t, format, query }: MemberVisit, firm: Firm, 
     />
   );
 }
-
-type Consortium = Readonly<Record<'id' | 'title', string>>;

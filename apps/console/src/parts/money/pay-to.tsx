@@ -1,3 +1,4 @@
+import { compact } from 'es-toolkit';
 import type { ResultOf } from 'gql.tada';
 import { days } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
@@ -41,7 +42,7 @@ export function PayTo({ bills, association }: PayToProps) {
   if (!account) return <PayInCash association={association} />;
   const { provider, number, holder, confirmedAt, before: replacedAccount } = account;
   const wasChangedLately = replacedAccount !== null && Date.parse(format.now) - Date.parse(confirmedAt) < warningPeriod;
-  const referenceOf = (bill: BillToPay) =>
+  const toReferenceFact = (bill: BillToPay) =>
     [
       <>
         {t('money.reference')}{' '}
@@ -56,7 +57,9 @@ export function PayTo({ bills, association }: PayToProps) {
           {t('money.paymentAccount.changed', { day: format.day(confirmedAt), before: replacedAccount })}
         </Notice>
       )}
-      <Facts of={[[provider, <b>{number}</b>], [t('money.accountFields.holder'), holder], ...bills.map(referenceOf)]} />
+      <Facts
+        of={[[provider, <b>{number}</b>], [t('money.accountFields.holder'), holder], ...bills.map(toReferenceFact)]}
+      />
     </Card>
   );
 }
@@ -65,12 +68,12 @@ export function PayTo({ bills, association }: PayToProps) {
 function PayInCash({ association }: Pick<PayToProps, 'association'>) {
   const { t, format } = useVisit();
   // A role that still awaits confirmation does not count.
-  const holders = (role: string): string[] =>
-    (association?.roles ?? []).flatMap((one) =>
-      one.role === role && !one.awaits && one.person?.name ? [one.person.name] : [],
-    );
-  const treasurers = holders('TREASURER');
-  const cashiers = treasurers.length > 0 ? treasurers : holders('COORDINATOR');
+  const listHolders = (wantedRole: string): string[] => {
+    const held = (association?.roles ?? []).filter((holder) => holder.role === wantedRole && !holder.awaits);
+    return compact(held.map(({ person }) => person?.name));
+  };
+  const treasurers = listHolders('TREASURER');
+  const cashiers = treasurers.length > 0 ? treasurers : listHolders('COORDINATOR');
   return (
     <Card title={t('money.paymentAccount.title')}>
       <p>{t('money.paymentAccount.payInCash', { names: format.either(cashiers) })}</p>
