@@ -2,11 +2,13 @@ import {
   decideByServerClock,
   ifSet,
   LookupsMissing,
+  orThrow,
   unlessLookupsAreMissing,
   withFurther,
   type AnyCommandDefinition,
   type Clock,
   type Command,
+  type Instant,
   type JsonObject,
   type Refusal,
   type StoredEvent,
@@ -17,77 +19,95 @@ import type { Position, StreamReader } from '../port';
 import type { PendingState } from './pending-state';
 import { decideLater, type Task } from './stream-actor';
 
+/** What deciding a command gives. `Outcome` explains the fields that both have. */
 export interface Answer {
   readonly revision: number;
   readonly repeated: boolean;
   readonly refusal?: Refusal;
   readonly events: readonly StoredEvent[];
   readonly state: unknown;
+  /** Only for a repeated command: the keyed hash of the input that it had the first time. */
+  readonly firstFingerprint?: string;
 }
 
-/** For a repeated command: the fingerprint of its first input. */
-export type Decided = Answer & { readonly fingerprint?: string };
+/** Loads the state of a stream, at the revision `atLeast` or a later one. */
+export type LoadStream = (log: StreamReader, stream: StreamId, atLeast?: number) => Promise<StreamState>;
 
-export type Load = (log: StreamReader, stream: StreamId, atLeast?: number) => Promise<StreamState>;
-
-/** A command in the queue of its stream: it loads what the command looks up, and decides it. */
-export class CommandTask implements Task<Decided> {
+/** A command in the queue of its stream. It loads the other streams that the command looks up, and decides it. */
+export class CommandTask implements Task<Answer> {
+  /** The states of the looked-up streams, by the names that the command's definition gives them. */
   private known: Record<string, StreamState> = {};
-  /** The streams that the decision has asked for beside its lookups. */
+  /** The streams that a rule asked for during an earlier attempt to decide, beside the declared lookups. */
   readonly furtherStreams = new Set<StreamId>();
 
+  /** @param input the command's input as canonical JSON, from which its fingerprint is made */
   constructor(
     private readonly definition: AnyCommandDefinition,
     readonly command: Command<JsonObject>,
     readonly input: string,
     private readonly clock: Clock,
-    private readonly load: Load,
+    private readonly loadStream: LoadStream,
     readonly asOf: Position | undefined,
   ) {}
 
   async prepare(log: StreamReader): Promise<void> {
     const { definition, command } = this;
     const { association, data, cause } = command;
-    const own = definition.lookupsOf?.((await this.load(log, definition.stream(command))).state, association, data);
-    const streams: Record<string, StreamId> = { ...definition.lookups?.(command), ...own };
-    const names = Object.keys(streams);
+    // Some lookups follow from the command. Others follow from the state of the stream that it is decided on.
+    let streamsNamedByState: Readonly<Record<string, StreamId>> = {};
+    if (definition.lookupsOf) {
+      const { state } = await this.loadStream(log, definition.stream(command));
+      streamsNamedByState = definition.lookupsOf(state, association, data);
+    }
+    const lookups = Object.entries<StreamId>({ ...definition.lookups?.(command), ...streamsNamedByState });
+
     // The event that caused the command may be newer than what this process has read.
-    const revisionSeen = (stream: StreamId) => (stream === cause?.stream ? cause.revision : undefined);
-    const loaded = await Promise.all(names.map((name) => this.load(log, streams[name]!, revisionSeen(streams[name]!))));
-    const further = await Promise.all([...this.furtherStreams].map((stream) => this.load(log, stream)));
-    this.known = withFurther(Object.fromEntries(names.map((name, index) => [name, loaded[index]!])), further);
+    const leastRevision = (stream: StreamId) => (stream === cause?.stream ? cause.revision : undefined);
+    const states = await Promise.all(lookups.map(([, stream]) => this.loadStream(log, stream, leastRevision(stream))));
+    const furtherStates = await Promise.all([...this.furtherStreams].map((stream) => this.loadStream(log, stream)));
+
+    const statesByName: Record<string, StreamState> = {};
+    for (const [index, [name]] of lookups.entries()) statesByName[name] = orThrow(states[index], 'a looked-up stream');
+    this.known = withFurther(statesByName, furtherStates);
   }
 
-  decide(pending: PendingState): Decided | typeof decideLater {
-    const firstTime = pending.rememberedCommand(this.command.id);
+  decide(pending: PendingState): Answer | typeof decideLater {
+    const firstTime = pending.findEarlierCommand(this.command.id);
     if (firstTime) {
       const { fingerprint, revision, refusal } = firstTime;
-      return { ...answer(pending, refusal), fingerprint, revision, repeated: true };
+      const { state } = pending;
+      return { revision, repeated: true, events: [], state, ...ifSet({ refusal }), firstFingerprint: fingerprint };
     }
-    const eventsBefore = pending.events.length;
-    const now = pending.timeFor(this.clock.now());
+
+    const eventCountBefore = pending.events.length;
+    const now = pending.recordingTime(this.clock.now());
     // If more deadlines are due than fit in one batch, they are written first.
-    if (!pending.passDeadlines(now)) return decideLater;
-    const { occurredAt } = this.command;
-    // Without a time of its own, a command happened when it is recorded.
-    const sent = { ...this.command, now, occurredAt: occurredAt === this.command.now ? now : occurredAt };
-    const decided = unlessLookupsAreMissing(() =>
-      decideByServerClock(this.definition, sent, pending.state, this.known),
+    const hasAddedAllDeadlines = pending.addDueDeadlines(now);
+    if (!hasAddedAllDeadlines) return decideLater;
+
+    const timedCommand = withRecordingTime(this.command, now);
+    const result = unlessLookupsAreMissing(() =>
+      decideByServerClock(this.definition, timedCommand, pending.state, this.known),
     );
-    if (decided instanceof LookupsMissing) {
-      for (const stream of decided.streams) this.furtherStreams.add(stream);
+    if (result instanceof LookupsMissing) {
+      for (const stream of result.streams) this.furtherStreams.add(stream);
       return decideLater;
     }
-    const [command, decision] = decided;
-    pending.accept(command, this.input, this.known, decision);
-    return { ...answer(pending, decision.refusal), events: pending.events.slice(eventsBefore) };
+
+    const [decidedCommand, decision] = result;
+    pending.addDecision(decidedCommand, this.input, this.known, decision);
+    return {
+      revision: pending.revision,
+      repeated: false,
+      events: pending.events.slice(eventCountBefore),
+      state: pending.state,
+      ...ifSet({ refusal: decision.refusal }),
+    };
   }
 }
 
-const answer = ({ revision, state }: PendingState, refusal: Refusal | undefined): Answer => ({
-  revision,
-  repeated: false,
-  events: [],
-  state,
-  ...ifSet({ refusal }),
-});
+/** Moves a command to the time at which it is recorded. Unless it names a time of its own, it also happened then. */
+function withRecordingTime(command: Command<JsonObject>, now: Instant): Command<JsonObject> {
+  const hasOwnTime = command.occurredAt !== command.now;
+  return { ...command, now, occurredAt: hasOwnTime ? command.occurredAt : now };
+}

@@ -1,9 +1,10 @@
 import {
-  eventId,
   deadlineEventId,
+  eventId,
   ifSet,
   latest,
   nextDue,
+  orThrow,
   parseStreamId,
   systemActor,
   type AnyAggregate,
@@ -19,162 +20,195 @@ import {
   type EventRegistry,
   type Instant,
   type JsonObject,
-  type StreamState,
   type Sealer,
   type StoredEvent,
+  type StreamId,
+  type StreamState,
 } from '@jointly/kernel';
 import type { FoldedStream } from './states/folded-stream';
 import type { RememberedCommand } from './repeats/packed-commands';
 
-/** What is needed to make a domain event storable. */
+/** What is needed to turn a domain event into a stored one. */
 export interface EventParts {
   readonly registry: EventRegistry;
   readonly sealer: Sealer;
   readonly clock: ClockKind;
-  /** 16 random bytes, base64url. */
+  /** Returns 16 random bytes as base64url. */
   salt(): string;
 }
 
 /**
- * With this number of events, a batch takes no more deadlines. After a long outage, more may be due than a store
- * accepts in one append.
+ * A batch with this many events takes no more deadlines. After a long outage, more may be due than a store accepts in
+ * one append.
  */
-const mostBeforeDeadlines = 200;
+const eventLimitForDeadlines = 200;
 
-type MetadataCore = Omit<EventMetadata, 'clock' | 'salt'>;
-type Sealed = Pick<StoredEvent, 'eventId' | 'type' | 'schemaVersion' | 'data'>;
+/** An event that fits its schema, and whose personal fields are sealed, which means encrypted. */
+type SealedEvent = Pick<StoredEvent, 'eventId' | 'type' | 'schemaVersion' | 'data'>;
+
+/** When and why an event happened. */
+interface Origin {
+  readonly recordedAt: Instant;
+  readonly occurredAt: Instant;
+  readonly metadata: Omit<EventMetadata, 'clock' | 'salt'>;
+}
 
 /**
  * The state of a stream as if the current batch were appended already, so that later commands of the batch see the
  * effects of earlier ones. It is dropped if the append fails.
  */
 export class PendingState {
+  /** The events of the batch so far. */
   readonly events: StoredEvent[] = [];
   state: unknown;
+  /** The commands that have added events to the batch. */
   private readonly commands = new Map<CommandId, RememberedCommand>();
 
+  /** @param committed the stream as it is in the log, without the batch */
   constructor(
-    private readonly base: FoldedStream,
+    private readonly committed: FoldedStream,
     private readonly aggregate: AnyAggregate,
     private readonly eventParts: EventParts,
   ) {
-    this.state = base.state;
+    this.state = committed.state;
   }
 
   get revision(): number {
-    return this.base.revision + this.events.length;
+    return this.committed.revision + this.events.length;
   }
 
-  /** The time of a stream never goes back, even if the clock does. */
-  timeFor(now: Instant): Instant {
-    return latest(now, this.events.at(-1)?.recordedAt ?? this.base.lastRecordedAt);
+  /** Returns the time at which the next event is recorded. A stream's time never goes back, even if the clock does. */
+  recordingTime(clockTime: Instant): Instant {
+    const lastRecordedAt = this.events.at(-1)?.recordedAt ?? this.committed.lastRecordedAt;
+    return latest(clockTime, lastRecordedAt);
   }
 
-  rememberedCommand(id: CommandId): RememberedCommand | undefined {
-    return this.commands.get(id) ?? this.base.commands.get(id);
+  /** Finds a command with this id that has left events, in the batch or in the log. */
+  findEarlierCommand(id: CommandId): RememberedCommand | undefined {
+    return this.commands.get(id) ?? this.committed.commands.get(id);
   }
 
   /**
-   * Records the deadlines that are due at `now`, one after another, since each may set or clear others. Returns false
-   * if one append can't hold them and the command's events. The command is then decided after they are written.
+   * Adds the events of the deadlines that are due at `now`. It takes one deadline after another, since each may set or
+   * clear others.
+   * @returns false if the batch is full while deadlines are still due; the rest must wait for the next batch
    */
-  passDeadlines(now: Instant): boolean {
+  addDueDeadlines(now: Instant): boolean {
     const { aggregate } = this;
     if (!aggregate.deadlines || !aggregate.passDeadline) return true;
-    for (let next = nextDue(aggregate, this.state, now); next; next = nextDue(aggregate, this.state, now)) {
-      const before = this.events.length;
-      if (before >= mostBeforeDeadlines) return false;
-      for (const [index, event] of aggregate.passDeadline(this.state, next, now).entries()) {
-        const deadline = index === 0 ? next.name : `${next.name}#${index}`;
-        const id = deadlineEventId(this.base.stream, deadline, next.due);
-        this.add(this.seal(event, id), now, next.due, deadlineMetadata(id, deadline));
-      }
-      if (this.events.length === before || this.stillPending(next))
-        throw new Error(`${this.base.stream} does not record that its deadline ${next.name} passed.`);
+    let deadline = nextDue(aggregate, this.state, now);
+    while (deadline) {
+      if (this.events.length >= eventLimitForDeadlines) return false;
+      const events = aggregate.passDeadline(this.state, deadline, now);
+      this.addDeadlineEvents(deadline, events, now);
+      // Without this check, a faulty aggregate would keep the loop running for ever.
+      if (events.length === 0 || includesDeadline(aggregate.deadlines(this.state), deadline))
+        throw new Error(`${this.committed.stream} does not record that its deadline ${deadline.name} passed.`);
+      deadline = nextDue(aggregate, this.state, now);
     }
     return true;
   }
 
   /**
-   * Adds the events of a decision.
-   * @param input the command's input in canonical JSON
+   * Adds the events of a decision, and remembers its command so that a repeat is recognised.
+   * @param input the command's input as canonical JSON
+   * @param known the states of the streams that the command looked up
    */
-  accept(command: Command<JsonObject>, input: string, known: Record<string, StreamState>, decision: Decision): void {
-    // `lookups` are other values that the decision used, such as a rate. The streams that it looked up are in `known`.
-    const { events, refusal, lookups } = decision;
+  addDecision(
+    command: Command<JsonObject>,
+    input: string,
+    known: Record<string, StreamState>,
+    decision: Decision,
+  ): void {
+    const { events, refusal } = decision;
     if (events.length === 0) return;
-    const sealedEvents = events.map((event, index) => this.seal(event, eventId(command.id, index)));
-    const recordedData = sealedEvents.map(({ data }) => data);
-    // The fingerprint is defined, since the keys that it depends on have just sealed the data.
-    const fingerprint = this.eventParts.sealer.fingerprint(input, recordedData)!;
-    const metadata = {
-      actor: command.actor,
-      ...ifSet({ signInBy: command.signInBy, onBehalfOf: command.onBehalfOf, lookups }),
-      command: command.type,
-      commandId: command.id,
-      commandFingerprint: fingerprint,
-      ...ifSet({ refusal }),
-      correlationId: command.correlationId,
-      causationId: command.causationId,
-    };
-    for (const [index, { reliesOn = Object.keys(known), occurredAt = command.occurredAt }] of events.entries()) {
-      const authority = this.authorityOf(reliesOn.map((name) => known[name]!));
-      this.add(sealedEvents[index]!, command.now, occurredAt, { ...metadata, authority });
+    const drafts = events.map((event, index) => ({ event, sealed: this.seal(event, eventId(command.id, index)) }));
+    const sealedData = drafts.map(({ sealed }) => sealed.data);
+    // There is no fingerprint only if a key was destroyed, but the keys have just sealed the data.
+    const fingerprint = orThrow(this.eventParts.sealer.fingerprint(input, sealedData), 'the fingerprint of a command');
+    const commandMetadata = buildCommandMetadata(command, decision, fingerprint);
+    for (const { event, sealed } of drafts) {
+      const { reliesOn = Object.keys(known), occurredAt = command.occurredAt } = event;
+      const metadata = { ...commandMetadata, authority: this.listAuthority(reliesOn, known) };
+      this.addEvent(sealed, { recordedAt: command.now, occurredAt, metadata });
     }
     this.commands.set(command.id, { fingerprint, revision: this.revision, ...ifSet({ refusal }) });
   }
 
+  private addDeadlineEvents({ name, due }: Deadline, events: readonly DomainEvent[], now: Instant): void {
+    for (const [index, event] of events.entries()) {
+      // An event's id follows from this name, so the events of one deadline are numbered: "closes", "closes#1", …
+      const numberedName = index === 0 ? name : `${name}#${index}`;
+      const id = deadlineEventId(this.committed.stream, numberedName, due);
+      const metadata = {
+        actor: systemActor,
+        authority: [],
+        deadline: numberedName,
+        correlationId: id,
+        causationId: id,
+      };
+      this.addEvent(this.seal(event, id), { recordedAt: now, occurredAt: due, metadata });
+    }
+  }
+
   /**
-   * The looked-up streams that an event relies on, with their revisions. Each is listed once. The event's own stream is
-   * left out, since every decision relies on it.
+   * Lists an event's authority: the looked-up streams that it relies on, each once and with its revision. The event's
+   * own stream is left out, since every decision relies on it.
    */
-  private authorityOf(known: readonly StreamState[]): Authority[] {
-    const revisions = new Map(known.map(({ stream, revision }) => [stream, revision]));
-    revisions.delete(this.base.stream);
+  private listAuthority(lookupNames: readonly string[], known: Record<string, StreamState>): Authority[] {
+    const revisions = new Map<StreamId, number>();
+    for (const name of lookupNames) {
+      const { stream, revision } = orThrow(known[name], 'a lookup that an event relies on');
+      if (stream !== this.committed.stream) revisions.set(stream, revision);
+    }
     return [...revisions].map(([stream, revision]) => ({ stream, revision }));
   }
 
-  private seal({ type, data }: DomainEvent, id: EventId): Sealed {
+  /** Checks an event against its schema, and encrypts its personal fields. */
+  private seal({ type, data }: DomainEvent, id: EventId): SealedEvent {
     const { registry, sealer } = this.eventParts;
     registry.validate({ type, data });
     const definition = registry.definition(type);
-    const sealedData = sealer.seal(definition, data, { stream: this.base.stream, eventId: id });
+    const sealedData = sealer.seal(definition, data, { stream: this.committed.stream, eventId: id });
     return { eventId: id, type, schemaVersion: definition.version, data: sealedData };
   }
 
-  private add(
-    { eventId: id, type, schemaVersion, data }: Sealed,
-    recordedAt: Instant,
-    occurredAt: Instant,
-    core: MetadataCore,
-  ): void {
+  /** Gives an event the next revision, and folds it into the state. */
+  private addEvent(event: SealedEvent, { recordedAt, occurredAt, metadata }: Origin): void {
     const { clock, salt } = this.eventParts;
-    const { stream } = this.base;
-    const stored: StoredEvent = {
-      eventId: id,
-      type,
-      schemaVersion,
-      data,
+    const { stream } = this.committed;
+    const storedEvent: StoredEvent = {
+      eventId: event.eventId,
+      type: event.type,
+      schemaVersion: event.schemaVersion,
+      data: event.data,
       stream,
       association: parseStreamId(stream).association,
       revision: this.revision + 1,
       occurredAt,
       recordedAt,
-      metadata: { ...core, clock, salt: salt() },
+      metadata: { ...metadata, clock, salt: salt() },
     };
-    this.state = this.aggregate.evolve(this.state, stored);
-    this.events.push(stored);
-  }
-
-  private stillPending(passed: Deadline): boolean {
-    return this.aggregate.deadlines!(this.state).some(({ name, due }) => name === passed.name && due === passed.due);
+    this.state = this.aggregate.evolve(this.state, storedEvent);
+    this.events.push(storedEvent);
   }
 }
 
-const deadlineMetadata = (id: EventId, deadline: string): MetadataCore => ({
-  actor: systemActor,
-  authority: [],
-  deadline,
-  correlationId: id,
-  causationId: id,
-});
+/** Builds the metadata that all events of a command share. */
+function buildCommandMetadata(command: Command<JsonObject>, decision: Decision, fingerprint: string) {
+  // A decision's `lookups` are values that it used, such as a rate. They are not the streams that it looked up.
+  const { refusal, lookups } = decision;
+  return {
+    actor: command.actor,
+    ...ifSet({ signInBy: command.signInBy, onBehalfOf: command.onBehalfOf, lookups }),
+    command: command.type,
+    commandId: command.id,
+    commandFingerprint: fingerprint,
+    ...ifSet({ refusal }),
+    correlationId: command.correlationId,
+    causationId: command.causationId,
+  };
+}
+
+const includesDeadline = (deadlines: readonly Deadline[], { name, due }: Deadline): boolean =>
+  deadlines.some((deadline) => deadline.name === name && deadline.due === due);

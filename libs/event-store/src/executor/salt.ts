@@ -5,12 +5,12 @@ const saltBytes = 16;
 /** Asking the system for random bytes takes about as long for many salts as for one. */
 const saltsAtOnce = 256;
 
-let unused = Buffer.alloc(0);
+let unusedBytes = Buffer.alloc(0);
 
-/** 16 random bytes, base64url. */
+/** Returns 16 random bytes as base64url. Each event gets such a salt, so that nobody can guess it from its hash. */
 export function newSalt(): string {
-  if (unused.length === 0) unused = randomBytes(saltBytes * saltsAtOnce);
-  const salt = unused.toString('base64url', 0, saltBytes);
-  unused = unused.subarray(saltBytes);
+  if (unusedBytes.length === 0) unusedBytes = randomBytes(saltBytes * saltsAtOnce);
+  const salt = unusedBytes.toString('base64url', 0, saltBytes);
+  unusedBytes = unusedBytes.subarray(saltBytes);
   return salt;
 }

@@ -14,17 +14,17 @@ import type { AppendResult, EventStore, Position, StreamReader } from '../port';
 import type { FoldedStream } from './states/folded-stream';
 import { Contended } from './request';
 import { PendingState, type EventParts } from './pending-state';
-import { latestOf, readerAsOf } from './states/reader-as-of';
+import { chooseReader, findRequiredPosition } from './states/reader-as-of';
 
 /** Something to decide on a stream. Its answer is final when the batch with its events is on disk. */
 export interface Task<Answer> {
   /** The end of the log when the request began, if it is known. The decision is based on this or a later state. */
   readonly asOf?: Position | undefined;
-  /** Loads lookups from `log`. Called before each decision, so that a repeated decision uses current ones. */
+  /** Loads the other streams that the decision looks up. It is called before each attempt, so that they are current. */
   prepare(log: StreamReader): Promise<void>;
   /**
-   * Decides without side effects, except that it adds events to `pending`. Returns `decideLater` if these events must
-   * be written first; it is then called again.
+   * Decides, and adds the resulting events to `pending`. If it returns `decideLater`, the events so far are written,
+   * and the task is prepared and decided again.
    */
   decide(pending: PendingState): Answer | typeof decideLater;
 }
@@ -32,25 +32,38 @@ export interface Task<Answer> {
 /** The task is decided in a later batch: more deadlines were due than fit in this one, or it has to load more. */
 export const decideLater = Symbol('decide later');
 
-interface Queued {
-  readonly task: Task<unknown>;
-  readonly asOf: Position | undefined;
-  readonly until: number;
-  /** `appended` is absent if the batch has no events. */
-  settle(answer: unknown, appended: AppendResult | undefined): void;
-  fail(error: unknown): void;
+export interface TaskResult<Answer> {
+  readonly answer: Answer;
+  /** The append of the task's batch. It is undefined if the batch had no events. */
+  readonly appended: AppendResult | undefined;
 }
 
-const batchLimit = 128;
-const patience = 15_000;
+interface QueuedTask {
+  readonly task: Task<unknown>;
+  readonly asOf: Position | undefined;
+  /** After this time, in milliseconds since 1970, a conflict makes the task fail. */
+  readonly giveUpAt: number;
+  resolve(result: TaskResult<unknown>): void;
+  reject(error: unknown): void;
+}
+
+interface DecidedTask {
+  readonly queued: QueuedTask;
+  readonly answer: unknown;
+}
+
+const maxTasksPerBatch = 128;
+/** How long a task is decided again after conflicts, and how long an unanswered append is sent again. */
+const retryForMs = 15_000;
+const longestPauseMs = 1_000;
 
 /**
- * The queue of one stream. Waiting tasks are decided in order and appended as one batch. After a conflict, the new
- * events are read and the batch is decided again until `patience` is over. The limit is a time and not a number of
- * attempts, so that hundreds of writers on several servers all get an answer.
+ * The queue of one stream. Waiting tasks are decided in order, and their events are appended as one batch. After a
+ * conflict with another writer, the new events are read and the batch is decided again. These retries are limited by
+ * time and not by number, so that hundreds of writers on several servers all get an answer.
  */
 export class StreamActor {
-  private queue: Queued[] = [];
+  private queue: QueuedTask[] = [];
   private running = false;
 
   constructor(
@@ -65,18 +78,16 @@ export class StreamActor {
     return this.folded.stream;
   }
 
-  get busy(): boolean {
-    return this.running;
-  }
-
-  submit<Answer>(task: Task<Answer>): Promise<{ answer: Answer; appended: AppendResult | undefined }> {
+  /** Queues a task. Resolves when its events are on disk. */
+  submit<Answer>(task: Task<Answer>): Promise<TaskResult<Answer>> {
     return new Promise((resolve, reject) => {
       this.queue.push({
         task,
         asOf: task.asOf,
-        until: Date.now() + patience,
-        settle: (answer, appended) => resolve({ answer: answer as Answer, appended }),
-        fail: reject,
+        giveUpAt: Date.now() + retryForMs,
+        // The queue holds tasks with all types of answers, but each task gets its own answer.
+        resolve: (result) => resolve(result as TaskResult<Answer>),
+        reject,
       });
       if (!this.running) void this.run();
     });
@@ -84,76 +95,65 @@ export class StreamActor {
 
   private async run(): Promise<void> {
     this.running = true;
-    // Lets the calling code go on first, so that calls of the same moment join the batch.
+    // The calling code goes on first, so that tasks which it submits at the same moment join the batch.
     await Promise.resolve();
     while (this.queue.length > 0) {
-      await this.runBatch(this.queue.splice(0, batchLimit));
+      await this.runBatch(this.queue.splice(0, maxTasksPerBatch));
       this.folded.saveSnapshotIfDue();
     }
     this.running = false;
     this.onIdle();
   }
 
-  /** Decides and appends a batch in three steps. If reading or deciding fails, each task is tried separately. */
-  private async runBatch(batch: Queued[]): Promise<void> {
-    // 1. Read what is new on this stream, and only then on those that the commands look up. So no event relies on an
-    // older state of them than the events before it, which other servers may have written.
+  /** Reads, decides and appends a batch. If reading or deciding fails, each task is tried separately. */
+  private async runBatch(batch: QueuedTask[]): Promise<void> {
+    // 1. Read what is new on this stream, and only then on those that the tasks look up. So no event relies on an older
+    // state of those streams than the events before it, which other servers may have written.
     try {
-      const log = await readerAsOf(this.store, latestOf(batch));
+      const log = await chooseReader(this.store, findRequiredPosition(batch));
       await this.folded.refresh(log);
-      // Lookups for other streams may read new events of this one meanwhile. Then everything is looked up again.
-      for (let revisionBefore: number | undefined; revisionBefore !== this.folded.revision;) {
-        revisionBefore = this.folded.revision;
+      // The lookups of other commands may read new events of this stream meanwhile. Then the tasks are prepared again.
+      let preparedAtRevision: number;
+      do {
+        preparedAtRevision = this.folded.revision;
         await Promise.all(batch.map(({ task }) => task.prepare(log)));
-      }
+      } while (this.folded.revision !== preparedAtRevision);
     } catch (error) {
       return this.runSeparately(batch, error);
     }
-    // 2. Decide one command after the other, each on the state that the ones before it leave.
-    const pending = new PendingState(this.folded, this.aggregate, this.eventParts);
-    const answers: unknown[] = [];
-    try {
-      for (const { task } of batch) {
-        const answer = task.decide(pending);
-        if (answer === decideLater) break;
-        answers.push(answer);
-      }
-    } catch (error) {
-      return this.runSeparately(batch, error);
-    }
-    // 3. Append all events at once, and answer.
-    await this.append(batch, answers, pending);
-  }
 
-  /** Tasks without an answer are decided again after this append, once they are prepared again. */
-  private async append(batch: Queued[], answers: unknown[], pending: PendingState): Promise<void> {
+    // 2. Decide one task after the other, each on the state that the ones before it leave.
+    const pending = new PendingState(this.folded, this.aggregate, this.eventParts);
+    let decidedTasks: DecidedTask[];
     try {
-      const appended = pending.events.length > 0 ? await this.write(pending) : undefined;
-      answers.forEach((answer, index) => batch[index]!.settle(answer, appended));
+      decidedTasks = decideInOrder(batch, pending);
     } catch (error) {
-      if (error instanceof RevisionConflict) return this.retry(batch);
-      if (error instanceof AppendTooLarge || error instanceof EventIdTaken || error instanceof NotReadableYet)
-        return this.runSeparately(batch, error);
-      // The events may have been written, so the stream is read again before the next decision.
-      this.folded.markIncomplete();
-      for (const { fail } of batch) fail(error);
-      return;
+      return this.runSeparately(batch, error);
     }
-    const undecided = batch.slice(answers.length);
-    if (undecided.length > 0) await this.runBatch(undecided);
+
+    // 3. Append all events at once, and answer.
+    try {
+      const appended = pending.events.length > 0 ? await this.append(pending) : undefined;
+      for (const { queued, answer } of decidedTasks) queued.resolve({ answer, appended });
+    } catch (error) {
+      return this.handleFailedAppend(batch, error);
+    }
+
+    // 4. A task that returned `decideLater` and all tasks after it form the next batch.
+    const undecidedTasks = batch.slice(decidedTasks.length);
+    if (undecidedTasks.length > 0) await this.runBatch(undecidedTasks);
   }
 
   /**
-   * If the outcome is unknown, the same bytes are sent again until the store answers. The store recognises events that
-   * it has. Events that were there already are read again, since the bytes in the log count.
-   * @throws OutcomeUnknown if the store did not answer in time, whatever other errors followed
+   * Appends the events of a batch. While the log is unreachable or the outcome is unknown, the same bytes are sent
+   * again. This is safe, since the store recognises events that it has already.
+   * @throws OutcomeUnknown if an attempt may have been written and no later one settled that
    */
-  private async write(pending: PendingState): Promise<AppendResult> {
-    const expected = this.folded.revision;
-    const append = { stream: this.stream, expected, events: pending.events };
-    const until = Date.now() + patience;
+  private async append(pending: PendingState): Promise<AppendResult> {
+    const append = { stream: this.stream, expected: this.folded.revision, events: pending.events };
+    const giveUpAt = Date.now() + retryForMs;
     let unknownOutcome: OutcomeUnknown | undefined;
-    for (let tries = 1; ; tries++) {
+    for (let attempt = 1; ; attempt++) {
       try {
         const result = await this.store.append(append);
         if (result.duplicate) await this.acceptDuplicate(pending.events, result.revision);
@@ -162,42 +162,77 @@ export class StreamActor {
       } catch (error) {
         if (error instanceof RevisionConflict || error instanceof EventIdTaken) throw error;
         if (error instanceof OutcomeUnknown) unknownOutcome = error;
-        const mayTryAgain = unknownOutcome ?? error instanceof LogUnreachable;
-        if (!mayTryAgain || error instanceof LogStopped || Date.now() > until) throw unknownOutcome ?? error;
-        await sleep(Math.min(pauseAfter(tries), 1_000));
+        const isWorthRepeating = unknownOutcome !== undefined || error instanceof LogUnreachable;
+        const mustGiveUp = error instanceof LogStopped || Date.now() > giveUpAt;
+        if (!isWorthRepeating || mustGiveUp) throw unknownOutcome ?? error;
+        await sleep(Math.min(pauseAfter(attempt), longestPauseMs));
       }
     }
   }
 
   /**
-   * The events were there already. If another command left them, which the stream no longer remembers, the idempotency
-   * key was used for two different commands.
+   * Handles an append whose event ids the log already had. The stored events are folded instead of the pending ones,
+   * since the bytes in the log count.
+   * @throws EventIdTaken if they come from another input: a command that the stream has forgotten had the same key
    */
   private async acceptDuplicate(events: readonly StoredEvent[], lastRevision: number): Promise<void> {
     const fingerprints = new Map(events.map(({ eventId, metadata }) => [eventId, metadata.commandFingerprint]));
-    for await (const page of this.store.readStream(this.stream, lastRevision - events.length + 1, lastRevision))
-      for (const { eventId, metadata } of page)
-        if (fingerprints.get(eventId) !== metadata.commandFingerprint) throw new EventIdTaken(this.stream);
-    await this.folded.readTail();
+    const firstRevision = lastRevision - events.length + 1;
+    for await (const page of this.store.readStream(this.stream, firstRevision, lastRevision)) {
+      const hasOtherInput = page.some(
+        ({ eventId, metadata }) => fingerprints.get(eventId) !== metadata.commandFingerprint,
+      );
+      if (hasOtherInput) throw new EventIdTaken(this.stream);
+    }
+    await this.folded.readNewEvents();
   }
 
-  private async retry(batch: Queued[]): Promise<void> {
+  private async handleFailedAppend(batch: QueuedTask[], error: unknown): Promise<void> {
+    if (error instanceof RevisionConflict) return this.queueAgainAfterConflict(batch);
+    const mayConcernOneTask =
+      error instanceof AppendTooLarge || error instanceof EventIdTaken || error instanceof NotReadableYet;
+    if (mayConcernOneTask) return this.runSeparately(batch, error);
+    // The events may have been written, so the stream is read again before the next decision.
+    this.folded.markIncomplete();
+    rejectAll(batch, error);
+  }
+
+  /** Reads what the other writer has appended, and puts the tasks that still have time at the front of the queue. */
+  private async queueAgainAfterConflict(batch: QueuedTask[]): Promise<void> {
     const now = Date.now();
-    for (const { until, fail } of batch) if (until <= now) fail(new Contended(this.stream));
-    const stillWaiting = batch.filter(({ until }) => until > now);
+    const stillWaiting: QueuedTask[] = [];
+    for (const queued of batch) {
+      if (queued.giveUpAt > now) stillWaiting.push(queued);
+      else queued.reject(new Contended(this.stream));
+    }
     if (stillWaiting.length === 0) return;
     try {
-      await this.folded.readTail();
+      await this.folded.readNewEvents();
     } catch (error) {
-      return stillWaiting.forEach(({ fail }) => fail(error));
+      return rejectAll(stillWaiting, error);
     }
-    // The log now ends later than `asOf`. Without it, the next batch asks for the end again.
+    // The log has grown beyond `asOf`. Without it, the next batch asks for the end of the log again.
     this.queue.unshift(...stillWaiting.map((queued) => ({ ...queued, asOf: undefined })));
   }
 
-  /** After a failed batch, each task is tried separately, so that the fault of one does not affect the others. */
-  private async runSeparately(batch: Queued[], error: unknown): Promise<void> {
-    if (batch.length === 1) return batch[0]!.fail(error);
+  /** Tries each task of a failed batch separately, so that the fault of one does not affect the others. */
+  private async runSeparately(batch: QueuedTask[], error: unknown): Promise<void> {
+    if (batch.length === 1) return rejectAll(batch, error);
     for (const queued of batch) await this.runBatch([queued]);
   }
+}
+
+/** Decides the tasks of a batch, up to the first that has to be decided later. */
+function decideInOrder(batch: readonly QueuedTask[], pending: PendingState): DecidedTask[] {
+  const decidedTasks: DecidedTask[] = [];
+  for (const queued of batch) {
+    const answer = queued.task.decide(pending);
+    if (answer === decideLater) break;
+    decidedTasks.push({ queued, answer });
+  }
+  return decidedTasks;
+}
+
+function rejectAll(tasks: readonly QueuedTask[], error: unknown): void {
+  for (const { reject } of tasks) reject(error);
 }

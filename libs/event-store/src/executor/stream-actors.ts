@@ -3,49 +3,51 @@ import { StateCache } from './states/state-cache';
 import type { StreamActor } from './stream-actor';
 
 /**
- * One actor for each stream. Idle ones are kept as long as there is room for them. An actor with work is never dropped,
- * since a second one for the same stream would miss the events that the first appends.
+ * Keeps one `StreamActor` for each stream: the stream's queue of commands, with its state in memory. Idle actors are
+ * kept as long as there is room for them. An actor with work is never dropped, since a second one for the same stream
+ * would miss the events that the first appends.
  */
 export class StreamActors {
   private readonly idle: StateCache<StreamActor>;
   private readonly working = new Map<StreamId, StreamActor>();
 
   constructor(
-    private readonly make: (stream: StreamId, onIdle: () => void) => StreamActor,
+    private readonly createActor: (stream: StreamId, onIdle: () => void) => StreamActor,
     maxBytes?: number,
   ) {
     this.idle = new StateCache(maxBytes);
   }
 
-  get(stream: StreamId): StreamActor {
-    const known = this.working.get(stream) ?? this.idle.get(stream);
-    if (known) return known;
-    const actor = this.make(stream, () => this.makeIdle(stream));
-    this.keepIdle(actor);
+  getOrCreate(stream: StreamId): StreamActor {
+    const existingActor = this.working.get(stream) ?? this.idle.get(stream);
+    if (existingActor) return existingActor;
+    const actor = this.createActor(stream, () => this.release(stream));
+    this.cacheAsIdle(actor);
     return actor;
   }
 
-  /** Must be called before an actor gets work. */
-  actorWithWork(stream: StreamId): StreamActor {
-    const actor = this.get(stream);
+  /** Returns the stream's actor, and keeps it until its queue is empty again. Submit tasks only to such an actor. */
+  reserveForWork(stream: StreamId): StreamActor {
+    const actor = this.getOrCreate(stream);
     this.working.set(stream, actor);
     this.idle.delete(stream);
     return actor;
   }
 
-  /** Must be called after an idle actor has read events, since its state may have become heavier. */
+  /** Call this after an idle actor has read events, since its state may take more memory then. */
   updateWeight(actor: StreamActor): void {
-    if (this.idle.get(actor.stream) === actor) this.keepIdle(actor);
+    if (this.idle.get(actor.stream) === actor) this.cacheAsIdle(actor);
   }
 
-  private keepIdle(actor: StreamActor): void {
+  private cacheAsIdle(actor: StreamActor): void {
     this.idle.set(actor.stream, actor, actor.folded.weight);
   }
 
-  private makeIdle(stream: StreamId): void {
+  /** Moves an actor whose queue is empty to the cache, which may drop it. */
+  private release(stream: StreamId): void {
     const actor = this.working.get(stream);
     if (!actor) return;
     this.working.delete(stream);
-    this.keepIdle(actor);
+    this.cacheAsIdle(actor);
   }
 }

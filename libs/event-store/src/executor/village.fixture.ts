@@ -18,16 +18,20 @@ export function openVillageLog({ limit = 1_000, now = '2026-05-01T00:00:00Z' } =
   const node = (usedStore: EventStore = store): CommandExecutor =>
     new CommandExecutor({ store: usedStore, registry, aggregates: [jar(limit), shelf], sealer: plainSealer, clock });
   const events = async (stream = jarStream('a')): Promise<StoredEvent[]> => {
-    const all: StoredEvent[] = [];
-    for await (const page of store.readStream(stream)) all.push(...page);
-    return all;
+    const storedEvents: StoredEvent[] = [];
+    for await (const page of store.readStream(stream)) storedEvents.push(...page);
+    return storedEvents;
   };
   return { store, node, events, at: (value: string) => (time = instant(value)) };
 }
 
 /** The command to put a coin into a jar. `key` is its idempotency key. */
-export const coin = (key: string, value = 1, more: { jar?: string; actor?: PersonId; occurredAt?: Instant } = {}) => {
-  const { jar: id = 'a', actor = amina, ...rest } = more;
+export const coin = (
+  key: string,
+  value = 1,
+  options: { jar?: string; actor?: PersonId; occurredAt?: Instant } = {},
+) => {
+  const { jar: id = 'a', actor = amina, ...rest } = options;
   return { type: 'AddCoin', association: village, actor, idempotencyKey: key, data: { jar: id, value }, ...rest };
 };
 

@@ -17,7 +17,7 @@ const commands = (count: number, at: (index: number) => number): [CommandId, Dat
     {
       fingerprint: fingerprint(`${index}`),
       revision: index,
-      at: at(index),
+      recordedAtMs: at(index),
       ...(index % 7 === 0 && { refusal: { code: 'FULL', message: 'It is full.', remedy: 'WAIT' as const } }),
     },
   ]);
@@ -27,24 +27,24 @@ describe('Commands in PackedCommands', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 40 }), { maxLength: 5 }), (parts) => {
         const total = parts.reduce((sum, part) => sum + part, 0);
-        const all = commands(total, (index) => index);
+        const entries = commands(total, (index) => index);
         let from = 0;
         const packed = parts.reduce((whole, part) => {
-          const next = whole.withLater(new Map(all.slice(from, from + part)));
+          const next = whole.append(new Map(entries.slice(from, from + part)));
           from += part;
           return new PackedCommands(next.records, JSON.parse(JSON.stringify(next.refusals)) as typeof next.refusals);
         }, PackedCommands.none);
         expect(packed.size).toBe(total);
-        for (const [id, { at: _, ...remembered }] of all) expect(packed.get(id)).toEqual(remembered);
+        for (const [id, { recordedAtMs: _, ...remembered }] of entries) expect(packed.get(id)).toEqual(remembered);
         expect(packed.get(idOf('another'))).toBeUndefined();
       }),
     );
   });
 
   it('keep the latest revision of each command', () => {
-    const once = PackedCommands.none.withLater(new Map(commands(3, () => 0)));
+    const once = PackedCommands.none.append(new Map(commands(3, () => 0)));
     const [[id, command]] = commands(1, () => 0) as [[CommandId, DatedCommand]];
-    expect(once.withLater(new Map([[id, { ...command, revision: 9 }]])).get(id)?.revision).toBe(9);
+    expect(once.append(new Map([[id, { ...command, revision: 9 }]])).get(id)?.revision).toBe(9);
   });
 
   it('are forgotten when they are both old and not among the last', () => {
@@ -55,10 +55,12 @@ describe('Commands in PackedCommands', () => {
         fc.nat(100),
         (pauses, keepAtLeast, keepFor) => {
           let time = 0;
-          const all = commands(pauses.length, (index) => (time += pauses[index]!));
-          const packed = PackedCommands.none.withLater(new Map(all)).recent(keepAtLeast, keepFor);
-          const kept = all.filter(([, { at }], index) => at >= time - keepFor || index >= all.length - keepAtLeast);
-          for (const [id, { at: _, ...remembered }] of kept) expect(packed.get(id)).toEqual(remembered);
+          const entries = commands(pauses.length, (index) => (time += pauses[index]!));
+          const packed = PackedCommands.none.append(new Map(entries)).dropOld(keepAtLeast, keepFor);
+          const kept = entries.filter(
+            ([, { recordedAtMs }], index) => recordedAtMs >= time - keepFor || index >= entries.length - keepAtLeast,
+          );
+          for (const [id, { recordedAtMs: _, ...remembered }] of kept) expect(packed.get(id)).toEqual(remembered);
           expect([packed.size, Object.keys(packed.refusals).map(Number)]).toEqual([
             kept.length,
             kept.filter(([, { refusal }]) => refusal).map(([, { revision }]) => revision),
@@ -70,9 +72,7 @@ describe('Commands in PackedCommands', () => {
 
   it('refuse a fingerprint that can’t be unpacked unchanged', () => {
     const [[id, command]] = commands(1, () => 0) as [[CommandId, DatedCommand]];
-    expect(() => PackedCommands.none.withLater(new Map([[id, { ...command, fingerprint: 'amina' }]]))).toThrow(
-      RangeError,
-    );
+    expect(() => PackedCommands.none.append(new Map([[id, { ...command, fingerprint: 'amina' }]]))).toThrow(RangeError);
   });
 });
 
@@ -83,7 +83,7 @@ it('CommandMemory keeps at least the last 10,000 commands and those of the last 
     const metadata = { commandId: idOf(`k${index}`), commandFingerprint: fingerprint(`${index}`) };
     memory.remember({ revision: index, recordedAt: hourly(index), metadata } as never);
   }
-  const known = (...all: number[]) => all.map((index) => memory.get(idOf(`k${index}`))?.revision);
+  const known = (...entries: number[]) => entries.map((index) => memory.get(idOf(`k${index}`))?.revision);
   expect(known(0, 1_999, 2_500, 12_499)).toEqual([undefined, undefined, 2_500, 12_499]);
   expect(memory.weight).toBeLessThan(1_000_000);
   memory.pack();

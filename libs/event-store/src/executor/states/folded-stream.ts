@@ -1,6 +1,7 @@
 import {
   compactedIfDue,
   NamedError,
+  orThrow,
   updatedWeight,
   type AnyAggregate,
   type EventRegistry,
@@ -16,8 +17,8 @@ import { leafOf, resume, type Resumed, type Snapshots } from './snapshots';
 
 /** The store returned events with a missing or repeated revision, which must never happen. */
 class BrokenStream extends NamedError {
-  constructor(stream: StreamId, expected: number, found: number) {
-    super(`${stream} gave revision ${found} where ${expected} was due.`);
+  constructor(stream: StreamId, expected: number, actual: number) {
+    super(`${stream} gave revision ${actual} where ${expected} was due.`);
   }
 }
 
@@ -32,18 +33,23 @@ export interface FoldingParts {
 
 const defaultSnapshotEvery = 1_000;
 
-/** The state of a stream as far as it was read. It contains committed events only. */
+/**
+ * The state of a stream in memory: its events, as far as they were read, folded one by one with the aggregate's
+ * `evolve`. It contains committed events only. A long stream is continued from a snapshot, and saves new snapshots.
+ */
 export class FoldedStream {
   state: unknown;
   revision = noStream;
+  /** The time of the last event. It is empty for a new stream, and then sorts before every time. */
   lastRecordedAt = '' as Instant;
-  private memory = new CommandMemory();
-  /** Whether all events that the stream had were read. */
-  private complete = false;
-  /** Present if both the aggregate and the installation use snapshots. */
+  private commandMemory = new CommandMemory();
+  /** Whether the stream was read to its end. */
+  private isComplete = false;
+  /** This is set if both the aggregate and the installation use snapshots. */
   private readonly snapshots: Snapshots | undefined;
-  private snapshotAt = noStream;
-  private last: StoredEvent | undefined;
+  private lastSnapshotRevision = noStream;
+  /** The last event is only kept for snapshots. */
+  private lastEvent: StoredEvent | undefined;
   private stateWeight: StateWeight | undefined;
 
   constructor(
@@ -52,96 +58,108 @@ export class FoldedStream {
     private readonly parts: FoldingParts,
   ) {
     this.state = aggregate.initial;
-    this.snapshots = aggregate.snapshot && parts.snapshots;
+    this.snapshots = aggregate.snapshot ? parts.snapshots : undefined;
   }
 
   /** About how many bytes it takes in memory. */
   get weight(): number {
     this.stateWeight = updatedWeight(this.stateWeight, this.revision, this.state);
-    return this.stateWeight.bytes + this.memory.weight;
+    return this.stateWeight.bytes + this.commandMemory.weight;
   }
 
-  /** The commands with events in the stream. */
+  /** The recent commands that have left events in the stream. */
   get commands(): Pick<CommandMemory, 'get'> {
-    return this.memory;
+    return this.commandMemory;
   }
 
   /**
-   * If nobody else can write, nothing needs to be read again, with one exception: a reader of the feed may have seen an
-   * event whose append is not acknowledged yet. `atLeast` is the revision of that event.
+   * Whether the state can be used without reading the log. That is so if it is complete and nobody else can write.
+   * @param atLeast a revision that the caller has seen; the feed may deliver an event before its append is answered
    */
   isCurrent(atLeast = noStream): boolean {
-    return this.complete && this.parts.store.soleWriter && this.revision >= atLeast;
+    return this.isComplete && this.parts.store.soleWriter && this.revision >= atLeast;
   }
 
-  /** Reads new events. */
+  /** Reads new events, unless the state is current. */
   async refresh(log: StreamReader, atLeast = noStream): Promise<void> {
     if (this.isCurrent(atLeast)) return;
-    await this.readTail(log);
-    this.complete = true;
+    await this.readNewEvents(log);
+    this.isComplete = true;
   }
 
-  /** Called after an append with an unknown outcome, since the stream may have more events than were read. */
+  /** Makes the next `refresh` read the log. After a failed append, the stream may have more events than were read. */
   markIncomplete(): void {
-    this.complete = false;
+    this.isComplete = false;
   }
 
-  async readTail(log: StreamReader = this.parts.store): Promise<void> {
-    if (this.snapshots && this.revision === noStream) await this.resume(this.snapshots, log);
+  /** Reads and folds the events after `revision`. The first read begins at the snapshot, if there is one. */
+  async readNewEvents(log: StreamReader = this.parts.store): Promise<void> {
+    if (this.snapshots && this.revision === noStream) await this.loadSnapshot(this.snapshots, log);
     for await (const page of log.readStream(this.stream, this.revision + 1))
       for (const event of page) this.apply(event);
   }
 
-  /** Events that were applied before are skipped, since a reader and a writer of the stream may overlap. */
+  /** Folds one event. It is skipped if it was folded before, since a reader and a writer of the stream may overlap. */
   apply(event: StoredEvent): void {
     if (event.revision <= this.revision) return;
     if (event.revision !== this.revision + 1) throw new BrokenStream(this.stream, this.revision + 1, event.revision);
-    const happened = this.parts.registry.upcast(event);
-    this.moveTo(event, compactedIfDue(this.aggregate, this.aggregate.evolve(this.state, happened), happened));
-  }
-
-  /** Applies the events of an append. `state` is the one after them, which the decision has computed already. */
-  applyWritten(events: readonly StoredEvent[], state: unknown): void {
-    // A reader may have applied them before the append was answered.
-    if (events[0]?.revision !== this.revision + 1) return events.forEach((event) => this.apply(event));
-    const compactedState = events.reduce((after, event) => compactedIfDue(this.aggregate, after, event), state);
-    for (const event of events) this.moveTo(event, compactedState);
-  }
-
-  private moveTo(event: StoredEvent, state: unknown): void {
-    this.state = state;
-    this.memory.remember(event);
-    this.revision = event.revision;
-    this.lastRecordedAt = event.recordedAt;
-    if (this.snapshots) this.last = event;
+    const upcastEvent = this.parts.registry.upcast(event);
+    const nextState: unknown = this.aggregate.evolve(this.state, upcastEvent);
+    this.advanceTo(event, compactedIfDue(this.aggregate, nextState, upcastEvent));
   }
 
   /**
-   * Called when nobody waits for this stream. Stores a snapshot if there are enough new events, after the last answer
-   * was sent.
+   * Takes over the events of an append without folding them again.
+   * @param stateAfter the state after these events, which was computed while they were decided
+   */
+  applyWritten(events: readonly StoredEvent[], stateAfter: unknown): void {
+    const followsDirectly = events[0]?.revision === this.revision + 1;
+    if (!followsDirectly) {
+      // A reader has folded some or all of them before the append was answered.
+      for (const event of events) this.apply(event);
+      return;
+    }
+    let compactedState = stateAfter;
+    for (const event of events) compactedState = compactedIfDue(this.aggregate, compactedState, event);
+    for (const event of events) this.advanceTo(event, compactedState);
+  }
+
+  private advanceTo(event: StoredEvent, state: unknown): void {
+    this.state = state;
+    this.commandMemory.remember(event);
+    this.revision = event.revision;
+    this.lastRecordedAt = event.recordedAt;
+    if (this.snapshots) this.lastEvent = event;
+  }
+
+  /**
+   * Saves a snapshot if there are enough new events. It is written in a later turn of the event loop, so that the
+   * answers that are ready are sent first.
    */
   saveSnapshotIfDue(): void {
-    const { snapshots, last } = this;
+    const { snapshots, lastEvent } = this;
     const { snapshotEvery = defaultSnapshotEvery } = this.parts;
-    if (!snapshots || !last || this.revision - this.snapshotAt < snapshotEvery) return;
-    this.snapshotAt = this.revision;
+    if (!snapshots || !lastEvent) return;
+    if (this.revision - this.lastSnapshotRevision < snapshotEvery) return;
+    this.lastSnapshotRevision = this.revision;
     setImmediate(() => this.saveSnapshot(snapshots));
   }
 
   private saveSnapshot(snapshots: Snapshots): void {
-    const { stream, revision, state, aggregate, last } = this;
+    const { stream, revision, state, aggregate, lastEvent } = this;
     try {
-      const { version, toJson } = aggregate.snapshot!;
-      const { records: commands, refusals } = this.memory.pack();
-      // By the leaf, `resume` sees whether the log still holds this event.
-      snapshots.write(stream, { version, revision, leaf: leafOf(last!), state: toJson(state), commands, refusals });
-      this.snapshotAt = revision;
+      const { version, toJson } = orThrow(aggregate.snapshot, 'the snapshot form of an aggregate');
+      const { records: commands, refusals } = this.commandMemory.pack();
+      // `resume` compares this hash with the log, to see whether the log still holds the event.
+      const leaf = leafOf(orThrow(lastEvent, 'the last event of a stream'));
+      snapshots.write(stream, { version, revision, leaf, state: toJson(state), commands, refusals });
+      this.lastSnapshotRevision = revision;
     } catch (error) {
       snapshots.report(stream, error);
     }
   }
 
-  private async resume(snapshots: Snapshots, log: StreamReader): Promise<void> {
+  private async loadSnapshot(snapshots: Snapshots, log: StreamReader): Promise<void> {
     const resumed = await resume(snapshots, this.aggregate, this.stream, log);
     // Another call may have read further meanwhile, and the state never goes back.
     if (resumed && resumed.event.revision > this.revision) this.continueFrom(resumed);
@@ -149,9 +167,10 @@ export class FoldedStream {
 
   private continueFrom({ state, event, snapshot }: Resumed): void {
     this.state = state;
-    this.revision = this.snapshotAt = event.revision;
+    this.revision = event.revision;
+    this.lastSnapshotRevision = event.revision;
     this.lastRecordedAt = event.recordedAt;
-    this.last = event;
-    this.memory = new CommandMemory(new PackedCommands(snapshot.commands, snapshot.refusals));
+    this.lastEvent = event;
+    this.commandMemory = new CommandMemory(new PackedCommands(snapshot.commands, snapshot.refusals));
   }
 }

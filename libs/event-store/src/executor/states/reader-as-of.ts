@@ -1,17 +1,24 @@
 import type { EventStore, Position, StreamReader } from '../../port';
 
 /**
- * Where streams are read so that everything is included that was committed up to `asOf`; without it, up to now. For a log
- * on a server this is the local copy, unless it is held up.
+ * Chooses where to read streams. A log on a server has a local copy, which is faster to read. The copy is chosen if it
+ * has, or soon gets, all events up to the position `asOf`. Otherwise the store itself is read.
+ * @param asOf by default, the present end of the log
  */
-export async function readerAsOf(store: EventStore, asOf?: Position): Promise<StreamReader> {
-  return (await store.copyAt?.(asOf ?? (await store.head()))) ?? store;
+export async function chooseReader(store: EventStore, asOf?: Position): Promise<StreamReader> {
+  if (!store.copyAt) return store;
+  const position = asOf ?? (await store.head());
+  const localCopy = await store.copyAt(position);
+  return localCopy ?? store;
 }
 
-/** The latest `asOf`; undefined if one is missing, because the end of the log must then be asked for. */
-export function latestOf(all: readonly { readonly asOf?: Position | undefined }[]): Position | undefined {
+/**
+ * Returns the position up to which a reader must have the log to serve all these tasks. It is undefined if one of them
+ * names no position, because the log must then be asked for its end.
+ */
+export function findRequiredPosition(tasks: readonly { readonly asOf?: Position | undefined }[]): Position | undefined {
   let latest = 0n;
-  for (const { asOf } of all) {
+  for (const { asOf } of tasks) {
     if (asOf === undefined) return undefined;
     if (asOf > latest) latest = asOf;
   }

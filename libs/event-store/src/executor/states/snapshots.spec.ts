@@ -138,7 +138,7 @@ describe('a stream with a snapshot', () => {
     }).then((count) => expect(count).toBeLessThan(4));
   });
 
-  it('gets its snapshot also from a mere load, and the next load uses it', async () => {
+  it('gets a snapshot when it is only loaded, and the next load uses that snapshot', async () => {
     const { open, foldedBy } = hill();
     await storeMany(open(), 10);
     const { snapshots, revision } = snapshotsInMemory();

@@ -17,7 +17,7 @@ export interface StoredSnapshot {
   /** The version of the aggregate's `SnapshotForm`. */
   readonly version: number;
   readonly revision: number;
-  /** The leaf of the event at `revision`, see `leafOf`. */
+  /** The hash of the event at `revision`, which is its leaf in the log's hash tree. */
   readonly leaf: string;
   readonly state: JsonValue;
   /** The stream's packed `CommandMemory`. */
@@ -34,7 +34,7 @@ export interface SnapshotReader {
   close(): void;
 }
 
-/** Copies of folded streams that may be lost at any time; this only costs time. No method throws. */
+/** Stores the snapshots of streams. They may be lost at any time, which only costs time. No method throws. */
 export interface Snapshots extends SnapshotReader {
   /** Replaces the previous snapshot. */
   write(stream: StreamId, snapshot: StoredSnapshot): void;
@@ -48,22 +48,27 @@ export interface Resumed {
 }
 
 /**
- * The hash of an event's bytes. The event's id is not enough: after a restore from a backup, a repeated command or
- * deadline may leave an event with the same id and revision after other events. The hash then differs, since each
- * event is written with a random salt.
+ * Hashes an event's bytes, to recognise the very event later. Its id is not enough for that: after a restore from a
+ * backup, a repeated command or deadline may leave an event with the same id and revision after other events. The hash
+ * then differs, since each event is written with a random salt.
  */
 export const leafOf = (event: StoredEvent): string => hashLeaf(leafBody(event)).toString('base64url');
 
-/** The stream's snapshot, if it has the current form and the log still holds the event that it was made at. */
+/**
+ * Loads the snapshot from which a stream can be continued. Returns undefined if there is none, if it has another
+ * version than the aggregate's, or if the log no longer holds the event that it was made at.
+ */
 export async function resume(
   snapshots: SnapshotReader,
-  { snapshot: form }: AnyAggregate,
+  aggregate: AnyAggregate,
   stream: StreamId,
   log: StreamReader,
 ): Promise<Resumed | undefined> {
-  const snapshot = form && snapshots.read(stream);
+  const form = aggregate.snapshot;
+  if (!form) return undefined;
+  const snapshot = snapshots.read(stream);
   if (!snapshot || snapshot.version !== form.version) return undefined;
-  const event = await eventAt(log, stream, snapshot.revision);
+  const event = await readEventAt(log, stream, snapshot.revision);
   if (!event || leafOf(event) !== snapshot.leaf) return undefined;
   try {
     return { state: form.fromJson(snapshot.state), event, snapshot };
@@ -73,7 +78,7 @@ export async function resume(
   }
 }
 
-async function eventAt(log: StreamReader, stream: StreamId, revision: number): Promise<StoredEvent | undefined> {
+async function readEventAt(log: StreamReader, stream: StreamId, revision: number): Promise<StoredEvent | undefined> {
   for await (const [event] of log.readStream(stream, revision, revision)) return event;
   return undefined;
 }

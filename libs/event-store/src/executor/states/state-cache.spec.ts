@@ -9,16 +9,16 @@ describe('A state cache of a million bytes', () => {
   beforeEach(() => (cache = new StateCache(1_000_000)));
 
   /** @returns the number of streams that had to be read */
-  function use(all: readonly StreamId[], bytes: number): number {
+  function use(streams: readonly StreamId[], bytes: number): number {
     let read = 0;
-    for (const stream of all) {
+    for (const stream of streams) {
       if (cache.get(stream)) continue;
       cache.set(stream, {}, bytes);
       read++;
     }
     return read;
   }
-  const keptOf = (all: readonly StreamId[]): StreamId[] => all.filter((stream) => cache.get(stream));
+  const keptOf = (streams: readonly StreamId[]): StreamId[] => streams.filter((stream) => cache.get(stream));
 
   it('uses at most a tenth of its size for streams that are read once, and keeps the latest of them', () => {
     use(streams(5_000), 1_000);

@@ -2,25 +2,28 @@ import { LRUCache } from 'lru-cache';
 import type { StreamId } from '@jointly/kernel';
 
 /** The most bytes of states in one thread. */
-const mostBytes = 250_000_000;
+const defaultMaxBytes = 250_000_000;
 
 /**
- * Keeps what was folded from streams. Most streams are needed for some weeks and never again, like that of a purchase.
- * They must not fill the memory when a log of many years is read. So a state first gets into a small part of the cache.
- * It moves to the large part if it was dropped and is needed again, or if it is too heavy to be read twice.
+ * Caches the folded states of streams. Most streams, such as that of a purchase, are needed for some weeks and never
+ * again. They must not fill the memory when a log of many years is read. So the cache has two parts. A state first gets
+ * into the small part, which has 10% of the room. It gets into the large part if it was dropped from the small one and
+ * is needed again, or if it is so heavy that folding it twice would take too long.
  */
 export class StateCache<Folded extends object> {
   private readonly small: LRUCache<StreamId, Folded>;
   private readonly large: LRUCache<StreamId, Folded>;
-  /** The streams that were dropped from the small part. */
+  /** The names of the streams that were dropped from the small part. They may take another 1% of the room. */
   private readonly dropped: LRUCache<StreamId, true>;
 
-  constructor(private readonly maxBytes = mostBytes) {
+  constructor(private readonly maxBytes = defaultMaxBytes) {
     this.dropped = new LRUCache({ maxSize: Math.ceil(maxBytes / 100), sizeCalculation: (_, stream) => stream.length });
     this.large = new LRUCache({ maxSize: Math.ceil(maxBytes * 0.9) });
     this.small = new LRUCache({
       maxSize: Math.ceil(maxBytes * 0.1),
-      dispose: (_folded, stream, reason) => void (reason === 'evict' && this.dropped.set(stream, true)),
+      dispose: (_folded, stream, reason) => {
+        if (reason === 'evict') this.dropped.set(stream, true);
+      },
     });
   }
 
@@ -30,10 +33,12 @@ export class StateCache<Folded extends object> {
 
   set(stream: StreamId, folded: Folded, bytes: number): void {
     this.delete(stream);
+    // With the default size, a state is heavy above 500 kB.
     const isHeavy = bytes > this.maxBytes / 500;
     const part = isHeavy || this.dropped.get(stream) ? this.large : this.small;
-    // A single stream counts for a tenth at most, so that the heaviest one is kept too.
-    part.set(stream, folded, { size: Math.ceil(Math.min(bytes, this.maxBytes / 10)) });
+    // A single state counts as a tenth of the cache at most, so that even the heaviest one is kept.
+    const countedBytes = Math.min(bytes, this.maxBytes / 10);
+    part.set(stream, folded, { size: Math.ceil(countedBytes) });
   }
 
   delete(stream: StreamId): void {

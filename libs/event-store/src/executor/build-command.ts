@@ -1,0 +1,52 @@
+// Turns a request into the command that is decided, and into the text by which a repeated request is recognised.
+import { omit } from 'es-toolkit';
+import {
+  canonicalJson,
+  commandId,
+  ifSet,
+  type AnyCommandDefinition,
+  type Command,
+  type CommandId,
+  type Instant,
+  type JsonObject,
+  type KeyedHash,
+} from '@jointly/kernel';
+import type { CommandRequest } from './request';
+
+/** Adds to a request its id, its times, and the party that the actor acts for. */
+export function buildCommand(
+  definition: AnyCommandDefinition,
+  request: CommandRequest,
+  now: Instant,
+  hash: KeyedHash,
+): Command<JsonObject> {
+  const { type, association, actor, signInBy, cause, data, idempotencyKey } = request;
+  const draft: Command<JsonObject> = {
+    type,
+    association,
+    now,
+    occurredAt: request.occurredAt ?? now,
+    data,
+    id: '' as CommandId,
+    correlationId: '',
+    causationId: '',
+    actor,
+    ...ifSet({ signInBy, cause }),
+  };
+  // The id depends on the stream that the command is decided on. But if the command creates that stream, the stream's
+  // name depends on the id. The draft's empty id breaks this circle.
+  const id = commandId(hash, association, actor, type, idempotencyKey, definition.stream(draft));
+  const command = { ...draft, id, correlationId: request.correlationId ?? id, causationId: cause?.eventId ?? id };
+  const onBehalfOf = definition.onBehalfOf?.(command);
+  return onBehalfOf === undefined ? command : { ...command, onBehalfOf };
+}
+
+/**
+ * Writes the input that a repeated command must have in common with the first one, as canonical JSON. The correlation
+ * id is not part of it.
+ * @param ignoredFields the fields of the request's data that may differ too
+ */
+export function serialiseInput(request: CommandRequest, ignoredFields: readonly string[] = []): string {
+  const { type, association, actor, data, occurredAt } = request;
+  return canonicalJson({ type, association, actor, data: omit(data, ignoredFields), occurredAt: occurredAt ?? null });
+}
