@@ -1,12 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { sumBy } from 'es-toolkit';
-import { leafBody, type StoredEvent } from '@jointly/kernel';
+import { leafBody, orThrow, type StoredEvent } from '@jointly/kernel';
 import { appendLimit } from '../append-size';
 import { LogStopped, NotReadableYet } from '../errors';
 
 /**
- * Names of event types with their versions. The record after a proposal decides it. A server that can't read one of the
- * types rejects the proposal, in `rejectUnreadable`. If none does so for some time, the proposal is agreed.
+ * One step in the agreement on event types, which are named with their versions: `DemandRegistered.v1`. The record after
+ * a proposal decides it. A server that can't read one of the types rejects the proposal, in `rejectUnreadable`. If none
+ * does so for some time, the proposal is agreed.
  */
 export interface TypesRecord {
   readonly type: 'TypesProposed' | 'TypesAgreed' | 'TypesRejected';
@@ -24,9 +25,9 @@ export interface TypesRecords {
 export const compression = 'compression';
 
 /** The milliseconds between two looks at an open proposal. */
-const pause = 200;
+const pollEveryMs = 200;
 /** The most milliseconds between two proposals of the same types. */
-const longestRest = 3_600_000;
+const longestPauseMs = 3_600_000;
 
 /**
  * Lets events be written only if every running server can read them. An event type that is new on this log is proposed
@@ -35,30 +36,38 @@ const longestRest = 3_600_000;
 export class AgreedTypes {
   private readonly records: TypesRecord[] = [];
   private readonly agreed = new Set<string>();
+  /** This server makes one proposal at a time. The next one waits for this promise. */
   private turn: Promise<unknown> = Promise.resolve();
+  /** After a rejection, nothing is proposed until this time. */
   private refusedUntil = 0;
 
   /**
-   * @param there the records that all servers share
+   * @param sharedRecords the records that all servers share
    * @param patience the milliseconds in which running servers reject what they can't read
    */
   constructor(
-    private readonly there: TypesRecords,
+    private readonly sharedRecords: TypesRecords,
     private readonly patience: number,
   ) {}
 
   /** The types of the first server on a log need no agreement. */
   async begin(readable: readonly string[]): Promise<void> {
-    for (await this.read(); this.records.length === 0; await this.read())
-      await this.there.append(0, { type: 'TypesAgreed', names: readable });
+    await this.readNewRecords();
+    while (this.records.length === 0) {
+      await this.sharedRecords.append(0, { type: 'TypesAgreed', names: readable });
+      await this.readNewRecords();
+    }
   }
 
-  /** Undefined if the types of these events are agreed already. @throws NotReadableYet */
+  /**
+   * Gets the types of these events agreed. Returns undefined instead of a promise if they are agreed already.
+   * @throws NotReadableYet
+   */
   require(events: readonly StoredEvent[]): Promise<void> | undefined {
     const names = events.map(({ type, schemaVersion }) => `${type}.v${schemaVersion}`);
     if (!this.agreed.has(compression) && sumBy(events, (event) => Buffer.byteLength(leafBody(event))) > appendLimit)
       names.push(compression);
-    return this.missing(names).length === 0 ? undefined : this.propose(names);
+    return this.notYetAgreed(names).length === 0 ? undefined : this.propose(names);
   }
 
   /**
@@ -66,18 +75,18 @@ export class AgreedTypes {
    * servers end only after newer ones have started. So this repeats until the types are agreed or the log is closed.
    */
   async prepare(readable: readonly string[]): Promise<void> {
-    for (let rest = this.patience; ; rest = Math.min(rest * 2, longestRest)) {
+    for (let pauseMs = this.patience; ; pauseMs = Math.min(pauseMs * 2, longestPauseMs)) {
       try {
         return await this.propose(readable);
       } catch (fault) {
         if (fault instanceof LogStopped) return;
-        await sleep(rest, undefined, { ref: false });
+        await sleep(pauseMs, undefined, { ref: false });
       }
     }
   }
 
-  private async propose(all: readonly string[]): Promise<void> {
-    const names = this.missing(all);
+  private async propose(requiredNames: readonly string[]): Promise<void> {
+    const names = this.notYetAgreed(requiredNames);
     if (names.length === 0) return;
     const turn = this.turn.then(() => this.agreeOn(names));
     this.turn = turn.catch(() => undefined);
@@ -87,39 +96,50 @@ export class AgreedTypes {
   private async agreeOn(names: readonly string[]): Promise<void> {
     if (Date.now() < this.refusedUntil) throw new NotReadableYet(this.patience);
     for (;;) {
-      await this.read();
-      const missing = this.missing(names);
+      await this.readNewRecords();
+      const missing = this.notYetAgreed(names);
       if (missing.length === 0) return;
       const next = this.records.length;
-      const isOpen = this.records[next - 1]!.type === 'TypesProposed';
-      if (isOpen) await this.waitForDecision(next - 1);
-      else if (await this.there.append(next, { type: 'TypesProposed', names: missing })) {
-        if ((await this.waitForDecision(next)) === 'TypesAgreed') continue;
+      const isProposalOpen = orThrow(this.records.at(-1), 'the last record of event types').type === 'TypesProposed';
+      if (isProposalOpen) {
+        await this.waitForDecision(next - 1);
+        continue;
+      }
+      const wasProposed = await this.sharedRecords.append(next, { type: 'TypesProposed', names: missing });
+      if (!wasProposed) continue; // another server has written a record first
+      const decision = await this.waitForDecision(next);
+      if (decision !== 'TypesAgreed') {
         this.refusedUntil = Date.now() + this.patience;
         throw new NotReadableYet(this.patience);
       }
     }
   }
 
-  /** Waits until a proposal is decided. If no server rejects it in time, it is agreed. */
+  /** Waits until the proposal with this record number is decided. If no server rejects it in time, it is agreed. */
   private async waitForDecision(proposal: number): Promise<TypesRecord['type']> {
-    for (const until = Date.now() + this.patience; ; await sleep(pause)) {
-      await this.read();
+    const until = Date.now() + this.patience;
+    for (;;) {
+      await this.readNewRecords();
       const decision = this.records[proposal + 1];
       if (decision) return decision.type;
-      const { names } = this.records[proposal]!;
-      if (Date.now() > until) await this.there.append(proposal + 1, { type: 'TypesAgreed', names });
+      const { names } = orThrow(this.records[proposal], 'the proposal of event types');
+      if (Date.now() > until) await this.sharedRecords.append(proposal + 1, { type: 'TypesAgreed', names });
+      await sleep(pollEveryMs);
     }
   }
 
-  private missing(names: readonly string[]): string[] {
+  private notYetAgreed(names: readonly string[]): string[] {
     return [...new Set(names)].filter((name) => !this.agreed.has(name));
   }
 
-  private async read(): Promise<void> {
-    for (let page: readonly TypesRecord[]; (page = await this.there.read(this.records.length)).length > 0;) {
+  /** Reads the records that are new, and notes the types that they agree on. */
+  private async readNewRecords(): Promise<void> {
+    for (;;) {
+      const page = await this.sharedRecords.read(this.records.length);
+      if (page.length === 0) return;
       this.records.push(...page);
-      for (const { type, names } of page) if (type === 'TypesAgreed') for (const name of names) this.agreed.add(name);
+      const agreements = page.filter(({ type }) => type === 'TypesAgreed');
+      for (const name of agreements.flatMap(({ names }) => names)) this.agreed.add(name);
     }
   }
 }

@@ -9,7 +9,7 @@ import type { EventStoreDbOptions } from './options';
 import { retryCall, type Patience } from './retry-call';
 import { Repeats } from './repeats';
 
-/** Writes appends, a limited number at a time. Each is repeated until its outcome is known. */
+/** Writes appends to EventStoreDB, a limited number at a time. Each is repeated until its outcome is known. */
 export class Appends {
   private readonly repeats: Repeats;
   private readonly inFlight = new Set<Promise<AppendResult>>();
@@ -60,8 +60,8 @@ export class Appends {
   }
 
   /**
-   * After any failure, the content of the stream decides: a lost answer can look like a conflict or like no answer at
-   * all.
+   * Sends an append once. After a conflict or a missing answer, it reads the stream: the events may have been written
+   * by this attempt or an earlier one, whose answer was lost.
    */
   private async attempt(append: RecordedAppend, mark: Position, onNoAnswer: () => void): Promise<AppendResult> {
     const { stream, expected, bodies } = append;
@@ -69,12 +69,12 @@ export class Appends {
     if (answer instanceof Error) {
       if (!(answer instanceof CallFailed)) throw answer;
       onNoAnswer();
-      const earlierResult = await this.earlierResultOf(append);
+      const earlierResult = await this.findEarlierResult(append);
       if (earlierResult) return earlierResult;
       throw answer;
     }
     if (answer.is === 'wrong version') {
-      const earlierResult = await this.earlierResultOf(append);
+      const earlierResult = await this.findEarlierResult(append);
       if (earlierResult) return earlierResult;
       throw new RevisionConflict(stream, expected, answer.actual);
     }
@@ -87,13 +87,13 @@ export class Appends {
    * undefined if they are free.
    * @throws RevisionConflict when they hold other events
    */
-  private async earlierResultOf({ stream, expected, eventIds }: RecordedAppend): Promise<AppendResult | undefined> {
+  private async findEarlierResult({ stream, expected, eventIds }: RecordedAppend): Promise<AppendResult | undefined> {
     const bodies = await this.client.ask('readStream', stream, expected + 1, eventIds.length);
     const existingEvents = bodies.map(readLeafBody);
-    if (existingEvents.length === 0) return undefined;
-    const same = eventIds.every((id, index) => existingEvents[index]?.eventId === id);
-    const last = existingEvents.at(-1)!;
-    if (!same) throw new RevisionConflict(stream, expected, last.revision);
+    const last = existingEvents.at(-1);
+    if (!last) return undefined;
+    const areSameEvents = eventIds.every((id, index) => existingEvents[index]?.eventId === id);
+    if (!areSameEvents) throw new RevisionConflict(stream, expected, last.revision);
     // Reading one stream gives no positions. `found` returns the head of the log, which can't be before the event.
     const position = await this.client.ask('found', stream, last.revision);
     return { revision: last.revision, position, duplicate: true };

@@ -18,14 +18,14 @@ const longestPause = 5_000;
 /** Milliseconds, long enough to start a thread on a busy machine. */
 const startTimeout = 30_000;
 
-const faults: Record<FaultKind, (call: CallName, why: string) => Error> = {
+const errorsByKind: Record<FaultKind, (call: CallName, why: string) => Error> = {
   unanswered: (call, why) => new CallFailed(call, why),
   denied: (call, why) => new CallDenied(call, why),
   refused: (call, why) => new LogRefused(call, why),
   lost: (call, why) => (call === 'check' ? new CopyStopped(why) : new LogStopped('the database has lost events')),
 };
 
-interface Pending {
+interface PendingCall {
   readonly call: CallName;
   readonly timer: NodeJS.Timeout;
   resolve(answer: unknown): void;
@@ -44,7 +44,7 @@ export class ClientThread {
   /** Notified when a thread has started, or has died. */
   private readonly startEnded = new ChangeSignal();
   private readonly closing = new AbortController();
-  private readonly pending = new Map<number, Pending>();
+  private readonly pending = new Map<number, PendingCall>();
   private lastId = 0;
   /** Why no thread accepts calls: the cause of the last one's death or, if none has died, a slow start. */
   private lastDeath = 'it takes too long';
@@ -90,7 +90,7 @@ export class ClientThread {
     this.closing.abort();
     const clientClosed = this.isUp ? this.post('close', []) : Promise.resolve();
     await Promise.race([clientClosed.catch(() => undefined), sleep(extraTime, undefined, { ref: false })]);
-    for (const id of [...this.pending.keys()]) this.settle(id)?.reject(new LogStopped('it was closed'));
+    for (const id of [...this.pending.keys()]) this.takePending(id)?.reject(new LogStopped('it was closed'));
     await this.worker.terminate();
   }
 
@@ -103,7 +103,7 @@ export class ClientThread {
       const id = ++this.lastId;
       // The thread limits each request to the server by `callTimeout`, and a call may take two requests. This limit is
       // for a thread that no longer reacts.
-      const overdue = (): void => this.settle(id)?.reject(new CallFailed(call, 'the client does not answer'));
+      const overdue = (): void => this.takePending(id)?.reject(new CallFailed(call, 'the client does not answer'));
       const timer = setTimeout(overdue, this.start.callTimeout * 2 + extraTime);
       this.pending.set(id, { call, timer, resolve, reject });
       this.worker.postMessage({ id, call, values } satisfies ToClient);
@@ -126,9 +126,10 @@ export class ClientThread {
     // Calls that waited for this thread to start fail now, with the cause.
     this.startEnded.notify();
     for (const [id, { call }] of [...this.pending])
-      this.settle(id)?.reject(new CallFailed(call, `its client died: ${cause}`));
+      this.takePending(id)?.reject(new CallFailed(call, `its client died: ${cause}`));
     if (this.closed) return;
-    setTimeout(() => this.spawn(), this.countFailure(`The client died: ${cause}`));
+    const pauseMs = this.countFailure(`The client died: ${cause}`);
+    setTimeout(() => this.spawn(), pauseMs);
   }
 
   private async beginToFollow(): Promise<void> {
@@ -138,8 +139,11 @@ export class ClientThread {
       await this.post('follow', [...followed, this.lastStatus]);
     } catch (fault) {
       if (this.closed || !this.isUp || this.worker !== worker) return; // the next thread starts the copy again
-      const again = (): void => void (this.worker === worker && this.isUp && this.beginToFollow());
-      setTimeout(again, this.countFailure((fault as Error).message)).unref();
+      const tryAgain = (): void => {
+        if (this.worker === worker && this.isUp) void this.beginToFollow();
+      };
+      const pauseMs = this.countFailure((fault as Error).message);
+      setTimeout(tryAgain, pauseMs).unref();
     }
   }
 
@@ -156,9 +160,9 @@ export class ClientThread {
     if ('mended' in message) return this.listeners.onMended(message.mended);
     if ('status' in message) return this.updateStatus(message.status);
     if ('keys' in message) return this.storeKeys(message.keys);
-    const pending = this.settle(message.id);
+    const pending = this.takePending(message.id);
     if ('answer' in message) return pending?.resolve(message.answer);
-    pending?.reject(faults[message.kind](pending.call, message.fault));
+    pending?.reject(errorsByKind[message.kind](pending.call, message.fault));
   }
 
   private storeKeys(keys: readonly KeyRecord[]): void {
@@ -182,7 +186,8 @@ export class ClientThread {
     this.listeners.onStatus(status);
   }
 
-  private settle(id: number): Pending | undefined {
+  /** Removes a call from the pending ones and returns it. The caller resolves or rejects it. */
+  private takePending(id: number): PendingCall | undefined {
     const pending = this.pending.get(id);
     this.pending.delete(id);
     clearTimeout(pending?.timer);

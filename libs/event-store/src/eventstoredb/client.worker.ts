@@ -1,6 +1,6 @@
 import { BroadcastChannel, parentPort, workerData } from 'node:worker_threads';
 import type { KeyRecord } from '@jointly/kernel';
-import { leafBody } from '@jointly/kernel/without-schemas';
+import { leafBody, orThrow } from '@jointly/kernel/without-schemas';
 import { commitChannel } from '../sqlite/messages';
 import type { Position } from '../port';
 import { Acknowledged, type ExpectedEvent } from './copy/acknowledged';
@@ -24,7 +24,7 @@ import type {
   WireAppend,
 } from './messages';
 import { Mirror } from './copy/mirror';
-import { checkOverlap, lossOf } from './copy/overlap';
+import { compareWithServer, findLostEvents } from './copy/overlap';
 import { markOfPapers } from './own-streams/papers-stream';
 import { appendTypes, readTypes, rejectUnreadable } from './own-streams/types-stream';
 import { fromWire, isOurs } from './client/wire-event';
@@ -32,7 +32,7 @@ import { fromWire, isOurs } from './client/wire-event';
 // Runs the process's only EventStoreDB client in a thread of its own. If the client crashes, only this thread ends, and
 // it is started again.
 
-const port = parentPort!;
+const port = orThrow(parentPort, 'the port to the main thread');
 const { url, namespace, callTimeout, quiet: maxSilenceMs, eventTypes } = workerData as ClientStart;
 const connection = new Connection(url, callTimeout, namespace);
 const acknowledged = new Acknowledged();
@@ -40,6 +40,7 @@ const heads = new HeadSearch(connection, callTimeout, () => following?.mirror);
 /** Set once this thread keeps a local copy of the log (`mirror`) up to date. */
 let following: { mirror: Mirror; continuity: Continuity; follower: Follower; commits: BroadcastChannel } | undefined;
 
+/** What the main thread can ask for. `Calls` explains each of them. */
 const calls: Calls = {
   identify: (clock) => identify(connection, clock),
 
@@ -48,8 +49,10 @@ const calls: Calls = {
   async check(directory) {
     const mirror = new Mirror(directory);
     try {
-      if (await checkOverlap(connection, mirror)) return true;
-      const loss = await lossOf(connection, mirror);
+      const overlap = await compareWithServer(connection, mirror);
+      if (overlap === 'incomplete') mirror.moveCheckpointBack();
+      if (overlap !== 'different') return true;
+      const loss = await findLostEvents(connection, mirror);
       if (loss) throw loss;
       return false;
     } finally {
@@ -128,7 +131,9 @@ const calls: Calls = {
 async function write(append: WireAppend): Promise<AppendAnswer> {
   const answer = await connection.append(append);
   if (answer.is === 'wrong version') return answer;
-  const { revision, position = await head() } = answer;
+  const { revision } = answer;
+  // If the server names no position, the end of the log stands in for it.
+  const position = answer.position ?? (await head());
   if (answer.position) following?.continuity.saw({ position, stream: append.stream, revision });
   expectInCopy({ stream: append.stream, revision, position });
   return { is: 'written', revision, position };
@@ -178,7 +183,7 @@ async function carryOut({ call, values }: ToClient): Promise<unknown> {
   }
 }
 
-function kindOf(error: Error): FaultKind {
+function classifyFault(error: Error): FaultKind {
   if (error instanceof EventsLost) return 'lost';
   if (isDenial(error)) return 'denied';
   return isFinal(error) || error instanceof ForeignEvent ? 'refused' : 'unanswered';
@@ -188,7 +193,7 @@ port.on('message', (message: ToClient) => {
   const { id } = message;
   carryOut(message).then(
     (answer) => send({ id, answer }),
-    (error: Error) => send({ id, fault: describe(error), kind: kindOf(error) }),
+    (error: Error) => send({ id, fault: describe(error), kind: classifyFault(error) }),
   );
 });
 

@@ -21,6 +21,8 @@ async function measure(connection: Pick<Connection, 'time'>): Promise<number> {
   const began = Date.now();
   const serverTime = await connection.time();
   if (serverTime === undefined) return 0;
-  // How far this clock is ahead, and how far it is behind. At least one of them is 0.
-  return Math.max(0, began - serverTime - longestAge) + Math.min(0, Date.now() - serverTime);
+  const aheadBy = Math.max(0, began - serverTime - longestAge);
+  const behindBy = Math.max(0, serverTime - Date.now());
+  // At least one of the two is 0.
+  return aheadBy - behindBy;
 }

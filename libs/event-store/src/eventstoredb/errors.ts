@@ -24,7 +24,7 @@ export class CallDenied extends CallFailed {}
 
 /**
  * The server refused a call, and would refuse it again: the password is wrong, a stream was deleted, or an event is
- * not ours. Also if it denies the user a right for longer than a start waits.
+ * not ours. It is also thrown if the server denies the user a right for longer than a start waits.
  */
 export class LogRefused extends NamedError {
   constructor(call: string, why: string) {
@@ -41,12 +41,12 @@ export class ForeignEvent extends NamedError {
 
 /** The feed left an event out. It is read again from the last position at which it was complete. */
 export class FeedSkipped extends NamedError {
-  /** @param found the revision that arrived instead; undefined when no event of the stream did */
-  constructor(stream: StreamId, due: number, found: number | undefined) {
+  /** @param actual the revision that arrived instead; undefined when no event of the stream did */
+  constructor(stream: StreamId, due: number, actual: number | undefined) {
     super(
-      found === undefined
+      actual === undefined
         ? `The feed went past revision ${due} of ${stream}, which is in the log, and did not give it.`
-        : `The feed gave revision ${found} of ${stream} where ${due} was due.`,
+        : `The feed gave revision ${actual} of ${stream} where ${due} was due.`,
     );
   }
 }
@@ -76,10 +76,11 @@ export class EventsLost extends NamedError {
   constructor(lost: readonly LostEvents[]) {
     const total = lost.reduce((sum, { count }) => sum + count, 0);
     const places = lost.map(({ association, from }) => `${association} from event ${from}`).join(', ');
+    const eventsAre = total === 1 ? '1 event is' : `${total} events are`;
     const inCopy =
       total === 0
         ? 'It lacks events that this server has seen. They are not in this server’s copy of the log either'
-        : `${total === 1 ? '1 event is' : `${total} events are`} only in this server’s copy of the log: ${places}`;
+        : `${eventsAre} only in this server’s copy of the log: ${places}`;
     super(
       `The database may have been restored from a backup. ${inCopy}. This server takes no commands. ` +
         'Keep log-copy/, and follow “After a restore” in docs/operations/eventstoredb.md.',

@@ -1,5 +1,6 @@
 import { BroadcastChannel } from 'node:worker_threads';
 import {
+  orThrow,
   readLeafBody,
   type AssociationId,
   type ClockKind,
@@ -43,7 +44,7 @@ const bellPatience = 1_000;
 const copyPatience = 250;
 
 /** The milliseconds between two comparisons of the clocks. */
-const clockEvery = 10_000;
+const compareClocksEveryMs = 10_000;
 
 export interface EventStoreDbLog extends Required<EventStore>, EventFeed, SequenceReader {
   /**
@@ -58,12 +59,17 @@ export interface EventStoreDbLog extends Required<EventStore>, EventFeed, Sequen
   markOfPapers(proposed?: string): Promise<string | undefined>;
 }
 
+/**
+ * The log on an EventStoreDB server. All calls to the server go through `ClientThread`. That thread also keeps a local
+ * copy of the log in SQLite, from which the feed and most reads are served.
+ */
 class EventStoreDbEventStore implements EventStoreDbLog {
   /** Other servers write to the same streams. */
   readonly soleWriter = false;
   private readonly appends: Appends;
   private readonly reader: LogReader;
   private readonly commits: BroadcastChannel;
+  /** It is notified whenever the copy gets new events. */
   private readonly bell = new ChangeSignal();
   private readonly closing = new AbortController();
   private closed: Promise<void> | undefined;
@@ -89,7 +95,7 @@ class EventStoreDbEventStore implements EventStoreDbLog {
   /** Compares the clocks until the log is closed. The last result stays valid while the server does not answer. */
   async compareClocks(): Promise<void> {
     this.clockAhead = await this.client.ask('clockAhead').catch(() => this.clockAhead);
-    if (!this.closed) setTimeout(() => void this.compareClocks(), clockEvery).unref();
+    if (!this.closed) setTimeout(() => void this.compareClocks(), compareClocksEveryMs).unref();
   }
 
   append(append: Append): Promise<AppendResult> {
@@ -99,7 +105,7 @@ class EventStoreDbEventStore implements EventStoreDbLog {
   }
 
   markOfPapers(proposed?: string): Promise<string | undefined> {
-    return this.reading(() => this.client.ask('markOfPapers', proposed));
+    return this.askServer(() => this.client.ask('markOfPapers', proposed));
   }
 
   status(): LogStatus {
@@ -109,7 +115,7 @@ class EventStoreDbEventStore implements EventStoreDbLog {
   async *readStream(stream: StreamId, from = 0, to = Infinity): AsyncGenerator<readonly StoredEvent[]> {
     for (let next = from; next <= to; next += pageSize) {
       const count = Math.min(pageSize, to - next + 1);
-      const page = await this.reading(() => this.client.ask('readStream', stream, next, count));
+      const page = await this.askServer(() => this.client.ask('readStream', stream, next, count));
       if (page.length > 0) yield page.map(readLeafBody);
       if (page.length < count) return;
     }
@@ -124,21 +130,22 @@ class EventStoreDbEventStore implements EventStoreDbLog {
       if (head >= position && state !== 'stopped') return this.reader;
       if (timeout?.aborted) this.missed = position;
       if (head < this.missed || state !== 'running') return undefined;
-      await this.bell.waitForChange((timeout ??= AbortSignal.timeout(copyPatience)));
+      timeout ??= AbortSignal.timeout(copyPatience);
+      await this.bell.waitForChange(timeout);
     }
   }
 
   async *readAssociation(association: AssociationId, fromSequence?: number): AsyncGenerator<readonly SequencedEvent[]> {
-    if (!(await this.reaches(await this.head(), this.closing.signal))) throw new LogStopped('it was closed');
+    if (!(await this.waitForCopy(await this.head(), this.closing.signal))) throw new LogStopped('it was closed');
     yield* this.reader.readAssociation(association, fromSequence);
   }
 
   head(): Promise<Position> {
-    return this.reading(() => this.client.ask('head'));
+    return this.askServer(() => this.client.ask('head'));
   }
 
   async eventAt(position: Position): Promise<EventId | undefined> {
-    return position > 0n ? this.reading(() => this.client.ask('eventAt', position)) : undefined;
+    return position > 0n ? this.askServer(() => this.client.ask('eventAt', position)) : undefined;
   }
 
   /**
@@ -146,16 +153,17 @@ class EventStoreDbEventStore implements EventStoreDbLog {
    * @throws CopyStopped, LogStopped, LogUnreachable when the copy does not get that far
    */
   async *subscribe({ signal, ...options }: Parameters<EventFeed['subscribe']>[0]): AsyncGenerator<FeedBatch> {
-    const either = AbortSignal.any([signal, this.closing.signal]);
-    if (either.aborted) return;
-    await this.reaches(await this.head(), either);
+    const abortedOrClosed = AbortSignal.any([signal, this.closing.signal]);
+    if (abortedOrClosed.aborted) return;
+    await this.waitForCopy(await this.head(), abortedOrClosed);
     const read = (after: Position, limit: number): FeedBatch => this.reader.batch(after, limit);
-    yield* follow({ read, bell: this.bell, patience: bellPatience }, { ...options, signal: either });
+    yield* follow({ read, bell: this.bell, patience: bellPatience }, { ...options, signal: abortedOrClosed });
   }
 
   /** Waits for pending appends, then closes the connection and the copy. */
   close(): Promise<void> {
-    return (this.closed ??= this.shutDown());
+    this.closed ??= this.shutDown();
+    return this.closed;
   }
 
   private async shutDown(): Promise<void> {
@@ -167,8 +175,8 @@ class EventStoreDbEventStore implements EventStoreDbLog {
     this.lock.close();
   }
 
-  private reading<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
-    return answered(this.options, ask);
+  private askServer<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
+    return askUntilAnswered(this.options, ask);
   }
 
   /**
@@ -176,13 +184,13 @@ class EventStoreDbEventStore implements EventStoreDbLog {
    * @returns false when `signal` aborted first
    * @throws CopyStopped, LogStopped, LogUnreachable
    */
-  private async reaches(position: Position, signal: AbortSignal): Promise<boolean> {
+  private async waitForCopy(position: Position, signal: AbortSignal): Promise<boolean> {
     const began = Date.now();
     while (!signal.aborted) {
       if (this.reader.head() >= position) return true;
       const { state, progressAt, error, mayContinue } = this.status();
       if (mayContinue) throw new LogStopped('the database has lost events');
-      if (state === 'stopped') throw new CopyStopped(error!);
+      if (state === 'stopped') throw new CopyStopped(orThrow(error, 'the reason why the copy has stopped'));
       if (Date.now() - Math.max(began, progressAt) > this.options.patience)
         throw new LogUnreachable(error ?? 'the copy of the log gets no further');
       await this.bell.waitForChange(signal, Math.min(bellPatience, this.options.patience));
@@ -192,7 +200,7 @@ class EventStoreDbEventStore implements EventStoreDbLog {
 }
 
 /** Repeats a call until it is answered. @throws LogUnreachable after `patience` milliseconds */
-async function answered<Answer>(patience: Patience, ask: () => Promise<Answer>): Promise<Answer> {
+async function askUntilAnswered<Answer>(patience: Patience, ask: () => Promise<Answer>): Promise<Answer> {
   try {
     return await retryCall(patience, ask);
   } catch (fault) {
@@ -201,11 +209,13 @@ async function answered<Answer>(patience: Patience, ask: () => Promise<Answer>):
 }
 
 /**
- * Waits as long as the search makes progress. After a move or a scavenge, all keys lie behind the log's last event, and
- * the first search has to read them. @throws CallFailed
+ * Finds the end of the log, and waits as long as that search makes progress. After a move or a scavenge, all keys of
+ * sealed fields lie behind the log's last event, and the first search has to read them.
+ * @throws CallFailed
  */
-async function firstHead(client: ClientThread, patience: Patience): Promise<Position> {
-  for (let pagesBefore = 0; ;) {
+async function readFirstHead(client: ClientThread, patience: Patience): Promise<Position> {
+  let pagesBefore = 0;
+  for (;;) {
     try {
       return await retryCall(patience, () => client.ask('head'));
     } catch (fault) {
@@ -217,13 +227,13 @@ async function firstHead(client: ClientThread, patience: Patience): Promise<Posi
 }
 
 const keyRecords = (client: ClientThread, patience: Patience): KeyRecords => ({
-  read: (from) => answered(patience, () => client.ask('readKeys', from)),
-  append: (next, records) => answered(patience, () => client.ask('appendKeys', next, records)),
+  read: (from) => askUntilAnswered(patience, () => client.ask('readKeys', from)),
+  append: (next, records) => askUntilAnswered(patience, () => client.ask('appendKeys', next, records)),
 });
 
 const typesRecords = (client: ClientThread, patience: Patience): TypesRecords => ({
-  read: (from) => answered(patience, () => client.ask('readTypes', from)),
-  append: (next, record) => answered(patience, () => client.ask('appendTypes', next, record)),
+  read: (from) => askUntilAnswered(patience, () => client.ask('readTypes', from)),
+  append: (next, record) => askUntilAnswered(patience, () => client.ask('appendTypes', next, record)),
 });
 
 /**
@@ -232,8 +242,8 @@ const typesRecords = (client: ClientThread, patience: Patience): TypesRecords =>
  * @throws InvalidEventStoreUrl, LogUnreachable, LogRefused, LogMissing, ClockMismatch; for the copy's directory
  * LogLocked, NotACopy, CopyStopped
  */
-export async function openEventStoreDb(given: EventStoreDbOptions): Promise<EventStoreDbLog> {
-  const options = { ...defaults, ...given, url: checkConnectionString(given.url) };
+export async function openEventStoreDb(requestedOptions: EventStoreDbOptions): Promise<EventStoreDbLog> {
+  const options = { ...defaults, ...requestedOptions, url: checkConnectionString(requestedOptions.url) };
   const { url, clock, mustExist, restored, directory, namespace, callTimeout, quiet } = options;
   const eventTypes = options.eventTypes && [...options.eventTypes, compression];
   const client = new ClientThread({ url, namespace, callTimeout, quiet, eventTypes }, options);
@@ -243,15 +253,15 @@ export async function openEventStoreDb(given: EventStoreDbOptions): Promise<Even
   let lock: Database | undefined;
   try {
     // Nothing is created on disk or on the server before it is certain that it will be used.
-    const found = await whenAllowed(options.accessPatience, identify);
-    if (!found && (!clock || mustExist)) throw new LogMissing(redactUrl(url));
+    const storedIdentity = await whenAllowed(options.accessPatience, identify);
+    if (!storedIdentity && (!clock || mustExist)) throw new LogMissing(redactUrl(url));
     lock = holdLock(directory);
-    client.keys = await options.openKeys(keyRecords(client, options), !found);
-    const existingIdentity = restored ? await retryCall(options, () => client.ask('markRestored')) : found;
-    const identity = existingIdentity ?? (await identify(clock))!;
+    client.keys = await options.openKeys(keyRecords(client, options), !storedIdentity);
+    const existingIdentity = restored ? await retryCall(options, () => client.ask('markRestored')) : storedIdentity;
+    const identity = existingIdentity ?? orThrow(await identify(clock), 'the identity of the new log');
     if (clock && identity.clock !== clock) throw new ClockMismatch(redactUrl(url), identity.clock, clock);
     const types = eventTypes && new AgreedTypes(typesRecords(client, options), options.typesPatience);
-    await types?.begin(eventTypes!);
+    if (eventTypes) await types?.begin(eventTypes);
     await options.beforeCopy({
       identity,
       eventAt: (position) => retryCall(options, () => client.ask('eventAt', position)),
@@ -259,20 +269,20 @@ export async function openEventStoreDb(given: EventStoreDbOptions): Promise<Even
     const check = (): Promise<boolean> => retryCall(options, () => client.ask('check', directory));
     await prepareCopy(directory, identity, check, options.onMended);
     client.follow(directory, identity.logId);
-    const head = await firstHead(client, options);
-    // In the background, since other servers may take long to agree on new event types.
-    void types?.prepare(eventTypes!);
+    const head = await readFirstHead(client, options);
+    // This runs in the background, since other servers may take long to agree on new event types.
+    if (eventTypes) void types?.prepare(eventTypes);
     const log = new EventStoreDbEventStore(identity, head, client, lock, types, options);
     if (identity.clock === 'wall') await log.compareClocks();
     return log;
   } catch (fault) {
     await client.close();
     lock?.close();
-    throw whyNotOpened(fault, url);
+    throw explainFailedOpen(fault, url);
   }
 }
 
-function whyNotOpened(fault: unknown, url: string): unknown {
+function explainFailedOpen(fault: unknown, url: string): unknown {
   const isDenied = fault instanceof CallDenied || (fault as Error).cause instanceof CallDenied;
   if (isDenied) return new LogRefused('open the log', missingRights);
   return fault instanceof CallFailed ? new LogUnreachable(fault, redactUrl(url)) : fault;

@@ -54,7 +54,7 @@ export interface EventStoreDbOptions {
   /** Called with advice when a command or a query has failed because the server kept denying the user access. */
   readonly onDenied?: (advice: string) => void;
   /** Called with a fault that is over, for the server's log output. */
-  readonly onMended?: (what: string) => void;
+  readonly onMended?: (fault: string) => void;
 }
 
 export interface KeyTaker {

@@ -9,7 +9,7 @@ const mostRemembered = 10_000;
  */
 export class Repeats {
   /** The positions of first appends. */
-  private readonly given = new Set<Position>();
+  private readonly firstPositions = new Set<Position>();
 
   /** @param newest the newest known position */
   constructor(private newest: Position) {}
@@ -20,11 +20,14 @@ export class Repeats {
   }
 
   isRepeat(position: Position, mark: Position): boolean {
-    if (position <= mark || this.given.has(position)) return true;
-    this.given.add(position);
+    if (position <= mark || this.firstPositions.has(position)) return true;
+    this.firstPositions.add(position);
     if (position > this.newest) this.newest = position;
-    // A set keeps the order of insertion, so its first position is the oldest.
-    if (this.given.size > mostRemembered) this.given.delete(this.given.values().next().value!);
+    if (this.firstPositions.size > mostRemembered) {
+      // A set keeps the order of insertion, so its first position is the oldest.
+      const [oldest] = this.firstPositions;
+      if (oldest !== undefined) this.firstPositions.delete(oldest);
+    }
     return false;
   }
 }

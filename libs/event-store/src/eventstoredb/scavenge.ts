@@ -1,9 +1,11 @@
 // Removes the keys of erased people from the disks of an EventStoreDB server or cluster.
 import type { KeyRecord } from '@jointly/kernel';
+import { orThrow } from '@jointly/kernel/without-schemas';
 import { LogUnreachable } from '../errors';
 import { describe, isDenial, isFinal } from './client/client-errors';
 import { Connection } from './client/connection';
 import { checkConnectionString, readAddress } from './client/connection-string';
+import { requirePosition } from './client/wire-event';
 import { CallFailed, LogRefused, redactUrl } from './errors';
 import { appendKeys, forgetKeysBefore, readKeys } from './own-streams/key-stream';
 import { NodeClient, type Member } from './client/node-client';
@@ -27,7 +29,7 @@ export async function scavengeKeys(url: string, report: Report, patience = defau
   const address = readAddress(checkConnectionString(url));
   const repeating: Repeating = (call) => retryCall({ patience }, () => call().catch(rethrow));
   const { members, end } = await prepare(url.trim(), repeating);
-  const hosts = allHosts(address.hosts, members);
+  const hosts = chooseHosts(address.hosts, members);
   const nodes = new Map(hosts.map((host) => [host, new NodeClient(address.urlOf(host), callTimeout)]));
   try {
     return await scavengeEach(nodes, end, repeating, report);
@@ -37,15 +39,15 @@ export async function scavengeKeys(url: string, report: Report, patience = defau
 }
 
 /**
- * The address counts unless the cluster knows more nodes. A cluster forgets a node that has long been down, and a single
- * node may know itself by an unreachable name.
+ * Chooses the nodes to scavenge: those in the URL, unless the cluster knows more. The URL is preferred because a
+ * cluster forgets a node that has long been down, and a single node may know itself by an unreachable name.
  * @throws LogRefused if a node seems to be missing in both
  */
-function allHosts(named: readonly string[], members: readonly Member[]): readonly string[] {
-  const known = [...new Map(members.map((member) => [member.host, member])).values()];
-  if (known.length <= new Set(named).size) return named;
-  const voters = known.filter(({ votes }) => votes).length;
-  if (voters % 2 === 1) return known.map(({ host }) => host);
+function chooseHosts(namedHosts: readonly string[], members: readonly Member[]): readonly string[] {
+  const uniqueMembers = [...new Map(members.map((member) => [member.host, member])).values()];
+  if (uniqueMembers.length <= new Set(namedHosts).size) return namedHosts;
+  const voters = uniqueMembers.filter(({ votes }) => votes).length;
+  if (voters % 2 === 1) return uniqueMembers.map(({ host }) => host);
   throw new LogRefused(
     'scavenge',
     `the cluster knows ${voters} nodes, and their number should be odd. It may have forgotten one that has long been ` +
@@ -61,21 +63,22 @@ async function scavengeEach(nodes: Nodes, end: bigint, repeating: Repeating, rep
   const unfinished = new Set(nodes.keys());
   for (const [index, [host, node]] of [...nodes].entries()) {
     if (!(await areAllUp(nodes, repeating, report))) break;
-    const say: Report = (step) => report(`Node ${index + 1} of ${nodes.size}, ${host}: ${step}`);
+    const reportForNode: Report = (step) => report(`Node ${index + 1} of ${nodes.size}, ${host}: ${step}`);
     try {
-      await new NodeScavenge(node, repeating, say).runPast(end);
+      await new NodeScavenge(node, repeating, reportForNode).runPast(end);
       unfinished.delete(host);
-      say('done.');
+      reportForNode('done.');
     } catch (error) {
-      say(`not finished: ${(error as Error).message}`);
+      reportForNode(`not finished: ${(error as Error).message}`);
     }
   }
   return [...unfinished];
 }
 
 /**
- * If the leader rewrites the file in which the log of a node that is down ends, this node has to cut its log back to
- * the beginning of that file. KurrentDB refuses to cut that much, and the node no longer starts.
+ * Whether all nodes answer. No node may be scavenged while one is down, because the leader could rewrite the file in
+ * which that node's log ends. The node would have to cut its log back to the beginning of that file. KurrentDB refuses
+ * to cut that much, and the node would no longer start.
  */
 async function areAllUp(nodes: Nodes, repeating: Repeating, report: Report): Promise<boolean> {
   for (const [host, node] of nodes) {
@@ -95,7 +98,7 @@ async function prepare(url: string, repeating: Repeating) {
     await repeating(() => dropDestroyed(connection));
     const [last] = await repeating(() => connection.readBackwards(undefined, 1));
     const members = await repeating(() => connection.members());
-    return { members, end: last!.position!.commit };
+    return { members, end: requirePosition(orThrow(last, 'the last event of the log')) };
   } catch (error) {
     throw error instanceof CallFailed ? new LogUnreachable(error, redactUrl(url)) : error;
   } finally {
@@ -103,7 +106,10 @@ async function prepare(url: string, repeating: Repeating) {
   }
 }
 
-/** No node denies an administrator anything, not even after its start. So a denial is final here. */
+/**
+ * Turns an error of the client into `CallFailed` if the call is worth repeating, and into `LogRefused` if not. A denial
+ * is final here, since no node denies an administrator anything, not even after its start.
+ */
 function rethrow(error: Error): never {
   if (isDenial(error))
     throw new LogRefused('scavenge', 'only an administrator may do this; give their user and password');
@@ -113,21 +119,27 @@ function rethrow(error: Error): never {
 
 /** Writes the records again at the end of the stream, without destroyed keys, and deletes all earlier ones. */
 async function dropDestroyed(connection: Connection): Promise<void> {
-  const { records, next: first } = await readAll(connection, 0);
-  const keptRecords = oneForEachSubject(records);
-  for (let next = first, done = 0; done < keptRecords.length;) {
-    const batch = keptRecords.slice(done, done + maxRecordsPerAppend);
+  const { records, next: first } = await readAllKeys(connection, 0);
+  const keptRecords = keepOnePerSubject(records);
+  let next = first;
+  let writtenCount = 0;
+  while (writtenCount < keptRecords.length) {
+    const batch = keptRecords.slice(writtenCount, writtenCount + maxRecordsPerAppend);
     if (await appendKeys(connection, next, batch)) {
       next += batch.length;
-      done += batch.length;
-    } else next = (await readAll(connection, next)).next;
+      writtenCount += batch.length;
+    } else {
+      // A server has added keys meanwhile. The batch is written behind them.
+      next = (await readAllKeys(connection, next)).next;
+    }
   }
   await forgetKeysBefore(connection, first);
 }
 
-async function readAll(connection: Connection, from: number) {
+async function readAllKeys(connection: Connection, from: number) {
   const records: KeyRecord[] = [];
-  for (let next = from; ;) {
+  let next = from;
+  for (;;) {
     const page = await readKeys(connection, next);
     if (page.records.length === 0) return { records, next };
     records.push(...page.records);
@@ -140,7 +152,7 @@ async function readAll(connection: Connection, from: number) {
  * record stays, so that no server makes another key, and it needs the id of the destroyed key. A server that did not
  * know the key recorded another id. So the id is taken from the record with the key, which may come later.
  */
-function oneForEachSubject(records: readonly KeyRecord[]): KeyRecord[] {
+function keepOnePerSubject(records: readonly KeyRecord[]): KeyRecord[] {
   const last = new Map<string, KeyRecord>();
   for (const record of records) {
     const subject = `${record.association} ${record.subject}`;

@@ -20,8 +20,8 @@ export const isDenial = (error: unknown): boolean => codeOf(error) === permissio
 /** Whether the server would answer the same again. */
 export function isFinal(error: unknown): boolean {
   const { STREAM_DELETED, MAXIMUM_APPEND_SIZE_EXCEEDED, INVALID_ARGUMENT } = ErrorType;
-  const final: readonly unknown[] = [STREAM_DELETED, MAXIMUM_APPEND_SIZE_EXCEEDED, INVALID_ARGUMENT];
-  return codeOf(error) === unauthenticated || final.includes(typeOf(error));
+  const finalTypes: readonly unknown[] = [STREAM_DELETED, MAXIMUM_APPEND_SIZE_EXCEEDED, INVALID_ARGUMENT];
+  return codeOf(error) === unauthenticated || finalTypes.includes(typeOf(error));
 }
 
 /** The `name:port` of the leader, if a node refused a call because it is not the leader. */

@@ -1,9 +1,23 @@
-import { withEncodedLogin } from '@jointly/kernel/without-schemas';
+import { orThrow, withEncodedLogin } from '@jointly/kernel/without-schemas';
 import { InvalidEventStoreUrl } from '../errors';
 
-/** The options with a number as their value, and all that are allowed. */
-const numbers = ['maxDiscoverAttempts', 'discoveryInterval', 'gossipTimeout', 'keepAliveTimeout', 'defaultDeadline'];
-const known = new Set(['tls', 'tlsCAFile', 'connectionName', 'keepAliveInterval', 'nodePreference', ...numbers]);
+const numericOptions = [
+  'maxDiscoverAttempts',
+  'discoveryInterval',
+  'gossipTimeout',
+  'keepAliveTimeout',
+  'defaultDeadline',
+];
+const allowedOptions = new Set([
+  'tls',
+  'tlsCAFile',
+  'connectionName',
+  'keepAliveInterval',
+  'nodePreference',
+  ...numericOptions,
+]);
+
+const defaultGossipTimeoutSeconds = 5;
 
 /** Options that the client accepts but that would lose data, or that it ignores without a word. */
 const refusedOptions: Readonly<Record<string, string>> = {
@@ -19,19 +33,18 @@ const refusedOptions: Readonly<Record<string, string>> = {
  * new name of EventStoreDB, so its addresses are accepted too.
  * @throws InvalidEventStoreUrl
  */
-export function checkConnectionString(given: string): string {
-  const url = withEncodedLogin(given);
-  const fail = (why: string): never => {
-    throw new InvalidEventStoreUrl(why);
-  };
-  const [, scheme, rest] = /^([^:]*):\/\/(.*)$/s.exec(url) ?? fail('it has to look like esdb://host:2113');
-  if (!/^(esdb|kurrentdb)(\+discover)?$/.test(scheme!))
+export function checkConnectionString(connectionString: string): string {
+  const url = withEncodedLogin(connectionString);
+  // Splits the URL at its "://".
+  const [, scheme, rest] = /^([^:]*):\/\/(.*)$/s.exec(url) ?? [];
+  if (scheme === undefined || rest === undefined) fail('it has to look like esdb://host:2113');
+  if (!/^(esdb|kurrentdb)(\+discover)?$/.test(scheme))
     fail('it has to begin with esdb://, esdb+discover://, kurrentdb:// or kurrentdb+discover://');
-  const [authority = '', query = '', ...more] = rest!.split('?');
-  if (more.length > 0) fail('it has two question marks; percent-encode the user and the password');
-  const credentials = checkCredentials(authority.replace(/\/$/, ''), fail);
-  checkHosts(credentials.hosts, fail);
-  checkOptions(query, credentials.given, fail);
+  const [authority = '', query = '', ...furtherQueries] = rest.split('?');
+  if (furtherQueries.length > 0) fail('it has two question marks; percent-encode the user and the password');
+  const { hosts, hasCredentials } = checkCredentials(authority.replace(/\/$/, ''));
+  checkHosts(hosts);
+  checkOptionValues(readOptions(query), { hasCredentials });
   return url;
 }
 
@@ -49,51 +62,69 @@ export interface Address {
 
 /** @param url checked by `checkConnectionString` */
 export function readAddress(url: string): Address {
-  const [, scheme, login, list, rest] = /^(.*?):\/\/([^@]*@|)([^/?]*)(.*)$/s.exec(url)!;
-  const hosts = list!.split(',');
+  // The parts are the scheme, "user:password@" or nothing, the hosts, and the rest with the options.
+  const match = /^(.*?):\/\/([^@]*@|)([^/?]*)(.*)$/s.exec(url);
+  const [, scheme = '', login = '', hostList = '', rest = ''] = orThrow(match, 'the parts of the connection string');
+  const hosts = hostList.split(',');
+  const gossipTimeoutSeconds = /[?&]gossipTimeout=(\d+)/.exec(rest)?.[1] ?? defaultGossipTimeoutSeconds;
   return {
     hosts,
-    isCluster: hosts.length > 1 || scheme!.endsWith('+discover'),
-    gossipTimeout: 1_000 * Number(/[?&]gossipTimeout=(\d+)/.exec(rest!)?.[1] ?? 5),
+    isCluster: hosts.length > 1 || scheme.endsWith('+discover'),
+    gossipTimeout: 1_000 * Number(gossipTimeoutSeconds),
     urlOf: (host) => `esdb://${login}${host}${rest}`,
   };
 }
 
-type Fail = (why: string) => never;
-
-function checkCredentials(authority: string, fail: Fail): { hosts: string; given: boolean } {
-  const [login = '', hosts] = authority.split('@');
-  if (hosts === undefined) return { hosts: authority, given: false };
-  if (!/^[^:]+:[^:]+$/.test(login)) fail('give both a user and a password, as user:password@');
-  return { hosts, given: true };
+function fail(why: string): never {
+  throw new InvalidEventStoreUrl(why);
 }
 
-function checkHosts(hosts: string, fail: Fail): void {
+/** @param authority the hosts, with or without "user:password@" before them */
+function checkCredentials(authority: string): { hosts: string; hasCredentials: boolean } {
+  const [login = '', hosts] = authority.split('@');
+  if (hosts === undefined) return { hosts: authority, hasCredentials: false };
+  if (!/^[^:]+:[^:]+$/.test(login)) fail('give both a user and a password, as user:password@');
+  return { hosts, hasCredentials: true };
+}
+
+function checkHosts(hosts: string): void {
   if (hosts.includes('[')) fail('the client takes no IPv6 address; give a name');
   for (const host of hosts.split(','))
     if (!/^[A-Za-z0-9._-]+(:\d{1,5})?$/.test(host)) fail('each host has to look like name or name:port');
 }
 
-function checkOptions(query: string, credentials: boolean, fail: Fail): void {
+/** Reads the options behind the question mark. Each must be allowed and have a value. */
+function readOptions(query: string): ReadonlyMap<string, string> {
   // If a password contains a question mark, its rest ends up here. The messages below would quote it.
   if (query.includes('@')) fail('an @ stands behind the ?; percent-encode user and password');
-  const options = new Map(query === '' ? [] : query.split('&').map((pair) => pair.split('=', 2) as [string, string]));
+  const pairs = query === '' ? [] : query.split('&');
+  const options = new Map(pairs.map((pair) => pair.split('=', 2) as [string, string]));
   for (const [key, value] of options) {
     if (refusedOptions[key]) fail(refusedOptions[key]);
-    // Without a value, it may be the rest of a password.
-    if (!known.has(key))
-      fail(`${value ? `"${key}"` : 'what follows the ?'} is no option; there are ${[...known].sort().join(', ')}`);
+    if (!allowedOptions.has(key)) {
+      // A key without a value may be the rest of a password, so it is not quoted.
+      const subject = value ? `"${key}"` : 'what follows the ?';
+      fail(`${subject} is no option; there are ${[...allowedOptions].sort().join(', ')}`);
+    }
     if (!value) fail(`${key} has no value`);
-    if (numbers.includes(key) && !/^\d+$/.test(value)) fail(`${key} has to be a whole number`);
+    if (numericOptions.includes(key) && !/^\d+$/.test(value)) fail(`${key} has to be a whole number`);
   }
+  return options;
+}
+
+function checkOptionValues(
+  options: ReadonlyMap<string, string>,
+  { hasCredentials }: { hasCredentials: boolean },
+): void {
   const tls = options.get('tls') ?? 'true';
   if (tls !== 'true' && tls !== 'false') fail('tls is true or false');
-  if (tls === 'false' && credentials)
+  if (tls === 'false' && hasCredentials)
     fail('credentials would be dropped without TLS; leave them out, or leave out tls=false');
-  if (tls === 'true' && !credentials) fail('a server with TLS asks who you are; give user:password@ before the host');
+  if (tls === 'true' && !hasCredentials)
+    fail('a server with TLS asks who you are; give user:password@ before the host');
   if ((options.get('nodePreference') ?? 'leader') !== 'leader')
     fail('the log is read where it is written; nodePreference is leader');
-  if (Number(options.get('gossipTimeout') ?? 5) > 60) fail('gossipTimeout is in seconds');
+  if (Number(options.get('gossipTimeout') ?? defaultGossipTimeoutSeconds) > 60) fail('gossipTimeout is in seconds');
   const keepAlive = Number(options.get('keepAliveInterval') ?? 10_000);
   if (!(keepAlive >= 10_000 || keepAlive === -1)) fail('keepAliveInterval is at least 10000 (ms), or -1 for none');
 }

@@ -48,9 +48,9 @@ export class Connection {
   }
 
   /**
-   * With credentials, an append is a call of its own. Otherwise the client would use its batch stream, which waits
-   * forever for a lost answer, makes the appends of other connections fail together with its own, and crashes on an
-   * unexpected answer.
+   * Appends events to a stream. Credentials are always passed, so that the client makes a call of its own for it.
+   * Otherwise it would use its batch stream, which waits forever for a lost answer, makes the appends of other
+   * connections fail together with its own, and crashes on an unexpected answer.
    */
   async append({ stream, expected, bodies }: WireAppend): Promise<Appended> {
     return this.appendEvents(stream, expected, toWire(bodies));
@@ -61,7 +61,10 @@ export class Connection {
     const options = { expectedRevision, deadline: this.callTimeout, requiresLeader: true };
     return this.leader.call(({ client, credentials }) => {
       const appended = client.appendToStream(this.namespace + stream, events, { ...options, credentials });
-      return within(this.callTimeout + slack, appended, `an append to ${stream}`).then(written, wrongVersion);
+      return within(this.callTimeout + slack, appended, `an append to ${stream}`).then(
+        describeWritten,
+        describeWrongVersion,
+      );
     });
   }
 
@@ -124,7 +127,8 @@ export class Connection {
     return this.leader.call(async ({ client, credentials }) => {
       const subscription = client.subscribeToAll({ fromPosition: after ?? START, credentials, filter });
       subscription.on('error', (error) => this.leader.failed(error));
-      return (this.feed = new Feed(subscription, (event) => this.local(event)));
+      this.feed = new Feed(subscription, (event) => this.withoutNamespace(event));
+      return this.feed;
     });
   }
 
@@ -157,26 +161,26 @@ export class Connection {
     const events = await this.leader.call((node) =>
       node.collect(begin(node.client, { credentials: node.credentials, requiresLeader: true }), `a read of ${stream}`),
     );
-    return events.map((event) => this.local(event));
+    return events.map((event) => this.withoutNamespace(event));
   }
 
   /**
    * Returns the event with the name that its stream has in this log. A stream of another namespace keeps a name that is
    * none of ours.
    */
-  private local(event: Recorded): Recorded {
+  private withoutNamespace(event: Recorded): Recorded {
     if (this.namespace === '') return event;
     const ours = event.streamId.startsWith(this.namespace);
     return { ...event, streamId: ours ? event.streamId.slice(this.namespace.length) : `$foreign-${event.streamId}` };
   }
 }
 
-function written({ nextExpectedRevision, position }: AppendResult): Appended {
+function describeWritten({ nextExpectedRevision, position }: AppendResult): Appended {
   const commit = position?.commit === noPosition ? undefined : position?.commit;
   return { is: 'written', revision: Number(nextExpectedRevision), position: commit };
 }
 
-function wrongVersion(error: unknown): Appended {
+function describeWrongVersion(error: unknown): Appended {
   // The error can only be recognised by its type: its message is empty, and its name is "Error".
   if (typeOf(error) !== ErrorType.WRONG_EXPECTED_VERSION) throw error;
   const { actualVersion } = error as WrongExpectedVersionError;

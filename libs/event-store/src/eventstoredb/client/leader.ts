@@ -3,8 +3,8 @@ import { readAddress, type Address } from './connection-string';
 import { CallFailed } from '../errors';
 import { NodeClient } from './node-client';
 
-/** The milliseconds after which a call counts as slow, and between two questions for the leader while it waits. */
-const slow = 500;
+/** A call counts as slow after this time. While it waits, the nodes are asked for their leader at this interval. */
+const slowAfterMs = 500;
 
 /**
  * Sends calls to the leader of a cluster. A leader that hangs keeps its connections open, and only the other nodes know
@@ -16,16 +16,20 @@ export class Leader {
   private readonly nodes = new Map<string, NodeClient>();
   /** The nodes that the cluster named last. The address may name only one. */
   private members: readonly string[] = [];
-  /** Undefined until a leader is found for the first time. */
+  /** The leader. It is undefined until one is found for the first time. */
   private host: string | undefined;
+  /** The leader before this one. */
   private former: string | undefined;
   private onFound = (): void => undefined;
+  /** Resolves when the first leader is found. */
   private readonly found = new Promise<void>((resolve) => (this.onFound = resolve));
+  /** How often the leader has changed. */
   private changes = 0;
+  /** The nodes that were asked who leads, and have not answered yet. */
   private readonly questions = new Map<string, Promise<void>>();
   /** The nodes that did not answer their last question, and why. */
   private readonly silent = new Map<string, string>();
-  /** Each waiting call with the time at which it began, the oldest first. */
+  /** For each waiting call, the function that makes it fail and the time at which it began. The oldest comes first. */
   private readonly waiting = new Map<(fault: Error) => void, number>();
   private readonly watch: NodeJS.Timeout | undefined;
   private isClosed = false;
@@ -38,17 +42,18 @@ export class Leader {
   ) {
     this.address = readAddress(url);
     // A single node is used by the name in the address, since it may know itself by another one.
-    if (this.address.isCluster) this.watch = setInterval(() => this.askIfSlow(), slow).unref();
+    if (this.address.isCluster) this.watch = setInterval(() => this.askIfSlow(), slowAfterMs).unref();
     else this.host = this.address.hosts[0];
   }
 
   /** @throws CallFailed if no leader is known or another one is elected meanwhile; the errors of `work` */
   async call<Answer>(work: (leader: NodeClient) => Promise<Answer>): Promise<Answer> {
-    const node = this.nodeAt(this.host ?? (await this.first()));
+    const node = this.nodeAt(this.host ?? (await this.findFirstLeader()));
     let abandon!: (fault: Error) => void;
     try {
       return await new Promise<Answer>((resolve, reject) => {
-        this.waiting.set((abandon = reject), Date.now());
+        abandon = reject;
+        this.waiting.set(abandon, Date.now());
         work(node).then(resolve, reject);
       });
     } catch (error) {
@@ -62,8 +67,8 @@ export class Leader {
   /** Looks for another leader after a call or a subscription has failed. */
   failed(error: unknown): void {
     if (!this.address.isCluster) return;
-    const named = leaderNamedBy(error);
-    if (named) this.changeTo(named);
+    const namedLeader = leaderNamedBy(error);
+    if (namedLeader) this.changeTo(namedLeader);
     else void this.askAll();
   }
 
@@ -73,7 +78,7 @@ export class Leader {
     await Promise.all([...this.nodes.values()].map((node) => node.close()));
   }
 
-  private async first(): Promise<string> {
+  private async findFirstLeader(): Promise<string> {
     await Promise.race([this.found, this.askAll()]);
     if (this.host) return this.host;
     const faults = [...this.silent].map(([host, why]) => `${host}: ${why}`);
@@ -81,11 +86,17 @@ export class Leader {
   }
 
   private askIfSlow(): void {
-    const [oldest = Infinity] = this.waiting.values();
-    if (this.host ? Date.now() - oldest >= slow : this.questions.size > 0) void this.askAll();
+    const [oldestCallBegan = Infinity] = this.waiting.values();
+    const hasSlowCall = Date.now() - oldestCallBegan >= slowAfterMs;
+    const isStillSearching = this.questions.size > 0;
+    const shouldAsk = this.host ? hasSlowCall : isStillSearching;
+    if (shouldAsk) void this.askAll();
   }
 
-  /** Each node has one question at a time, so that a silent one does not delay the next questions to the others. */
+  /**
+   * Asks all nodes who leads. Each node has one question at a time, so that a silent one does not delay the next
+   * questions to the others.
+   */
   private async askAll(): Promise<void> {
     if (this.isClosed) return;
     for (const host of [...this.address.hosts, ...this.members]) {
@@ -107,7 +118,9 @@ export class Leader {
     // An answer to a question from before the last change may be out of date.
     if (!leader || changes !== this.changes) return;
     // A leader that wakes up does not know yet that it was replaced. Its word counts only if its successor is gone.
-    if (host === this.former && host === leader.host && !this.silent.has(this.host!)) return;
+    const formerLeaderNamesItself = host === this.former && host === leader.host;
+    const isSuccessorSilent = this.host !== undefined && this.silent.has(this.host);
+    if (formerLeaderNamesItself && !isSuccessorSilent) return;
     this.members = members.map((member) => member.host);
     this.changeTo(leader.host);
   }
@@ -115,13 +128,14 @@ export class Leader {
   private changeTo(host: string): void {
     const former = this.host;
     if (host === former || this.isClosed) return;
-    [this.former, this.host] = [former, host];
+    this.former = former;
+    this.host = host;
     this.changes++;
     if (!former) return this.onFound();
     const fault = new CallFailed(`a call to ${former}`, `the leader is now ${host}`);
     for (const abandon of this.waiting.keys()) abandon(fault);
     this.onChange(fault);
-    // After "not the leader", this client would send its calls to the node that was named.
+    // The former leader's client is dropped. After a "not the leader" answer, it would send its calls to another node.
     void this.nodes.get(former)?.close();
     this.nodes.delete(former);
   }

@@ -6,6 +6,7 @@ import { ScavengeResp, StartScavengeReq } from '@eventstore/db-client/generated/
 import { ServerFeaturesClient } from '@eventstore/db-client/generated/serverfeatures_grpc_pb';
 import { Empty } from '@eventstore/db-client/generated/shared_pb';
 import type { CallOptions, Channel, Metadata, requestCallback } from '@grpc/grpc-js';
+import { orThrow } from '@jointly/kernel/without-schemas';
 import { typeOf } from './client-errors';
 import { overdue } from './deadline';
 import type { Recorded } from './wire-event';
@@ -14,7 +15,7 @@ import type { Recorded } from './wire-event';
  * Methods that the client does not publish in its types. With them, this file makes calls for which the client has no
  * function of its own.
  */
-interface Operating {
+interface ClientInternals {
   callArguments(options: { credentials: object; deadline: number }): [Metadata, Partial<CallOptions>];
   execute<Service, Answer>(
     service: new (...options: never) => Service,
@@ -45,7 +46,7 @@ const anybody = { username: 'anybody', password: 'anybody' };
 export class NodeClient {
   readonly client: EventStoreDBClient;
   readonly credentials: { username: string; password: string };
-  private readonly operating: Operating;
+  private readonly internals: ClientInternals;
 
   /** @param url with one host */
   constructor(
@@ -53,8 +54,8 @@ export class NodeClient {
     private readonly callTimeout: number,
   ) {
     this.client = EventStoreDBClient.connectionString(url);
-    this.operating = this.client as unknown as Operating;
-    this.credentials = credentialsOf(url) ?? anybody;
+    this.internals = this.client as unknown as ClientInternals;
+    this.credentials = readCredentials(url) ?? anybody;
   }
 
   /** The nodes of this node's cluster, also those that have been down for a short time. */
@@ -124,26 +125,28 @@ export class NodeClient {
 
   async close(): Promise<void> {
     await this.client.dispose();
-    (await this.operating.getChannel()).close();
+    (await this.internals.getChannel()).close();
   }
 
   private callArguments(): [Metadata, Partial<CallOptions>] {
-    return this.operating.callArguments({ credentials: this.credentials, deadline: this.callTimeout });
+    return this.internals.callArguments({ credentials: this.credentials, deadline: this.callTimeout });
   }
 
+  /** Calls one of the node's gRPC services, and turns its callback into a promise. */
   private ask<Service, Answer>(
     service: new (...options: never) => Service,
     call: (client: Service, answer: requestCallback<Answer>) => unknown,
   ): Promise<Answer> {
-    const answered = (client: Service): Promise<Answer> =>
-      new Promise(
-        (resolve, reject) => void call(client, (error, answer) => (error ? reject(error) : resolve(answer!))),
-      );
-    return this.operating.execute(service, service.name, answered);
+    const callService = (client: Service): Promise<Answer> =>
+      new Promise<Answer | undefined>((resolve, reject) => {
+        call(client, (error, answer) => (error ? reject(error) : resolve(answer)));
+      }).then((answer) => orThrow(answer, 'the answer of a node'));
+    return this.internals.execute(service, service.name, callService);
   }
 }
 
-function credentialsOf(url: string): { username: string; password: string } | undefined {
+function readCredentials(url: string): { username: string; password: string } | undefined {
+  // Matches "//user:password@".
   const [, username, password] = /\/\/([^:@]+):([^@]+)@/.exec(url) ?? [];
   if (username === undefined || password === undefined) return undefined;
   return { username: decodeURIComponent(username), password: decodeURIComponent(password) };

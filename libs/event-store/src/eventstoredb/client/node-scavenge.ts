@@ -17,37 +17,39 @@ const firstPause = 50;
 const longestPause = 2_000;
 
 /**
- * Scavenges one node. A run removes only what was hidden before its scavenge point, and the node does not tell which
- * point it took. It continues an unfinished run to its old point. Otherwise it takes the latest point, or writes a new
- * one if it has completed the latest. So a run is known to have reached the latest point only if the run before it
- * succeeded too.
+ * Scavenges one node, which rewrites its files without deleted events. A run removes only what was deleted before its
+ * scavenge point, a mark in the log. The node does not tell which point it took. It continues an unfinished run to its
+ * old point. Otherwise it takes the latest point, or writes a new one if it has completed the latest. So a run is known
+ * to have reached the latest point only if the run before it succeeded too.
  */
 export class NodeScavenge {
   private readonly until = Date.now() + maxHours * 3_600_000;
 
-  /** @param say called with each step */
+  /** @param report called with each step */
   constructor(
     private readonly node: NodeClient,
     private readonly repeating: Repeating,
-    private readonly say: (step: string) => void,
+    private readonly report: (step: string) => void,
   ) {}
 
   /** Resolves when the node has completed a scavenge point after this position. @throws Error, which says why not */
   async runPast(position: bigint): Promise<void> {
-    for (let run = 1, failures = 0, hasSucceeded = false; ; run++) {
+    let failures = 0;
+    let hasSucceeded = false;
+    for (let run = 1; ; run++) {
       const isLast = hasSucceeded && (await this.latestPoint()) > position;
       const id = await this.start();
-      this.say(`run ${run} has started.`);
-      const { result, error } = await this.poll(() => this.completionOf(id));
+      this.report(`run ${run} has started.`);
+      const { result, error } = await this.poll(() => this.findCompletion(id));
       hasSucceeded = result === 'Success';
       if (hasSucceeded && isLast) return;
       if (result === 'Stopped') throw new Error('somebody has stopped the scavenge.');
-      if (!hasSucceeded && ++failures === maxFailures)
-        throw new Error(`${failures} runs have failed. ${error ?? result}`);
+      if (!hasSucceeded) failures++;
+      if (failures === maxFailures) throw new Error(`${failures} runs have failed. ${error ?? result}`);
     }
   }
 
-  /** As far as this node has the log, since it chooses its point from that. */
+  /** Reads the position of the latest scavenge point that this node has. The leader may have a later one. */
   private async latestPoint(): Promise<bigint> {
     const [point] = await this.repeating(() => this.node.lastEvents('$scavengePoints', 1));
     return point?.position?.commit ?? 0n;
@@ -58,13 +60,15 @@ export class NodeScavenge {
     let refusals = 0;
     return this.poll(async () => {
       const id = await this.node.startScavenge();
-      // A node is still busy for a moment after a run has ended, which is not worth a word.
-      if (!id && ++refusals === 5) this.say('waiting for another scavenge.');
+      if (id) return id;
+      refusals++;
+      // A node is still busy for a moment after a run has ended, so the first refusals are not reported.
+      if (refusals === 5) this.report('waiting for another scavenge.');
       return id;
     });
   }
 
-  private async completionOf(id: string): Promise<Completion | undefined> {
+  private async findCompletion(id: string): Promise<Completion | undefined> {
     // Records about single files may arrive after the one about the whole run.
     const records = await this.node.lastEvents(`$scavenges-${id}`, 100);
     return records.find(({ type }) => type === '$scavengeCompleted')?.data as Completion | undefined;

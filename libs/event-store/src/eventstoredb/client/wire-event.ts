@@ -1,15 +1,7 @@
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { EventData, ResolvedEvent } from '@eventstore/db-client';
-import { formatVersion, parseStreamId, readLeafBody } from '@jointly/kernel/without-schemas';
-import type {
-  AssociationId,
-  EventId,
-  EventMetadata,
-  Instant,
-  JsonObject,
-  StoredEvent,
-  StreamId,
-} from '@jointly/kernel';
+import { formatVersion, orThrow, parseStreamId, readLeafBody } from '@jointly/kernel/without-schemas';
+import type { EventId, EventMetadata, Instant, JsonObject, StoredEvent, StreamId } from '@jointly/kernel';
 import { attempt } from 'es-toolkit';
 import { v5 as uuidV5 } from 'uuid';
 import { appendLimit, textLimit } from '../../append-size';
@@ -46,20 +38,24 @@ export const wireId = (body: string): string => uuidV5(Buffer.from(body), namesp
  */
 export function toWire(bodies: readonly string[]): EventData[] {
   const isTooLong = Buffer.byteLength(bodies.join('')) > appendLimit;
-  return bodies.map((body) => (isTooLong ? compressed(asJson(body)) : asJson(body)));
+  return bodies.map((body) => (isTooLong ? compress(asJson(body)) : asJson(body)));
 }
 
 /** The metadata is compressed with the data, since servers from 24.10.4 on count it too. */
-const compressed = ({ data, metadata, ...event }: EventData): EventData => ({
+const compress = ({ data, metadata, ...event }: EventData): EventData => ({
   ...event,
   contentType: 'application/octet-stream',
   data: deflateRawSync(JSON.stringify({ data, metadata })),
   metadata: {},
 });
 
-/** Empty for bytes that are no compressed JSON. */
-const decompressed = (bytes: Uint8Array): { readonly data?: unknown; readonly metadata?: unknown } =>
-  attempt(() => JSON.parse(inflateRawSync(bytes, { maxOutputLength: textLimit }).toString()) as object)[1] ?? {};
+/** Returns an empty object for bytes that are no compressed JSON. */
+function decompress(bytes: Uint8Array): { readonly data?: unknown; readonly metadata?: unknown } {
+  const [, content] = attempt(
+    () => JSON.parse(inflateRawSync(bytes, { maxOutputLength: textLimit }).toString()) as object,
+  );
+  return content ?? {};
+}
 
 function asJson(body: string): EventData {
   const { eventId, type, schemaVersion, occurredAt, recordedAt, data, metadata } = readLeafBody(body);
@@ -93,23 +89,23 @@ export function isOurs(stream: string): boolean {
 /** Returns the event exactly as it was appended, so that its hash stays the same. @throws ForeignEvent */
 export function fromWire(recorded: Recorded): StoredEvent {
   const { streamId, revision, type } = recorded;
-  const { data, metadata } = recorded.isJson ? recorded : decompressed(recorded.data);
-  const foreign = (why: string): never => {
+  const { data, metadata } = recorded.isJson ? recorded : decompress(recorded.data);
+  const rejectAsForeign = (why: string): never => {
     throw new ForeignEvent(streamId, revision, why);
   };
   // The client returns unreadable JSON as a string, without an error.
-  if (!isObject(data)) return foreign('its data is no JSON object');
-  if (!isObject(metadata)) return foreign('its metadata is no JSON object');
+  if (!isObject(data)) return rejectAsForeign('its data is no JSON object');
+  if (!isObject(metadata)) return rejectAsForeign('its metadata is no JSON object');
   const wire = metadata as unknown as WireMetadata;
   const { $correlationId, $causationId, v, eventId, schemaVersion, occurredAt, recordedAt, ...rest } = wire;
   const texts = [$correlationId, $causationId, eventId, occurredAt, recordedAt, rest.salt];
   if (texts.some((text) => typeof text !== 'string') || !Number.isSafeInteger(schemaVersion))
-    return foreign('its metadata is not complete');
-  if (v !== formatVersion) return foreign(`its format ${String(v)} is not known to this build`);
+    return rejectAsForeign('its metadata is not complete');
+  if (v !== formatVersion) return rejectAsForeign(`its format ${String(v)} is not known to this build`);
   return {
     eventId: eventId as EventId,
     stream: streamId as StreamId,
-    association: associationOf(streamId),
+    association: parseStreamId(streamId).association,
     revision: Number(revision),
     type,
     schemaVersion,
@@ -120,7 +116,8 @@ export function fromWire(recorded: Recorded): StoredEvent {
   };
 }
 
-const associationOf = (stream: string): AssociationId => parseStreamId(stream).association;
+/** The position of an event that was read from the whole log. Only reads of a single stream may leave it out. */
+export const requirePosition = (event: Recorded): bigint => orThrow(event.position, 'the position of an event').commit;
 
 const isObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);

@@ -3,8 +3,8 @@ import type { StreamId } from '@jointly/kernel';
 import type { Position } from '../../port';
 
 /**
- * Limits how many acknowledged events are remembered. If the local copy of the log is further behind, `checkOverlap`
- * checks it.
+ * Limits how many acknowledged events are remembered. If the local copy of the log is further behind,
+ * `compareWithServer` checks it.
  */
 const maxRemembered = 100_000;
 

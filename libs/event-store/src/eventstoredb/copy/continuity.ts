@@ -3,18 +3,19 @@ import type { Position } from '../../port';
 import type { Connection } from '../client/connection';
 import { EventsLost } from '../errors';
 import type { Mirror } from './mirror';
-import { lossOf } from './overlap';
+import { findLostEvents } from './overlap';
 
 /** An event that the server has shown to this process. The copy may not have it yet. */
-interface Seen {
+interface SeenEvent {
   readonly position: Position;
   readonly stream?: string;
   readonly revision?: number;
 }
 
 /** The milliseconds before a loss is checked again. A former leader may have answered, which lacks the newest events. */
-const secondLook = 1_000;
-const laterLooks = 2_000;
+const confirmLossAfterMs = 1_000;
+/** While events are lost, the server is asked at this interval whether it has them again. */
+const recheckLossEveryMs = 2_000;
 
 /**
  * Makes sure that the server's log still is the one that this process knows. A restore from a backup interrupts the
@@ -22,7 +23,7 @@ const laterLooks = 2_000;
  * after each interruption, calls wait until the server has shown the last event of the copy and the newest one seen.
  */
 export class Continuity {
-  private newest: Seen | undefined;
+  private newest: SeenEvent | undefined;
   private interruptions = 0;
   /** The number of interruptions before the last successful check. */
   private checked = -1;
@@ -36,7 +37,7 @@ export class Continuity {
     private readonly onLoss: (loss: EventsLost | undefined) => void,
   ) {}
 
-  saw(event: Seen): void {
+  saw(event: SeenEvent): void {
     if (event.position > (this.newest?.position ?? 0n)) this.newest = event;
   }
 
@@ -47,31 +48,50 @@ export class Continuity {
   /** Resolves at once unless there was an interruption. @throws EventsLost, errors of the server */
   async confirm(): Promise<void> {
     const { interruptions } = this;
-    while (this.checked < interruptions && !this.loss)
-      await (this.checking ??= this.check().finally(() => (this.checking = undefined)));
+    while (this.checked < interruptions && !this.loss) {
+      // All callers share the check that is running.
+      this.checking ??= this.check().finally(() => (this.checking = undefined));
+      await this.checking;
+    }
     if (this.loss) throw this.loss;
   }
 
   private async check(): Promise<void> {
     const { interruptions } = this;
-    const loss = (await this.findLoss()) && (await sleep(secondLook).then(() => this.findLoss()));
+    let loss = await this.findLoss();
+    if (loss) {
+      await sleep(confirmLossAfterMs);
+      loss = await this.findLoss();
+    }
     if (loss) void this.refuseWhileLost(loss);
     else this.checked = interruptions;
   }
 
+  /** Makes `confirm` fail until the server has the events again. */
   private async refuseWhileLost(loss: EventsLost): Promise<void> {
-    this.onLoss((this.loss = loss));
-    do await sleep(laterLooks, undefined, { ref: false });
-    while (await this.findLoss().catch(() => loss));
-    this.onLoss((this.loss = undefined));
+    this.setLoss(loss);
+    let remainingLoss: EventsLost | undefined = loss;
+    while (remainingLoss) {
+      await sleep(recheckLossEveryMs, undefined, { ref: false });
+      remainingLoss = await this.findLoss().catch(() => loss);
+    }
+    this.setLoss(undefined);
   }
 
+  private setLoss(loss: EventsLost | undefined): void {
+    this.loss = loss;
+    this.onLoss(loss);
+  }
+
+  /** Asks the server for the copy's last event, and then for the newest seen event if that is later. */
   private async findLoss(): Promise<EventsLost | undefined> {
-    const loss = await lossOf(this.connection, this.mirror);
+    const loss = await findLostEvents(this.connection, this.mirror);
     if (loss || !this.newest || this.newest.position <= this.mirror.head) return loss;
     const { position, stream, revision } = this.newest;
     const event = await this.connection.readAt(position);
-    const isSame = event && (!stream || (event.streamId === stream && Number(event.revision) === revision));
+    if (!event) return new EventsLost([]);
+    // Of some events, only the position is known.
+    const isSame = !stream || (event.streamId === stream && Number(event.revision) === revision);
     return isSame ? undefined : new EventsLost([]);
   }
 }

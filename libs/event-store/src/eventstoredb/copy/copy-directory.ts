@@ -16,21 +16,21 @@ const checkpointTable = 'checkpoint';
  * Makes `directory` hold a copy of this log. An existing copy is kept, however old. It is moved aside if it belongs to
  * another log, was made before the log was last restored, or lacks an event. It is never deleted unless it is empty,
  * since no other place may have its events.
- * @param check whether the last events of the existing copy are those of the server
+ * @param matchesServer tells whether the last events of the existing copy are those of the server
  * @param onMoved told when a copy is moved aside
- * @throws NotACopy, the errors of `check`
+ * @throws NotACopy, the errors of `matchesServer`
  */
 export async function prepareCopy(
   directory: string,
   identity: LogIdentity,
-  check: () => Promise<boolean>,
+  matchesServer: () => Promise<boolean>,
   onMoved: (why: string) => void,
 ): Promise<void> {
-  const copy = openCopy(directory);
+  const copy = inspectCopy(directory);
   const isOfThisLog =
     copy?.logId === identity.logId && copy.restoreEpoch === identity.restoreEpoch && copy.clock === identity.clock;
   if (!copy?.hasEvents) removeDatabase(logPath(directory));
-  else if (!isOfThisLog || !(await check())) {
+  else if (!isOfThisLog || !(await matchesServer())) {
     const advice = isOfThisLog ? ` ${mayBeWrong}` : '';
     onMoved(`${madeAgain} The former copy is kept in ${moveAside(directory)}.${advice}`);
   }
@@ -52,7 +52,7 @@ function moveAside(directory: string): string {
 }
 
 /** Returns undefined if there is no copy. @throws NotACopy, UnknownLogFormat */
-function openCopy(directory: string): (LogIdentity & { readonly hasEvents: boolean }) | undefined {
+function inspectCopy(directory: string): (LogIdentity & { readonly hasEvents: boolean }) | undefined {
   const log = openIfThere(directory);
   if (!log) return undefined;
   const table = log.db.prepare("SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?").get(checkpointTable);

@@ -20,7 +20,7 @@ export class Feed implements AsyncIterable<FeedItem> {
   constructor(
     private readonly subscription: AllStreamSubscription,
     /** Gives an event the name that its stream has in this log, without the namespace on the server. */
-    private readonly local: (event: Recorded) => Recorded,
+    private readonly withoutNamespace: (event: Recorded) => Recorded,
   ) {
     // The iterator throws the error. Without a listener here, the error would end the process.
     subscription.on('error', () => undefined);
@@ -29,7 +29,7 @@ export class Feed implements AsyncIterable<FeedItem> {
 
   async *[Symbol.asyncIterator](): AsyncGenerator<FeedItem> {
     for await (const item of this.subscription as AsyncIterable<FeedItem>)
-      yield 'event' in item && item.event ? { event: this.local(item.event) } : item;
+      yield 'event' in item && item.event ? { event: this.withoutNamespace(item.event) } : item;
   }
 
   /** Ends the iteration by throwing `fault`. */

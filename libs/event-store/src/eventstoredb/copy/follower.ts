@@ -10,7 +10,7 @@ import { noPosition, type Feed, type FeedItem, type WirePosition } from './feed'
 import type { HeadSearch } from './heads';
 import { keysAmong } from '../own-streams/key-stream';
 import type { Mirror, PlacedEvent } from './mirror';
-import { checkOverlap } from './overlap';
+import { compareWithServer } from './overlap';
 import type { LogStatus } from '../../status';
 import { StatusRecord, type StatusListeners } from './status-record';
 import { fromWire, isOurs } from '../client/wire-event';
@@ -24,7 +24,7 @@ const appendAnswerTimeout = 250;
  * After a gap, the next subscription begins after the last event of the copy. If this many fail in a row, the missing
  * event must lie before that one, and the copy is damaged.
  */
-const maxSkips = 8;
+const maxGapsInARow = 8;
 
 export interface FollowerOptions extends StatusListeners {
   /** The status of the copy when this follower was created. */
@@ -59,13 +59,13 @@ export class Follower {
   private furthestPosition = -1n;
   /** How many subscriptions found a gap since the last progress. Failed connections do not count. */
   private gapsInARow = 0;
-  private readonly record: StatusRecord;
+  private readonly statusRecord: StatusRecord;
 
   constructor(
     private readonly parts: FollowerParts,
     private readonly options: FollowerOptions,
   ) {
-    this.record = new StatusRecord(options, options.before);
+    this.statusRecord = new StatusRecord(options, options.before);
   }
 
   async run(): Promise<void> {
@@ -73,9 +73,9 @@ export class Follower {
       const fault = await this.runSubscription().catch((error: Error) => error);
       if (this.stopped) return;
       this.parts.continuity.interrupted();
-      const failuresInARow = this.record.failed(isDenial(fault) ? new Error(missingRights) : fault);
-      const final = this.prepareRetry(fault);
-      if (final) return this.record.stopped(final);
+      const failuresInARow = this.statusRecord.failed(isDenial(fault) ? new Error(missingRights) : fault);
+      const finalFault = this.prepareRetry(fault);
+      if (finalFault) return this.statusRecord.stopped(finalFault);
       await sleep(Math.min(firstWait * 2 ** (failuresInARow - 1), longestWait));
     }
   }
@@ -87,7 +87,7 @@ export class Follower {
 
   /** Called when the server lacks events of the copy, and without a loss when it has them again. */
   onLoss(loss: Error | undefined): void {
-    this.record.lost(loss);
+    this.statusRecord.lost(loss);
     if (loss) this.feed?.break(loss);
   }
 
@@ -100,22 +100,22 @@ export class Follower {
     const { feed } = this;
     if (!feed) return;
     breakOnError(() => {
-      const due = acknowledged.expectedBy(mirror.checkpoint?.commit ?? -1n);
-      mirror.checkContains(due, mirror.head);
-      acknowledged.remove(due);
+      const expectedEvents = acknowledged.expectedBy(mirror.checkpoint?.commit ?? -1n);
+      mirror.checkContains(expectedEvents, mirror.head);
+      acknowledged.remove(expectedEvents);
     }, feed);
   }
 
   /** Follows one subscription until it ends in any way. @returns the error to report if it ended without one */
   private async runSubscription(): Promise<Error> {
     const { connection, mirror, acknowledged } = this.parts;
-    // The first check may have met a leader that did not show everything yet, or a restore that happened meanwhile.
-    if (!(await this.fitsServer()) && !(await this.fitsServer()))
-      throw new CopyDamaged('its last events are not those of the server');
-    this.record.subscribes();
+    // A failed check is repeated once. It may have met a leader that did not show everything yet, or a restore.
+    const fitsServer = (await this.alignWithServer()) || (await this.alignWithServer());
+    if (!fitsServer) throw new CopyDamaged('its last events are not those of the server');
+    this.statusRecord.subscribes();
     const feed = await connection.subscribe(mirror.checkpoint);
     this.feed = feed;
-    const silenceTimer = this.watch(feed);
+    const silenceTimer = this.watchForSilence(feed);
     const batches = new Batches({
       beforeCommit: async (items) => {
         const keys = keysAmong(items);
@@ -141,13 +141,19 @@ export class Follower {
     }
   }
 
-  /** A thread that died may have known of an event that the copy lacks. @throws EventsLost */
-  private async fitsServer(): Promise<boolean> {
+  /**
+   * Compares the end of the copy with the server, since a thread that died may have known of an event that the copy
+   * lacks. If the copy may have missed events after its last one, its checkpoint is moved back.
+   * @returns false if the copy differs from the server
+   * @throws EventsLost
+   */
+  private async alignWithServer(): Promise<boolean> {
     const { connection, continuity, mirror } = this.parts;
     await continuity.confirm();
-    const fits = await checkOverlap(connection, mirror);
-    if (!fits) continuity.interrupted();
-    return fits;
+    const overlap = await compareWithServer(connection, mirror);
+    if (overlap === 'incomplete') mirror.moveCheckpointBack();
+    if (overlap === 'different') continuity.interrupted();
+    return overlap !== 'different';
   }
 
   private commit(items: readonly FeedItem[]): void {
@@ -162,15 +168,15 @@ export class Follower {
         events.push({ event: fromWire(item.event), position: position.commit });
     }
     if (through) this.write(events, through);
-    if (items.some((item) => 'caughtUp' in item)) this.record.reachedTheEnd();
+    if (items.some((item) => 'caughtUp' in item)) this.statusRecord.reachedTheEnd();
     if (events.length > 0) this.options.onEvents();
   }
 
   private write(events: readonly PlacedEvent[], through: WirePosition): void {
     const { mirror, acknowledged } = this.parts;
-    const due = acknowledged.expectedBy(through.commit);
-    mirror.write(events, through, due);
-    acknowledged.remove(due);
+    const expectedEvents = acknowledged.expectedBy(through.commit);
+    mirror.write(events, through, expectedEvents);
+    acknowledged.remove(expectedEvents);
     if (through.commit <= this.furthestPosition) return;
     this.furthestPosition = through.commit;
     this.progressed();
@@ -183,11 +189,11 @@ export class Follower {
    */
   private async advanceToEnd(feed: Feed): Promise<boolean> {
     const { heads, mirror } = this.parts;
-    const { all, ours } = await heads.read().catch(() => ({ all: 0n, ours: undefined }));
+    const { all: end, ours } = await heads.read().catch(() => ({ all: 0n, ours: undefined }));
     if (this.feed !== feed) return true; // the subscription was cut meanwhile, so the answer says nothing about it
     if (ours === undefined || ours > mirror.head) return false;
     breakOnError(() => {
-      this.write([], { commit: all, prepare: all });
+      this.write([], { commit: end, prepare: end });
       this.progressed();
     }, feed);
     return true;
@@ -195,20 +201,23 @@ export class Follower {
 
   private progressed(): void {
     this.gapsInARow = 0;
-    this.record.progressed();
+    this.statusRecord.progressed();
   }
 
   /** Treats a subscription as broken if it is silent twice in a row although it may have events to deliver. */
-  private watch(feed: Feed): NodeJS.Timeout {
-    let seen = this.receivedItems;
-    let suspicious = false;
+  private watchForSilence(feed: Feed): NodeJS.Timeout {
+    let itemsAtLastLook = this.receivedItems;
+    let isSuspicious = false;
     return setInterval(() => {
-      const silent = this.receivedItems === seen;
-      seen = this.receivedItems;
-      if (!silent) return void (suspicious = false);
-      void this.advanceToEnd(feed).then((complete) => {
-        if (!complete && suspicious) feed.break(new CallFailed('a subscription', 'it has gone silent'));
-        suspicious = !complete;
+      const isSilent = this.receivedItems === itemsAtLastLook;
+      itemsAtLastLook = this.receivedItems;
+      if (!isSilent) {
+        isSuspicious = false;
+        return;
+      }
+      void this.advanceToEnd(feed).then((isComplete) => {
+        if (!isComplete && isSuspicious) feed.break(new CallFailed('a subscription', 'it has gone silent'));
+        isSuspicious = !isComplete;
       });
     }, this.options.quiet);
   }
@@ -218,7 +227,7 @@ export class Follower {
     const { mirror } = this.parts;
     const hasGap = fault instanceof FeedSkipped;
     if (hasGap) this.gapsInARow++;
-    const damage = hasGap && this.gapsInARow >= maxSkips ? new CopyDamaged(fault.message) : fault;
+    const damage = hasGap && this.gapsInARow >= maxGapsInARow ? new CopyDamaged(fault.message) : fault;
     try {
       if (damage instanceof CopyDamaged) mirror.markDamaged();
       else if (hasGap) mirror.moveCheckpointBack();

@@ -1,15 +1,17 @@
 import type { Connection } from '../client/connection';
 import { within } from '../client/deadline';
 import type { WirePosition } from './feed';
-import { isOurs } from '../client/wire-event';
+import { isOurs, requirePosition } from '../client/wire-event';
 
 /** The size of the first page. Usually the last event is ours; if not, the search goes back in growing steps. */
-const firstPage = 1;
-const longestPage = 256;
+const firstPageSize = 1;
+const largestPageSize = 256;
 
 /** The positions at which the server's log and our part of it end; 0 where there are no events. */
 export interface Heads {
+  /** The last event of any stream, also of the server itself and of other applications. */
   readonly all: bigint;
+  /** The last event of an association's stream. */
   readonly ours: bigint;
 }
 
@@ -29,10 +31,11 @@ interface Copy {
 export class HeadSearch {
   /** The number of pages that all searches have read, which shows whether one makes progress. */
   pages = 0;
-  private found: Heads = { all: 0n, ours: 0n };
-  /** The range in which a failed search found no event of ours. The next search skips it. */
-  private seen: { readonly from: bigint; readonly downTo: bigint } | undefined;
+  private lastResult: Heads = { all: 0n, ours: 0n };
+  /** The range in which an unfinished search found no event of ours. If it fails, the next search skips the range. */
+  private searchedRange: { readonly from: bigint; readonly downTo: bigint } | undefined;
   private running: Promise<Heads> | undefined;
+  /** The search that begins when the running one has ended. */
   private next: Promise<Heads> | undefined;
 
   /** @param patience the milliseconds that one caller waits; the search goes on for later callers */
@@ -53,12 +56,13 @@ export class HeadSearch {
    */
   private searchFromNow(): Promise<Heads> {
     if (!this.running) return this.begin();
-    return (this.next ??= this.running
+    this.next ??= this.running
       .catch(() => undefined)
       .then(() => {
         this.next = undefined;
         return this.begin();
-      }));
+      });
+    return this.next;
   }
 
   private begin(): Promise<Heads> {
@@ -67,36 +71,41 @@ export class HeadSearch {
   }
 
   private async search(): Promise<Heads> {
-    const seen = this.seen;
+    const earlierRange = this.searchedRange;
+    /** The position of the first event that this search reads, which is the last one of the log. */
     let end: bigint | undefined;
-    let before: bigint | undefined;
-    for (let page = firstPage; ; page = Math.min(page * 4, longestPage)) {
-      const events = await this.connection.readBackwards(before, page);
+    /** The position of the oldest event that was looked at. The next page lies before it. */
+    let cursor: bigint | undefined;
+    for (let pageSize = firstPageSize; ; pageSize = Math.min(pageSize * 4, largestPageSize)) {
+      const events = await this.connection.readBackwards(cursor, pageSize);
       this.pages++;
-      const known = this.known();
-      for (const { streamId, position } of events) {
-        before = position!.commit;
-        end ??= before;
-        if (before <= known.all) return this.remember(end, known.ours);
-        if (isOurs(streamId)) return this.remember(end, before);
+      const knownHeads = this.knownHeads();
+      for (const event of events) {
+        cursor = requirePosition(event);
+        end ??= cursor;
+        if (cursor <= knownHeads.all) return this.finish({ all: end, ours: knownHeads.ours });
+        if (isOurs(event.streamId)) return this.finish({ all: end, ours: cursor });
       }
-      if (events.length < page) return this.remember(end ?? 0n, known.ours);
-      if (seen && before! <= seen.from && before! > seen.downTo) before = seen.downTo;
+      // The log is empty, or the search has reached its beginning.
+      if (end === undefined || cursor === undefined || events.length < pageSize)
+        return this.finish({ all: end ?? 0n, ours: knownHeads.ours });
+      if (earlierRange && cursor <= earlierRange.from && cursor > earlierRange.downTo) cursor = earlierRange.downTo;
       // Only one range is kept, without gaps. So the earlier one stays until this search has reached it.
-      if (!seen || before! <= seen.downTo) this.seen = { from: end!, downTo: before! };
+      if (!earlierRange || cursor <= earlierRange.downTo) this.searchedRange = { from: end, downTo: cursor };
     }
   }
 
-  /** Read again for each page, since the copy moves towards the search from the other side. */
-  private known(): Heads {
+  /** What the copy and the last search know. It is read for each page, since the copy grows during a search. */
+  private knownHeads(): Heads {
     const { head = 0n, checkpoint } = this.copy() ?? {};
-    return { all: maximum(checkpoint?.commit ?? 0n, this.found.all), ours: maximum(head, this.found.ours) };
+    return { all: maximum(checkpoint?.commit ?? 0n, this.lastResult.all), ours: maximum(head, this.lastResult.ours) };
   }
 
-  private remember(all: bigint, ours: bigint): Heads {
-    this.seen = undefined;
-    return (this.found = { all, ours });
+  private finish(heads: Heads): Heads {
+    this.searchedRange = undefined;
+    this.lastResult = heads;
+    return heads;
   }
 }
 
-const maximum = (one: bigint, other: bigint): bigint => (one > other ? one : other);
+const maximum = (a: bigint, b: bigint): bigint => (a > b ? a : b);

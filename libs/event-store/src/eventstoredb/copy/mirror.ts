@@ -1,5 +1,5 @@
 import type { StoredEvent } from '@jointly/kernel';
-import { leafBody, type AssociationId, type EventId, type StreamId } from '@jointly/kernel/without-schemas';
+import { leafBody, orThrow, type AssociationId, type EventId, type StreamId } from '@jointly/kernel/without-schemas';
 import { withLeaf, hashLeaf, type Frontier } from '@jointly/merkle';
 import type { Database, Statement } from '@jointly/sqlite';
 import type { Position } from '../../port';
@@ -59,7 +59,7 @@ export class Mirror {
 
   /** The position of the last event. */
   get head(): Position {
-    return BigInt(this.lastPosition.get()!);
+    return BigInt(orThrow(this.lastPosition.get(), 'the end of the copy'));
   }
 
   /** The position up to which the server's log has been read. It is never before the head. */
@@ -74,7 +74,7 @@ export class Mirror {
       .prepare<[Position], [number, EventId]>('SELECT position, event_id FROM events WHERE position >= ?')
       .raw()
       .all(position);
-    return new Map(rows.map(([at, id]) => [BigInt(at), id]));
+    return new Map(rows.map(([eventPosition, id]) => [BigInt(eventPosition), id]));
   }
 
   lastEventUpTo(position: Position): { readonly position: Position; readonly eventId: EventId } | undefined {
@@ -84,7 +84,9 @@ export class Mirror {
       )
       .raw()
       .get(position);
-    return row && { position: BigInt(row[0]), eventId: row[1] };
+    if (!row) return undefined;
+    const [eventPosition, eventId] = row;
+    return { position: BigInt(eventPosition), eventId };
   }
 
   /** How many events each association has after a position. */
@@ -100,24 +102,25 @@ export class Mirror {
   /**
    * Writes all events and the checkpoint, or nothing. Events that the copy already holds are skipped.
    * @param through the position in the server's log up to which these events were read
-   * @param owed events that the server has confirmed to this process, so that the copy must hold them afterwards
+   * @param expectedEvents events that the server has confirmed to this process; the copy must hold them afterwards
    * @throws FeedSkipped when an event is missing; CopyDamaged, CopyNotWritten
    */
-  write(events: readonly PlacedEvent[], through: WirePosition, owed: readonly ExpectedEvent[]): void {
+  write(events: readonly PlacedEvent[], through: WirePosition, expectedEvents: readonly ExpectedEvent[]): void {
     try {
-      this.inTransaction.immediate(events, through, owed);
+      this.inTransaction.immediate(events, through, expectedEvents);
     } catch (error) {
       throw (error as Error).name === 'SqliteError' ? new CopyNotWritten(error as Error) : error;
     }
   }
 
   /**
+   * Checks that the copy holds these events.
    * @param head events before it can't be inserted any more, since later ones already have their sequence numbers
-   * @throws FeedSkipped, CopyDamaged when an owed event is missing
+   * @throws FeedSkipped, CopyDamaged when an expected event is missing
    */
-  checkContains(owed: readonly ExpectedEvent[], head: Position): void {
-    for (const { stream, revision, position } of owed) {
-      const nextRevision = this.lastRevision.get(stream)! + 1;
+  checkContains(expectedEvents: readonly ExpectedEvent[], head: Position): void {
+    for (const { stream, revision, position } of expectedEvents) {
+      const nextRevision = this.readNextRevision(stream);
       if (revision < nextRevision) continue;
       if (position < head) throw new CopyDamaged(`it lacks revision ${nextRevision} of ${stream}`);
       throw new FeedSkipped(stream, nextRevision, undefined);
@@ -142,10 +145,14 @@ export class Mirror {
     this.db.close();
   }
 
-  private writeAll(events: readonly PlacedEvent[], through: WirePosition, owed: readonly ExpectedEvent[]): void {
+  private writeAll(
+    events: readonly PlacedEvent[],
+    through: WirePosition,
+    expectedEvents: readonly ExpectedEvent[],
+  ): void {
     const trees: Trees = new Map();
-    const before = this.head;
-    let head = before;
+    const headBefore = this.head;
+    let head = headBefore;
     for (const placed of events) {
       if (placed.position <= head) {
         this.checkSameEvent(placed);
@@ -155,9 +162,13 @@ export class Mirror {
       head = placed.position;
     }
     this.storedTrees.save(trees);
-    this.checkContains(owed, before);
+    this.checkContains(expectedEvents, headBefore);
     if (through.commit > (this.checkpoint?.commit ?? -1n))
       this.saveCheckpoint.run(String(through.commit), String(through.prepare));
+  }
+
+  private readNextRevision(stream: StreamId): number {
+    return orThrow(this.lastRevision.get(stream), 'the revision of a stream') + 1;
   }
 
   private checkSameEvent({ event, position }: PlacedEvent): void {
@@ -167,7 +178,7 @@ export class Mirror {
 
   private writeOne({ event, position }: PlacedEvent, trees: Trees): void {
     const { association, stream, revision, eventId } = event;
-    const nextRevision = this.lastRevision.get(stream)! + 1;
+    const nextRevision = this.readNextRevision(stream);
     if (revision !== nextRevision) throw new FeedSkipped(stream, nextRevision, revision);
     const body = leafBody(event);
     const leaf = hashLeaf(body);

@@ -3,31 +3,41 @@ import type { Position } from '../../port';
 import type { Connection } from '../client/connection';
 import { EventsLost } from '../errors';
 import type { Mirror } from './mirror';
-import { fromWire, isOurs, type Recorded } from '../client/wire-event';
+import { fromWire, isOurs, requirePosition, type Recorded } from '../client/wire-event';
 
-/** The number of last events that are compared. */
-const overlap = 300;
+const comparedEventCount = 300;
 
 /**
- * Whether the last events of a copy are those of the server. If they are, but the copy missed an event after its last
- * one, the copy's checkpoint is moved back so that this part is read again.
+ * How the end of the local copy of the log relates to the server's log:
+ * - `same`: the copy has the server's events up to its checkpoint, the position up to which it has read.
+ * - `incomplete`: its events are right, but it may have missed some between its last event and its checkpoint. The
+ *   caller must move the checkpoint back, so that this part is read again.
+ * - `different`: it has an event that the server lacks, or it lacks one before its last event.
  */
-export async function checkOverlap(connection: Connection, copy: Mirror): Promise<boolean> {
+type Overlap = 'same' | 'incomplete' | 'different';
+
+/** Compares the last events of the local copy with those of the server. */
+export async function compareWithServer(connection: Connection, copy: Mirror): Promise<Overlap> {
   const { head, checkpoint } = copy;
-  if (!checkpoint) return true;
-  const eventsToCheckpoint = await connection.readThrough(checkpoint.commit, overlap);
-  // The checkpoint may lie between two events. Then everything between the head and the checkpoint is read again.
-  // `recent` begins with the newest event.
-  const recent = eventsToCheckpoint ?? (head > 0n ? await connection.readThrough(head, overlap) : []);
+  if (!checkpoint) return 'same';
+
+  // The server's events come with the newest first. If the checkpoint lies between two events, the server can't read
+  // from there. The comparison then begins at the copy's last event, its head.
+  let serverEvents = await connection.readThrough(checkpoint.commit, comparedEventCount);
+  const isComparedUpToCheckpoint = serverEvents !== undefined;
+  serverEvents ??= head > 0n ? await connection.readThrough(head, comparedEventCount) : [];
   // The server does not have the copy's last event.
-  if (!recent) return false;
-  const serverIds = idsOf(recent);
-  const copyIds = copy.eventsFrom(recent.at(-1)?.position!.commit ?? 0n);
-  if ([...copyIds].some(([position, id]) => serverIds.get(position) !== id)) return false;
-  const missing = [...serverIds.keys()].filter((position) => !copyIds.has(position));
-  if (missing.some((position) => position < head)) return false;
-  if (!eventsToCheckpoint || missing.length > 0) copy.moveCheckpointBack();
-  return true;
+  if (!serverEvents) return 'different';
+
+  const serverIds = indexOurEventIds(serverEvents);
+  const oldestEvent = serverEvents.at(-1);
+  const copyIds = copy.eventsFrom(oldestEvent ? requirePosition(oldestEvent) : 0n);
+  const hasOtherEvent = [...copyIds].some(([position, id]) => serverIds.get(position) !== id);
+  if (hasOtherEvent) return 'different';
+
+  const missingPositions = [...serverIds.keys()].filter((position) => !copyIds.has(position));
+  if (missingPositions.some((position) => position < head)) return 'different';
+  return isComparedUpToCheckpoint && missingPositions.length === 0 ? 'same' : 'incomplete';
 }
 
 /**
@@ -35,25 +45,25 @@ export async function checkOverlap(connection: Connection, copy: Mirror): Promis
  * the copy's last events, and the first of them is found by bisection.
  * @returns undefined if the server has the copy's last event
  */
-export async function lossOf(connection: Connection, copy: Mirror): Promise<EventsLost | undefined> {
+export async function findLostEvents(connection: Connection, copy: Mirror): Promise<EventsLost | undefined> {
   const hasAllUpTo = async (position: Position): Promise<boolean> => {
     const last = copy.lastEventUpTo(position);
     if (!last) return true;
     const event = await connection.readAt(last.position);
     return event !== undefined && isOurs(event.streamId) && fromWire(event).eventId === last.eventId;
   };
-  let kept = 0n;
-  let lost = copy.head;
-  if (await hasAllUpTo(lost)) return undefined;
-  while (lost - kept > 1n) {
-    const middle = (kept + lost) / 2n;
-    if (await hasAllUpTo(middle)) kept = middle;
-    else lost = middle;
+  let lastKeptPosition = 0n;
+  let firstLostPosition = copy.head;
+  if (await hasAllUpTo(firstLostPosition)) return undefined;
+  while (firstLostPosition - lastKeptPosition > 1n) {
+    const middle = (lastKeptPosition + firstLostPosition) / 2n;
+    if (await hasAllUpTo(middle)) lastKeptPosition = middle;
+    else firstLostPosition = middle;
   }
-  return new EventsLost(copy.eventsAfter(kept));
+  return new EventsLost(copy.eventsAfter(lastKeptPosition));
 }
 
-function idsOf(events: readonly Recorded[]): Map<Position, EventId> {
+function indexOurEventIds(events: readonly Recorded[]): Map<Position, EventId> {
   const ours = events.filter(({ streamId }) => isOurs(streamId));
-  return new Map(ours.map((event) => [event.position!.commit, fromWire(event).eventId]));
+  return new Map(ours.map((event) => [requirePosition(event), fromWire(event).eventId]));
 }

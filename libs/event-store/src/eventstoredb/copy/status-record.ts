@@ -9,7 +9,10 @@ export interface StatusListeners {
 /** The milliseconds between two reports that contain only progress. */
 const reportEvery = 1_000;
 
-/** Keeps the status of a follower, which copies the server's log to this machine. */
+/**
+ * Keeps the status of a follower, which copies the server's log to this machine. The follower calls a method for each
+ * thing that happens to it, and the listeners are told when the status has changed.
+ */
 export class StatusRecord {
   /** Whether this subscription has reached the end of the log. */
   private live = false;
@@ -35,8 +38,14 @@ export class StatusRecord {
   get status(): LogStatus {
     const { progressAt, failedAttempts, error } = this;
     if (this.loss) return { state: 'stopped', progressAt, failedAttempts, error: this.loss.message, mayContinue: true };
-    const state = this.over ? 'stopped' : error !== undefined ? 'retrying' : this.live ? 'running' : 'catching-up';
-    return { state, progressAt, failedAttempts, ...(error !== undefined && { error }) };
+    const { state } = this;
+    return error === undefined ? { state, progressAt, failedAttempts } : { state, progressAt, failedAttempts, error };
+  }
+
+  private get state(): LogStatus['state'] {
+    if (this.over) return 'stopped';
+    if (this.error !== undefined) return 'retrying';
+    return this.live ? 'running' : 'catching-up';
   }
 
   subscribes(): void {

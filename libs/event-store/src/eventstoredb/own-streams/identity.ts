@@ -40,7 +40,7 @@ export async function identify(connection: Connection, clock: ClockKind | undefi
  */
 export async function markRestored(connection: Connection): Promise<LogIdentity | undefined> {
   const history = await connection.readStream(identityStream, 0, readLimit);
-  const existingIdentity = identityIn(history);
+  const existingIdentity = parseIdentity(history);
   if (!existingIdentity) return undefined;
   const data = { epoch: Math.max(existingIdentity.restoreEpoch + 1, Date.now()) };
   await connection.appendEvents(identityStream, history.length - 1, [
@@ -50,17 +50,21 @@ export async function markRestored(connection: Connection): Promise<LogIdentity 
 }
 
 const readIdentity = async (connection: Connection): Promise<LogIdentity | undefined> =>
-  identityIn(await connection.readStream(identityStream, 0, readLimit));
+  parseIdentity(await connection.readStream(identityStream, 0, readLimit));
 
-function identityIn([first, ...later]: readonly Recorded[]): LogIdentity | undefined {
+function parseIdentity([first, ...later]: readonly Recorded[]): LogIdentity | undefined {
   if (!first) return undefined;
   const { logId, clock } = first.data as { logId?: unknown; clock?: unknown };
   if (first.type !== createdType || typeof logId !== 'string' || (clock !== 'wall' && clock !== 'controlled'))
     throw new ForeignEvent(identityStream, first.revision, 'it does not say which log this is');
-  return { logId, restoreEpoch: later.filter(({ type }) => type === restoredType).reduce(nextEpoch, 0), clock };
+  const restores = later.filter(({ type }) => type === restoredType);
+  return { logId, restoreEpoch: restores.reduce(nextEpoch, 0), clock };
 }
 
-/** An operator may have appended this event with another tool and without an epoch. It then counts as one more. */
+/**
+ * The epoch after a `LogRestored` event. An operator may have appended the event with another tool and without an
+ * epoch. The epoch then grows by one.
+ */
 function nextEpoch(epoch: number, { data }: Recorded): number {
   const { epoch: next } = (data ?? {}) as { epoch?: unknown };
   return typeof next === 'number' && Number.isSafeInteger(next) && next > epoch ? next : epoch + 1;

@@ -16,7 +16,8 @@ const pageSize = 1_000;
 
 export async function readKeys(connection: Connection, from: number): Promise<KeyPage> {
   const events = await connection.readStream(keyStream, from, pageSize);
-  return { records: events.map(keyIn), next: Number(events.at(-1)?.revision ?? from - 1) + 1 };
+  const last = events.at(-1);
+  return { records: events.map(parseKey), next: last ? Number(last.revision) + 1 : from };
 }
 
 /**
@@ -39,10 +40,15 @@ export const forgetKeysBefore = (connection: Connection, number: number): Promis
   connection.truncate(keyStream, number);
 
 /** The keys among the items of a feed. */
-export const keysAmong = (items: readonly FeedItem[]): KeyRecord[] =>
-  items.flatMap((item) => ('event' in item && item.event?.streamId === keyStream ? [keyIn(item.event)] : []));
+export function keysAmong(items: readonly FeedItem[]): KeyRecord[] {
+  const keys: KeyRecord[] = [];
+  for (const item of items) {
+    if ('event' in item && item.event?.streamId === keyStream) keys.push(parseKey(item.event));
+  }
+  return keys;
+}
 
-function keyIn({ type, revision, data }: Recorded): KeyRecord {
+function parseKey({ type, revision, data }: Recorded): KeyRecord {
   if (type !== keyKept) throw new ForeignEvent(keyStream, revision, 'it holds no key');
   return data as KeyRecord;
 }

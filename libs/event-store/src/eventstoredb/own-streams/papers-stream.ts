@@ -2,12 +2,13 @@ import { randomUUID } from 'node:crypto';
 import type { Connection } from '../client/connection';
 
 /**
- * The stream with the name of a file, by which servers recognise the place where papers are kept. Like `log-identity`,
- * its name is no stream id, so its event is in no copy or export of the log.
+ * Papers, such as photos and PDFs, are kept in a folder or a bucket that all servers must share. A file with a unique
+ * name marks that place, and this stream holds the name. Like `log-identity`, the stream's name is no stream id, so its
+ * event is in no copy or export of the log.
  */
 const papersStream = 'log-papers';
 
-/** Returns the name, if a server has proposed one. The first proposal counts. */
+/** Stores the proposed name unless there is one already. Returns the stored name, if any. */
 export async function markOfPapers(connection: Connection, proposed?: string): Promise<string | undefined> {
   if (proposed !== undefined) {
     const event = { type: 'PapersMarked', data: { name: proposed }, metadata: {} };
