@@ -111,15 +111,15 @@ const elsewhere = streams[2]!;
 const farOff = streams[4]!;
 
 describe('copyLog refuses a target that differs from the source', () => {
-  const whyNot = async (history: History, other: History): Promise<string> => {
+  const whyNot = async (history: History, targetHistory: History): Promise<string> => {
     const from = await logOf(history);
-    const target = await logOf(other);
+    const target = await logOf(targetHistory);
     const error = await copyLog({ from, target, to: target }).catch((fault: Error) => fault);
     expect(error).toBeInstanceOf(LogsDiffer);
     return (error as LogsDiffer).message;
   };
 
-  test('by associations that only the target has, and names them', async () => {
+  test('when the target has associations that the source lacks, and names them', async () => {
     expect(
       await whyNot(
         [[seed, 2]],
@@ -132,11 +132,11 @@ describe('copyLog refuses a target that differs from the source', () => {
     ).toMatch(/the target has events of gumer, sidama, and the source has none\. Stop every server/);
   });
 
-  test('by more events of an association', async () => {
+  test('when the target has more events of an association', async () => {
     expect(await whyNot([[seed, 2]], [[seed, 3]])).toMatch(/the target goes on with event 3 of kaffa/);
   });
 
-  test('by the order of their events alone', async () => {
+  test('when the target has the same events in another order', async () => {
     expect(
       await whyNot(
         [
@@ -153,14 +153,14 @@ describe('copyLog refuses a target that differs from the source', () => {
     );
   });
 
-  test('by the content of an event', async () => {
+  test('when an event of the target has other content', async () => {
     const from = await logOf([[seed, 1]]);
     const target = openMemoryEventStore();
     await target.append({ stream: seed, expected: noStream, events: [exampleEvent(seed, 0, 'another amount')] });
     await expect(copyLog({ from, target, to: target })).rejects.toThrow(LogsDiffer);
   });
 
-  test('because somebody writes to the target, or to the source, meanwhile', async () => {
+  test('when somebody writes to the target or the source during the copy', async () => {
     const from = await logOf([[seed, 2]]);
     const target = openMemoryEventStore();
     const rival = { stream: seed, expected: noStream, events: [{ ...exampleEvent(seed, 0), eventId: 'x' as EventId }] };

@@ -1,4 +1,4 @@
-import { leafBody, NamedError, type AssociationId, type StoredEvent } from '@jointly/kernel';
+import { leafBody, NamedError, orThrow, type AssociationId, type StoredEvent } from '@jointly/kernel';
 import { RevisionConflict } from './errors';
 import { upToHead } from './follow';
 import type { EventFeed, EventStore, Position, SequencedEvent } from './port';
@@ -6,8 +6,10 @@ import { appendLimit } from './append-size';
 
 /** The two logs differ: the target is the copy of another log, or somebody wrote to one of them during the copy. */
 export class LogsDiffer extends NamedError {
-  constructor(what: string) {
-    super(`The two logs differ: ${what}. Stop every server that writes to them, and copy to a log that holds nothing.`);
+  constructor(difference: string) {
+    super(
+      `The two logs differ: ${difference}. Stop every server that writes to them, and copy to a log that holds nothing.`,
+    );
   }
 }
 
@@ -29,28 +31,28 @@ export interface LogCopy {
  * @throws LogsDiffer
  */
 export async function copyLog({ from, to, target, onProgress }: LogCopy): Promise<number> {
-  const alreadyCopied = await sharedBeginning(from, target);
+  const alreadyCopied = await compareLogs(from, target);
   onProgress?.(alreadyCopied.position);
   for await (const { events, through } of upToHead(from, alreadyCopied.position)) {
     // Each append waits for the previous one. So a failure leaves no gap, and the target always holds the beginning of
     // the log.
-    for (const run of runs(events)) await append(run, to);
+    for (const run of splitIntoAppends(events)) await append(run, to);
     onProgress?.(through);
   }
-  const sharedEvents = await sharedBeginning(from, target);
+  const sharedEvents = await compareLogs(from, target);
   if (sharedEvents.next) throw new LogsDiffer(`the copy lacks ${describeEvent(sharedEvents.next)}`);
   return sharedEvents.count;
 }
 
 async function append(run: readonly StoredEvent[], to: LogCopy['to']): Promise<void> {
-  const { stream, revision } = run[0]!;
+  const { stream, revision } = orThrow(run[0], 'the first event of an append');
   await to.append({ stream, expected: revision - 1, events: run }).catch((error: unknown) => {
     if (!(error instanceof RevisionConflict)) throw error;
     throw new LogsDiffer(`somebody else writes to ${stream} of the target`);
   });
 }
 
-interface Beginning {
+interface SharedBeginning {
   readonly count: number;
   /** The position in `from` of the last event that both logs have. */
   readonly position: Position;
@@ -58,15 +60,20 @@ interface Beginning {
   readonly next: SequencedEvent | undefined;
 }
 
-/** How much of `from` the target holds. @throws LogsDiffer when it holds anything else */
-async function sharedBeginning(from: EventFeed, target: EventFeed): Promise<Beginning> {
-  const originals = eventsOf(from);
+/**
+ * Finds out how much of the beginning of `from` the target holds.
+ * @throws LogsDiffer when it holds anything else
+ */
+async function compareLogs(from: EventFeed, target: EventFeed): Promise<SharedBeginning> {
+  const originals = readAllEvents(from);
   let count = 0;
   let position = 0n;
   let original = await originals.next();
-  for await (const copy of eventsOf(target)) {
-    if (original.done || !isCopy(copy, original.value)) throw await differenceError(from, target, copy, original.value);
-    [count, position] = [count + 1, original.value.position];
+  for await (const copy of readAllEvents(target)) {
+    if (original.done || !isCopy(copy, original.value))
+      throw await explainDifference(from, target, copy, original.value);
+    count++;
+    position = original.value.position;
     original = await originals.next();
   }
   await originals.return(undefined);
@@ -76,15 +83,15 @@ async function sharedBeginning(from: EventFeed, target: EventFeed): Promise<Begi
 const isCopy = (copy: SequencedEvent, original: SequencedEvent): boolean =>
   copy.sequence === original.sequence && leafBody(copy) === leafBody(original);
 
-async function differenceError(
+async function explainDifference(
   from: EventFeed,
   target: EventFeed,
   copy: SequencedEvent,
   original: SequencedEvent | undefined,
 ): Promise<LogsDiffer> {
-  const known = await associationsIn(from);
-  const unknownAssociations = [...(await associationsIn(target))]
-    .filter((association) => !known.has(association))
+  const sourceAssociations = await listAssociations(from);
+  const unknownAssociations = [...(await listAssociations(target))]
+    .filter((association) => !sourceAssociations.has(association))
     .sort();
   if (unknownAssociations.length > 0)
     return new LogsDiffer(`the target has events of ${unknownAssociations.join(', ')}, and the source has none`);
@@ -95,26 +102,28 @@ async function differenceError(
 const describeEvent = ({ association, sequence, stream }: SequencedEvent): string =>
   `event ${sequence} of ${association} (${stream})`;
 
-async function associationsIn(feed: EventFeed): Promise<Set<AssociationId>> {
-  const found = new Set<AssociationId>();
-  for await (const { association } of eventsOf(feed)) found.add(association);
-  return found;
+async function listAssociations(feed: EventFeed): Promise<Set<AssociationId>> {
+  const associations = new Set<AssociationId>();
+  for await (const { association } of readAllEvents(feed)) associations.add(association);
+  return associations;
 }
 
-async function* eventsOf(feed: EventFeed): AsyncGenerator<SequencedEvent, undefined> {
+async function* readAllEvents(feed: EventFeed): AsyncGenerator<SequencedEvent, undefined> {
   for await (const { events } of upToHead(feed, 0n)) yield* events;
   return undefined;
 }
 
 /** Groups consecutive events of one stream, up to the limit of one append. */
-function* runs(events: readonly SequencedEvent[]): Generator<StoredEvent[]> {
+function* splitIntoAppends(events: readonly SequencedEvent[]): Generator<StoredEvent[]> {
   let run: StoredEvent[] = [];
   let bytes = 0;
   for (const { sequence: _sequence, position: _position, ...event } of events) {
     const size = Buffer.byteLength(leafBody(event));
-    if (run.length > 0 && (run[0]!.stream !== event.stream || bytes + size > appendLimit)) {
+    const fitsIntoRun = run[0]?.stream === event.stream && bytes + size <= appendLimit;
+    if (run.length > 0 && !fitsIntoRun) {
       yield run;
-      [run, bytes] = [[], 0];
+      run = [];
+      bytes = 0;
     }
     run.push(event);
     bytes += size;

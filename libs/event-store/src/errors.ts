@@ -31,8 +31,8 @@ export class Overloaded extends TransientFault {
 
 /** An append is larger than 16 MiB, or than 900 KiB even when it is compressed. Every adapter has these limits. */
 export class AppendTooLarge extends NamedError {
-  constructor(what: string, bytes: number, limit: number) {
-    super(`${what} has ${bytes} bytes; the log takes ${limit}.`);
+  constructor(subject: string, bytes: number, limit: number) {
+    super(`${subject} has ${bytes} bytes; the log takes ${limit}.`);
   }
 }
 
@@ -104,9 +104,9 @@ export class LogOnNetworkDisk extends NamedError {
 
 /** The log was written with the other kind of clock. */
 export class ClockMismatch extends NamedError {
-  constructor(path: string, found: string, wanted: string) {
+  constructor(path: string, logClock: string, wantedClock: string) {
     super(
-      `The log ${path} keeps ${found} time and can't be opened with a ${wanted} clock. Set JOINTLY_CLOCK=${found}, or choose another log.`,
+      `The log ${path} keeps ${logClock} time and can't be opened with a ${wantedClock} clock. Set JOINTLY_CLOCK=${logClock}, or choose another log.`,
     );
   }
 }
@@ -130,9 +130,9 @@ export class LogStopped extends TransientFault {
 
 /** The log was written by a build that uses another format. */
 export class UnknownLogFormat extends NamedError {
-  constructor(path: string, found: number, known: number) {
+  constructor(path: string, logFormat: number, buildFormat: number) {
     super(
-      `The log ${path} has format ${found}; this build knows ${known}. Run the build that wrote it, or a newer one.`,
+      `The log ${path} has format ${logFormat}; this build knows ${buildFormat}. Run the build that wrote it, or a newer one.`,
     );
   }
 }

@@ -32,7 +32,7 @@ export interface Source {
    * and waiting.
    */
   read(after: Position, limit: number): FeedBatch;
-  /** Notified after every commit. */
+  /** The signal that is notified after every commit. */
   readonly bell: ChangeSignal;
   /** The milliseconds after which it reads again without a signal, in case one gets lost. */
   readonly patience?: number;

@@ -23,7 +23,10 @@ export interface RecordedAppend {
   readonly bytes: number;
 }
 
-/** @throws InvalidAppend, AppendTooLarge, NotCanonical */
+/**
+ * Checks an append, and turns its events into the text that is stored. Every adapter does this before it writes.
+ * @throws InvalidAppend, AppendTooLarge, NotCanonical
+ */
 export function record({ stream, expected, events }: Append): RecordedAppend {
   const { association } = parseStreamId(stream);
   if (events.length === 0) throw new InvalidAppend(stream, 'it holds no event');
@@ -50,8 +53,8 @@ function checkPlace(event: StoredEvent, stream: StreamId, association: Associati
     throw new InvalidAppend(stream, `it holds revision ${event.revision} where ${revision} follows`);
 }
 
-function checkSize(what: string, bytes: number, limit: number): void {
-  if (bytes > limit) throw new AppendTooLarge(what, bytes, limit);
+function checkSize(subject: string, bytes: number, limit: number): void {
+  if (bytes > limit) throw new AppendTooLarge(subject, bytes, limit);
 }
 
 const compressedBytes = (body: string): number => deflateRawSync(body).length;

@@ -20,17 +20,21 @@ export interface LogRevision {
 }
 
 /**
- * The event that records in an association that the log was restored. Every association gets one: nobody knows which of
- * them lost events, and once the log's hash tree has grown to its old size again, the loss can't be seen in it.
- * @param lastAt the time of the log's last event
+ * Builds the append that records in an association that the log was restored. Every association gets one, because
+ * nobody knows which of them lost events. Once the log's hash tree has its old size again, it no longer shows the loss.
+ * @param lastRecordedAt the time of the log's last event
  */
-export function restoredNotice({ association, revision }: LogRevision, log: LogIdentity, lastAt: Instant): Append {
+export function restoredNotice(
+  { association, revision }: LogRevision,
+  log: LogIdentity,
+  lastRecordedAt: Instant,
+): Append {
   const stream = logStream(association);
   // No command caused this event, so it is recorded like a deadline that passed.
   const deadline = 'restored';
   const eventId = deadlineEventId(stream, deadline, String(log.restoreEpoch));
   // In a demonstration or a test, the time of the log is not the real time.
-  const at = log.clock === 'wall' ? latest(instant(Date.now()), lastAt) : lastAt;
+  const recordedAt = log.clock === 'wall' ? latest(instant(Date.now()), lastRecordedAt) : lastRecordedAt;
   const { type, version: schemaVersion } = LogRestored;
   const event: StoredEvent = {
     eventId,
@@ -39,8 +43,8 @@ export function restoredNotice({ association, revision }: LogRevision, log: LogI
     revision: revision + 1,
     type,
     schemaVersion,
-    occurredAt: at,
-    recordedAt: at,
+    occurredAt: recordedAt,
+    recordedAt,
     data: { epoch: log.restoreEpoch },
     metadata: {
       actor: systemActor,
@@ -63,16 +67,18 @@ export async function announceRestore(
   log: EventStore & EventFeed,
   onProgress?: (position: Position) => void,
 ): Promise<void> {
+  /** Each association, with the revision of its log stream. */
   const revisions = new Map<AssociationId, number>();
-  let lastAt: Instant | undefined;
+  let lastRecordedAt: Instant | undefined;
   for await (const { events, through } of upToHead(log, 0n)) {
     for (const { association, stream, revision, recordedAt } of events) {
-      const known = revisions.get(association) ?? noStream;
-      revisions.set(association, stream === logStream(association) ? revision : known);
-      lastAt = latest(recordedAt, lastAt ?? recordedAt);
+      if (stream === logStream(association)) revisions.set(association, revision);
+      else if (!revisions.has(association)) revisions.set(association, noStream);
+      lastRecordedAt = latest(recordedAt, lastRecordedAt ?? recordedAt);
     }
     onProgress?.(through);
   }
+  if (lastRecordedAt === undefined) return; // the log is empty
   for (const [association, revision] of revisions)
-    await log.append(restoredNotice({ association, revision }, log.identity, lastAt!));
+    await log.append(restoredNotice({ association, revision }, log.identity, lastRecordedAt));
 }

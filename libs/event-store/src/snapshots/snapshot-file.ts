@@ -56,7 +56,7 @@ export class SnapshotFile {
       db.pragma('journal_mode = WAL');
       // Nobody waits until this file is on disk. Checksums detect what a power cut damaged.
       db.pragma('synchronous = OFF');
-      if (formatOf(db) === 0) db.transaction(() => db.exec(schema)).immediate();
+      if (readFormat(db) === 0) db.transaction(() => db.exec(schema)).immediate();
     });
   }
 
@@ -68,8 +68,8 @@ export class SnapshotFile {
   private static openWith(db: Database, prepare: (db: Database) => void): SnapshotFile {
     try {
       prepare(db);
-      const found = formatOf(db);
-      if (found !== format) throw new SnapshotsDamaged(`their file has another format, ${String(found)}`);
+      const fileFormat = readFormat(db);
+      if (fileFormat !== format) throw new SnapshotsDamaged(`their file has another format, ${String(fileFormat)}`);
       return new SnapshotFile(db);
     } catch (error) {
       db.close();
@@ -81,7 +81,8 @@ export class SnapshotFile {
   read(stream: StreamId): StoredSnapshot | undefined {
     const row = this.select.get(stream);
     if (!row) return undefined;
-    if (!checksumOf(row).equals(row.checksum)) throw new SnapshotsDamaged(`that of ${stream} is not as it was written`);
+    if (!calculateChecksum(row).equals(row.checksum))
+      throw new SnapshotsDamaged(`that of ${stream} is not as it was written`);
     const { version, revision, leaf, commands } = row;
     const refusals = JSON.parse(row.refusals) as StoredSnapshot['refusals'];
     return { version, revision, leaf, state: JSON.parse(row.state) as JsonValue, refusals, commands };
@@ -90,7 +91,7 @@ export class SnapshotFile {
   /** @throws SqliteError */
   write(stream: StreamId, { state, refusals, ...snapshot }: StoredSnapshot): void {
     const row = { stream, ...snapshot, state: JSON.stringify(state), refusals: JSON.stringify(refusals) };
-    this.replace.run({ ...row, checksum: checksumOf(row) });
+    this.replace.run({ ...row, checksum: calculateChecksum(row) });
   }
 
   close(): void {
@@ -98,9 +99,17 @@ export class SnapshotFile {
   }
 }
 
-const formatOf = (db: Database): unknown => db.pragma('user_version', { simple: true });
+const readFormat = (db: Database): unknown => db.pragma('user_version', { simple: true });
 
-function checksumOf({ stream, version, revision, leaf, state, refusals, commands }: Omit<Row, 'checksum'>): Buffer {
+function calculateChecksum({
+  stream,
+  version,
+  revision,
+  leaf,
+  state,
+  refusals,
+  commands,
+}: Omit<Row, 'checksum'>): Buffer {
   const hash = createHash('sha256').update(JSON.stringify([stream, version, revision, leaf, refusals]));
   return hash.update(state).update(commands).digest();
 }

@@ -6,7 +6,10 @@ import { SnapshotFile } from './snapshot-file';
 /** Called with the error if a snapshot can't be read or written. It is meant for the operator. */
 export type OnSnapshotFault = (error: unknown, stream?: StreamId) => void;
 
-/** Deletes a damaged file and begins a new one. If that fails, it works without snapshots. */
+/**
+ * Keeps the snapshots of streams in a SQLite file. After any fault, it deletes the file and begins a new one. If that
+ * fails too, it works without snapshots.
+ */
 class SqliteSnapshots implements Snapshots {
   private file: SnapshotFile | undefined;
 
@@ -53,8 +56,8 @@ class SqliteSnapshots implements Snapshots {
       this.close();
       removeDatabase(this.path);
       this.file = SnapshotFile.open(this.path);
-    } catch (again) {
-      this.onFault(again);
+    } catch (secondError) {
+      this.onFault(secondError);
     }
   }
 }

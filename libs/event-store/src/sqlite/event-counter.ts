@@ -1,3 +1,4 @@
+import { orThrow } from '@jointly/kernel/without-schemas';
 import type { Database, Statement } from '@jointly/sqlite';
 import { LRUCache } from 'lru-cache';
 import { sumBy } from 'es-toolkit';
@@ -11,6 +12,7 @@ export class EventCounter {
   private readonly selectHead: Statement<[], number>;
   private readonly sizes: Statement<[], [association: string, size: number]>;
   private readonly positionOf: Statement<[string, number], number>;
+  /** The number of events up to a position, for the positions that were asked for last. */
   private readonly counted = new LRUCache<number, number>({ max: 100 });
 
   constructor(db: Database) {
@@ -21,16 +23,20 @@ export class EventCounter {
       .pluck();
   }
 
-  /** Positions after the end of the file are taken to have events of the average size, and at least one. */
+  /**
+   * Counts the events after one position and up to another. Events beyond the end of the file are estimated from the
+   * average size of an event, and are at least one.
+   */
   between(after: Position, upTo: Position): number {
     if (upTo <= after) return 0;
     const from = Number(after);
     const to = Number(upTo);
-    const head = this.selectHead.get()!;
+    const head = orThrow(this.selectHead.get(), 'the end of the log');
     const inFile = this.countUpTo(Math.min(to, head)) - this.countUpTo(Math.min(from, head));
     if (to <= head) return inFile;
-    const bytesEach = head === 0 ? usualBytes : head / this.countUpTo(head);
-    return inFile + Math.max(1, Math.round((to - Math.max(from, head)) / bytesEach));
+    const bytesPerEvent = head === 0 ? usualBytes : head / this.countUpTo(head);
+    const bytesBeyondFile = to - Math.max(from, head);
+    return inFile + Math.max(1, Math.round(bytesBeyondFile / bytesPerEvent));
   }
 
   private countUpTo(position: number): number {
@@ -41,9 +47,16 @@ export class EventCounter {
     return count;
   }
 
-  /** A binary search in the index of sequences, since counting rows would read the whole log. */
+  /**
+   * Returns how many of an association's `size` events lie at or before a position. It uses a binary search in the
+   * index of sequence numbers, since counting rows would read the whole log.
+   */
   private sequenceAt(position: number, association: string, size: number): number {
-    const isReached = (sequence: number): boolean => this.positionOf.get(association, sequence)! <= position;
+    const isReached = (sequence: number): boolean => {
+      // A damaged file may lack the event.
+      const eventPosition = this.positionOf.get(association, sequence);
+      return eventPosition !== undefined && eventPosition <= position;
+    };
     if (isReached(size)) return size;
     let reached = 0;
     let notReached = size;

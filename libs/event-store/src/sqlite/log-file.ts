@@ -22,8 +22,8 @@ import { isDamage } from './disposable';
  */
 const format = 1;
 
-/** A local copy of a server's log accepts everything that the server holds, even an event id that occurs twice. */
-const schema = (unique: 'UNIQUE' | '') => `
+/** The tables of a log. Event ids are unique, except in the local copy of a server's log, which accepts all it gets. */
+const buildSchema = ({ isCopy }: { readonly isCopy: boolean }) => `
   CREATE TABLE meta (
     id            INTEGER PRIMARY KEY CHECK (id = 1),
     log_id        TEXT    NOT NULL,
@@ -38,7 +38,7 @@ const schema = (unique: 'UNIQUE' | '') => `
     sequence    INTEGER NOT NULL CHECK (sequence > 0),
     stream      TEXT    NOT NULL,
     revision    INTEGER NOT NULL CHECK (revision >= 0),
-    event_id    TEXT    NOT NULL ${unique},
+    event_id    TEXT    NOT NULL ${isCopy ? '' : 'UNIQUE'},
     leaf        BLOB    NOT NULL CHECK (length(leaf) = 32),
     body        TEXT    NOT NULL,
     UNIQUE (stream, revision),
@@ -81,14 +81,18 @@ export function holdLock(directory: string): Database {
 }
 
 /**
- * Creates the log if there is none: a new one, or the copy `of` another one. @throws ClockMismatch, LogDamaged,
- * UnknownLogFormat
+ * Creates the log if there is none, and returns its identity.
+ * @param original the identity of the server's log, if this one is to be its local copy
+ * @throws ClockMismatch, LogDamaged, UnknownLogFormat
  */
-export function prepareLog(directory: string, clock: ClockKind, of?: LogIdentity): LogIdentity {
+export function prepareLog(directory: string, clock: ClockKind, original?: LogIdentity): LogIdentity {
   const db = openForWriting(directory);
   try {
-    if (db.pragma('user_version', { simple: true }) === 0)
-      create(db, of ?? { logId: randomUUID(), restoreEpoch: 0, clock }, of ? '' : 'UNIQUE');
+    const isNewFile = db.pragma('user_version', { simple: true }) === 0;
+    if (isNewFile) {
+      const newIdentity = original ?? { logId: randomUUID(), restoreEpoch: 0, clock };
+      createTables(db, newIdentity, buildSchema({ isCopy: original !== undefined }));
+    }
     const identity = readIdentity(db, directory);
     if (identity.clock !== clock) throw new ClockMismatch(directory, identity.clock, clock);
     return identity;
@@ -100,10 +104,12 @@ export function prepareLog(directory: string, clock: ClockKind, of?: LogIdentity
 }
 
 /**
- * Checks that there is a log, and creates nothing, not even a directory. @throws LogMissing, LogDamaged,
- * UnknownLogFormat
+ * Checks that there is a log. It creates nothing, not even a directory.
+ * @throws LogMissing, LogDamaged, UnknownLogFormat
  */
-export const requireLog = (directory: string): void => void openForReading(directory).db.close();
+export function requireLog(directory: string): void {
+  openForReading(directory).db.close();
+}
 
 /** Opens a file that can't be made again. On macOS, a plain fsync would leave its commits in the disk's cache. */
 export function openDurably(path: string): Database {
@@ -116,13 +122,13 @@ export function openDurably(path: string): Database {
 /** Opens a connection whose commits are on disk when they return. The caller must hold the lock. */
 export function openForWriting(directory: string): Database {
   const db = openDurably(logPath(directory));
-  const mode = walMode(db, directory);
+  const mode = switchToWal(db, directory);
   if (mode !== 'wal') throw new Error(`The log ${directory} is on a file system that can't keep a write-ahead log.`);
   db.pragma('synchronous = FULL');
   return db;
 }
 
-function walMode(db: Database, directory: string): unknown {
+function switchToWal(db: Database, directory: string): unknown {
   try {
     return db.pragma('journal_mode = WAL', { simple: true });
   } catch (error) {
@@ -155,23 +161,19 @@ export function withAdvice(error: unknown, directory: string): unknown {
 
 export const isSqliteError = (error: unknown, code: string): boolean => codeOf(error) === code;
 
-const create = (
-  db: Database,
-  { logId, restoreEpoch, clock }: LogIdentity,
-  eventIds: Parameters<typeof schema>[0],
-): void =>
-  db
-    .transaction(() => {
-      db.exec(schema(eventIds));
-      db.prepare('INSERT INTO meta VALUES (1, ?, ?, ?)').run(logId, restoreEpoch, clock);
-      db.pragma(`user_version = ${format}`);
-    })
-    .immediate();
+function createTables(db: Database, { logId, restoreEpoch, clock }: LogIdentity, schema: string): void {
+  const create = db.transaction(() => {
+    db.exec(schema);
+    db.prepare('INSERT INTO meta VALUES (1, ?, ?, ?)').run(logId, restoreEpoch, clock);
+    db.pragma(`user_version = ${format}`);
+  });
+  create.immediate();
+}
 
 function readIdentity(db: Database, directory: string): LogIdentity {
-  const found = db.pragma('user_version', { simple: true }) as number;
-  if (found === 0) throw new LogMissing(directory);
-  if (found !== format) throw new UnknownLogFormat(directory, found, format);
+  const fileFormat = db.pragma('user_version', { simple: true }) as number;
+  if (fileFormat === 0) throw new LogMissing(directory);
+  if (fileFormat !== format) throw new UnknownLogFormat(directory, fileFormat, format);
   if (isUnreleased(db)) throw new UnreleasedLog(directory);
   const identity = db
     .prepare<[], LogIdentity>('SELECT log_id AS logId, restore_epoch AS restoreEpoch, clock FROM meta')
@@ -185,8 +187,8 @@ function readIdentity(db: Database, directory: string): LogIdentity {
  * an array, or its sealed fields have no `fieldKeyId`. The first event of a server's log always has a sealed field.
  */
 function isUnreleased(db: Database): boolean {
-  const first = db.prepare<[], string>('SELECT body FROM events ORDER BY position LIMIT 1').pluck().get();
-  return (
-    first !== undefined && (first.startsWith('{') || (/"ciphertext":/.test(first) && !/"fieldKeyId":/.test(first)))
-  );
+  const firstBody = db.prepare<[], string>('SELECT body FROM events ORDER BY position LIMIT 1').pluck().get();
+  if (firstBody === undefined) return false;
+  const lacksFieldKeyId = firstBody.includes('"ciphertext":') && !firstBody.includes('"fieldKeyId":');
+  return firstBody.startsWith('{') || lacksFieldKeyId;
 }

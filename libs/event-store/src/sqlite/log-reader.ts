@@ -1,5 +1,12 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { readLeafBody, type AssociationId, type EventId, type StoredEvent, type StreamId } from '@jointly/kernel';
+import {
+  orThrow,
+  readLeafBody,
+  type AssociationId,
+  type EventId,
+  type StoredEvent,
+  type StreamId,
+} from '@jointly/kernel';
 import type { Database, Statement } from '@jointly/sqlite';
 import { isTransient } from '../transient-fault';
 import type { FeedBatch, LogIdentity, Position, SequencedEvent, SequenceReader } from '../port';
@@ -10,8 +17,8 @@ const pageSize = 500;
 type Row = readonly [position: number, sequence: number, body: string];
 
 /**
- * A separate connection that sees every commit and never blocks a writer: it holds no read transaction across an
- * `await`. Other work can run between two pages.
+ * Reads the log's file on a connection of its own. It sees every commit and never blocks a writer, since it holds no
+ * read transaction across an `await`. Other work can run between two pages.
  */
 export class LogReader implements SequenceReader {
   readonly identity: LogIdentity;
@@ -57,7 +64,7 @@ export class LogReader implements SequenceReader {
 
   async *readAssociation(association: AssociationId, fromSequence = 1): AsyncGenerator<readonly SequencedEvent[]> {
     for (let next = fromSequence; ; next += pageSize) {
-      const page = this.read(() => this.selectAssociation.all(association, next, pageSize).map(sequenced));
+      const page = this.read(() => this.selectAssociation.all(association, next, pageSize).map(toSequencedEvent));
       if (page.length > 0) yield page;
       if (page.length < pageSize) return;
       await nextTurn();
@@ -65,7 +72,8 @@ export class LogReader implements SequenceReader {
   }
 
   head(): Position {
-    return BigInt(this.read(() => this.selectHead.get()!));
+    const position = this.read(() => this.selectHead.get());
+    return BigInt(orThrow(position, 'the end of the log'));
   }
 
   eventAt(position: Position): EventId | undefined {
@@ -73,7 +81,7 @@ export class LogReader implements SequenceReader {
   }
 
   batch(after: Position, limit: number): FeedBatch {
-    const events = this.read(() => this.selectAfter.all(after, limit).map(sequenced));
+    const events = this.read(() => this.selectAfter.all(after, limit).map(toSequencedEvent));
     const through = events.at(-1)?.position ?? after;
     return { events, through, caughtUp: events.length < limit || through === this.head() };
   }
@@ -92,5 +100,5 @@ export class LogReader implements SequenceReader {
   }
 }
 
-const sequenced = ([position, sequence, body]: Row): SequencedEvent =>
+const toSequencedEvent = ([position, sequence, body]: Row): SequencedEvent =>
   Object.assign(readLeafBody(body), { sequence, position: BigInt(position) });

@@ -1,4 +1,5 @@
 import type { AssociationId, EventId, StreamId } from '@jointly/kernel';
+import { orThrow } from '@jointly/kernel/without-schemas';
 import { hashLeaf, rootOf, unpackRoots } from '@jointly/merkle';
 import type { Database, Statement } from '@jointly/sqlite';
 import type { LogIdentity, Position } from '../port';
@@ -34,12 +35,12 @@ export function faultIn(association: AssociationId, row: LogRow, leaf = hashLeaf
   const { stream, revision, eventId, body } = row;
   if (!leaf.equals(row.leaf)) return 'its content was changed: it has another hash';
   // Parts of the event's canonical JSON that repeat the columns.
-  const names = [
+  const expectedParts = [
     `[{"association":"${association}",`,
     `"revision":${revision},"stream":"${stream}",`,
     `"eventId":"${eventId}"`,
   ];
-  return names.every((name) => body.includes(name)) ? undefined : `the log finds it as ${eventId} in ${stream}`;
+  return expectedParts.every((part) => body.includes(part)) ? undefined : `the log finds it as ${eventId} in ${stream}`;
 }
 
 /** Reads all events of a file, one association after another. */
@@ -53,7 +54,7 @@ export class EventRows {
     );
   }
 
-  /** Sorted by name, but with the installation's own association first, since others rely on it. */
+  /** Lists the hash trees of all associations by name. The installation's own comes first, since others rely on it. */
   trees(): LogTree[] {
     return this.db
       .prepare<[], { association: AssociationId; size: number; frontier: Buffer }>(
@@ -67,13 +68,13 @@ export class EventRows {
       }));
   }
 
-  /** Both limits are included. Writers can work between two pages. */
+  /** Reads an association's events between two sequence numbers, inclusive. Writers can work between two pages. */
   *rows(association: AssociationId, from = 1, to = Number.MAX_SAFE_INTEGER): Generator<LogRow> {
     for (let next = from; next <= to;) {
       const page = this.page.all(association, next, to, pageSize);
       yield* page;
       if (page.length < pageSize) return;
-      next = page.at(-1)!.sequence + 1;
+      next = orThrow(page.at(-1), 'the last row of a full page').sequence + 1;
     }
   }
 }
@@ -109,7 +110,7 @@ export class LogRows extends EventRows {
         .pluck()
         .get(stream),
     );
-    return first === undefined ? undefined : [first, last!];
+    return first === undefined || last === undefined ? undefined : [first, last];
   }
 
   /** The number of an association's events. */
@@ -120,7 +121,8 @@ export class LogRows extends EventRows {
 
   /** The number of events after one position and up to another. Those that this file does not have yet are estimated. */
   eventsBetween(after: Position, upTo: Position): number {
-    return (this.counter ??= new EventCounter(this.db)).between(after, upTo);
+    this.counter ??= new EventCounter(this.db);
+    return this.counter.between(after, upTo);
   }
 
   /** The events with these numbers, in no particular order. */

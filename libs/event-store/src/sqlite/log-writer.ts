@@ -1,4 +1,5 @@
 import type { AssociationId, EventId, StreamId } from '@jointly/kernel';
+import { orThrow } from '@jointly/kernel/without-schemas';
 import { withLeaf, hashLeaf, type Frontier } from '@jointly/merkle';
 import type { Database, Statement } from '@jointly/sqlite';
 import { noStream } from '../port';
@@ -12,7 +13,7 @@ export type Outcome =
   | { readonly is: 'conflict'; readonly actual: number }
   | { readonly is: 'idTaken' };
 
-/** The trees that a group of appends adds to, after the group's last successful append. */
+/** The hash trees of the associations that a group of appends writes to, as they are after the appends so far. */
 type Trees = Map<AssociationId, Frontier>;
 
 interface Place {
@@ -48,7 +49,8 @@ export class LogWriter {
 
   /**
    * Writes all appends in one transaction, with a savepoint for each, so that one conflict does not affect the others.
-   * When it returns, everything is on disk. @throws SqliteError when the whole transaction failed
+   * When it returns, everything is on disk.
+   * @throws SqliteError when the whole transaction failed
    */
   write(group: readonly RecordedAppend[]): Outcome[] {
     return this.inTransaction.immediate(group);
@@ -67,8 +69,8 @@ export class LogWriter {
   }
 
   private writeOne(append: RecordedAppend, trees: Trees): Outcome {
-    const actual = this.lastRevision.get(append.stream)!;
-    if (actual !== append.expected) return this.earlierTry(append) ?? { is: 'conflict', actual };
+    const actual = orThrow(this.lastRevision.get(append.stream), 'the revision of a stream');
+    if (actual !== append.expected) return this.findDuplicate(append) ?? { is: 'conflict', actual };
     const tree = trees.get(append.association) ?? this.storedTrees.of(append.association);
     try {
       const { position, tree: grown } = this.inSavepoint(append, tree);
@@ -77,7 +79,7 @@ export class LogWriter {
     } catch (error) {
       // The revision was checked, and the sequence numbers are our own. So the value that exists already must be an
       // event id.
-      if (isSqliteError(error, 'SQLITE_CONSTRAINT_UNIQUE')) return this.earlierTry(append) ?? { is: 'idTaken' };
+      if (isSqliteError(error, 'SQLITE_CONSTRAINT_UNIQUE')) return this.findDuplicate(append) ?? { is: 'idTaken' };
       throw error;
     }
   }
@@ -89,20 +91,22 @@ export class LogWriter {
       const leaf = hashLeaf(body);
       tree = withLeaf(tree, leaf);
       const revision = expected + 1 + index;
-      const row = this.insert.run(association, tree.size, stream, revision, eventIds[index]!, leaf, body);
+      const eventId = orThrow(eventIds[index], 'the id of an event');
+      const row = this.insert.run(association, tree.size, stream, revision, eventId, leaf, body);
       position = Number(row.lastInsertRowid);
     }
     return { position, tree };
   }
 
-  /** The place of these very events, if the stream holds all of them in this order. */
-  private earlierTry({ stream, eventIds }: RecordedAppend): Outcome | undefined {
+  /** Recognises a repeated append: the stream holds all its events already, one after the other. */
+  private findDuplicate({ stream, eventIds }: RecordedAppend): Outcome | undefined {
     const places = eventIds.map((id) => this.placeOf.get(id));
     const first = places[0];
-    const same = places.every(
-      (place, index) => place?.stream === stream && first && place.revision === first.revision + index,
-    );
     const last = places.at(-1);
-    return same && last ? { is: 'duplicate', revision: last.revision, position: last.position } : undefined;
+    if (!first || !last) return undefined;
+    const areInOrder = places.every(
+      (place, index) => place?.stream === stream && place.revision === first.revision + index,
+    );
+    return areInOrder ? { is: 'duplicate', revision: last.revision, position: last.position } : undefined;
   }
 }

@@ -1,6 +1,6 @@
 import { existsSync, linkSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { logStream, NamedError, type AssociationId, type StreamId } from '@jointly/kernel';
+import { logStream, NamedError, orThrow, type AssociationId, type StreamId } from '@jointly/kernel';
 import type { Database } from '@jointly/sqlite';
 import { LogLocked, LogMissing } from '../errors';
 import { noStream, type LogIdentity } from '../port';
@@ -47,7 +47,7 @@ export async function restoreLog({ backup, directory, replace, onPages }: Restor
   const lock = holdLock(directory);
   const restoredPath = `${logPath(directory)}.restoring`;
   try {
-    const existingIdentity = identityOf(directory);
+    const existingIdentity = findIdentity(directory);
     if (existingIdentity && !replace) throw new LogInTheWay(directory, summarise(logPath(directory)).events);
     const identity = await copyBackup(backup, restoredPath, onPages);
     const summary = summarise(restoredPath);
@@ -80,16 +80,17 @@ async function copyBackup(backup: string, path: string, onPages: OnPages | undef
  */
 function beginEpoch(db: Database, log: LogIdentity, { recordedAt }: LogSummary): void {
   db.prepare('UPDATE meta SET restore_epoch = ?').run(log.restoreEpoch);
-  const revision = db.prepare<[StreamId], number>('SELECT max(revision) FROM events WHERE stream = ?').pluck();
+  const lastRevision = db.prepare<[StreamId], number>('SELECT max(revision) FROM events WHERE stream = ?').pluck();
   const associations = db.prepare<[], AssociationId>('SELECT association FROM associations').pluck().all();
-  const notices = associations.map((association) =>
-    restoredNotice({ association, revision: revision.get(logStream(association)) ?? noStream }, log, recordedAt!),
-  );
+  const notices = associations.map((association) => {
+    const revision = lastRevision.get(logStream(association)) ?? noStream;
+    return restoredNotice({ association, revision }, log, orThrow(recordedAt, 'the time of the last event'));
+  });
   new LogWriter(db).write(notices.map(record));
 }
 
-/** Undefined if there is no log, or only an empty file, which a power cut may leave. */
-function identityOf(directory: string): LogIdentity | undefined {
+/** Reads the identity of the log in a directory. There is none in an empty file, which a power cut may leave. */
+function findIdentity(directory: string): LogIdentity | undefined {
   try {
     const { db, identity } = openForReading(directory);
     db.close();

@@ -1,14 +1,15 @@
+// Copies a whole SQLite file while it is in use, for backups and restores. These are not the snapshots of streams.
 import { closeSync, fsyncSync, openSync, rmSync } from 'node:fs';
 import { openDatabase, type Database } from '@jointly/sqlite';
 import type { Instant } from '@jointly/kernel';
 import { LogDamaged } from '../errors';
 import { openDurably } from './log-file';
-import { verifyEvents } from './verify';
+import { countEvents, verifyEvents } from './verify';
 
 const pagesAtOnce = 1_000;
 
 /** Called with the number of copied pages and the number of all pages. */
-export type OnPages = (done: number, of: number) => void;
+export type OnPages = (done: number, total: number) => void;
 
 /** What a log holds, in numbers. */
 export interface LogSummary {
@@ -38,7 +39,7 @@ export async function copyDatabase(from: string, to: string, onPages?: OnPages):
 }
 
 /**
- * The open read transaction fixes the moment: without it, SQLite would start the copy again at each commit.
+ * Copies the file's pages within one read transaction. Without it, SQLite would start the copy again at each commit.
  */
 async function copyPages(from: Database, path: string, onPages?: OnPages): Promise<void> {
   rmSync(path, { force: true });
@@ -71,10 +72,10 @@ export function change<Result>(path: string, work: (db: Database) => Result): Re
 
 export const summarise = (path: string): LogSummary =>
   change(path, (db) => {
-    const events = db.prepare<[], number>('SELECT count(*) FROM events').pluck().get()!;
+    const events = countEvents(db);
     // A body is an array. Its first element says where and when the event was recorded.
-    const last = "SELECT json_extract(body, '$[0].recordedAt') FROM events ORDER BY position DESC LIMIT 1";
-    return { events, recordedAt: db.prepare<[], Instant>(last).pluck().get() };
+    const lastTimeQuery = "SELECT json_extract(body, '$[0].recordedAt') FROM events ORDER BY position DESC LIMIT 1";
+    return { events, recordedAt: db.prepare<[], Instant>(lastTimeQuery).pluck().get() };
   });
 
 /** After this, files that were created or renamed in the directory survive a power cut. */

@@ -1,7 +1,7 @@
 // The embedded event log for one server: a SQLite file with one writer thread.
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import type { AssociationId, ClockKind, StoredEvent, StreamId } from '@jointly/kernel';
+import { orThrow, type AssociationId, type ClockKind, type StoredEvent, type StreamId } from '@jointly/kernel';
 import type { Database } from '@jointly/sqlite';
 import { queueBytes } from '../append-size';
 import { EventIdTaken, LogStopped, LogUnreachable, Overloaded, OutcomeUnknown, RevisionConflict } from '../errors';
@@ -30,7 +30,7 @@ export interface SqliteLogOptions {
   readonly onStatus?: (status: LogStatus) => void;
 }
 
-interface Waiting {
+interface WaitingAppend {
   readonly append: RecordedAppend;
   readonly resolve: (result: AppendResult) => void;
   readonly reject: (fault: Error) => void;
@@ -45,7 +45,7 @@ class SqliteEventStore implements EventStore, SequenceReader {
   private restartTimer: NodeJS.Timeout | undefined;
   private lastStatus: LogStatus = { state: 'running', progressAt: Date.now(), failedAttempts: 0 };
   /** Appends that wait for their answer, in the order in which they were sent. */
-  private waiting: Waiting[] = [];
+  private waiting: WaitingAppend[] = [];
   private waitingBytes = 0;
   /**
    * Appends that are sent to the writer in one message, when the current turn of the event loop ends. Smaller messages
@@ -54,6 +54,7 @@ class SqliteEventStore implements EventStore, SequenceReader {
   private outbox: RecordedAppend[] = [];
   /** The end of the log while no append waits. Nobody else writes to the log, so it stays until the next append. */
   private headAtRest: Position | undefined;
+  /** While the log is closing, this is called when the last waiting append has its answer. */
   private emptied: (() => void) | undefined;
   private closed: Promise<void> | undefined;
 
@@ -75,8 +76,9 @@ class SqliteEventStore implements EventStore, SequenceReader {
     return new Promise((resolve, reject) => {
       this.waiting.push({ append: recorded, resolve, reject });
       this.waitingBytes += recorded.bytes;
+      this.outbox.push(recorded);
       // The first append in the outbox schedules the sending of all that follow it in this turn.
-      if (this.outbox.push(recorded) === 1) setImmediate(() => this.send());
+      if (this.outbox.length === 1) setImmediate(() => this.send());
     });
   }
 
@@ -90,7 +92,8 @@ class SqliteEventStore implements EventStore, SequenceReader {
 
   async head(): Promise<Position> {
     if (this.waiting.length > 0) return this.reader.head();
-    return (this.headAtRest ??= this.reader.head());
+    this.headAtRest ??= this.reader.head();
+    return this.headAtRest;
   }
 
   status(): LogStatus {
@@ -99,7 +102,8 @@ class SqliteEventStore implements EventStore, SequenceReader {
 
   /** Waits for pending appends, then closes the log. */
   close(): Promise<void> {
-    return (this.closed ??= this.shutDown());
+    this.closed ??= this.shutDown();
+    return this.closed;
   }
 
   private async shutDown(): Promise<void> {
@@ -135,10 +139,11 @@ class SqliteEventStore implements EventStore, SequenceReader {
     for (const { append, reject } of this.removeFirst(this.waiting.length))
       reject(new OutcomeUnknown(append.stream, cause));
     if (this.closed) return;
-    const { progressAt, failedAttempts: before } = this.lastStatus;
-    const failedAttempts = before + 1;
+    const failedAttempts = this.lastStatus.failedAttempts + 1;
+    // Until its first failure, the log was making progress.
+    const progressAt = failedAttempts === 1 ? Date.now() : this.lastStatus.progressAt;
     const error = `The event log can't be written to: ${cause.message}. It is tried again; see to the disk under ${this.options.directory}.`;
-    this.updateStatus({ state: 'retrying', progressAt: before === 0 ? Date.now() : progressAt, failedAttempts, error });
+    this.updateStatus({ state: 'retrying', progressAt, failedAttempts, error });
     this.restartTimer = setTimeout(() => this.startWriter(), pauseAfter(failedAttempts));
   }
 
@@ -159,10 +164,11 @@ class SqliteEventStore implements EventStore, SequenceReader {
   private answer(outcomes: FromWriter): void {
     if (this.lastStatus.error !== undefined)
       this.updateStatus({ state: 'running', progressAt: Date.now(), failedAttempts: 0 });
-    this.removeFirst(outcomes.length).forEach((waiting, index) => answerAppend(waiting, outcomes[index]!));
+    for (const [index, waiting] of this.removeFirst(outcomes.length).entries())
+      answerAppend(waiting, orThrow(outcomes[index], 'the outcome of an append'));
   }
 
-  private removeFirst(count: number): Waiting[] {
+  private removeFirst(count: number): WaitingAppend[] {
     const takenAppends = this.waiting.splice(0, count);
     for (const { append } of takenAppends) this.waitingBytes -= append.bytes;
     if (this.waiting.length === 0) this.emptied?.();
@@ -170,7 +176,7 @@ class SqliteEventStore implements EventStore, SequenceReader {
   }
 }
 
-function answerAppend({ append, resolve, reject }: Waiting, outcome: Outcome): void {
+function answerAppend({ append, resolve, reject }: WaitingAppend, outcome: Outcome): void {
   if (outcome.is === 'conflict') return reject(new RevisionConflict(append.stream, append.expected, outcome.actual));
   if (outcome.is === 'idTaken') return reject(new EventIdTaken(append.stream));
   const { revision, position } = outcome;

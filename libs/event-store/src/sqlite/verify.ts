@@ -1,5 +1,6 @@
 // Checks an embedded log for damage.
 import type { StreamId } from '@jointly/kernel';
+import { orThrow } from '@jointly/kernel/without-schemas';
 import { emptyFrontier, withLeaf, rootOf } from '@jointly/merkle';
 import type { Database } from '@jointly/sqlite';
 import { LogDamaged } from '../errors';
@@ -7,7 +8,7 @@ import { withAdvice, logPath, openForReading } from './log-file';
 import { EventRows, faultIn, type LogRow, type LogTree } from './log-rows';
 
 /** Called with the number of events that were read and the number of all events. */
-type OnEvents = (done: number, of: number) => void;
+type OnEvents = (done: number, total: number) => void;
 
 const progressEvery = 10_000;
 
@@ -21,37 +22,50 @@ const progressEvery = 10_000;
  */
 export function verifyEvents(db: Database, path = db.name, onProgress: OnEvents = () => undefined): number {
   const rows = new EventRows(db);
-  const count = db.prepare<[], number>('SELECT count(*) FROM events').pluck().get()!;
-  let read = 0;
-  const step = (): void => {
-    if (++read % progressEvery === 0) onProgress(read, count);
+  const count = countEvents(db);
+  let readCount = 0;
+  const onEventRead = (): void => {
+    readCount++;
+    if (readCount % progressEvery === 0) onProgress(readCount, count);
   };
-  for (const tree of rows.trees()) verifyTree(rows, tree, path, step);
-  if (read !== count) throw new LogDamaged(path, `${count - read} events are in it that were never counted`);
-  return read;
+  for (const tree of rows.trees()) verifyTree(rows, tree, path, onEventRead);
+  if (readCount !== count) throw new LogDamaged(path, `${count - readCount} events are in it that were never counted`);
+  return readCount;
 }
 
-function verifyTree(rows: EventRows, { association, size, root }: LogTree, path: string, step: () => void): void {
+export function countEvents(db: Database): number {
+  const count = db.prepare<[], number>('SELECT count(*) FROM events').pluck().get();
+  return orThrow(count, 'the number of events');
+}
+
+function verifyTree(
+  rows: EventRows,
+  { association, size, root }: LogTree,
+  path: string,
+  onEventRead: () => void,
+): void {
   const revisions = new Map<StreamId, number>();
   let tree = emptyFrontier;
   for (const row of rows.rows(association)) {
-    const why = faultIn(association, row) ?? misplaced(row, tree.size + 1, (revisions.get(row.stream) ?? -1) + 1);
+    const expectedRevision = (revisions.get(row.stream) ?? -1) + 1;
+    const why = faultIn(association, row) ?? findMisplacement(row, tree.size + 1, expectedRevision);
     if (why) throw new LogDamaged(path, `event ${row.sequence} of ${association}, ${row.eventId}: ${why}`);
     tree = withLeaf(tree, row.leaf);
     revisions.set(row.stream, row.revision);
-    step();
+    onEventRead();
   }
   if (tree.size !== size || !Buffer.from(root).equals(rootOf(tree)))
     throw new LogDamaged(path, `the events of ${association} do not come to the tree that was kept`);
 }
 
-function misplaced(row: LogRow, sequence: number, revision: number): string | undefined {
+function findMisplacement(row: LogRow, sequence: number, revision: number): string | undefined {
   if (row.sequence !== sequence) return `it stands where event ${sequence} belongs`;
   return row.revision === revision ? undefined : `it is revision ${row.revision} where ${revision} belongs`;
 }
 
 /**
- * Like `verifyEvents`, for the log in a directory. A server may write to it meanwhile. @throws LogMissing, LogDamaged
+ * Like `verifyEvents`, for the log in a directory. A server may write to it meanwhile.
+ * @throws LogMissing, LogDamaged
  */
 export function verifyLog(directory: string, onProgress?: OnEvents): number {
   const { db } = openForReading(directory);

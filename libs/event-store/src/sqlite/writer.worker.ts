@@ -3,12 +3,13 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { BroadcastChannel, parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads';
+import { orThrow } from '@jointly/kernel/without-schemas';
 import type { RecordedAppend } from '../record';
 import { openForWriting } from './log-file';
 import { LogWriter } from './log-writer';
 import { commitChannel, type FromWriter, type ToWriter, type WriterStart } from './messages';
 
-const port = parentPort!;
+const port = orThrow(parentPort, 'the port to the main thread');
 const { directory, logId } = workerData as WriterStart;
 const db = withPlainErrors(() => openForWriting(directory));
 const writer = new LogWriter(db);
@@ -16,7 +17,7 @@ const commits = new BroadcastChannel(commitChannel(logId));
 
 port.on('message', (message: ToWriter) => {
   if (message === 'close') return close();
-  const group = withAllThatWaits(message);
+  const group = collectWaitingAppends(message);
   answer(withPlainErrors(() => writer.write(group)));
   commits.postMessage(null); // a signal for readers, which find the new events in the file
 });
@@ -42,10 +43,14 @@ function requireRoom(): void {
 }
 
 /** Group commit: everything that arrived while the last group was being written is written together. */
-function withAllThatWaits(first: readonly RecordedAppend[]): readonly RecordedAppend[] {
+function collectWaitingAppends(first: readonly RecordedAppend[]): readonly RecordedAppend[] {
   const group = [...first];
   // All these messages are appends, since the store sends `close` only when no append is waiting.
-  for (let next; (next = receiveMessageOnPort(port));) group.push(...(next.message as RecordedAppend[]));
+  let received = receiveMessageOnPort(port);
+  while (received) {
+    group.push(...(received.message as RecordedAppend[]));
+    received = receiveMessageOnPort(port);
+  }
   return group;
 }
 
