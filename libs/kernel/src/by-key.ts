@@ -32,9 +32,11 @@ interface Keyed<Key, Value> {
 
 /** The value under a key. If there is none, `create` makes it, and it is kept. */
 export function getOrAdd<Key, Value>(map: Keyed<Key, Value>, key: Key, create: () => NoInfer<Value>): Value {
-  let value = map.get(key);
-  if (value === undefined) map.set(key, (value = create()));
-  return value;
+  const existingValue = map.get(key);
+  if (existingValue !== undefined) return existingValue;
+  const newValue = create();
+  map.set(key, newValue);
+  return newValue;
 }
 
 /** Adds an amount to the sum under a key, which begins at zero. */
@@ -46,13 +48,17 @@ export function addTo<Key>(sums: Map<Key, number>, key: Key, amount: number): vo
  * Computes a result once for each state or other object, and keeps it as long as that lives. Further arguments must
  * follow from the first. All callers share the result.
  */
-export function oncePerState<State extends object, More extends unknown[], Result>(
-  compute: (state: State, ...more: More) => Result,
+export function oncePerState<State extends object, Rest extends unknown[], Result>(
+  compute: (state: State, ...rest: Rest) => Result,
 ): typeof compute {
-  const results = new WeakMap<State, Result>();
-  return (state, ...more) => {
-    if (!results.has(state)) results.set(state, compute(state, ...more));
-    return results.get(state)!;
+  // Each result is wrapped in an object, since it may be undefined.
+  const cache = new WeakMap<State, { readonly result: Result }>();
+  return (state, ...rest) => {
+    const cached = cache.get(state);
+    if (cached) return cached.result;
+    const result = compute(state, ...rest);
+    cache.set(state, { result });
+    return result;
   };
 }
 

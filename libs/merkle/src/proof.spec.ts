@@ -44,7 +44,7 @@ describe('A Merkle proof by RFC 6962', () => {
     }
   });
 
-  it('of inclusion matches the known test vector', () => {
+  it('matches the known test vector for inclusion', () => {
     expect(rootsOf(inclusionSpans(5, 8)).map(hex)).toEqual([
       'bc1a0643b12e4d2d7c77918f44e0f4f79a838b6cf9ec5b5c283e1f4d88599e6b',
       'ca854ea128ed050b41b35ffc1b87b8eb2bde461e9e3b5596ece6b9d5975a0ae0',
@@ -52,7 +52,7 @@ describe('A Merkle proof by RFC 6962', () => {
     ]);
   });
 
-  it('of consistency matches the known test vector', () => {
+  it('matches the known test vector for consistency', () => {
     expect(rootsOf(consistencySpans(6, 8)).map(hex)).toEqual([
       '0ebc5d3437fbe2db158b9f126a1d118e308181031d0a949f8dededebc558ef6a',
       'ca854ea128ed050b41b35ffc1b87b8eb2bde461e9e3b5596ece6b9d5975a0ae0',
@@ -70,7 +70,7 @@ describe('A Merkle proof by RFC 6962', () => {
   const many = Array.from({ length: 70 }, (_, index) => createHash('sha256').update(String(index)).digest());
   const treeOf = (of: readonly Uint8Array[]) => ({ size: of.length, root: rootOf(of.reduce(withLeaf, emptyFrontier)) });
 
-  it('of consistency holds only if the earlier tree is an unchanged prefix of the later one', () => {
+  it('shows consistency only if the earlier tree is an unchanged prefix of the later one', () => {
     fc.assert(
       fc.property(anyTrees, ({ size, first, changed }) => {
         const all = many.slice(0, size);
@@ -83,7 +83,7 @@ describe('A Merkle proof by RFC 6962', () => {
     );
   });
 
-  it('with a hash too many or too few proves nothing', () => {
+  it('proves nothing with a hash too many or too few', () => {
     const proof = rootsOf(inclusionSpans(5, 8));
     expect(provenRoot(leaves[5]!, 5, 8, proof.slice(1))).toBeUndefined();
     const whole = treeOf(leaves);

@@ -12,15 +12,12 @@ const splitPoint = (count: number): number => 2 ** Math.floor(Math.log2(count - 
 
 /**
  * The subtrees whose roots prove that the leaf at `index` is in the tree of `size` leaves, from its sibling upwards
- * (RFC 6962, section 2.1.1). @throws RangeError when there is no such leaf
+ * (RFC 6962, section 2.1.1).
+ * @throws RangeError when there is no such leaf
  */
 export function inclusionSpans(index: number, size: number): Span[] {
   if (!(index >= 0 && index < size)) throw new RangeError(`A tree of ${size} leaves has none at ${index}.`);
-  return descend(
-    size,
-    (middle) => index < middle,
-    () => false,
-  ).skipped;
+  return descend(size, { goesLeft: (middle) => index < middle, isTarget: () => false }).skipped;
 }
 
 /**
@@ -30,29 +27,35 @@ export function inclusionSpans(index: number, size: number): Span[] {
  */
 export function consistencySpans(first: number, size: number): Span[] {
   if (!(first > 0 && first <= size)) throw new RangeError(`A tree of ${size} leaves has none of ${first} in it.`);
-  const { skipped, reached } = descend(
-    size,
-    (middle) => first <= middle,
-    ({ to }) => to === first,
-  );
+  const { skipped, reached } = descend(size, {
+    goesLeft: (middle) => first <= middle,
+    isTarget: ({ to }) => to === first,
+  });
   // If the whole first tree was reached, its root is known already and is not part of the proof.
   return reached.from === 0 ? skipped : [reached, ...skipped];
 }
 
+/** A way from the root of a tree down to one of its subtrees. */
+interface Route {
+  /** @param middle the index of the first leaf in the right half */
+  goesLeft(middle: number): boolean;
+  isTarget(span: Span): boolean;
+}
+
 /**
- * Goes down from the root, at each step into the left or the right half, until a single leaf is reached or `isThere`
- * holds. Returns the halves that were skipped, the smallest first.
+ * Goes down from the root, at each step into the left or the right half, until it reaches the target or a single leaf.
+ * Returns that subtree, and the halves that were skipped, the lowest first.
  */
-function descend(size: number, goesLeft: (middle: number) => boolean, isThere: (span: Span) => boolean) {
+function descend(size: number, { goesLeft, isTarget }: Route): { skipped: Span[]; reached: Span } {
   const skipped: Span[] = [];
   let reached: Span = { from: 0, to: size };
-  while (reached.to - reached.from > 1 && !isThere(reached)) {
+  while (reached.to - reached.from > 1 && !isTarget(reached)) {
     const middle = reached.from + splitPoint(reached.to - reached.from);
     const left = { ...reached, to: middle };
     const right = { ...reached, from: middle };
-    const [entered, other] = goesLeft(middle) ? [left, right] : [right, left];
-    skipped.unshift(other);
-    reached = entered;
+    const isLeft = goesLeft(middle);
+    skipped.unshift(isLeft ? right : left);
+    reached = isLeft ? left : right;
   }
   return { skipped, reached };
 }
@@ -64,12 +67,31 @@ export function provenRoot(
   size: number,
   proof: readonly Uint8Array[],
 ): Uint8Array | undefined {
-  const spans = inclusionSpans(index, size);
-  if (spans.length !== proof.length) return undefined;
-  return proof.reduce(
-    (node, sibling, at) => (spans[at]!.from > index ? hashNode(node, sibling) : hashNode(sibling, node)),
-    leaf,
-  );
+  const steps = pairWithHashes(inclusionSpans(index, size), proof);
+  if (!steps) return undefined;
+  let node = leaf;
+  for (const { span, hash } of steps) {
+    const isRightSibling = span.from > index;
+    node = isRightSibling ? hashNode(node, hash) : hashNode(hash, node);
+  }
+  return node;
+}
+
+/** One hash of a proof, with the subtree whose root it is. */
+interface Step {
+  readonly span: Span;
+  readonly hash: Uint8Array;
+}
+
+/** Returns undefined unless the proof has exactly one hash for each subtree. */
+function pairWithHashes(spans: readonly Span[], proof: readonly Uint8Array[]): Step[] | undefined {
+  const steps: Step[] = [];
+  for (const [index, span] of spans.entries()) {
+    const hash = proof[index];
+    if (!hash) return undefined;
+    steps.push({ span, hash });
+  }
+  return steps.length === proof.length ? steps : undefined;
 }
 
 interface Tree {
@@ -79,17 +101,22 @@ interface Tree {
 
 /** Whether a proof of consistency shows that the later tree begins with all of the earlier one. */
 export function isConsistent(earlier: Tree, later: Tree, proof: readonly Uint8Array[]): boolean {
-  const spans = consistencySpans(earlier.size, later.size);
-  if (spans.length !== proof.length) return false;
-  // If the earlier tree is complete, both computations start from its root. Otherwise they start from its last subtree,
-  // whose root is the first hash of the proof.
-  const startsFromProof = spans[0]?.to === earlier.size;
-  let earlierRoot = startsFromProof ? proof[0]! : earlier.root;
+  const steps = pairWithHashes(consistencySpans(earlier.size, later.size), proof);
+  if (!steps) return false;
+  // Both roots are computed upwards from the last subtree of the earlier tree. Its root is the first hash of the proof,
+  // unless that subtree is the whole earlier tree.
+  const [firstStep] = steps;
+  const startsFromProof = firstStep?.span.to === earlier.size;
+  let earlierRoot = startsFromProof ? firstStep.hash : earlier.root;
   let laterRoot = earlierRoot;
-  for (let at = startsFromProof ? 1 : 0; at < spans.length; at++) {
-    const isShared = spans[at]!.to <= earlier.size;
-    if (isShared) earlierRoot = hashNode(proof[at]!, earlierRoot);
-    laterRoot = isShared ? hashNode(proof[at]!, laterRoot) : hashNode(laterRoot, proof[at]!);
+  for (const { span, hash } of startsFromProof ? steps.slice(1) : steps) {
+    const isInBothTrees = span.to <= earlier.size;
+    if (isInBothTrees) {
+      earlierRoot = hashNode(hash, earlierRoot);
+      laterRoot = hashNode(hash, laterRoot);
+    } else {
+      laterRoot = hashNode(laterRoot, hash);
+    }
   }
   return Buffer.from(earlierRoot).equals(earlier.root) && Buffer.from(laterRoot).equals(later.root);
 }

@@ -1,6 +1,6 @@
 import { sha256 } from './sha256';
 
-const width = 32;
+const hashLength = 32;
 const nodePrefix = Uint8Array.of(0x01);
 
 /** SHA-256(0x01 ‖ left ‖ right) */
@@ -20,14 +20,20 @@ export const emptyFrontier: Frontier = { size: 0, roots: [] };
 
 /**
  * The tree with one more leaf. Every subtree that the leaf completes is merged into its parent. There is one subtree
- * for each binary 1 in `size`, and the last ones merge as 1s carry over when a number is increased.
+ * for each binary 1 in `size`, and the last ones merge as 1s carry over when a number is increased. For example, 11
+ * leaves (binary 1011) form subtrees of 8, 2 and 1. One more leaf merges with the last two, which gives 8 and 4.
  */
 export function withLeaf({ size, roots }: Frontier, leaf: Uint8Array): Frontier {
-  const next = [...roots];
+  const newRoots = [...roots];
   let node = leaf;
-  for (let bits = size; bits % 2 === 1; bits = Math.floor(bits / 2)) node = hashNode(next.pop()!, node);
-  next.push(node);
-  return { size: size + 1, roots: next };
+  for (let bits = size; bits % 2 === 1; bits = Math.floor(bits / 2)) {
+    const leftSibling = newRoots.pop();
+    if (!leftSibling)
+      throw new TypeError(`A tree of ${size} leaves needs more than ${roots.length} roots of subtrees.`);
+    node = hashNode(leftSibling, node);
+  }
+  newRoots.push(node);
+  return { size: size + 1, roots: newRoots };
 }
 
 /** The root hash of the tree. For an empty tree it is the hash of the empty string. */
@@ -37,4 +43,6 @@ export const rootOf = ({ roots }: Frontier): Uint8Array =>
 export const packRoots = ({ roots }: Frontier): Buffer => Buffer.concat(roots);
 
 export const unpackRoots = (packed: Buffer): Uint8Array[] =>
-  Array.from({ length: packed.length / width }, (_, index) => packed.subarray(index * width, (index + 1) * width));
+  Array.from({ length: packed.length / hashLength }, (_, index) =>
+    packed.subarray(index * hashLength, (index + 1) * hashLength),
+  );

@@ -8,7 +8,7 @@ export const clockTolerance = 5 * 60_000;
 /**
  * Like `decide`, but a time that a rule refuses for being slightly ahead is replaced by the time of recording. So no
  * rule needs a tolerance of its own, and no event says that something happened after it was recorded.
- * @returns the decision, and the command that it was made on
+ * @returns the command with the times that were used, and the decision on it
  */
 export function decideByServerClock(
   definition: AnyCommandDefinition,
@@ -17,16 +17,23 @@ export function decideByServerClock(
   known: Record<string, StreamState>,
 ): [Command, Decision] {
   const decision = decide(definition, command, state, known);
-  const { code, field = '' } = decision.refusal ?? {};
+  if (decision.refusal?.code !== 'OCCURRED_IN_THE_FUTURE') return [command, decision];
+  // The refusal names the time. It is the command's own `occurredAt`, or a field of its data such as "payment.paidAt".
+  const { field = '' } = decision.refusal;
   const path = field === 'occurredAt' ? [field] : ['data', ...field.split('.')];
-  const corrected = code === 'OCCURRED_IN_THE_FUTURE' && withNow(command, path, command.now);
-  return corrected ? decideByServerClock(definition, corrected as Command, state, known) : [command, decision];
+  const correctedCommand = replaceTimeByNow(command, path, command.now);
+  if (correctedCommand === undefined) return [command, decision];
+  return decideByServerClock(definition, correctedCommand as Command, state, known);
 }
 
-/** A copy that has `now` at the path; false unless the time there is slightly ahead. */
-function withNow(value: unknown, [name, ...rest]: readonly string[], now: Instant): unknown {
-  if (name === undefined) return typeof value === 'string' && value > now && value <= later(now, clockTolerance) && now;
+/** Returns a copy of `value` that has `now` at the path, or undefined unless the time there is slightly ahead. */
+function replaceTimeByNow(value: unknown, path: readonly string[], now: Instant): unknown {
+  const [name, ...restOfPath] = path;
+  if (name === undefined) {
+    const isSlightlyAhead = typeof value === 'string' && value > now && value <= later(now, clockTolerance);
+    return isSlightlyAhead ? now : undefined;
+  }
   const fields = value as Record<string, unknown> | undefined;
-  const inner = withNow(fields?.[name], rest, now);
-  return inner && { ...fields, [name]: inner };
+  const correctedField = replaceTimeByNow(fields?.[name], restOfPath, now);
+  return correctedField === undefined ? undefined : { ...fields, [name]: correctedField };
 }

@@ -22,7 +22,10 @@ export interface Command<Data = JsonObject> {
   /** The person who recorded how the actor signs in; events record it too. */
   readonly signInBy?: PersonId;
   readonly onBehalfOf?: string;
-  /** Set while rules are asked whether the actor could be the second person. Taking one's own proposal back is not. */
+  /**
+   * Many decisions take two people: one proposes, and a second one approves or rejects. This is set while the rules are
+   * asked whether the actor could be that second person. Taking one's own proposal back does not count as that.
+   */
   readonly isSecond?: true;
   readonly correlationId: string;
   readonly causationId: string;
@@ -46,12 +49,12 @@ export interface Decision<E extends DomainEvent = DomainEvent> {
 
 export const accept = <E extends DomainEvent>(...events: readonly DecidedEvent<E>[]): Decision<E> => ({ events });
 
-/** Accepts a command, and records its data in an event of this type. */
+/** Makes a `decide` function that accepts a command and records its data in an event of this type. */
 export const recordAs =
   <const Type extends string>(type: Type) =>
   <Data>({ data }: { readonly data: Data }) => ({ events: [{ type, data }] });
 
-/** The same for a command that makes something new. The event gets its id in `field`. */
+/** Like `recordAs`, for a command that creates something. The id of the new thing is recorded in `field`. */
 export const recordWithId =
   <const Type extends string, const Field extends string, Id>(
     type: Type,
@@ -237,5 +240,10 @@ export function decide(
 /** The earliest deadline that is due. They are recorded one at a time, since one may set or clear others. */
 export function nextDue({ deadlines }: AnyAggregate, state: unknown, now: Instant): Deadline | undefined {
   const due = (deadlines?.(state) ?? []).filter((deadline) => deadline.due <= now);
-  return due.sort((a, b) => (a.due < b.due ? -1 : a.due > b.due ? 1 : a.name < b.name ? -1 : 1))[0];
+  return due.sort(byTimeThenName)[0];
+}
+
+function byTimeThenName(a: Deadline, b: Deadline): number {
+  if (a.due !== b.due) return a.due < b.due ? -1 : 1;
+  return a.name < b.name ? -1 : 1;
 }

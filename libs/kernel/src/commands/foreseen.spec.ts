@@ -56,7 +56,7 @@ describe('a refusal that is predicted from incomplete input', () => {
     const input = Type.Object({ jar: Type.String(), others: Type.Array(Type.String()) });
     const lookups = ({ data }: Command<{ readonly others: readonly string[] }>) => ({
       keeper: 'keeper-village.honey' as StreamId,
-      ...Object.fromEntries(data.others.map((other) => [other, other as StreamId])),
+      ...Object.fromEntries(data.others.map((otherCommand) => [otherCommand, otherCommand as StreamId])),
     });
     const TakeFromAll = { ...TakeCoins, input, lookups } as unknown as typeof TakeCoins;
     const asked = { actor: 'berhanu', data: { jar: 'honey' } } as Command<Partial<Wish>>;

@@ -1,5 +1,6 @@
 // Finds out in advance whether a command would be refused, and how a stream will change if nobody acts.
 import type { Instant } from '../values/clock';
+import { orThrow } from '../values/or-throw';
 import {
   firstRefusal,
   nextDue,
@@ -17,12 +18,13 @@ import { deadlineEventId, parseStreamId, systemActor, type StreamId } from '../v
 /** Thrown when a rule reads a field that has no value yet. There is only one, since creating an error is slow. */
 const missingField = new Error('This field has no value yet.');
 
-/** The fields that have a value so far. For others, `missing` returns a value or throws `missingField`. */
-const fieldsSoFar = <Fields extends object>(fields: Partial<Fields>, missing: (name: string) => unknown): Fields =>
+/** Wraps an incomplete object. Reading a field that it lacks calls `missing`, which returns a value or throws. */
+const withFallback = <Fields extends object>(fields: Partial<Fields>, missing: (name: string) => unknown): Fields =>
   new Proxy(fields, {
-    get: (given, name) => (name in given ? (Reflect.get(given, name) as unknown) : missing(String(name))),
+    get: (target, name) => (name in target ? (Reflect.get(target, name) as unknown) : missing(String(name))),
   }) as Fields;
 
+/** Returns the answer, or undefined if computing it reads a field that has no value yet. */
 const unlessFieldIsMissing = <Answer>(ask: () => Answer): Answer | undefined => {
   try {
     return ask();
@@ -33,8 +35,9 @@ const unlessFieldIsMissing = <Answer>(ask: () => Answer): Answer | undefined => 
 };
 
 /**
- * The refusal that a command would get whatever its missing fields contain. Rules that need a missing field are left
- * out. A page uses this to show what a person may do without knowing any rule.
+ * Predicts the refusal that an incomplete command would get, whatever its missing fields contain. A page uses this to
+ * show what a person may do, without knowing any rule. The rules run as usual, but reading a missing required field
+ * throws, and the rule that did so is skipped.
  */
 export async function foreseenRefusal<Data extends object, State, Lookups extends Record<string, StreamState>>(
   { input, lookups, lookupsOf, policies }: CommandDefinition<Data, State, Lookups, DomainEvent>,
@@ -42,39 +45,40 @@ export async function foreseenRefusal<Data extends object, State, Lookups extend
   state: State,
   load: (stream: StreamId) => Promise<StreamState>,
 ): Promise<Refusal | undefined> {
-  const missing = (name: string): undefined => {
+  const readMissingField = (name: string): undefined => {
     if (input.required?.includes(name)) throw missingField;
     return undefined;
   };
-  const command = { ...draft, data: fieldsSoFar<Data>(draft.data, missing) };
-  // A list that is still missing counts as empty, so that no streams are looked up for it.
-  const missingInLookups = (name: string): unknown => (input.properties[name]?.type === 'array' ? [] : missing(name));
-  const dataForLookups = fieldsSoFar<Data>(draft.data, missingInLookups);
-  const streams = unlessFieldIsMissing(() => lookups?.({ ...draft, data: dataForLookups }) ?? {});
-  const loadedStreams = await Promise.all(
-    Object.entries<StreamId>({ ...streams, ...lookupsOf?.(state, draft.association) }).map(
-      async ([name, stream]) => [name, await load(stream)] as const,
-    ),
+  const command = { ...draft, data: withFallback<Data>(draft.data, readMissingField) };
+
+  // For the lookups, a list that is still missing counts as empty, so that no streams are looked up for it.
+  const dataForLookups = withFallback<Data>(draft.data, (name) =>
+    input.properties[name]?.type === 'array' ? [] : readMissingField(name),
   );
-  // If the lookups need a missing field, nothing is loaded, and rules that read other streams are left out.
-  const notLoaded = (): void => {
-    if (!streams) throw missingField;
+  const streamsNamedByData = unlessFieldIsMissing(() => lookups?.({ ...draft, data: dataForLookups }) ?? {});
+  const streams = Object.entries<StreamId>({ ...streamsNamedByData, ...lookupsOf?.(state, draft.association) });
+  const namedStates = await Promise.all(streams.map(async ([name, stream]) => [name, await load(stream)] as const));
+  let loaded: Record<string, StreamState> = Object.fromEntries(namedStates);
+  // If the lookups need a missing field, their streams are not loaded, and rules that read them are skipped.
+  const readMissingLookup = (): void => {
+    if (!streamsNamedByData) throw missingField;
   };
-  let loaded: Record<string, StreamState> = Object.fromEntries(loadedStreams);
+
+  // A rule may ask for further streams. They are loaded, and the rules run again.
+  const skippablePolicies = policies.map(skipIfFieldIsMissing);
   for (;;) {
-    const known = fieldsSoFar<Lookups>(loaded as Partial<Lookups>, notLoaded);
-    const answer = unlessLookupsAreMissing(() => firstRefusal(skippingPolicies(policies), command, state, known));
+    const known = withFallback<Lookups>(loaded as Partial<Lookups>, readMissingLookup);
+    const answer = unlessLookupsAreMissing(() => firstRefusal(skippablePolicies, command, state, known));
     if (!(answer instanceof LookupsMissing)) return answer;
     loaded = withFurther(loaded, await Promise.all(answer.streams.map((stream) => load(stream))));
   }
 }
 
-const skippingPolicies = <Data, State, Lookups>(policies: readonly Policy<Data, State, Lookups>[]) =>
-  policies.map(
-    (policy): typeof policy =>
-      (...asked) =>
-        unlessFieldIsMissing(() => policy(...asked)),
-  );
+function skipIfFieldIsMissing<Data, State, Lookups>(
+  policy: Policy<Data, State, Lookups>,
+): Policy<Data, State, Lookups> {
+  return (command, state, known) => unlessFieldIsMissing(() => policy(command, state, known));
+}
 
 /** The state of a stream at a point in time. */
 export interface FutureState {
@@ -95,7 +99,8 @@ export function* futureStates(
   for (let count = 0; count < limit; count++) {
     const next = nextDue(aggregate, current, endOfTime);
     if (!next) return;
-    for (const event of aggregate.passDeadline!(current, next, next.due))
+    const events = aggregate.passDeadline?.(current, next, next.due);
+    for (const event of orThrow(events, 'the events of a deadline'))
       current = aggregate.evolve(current, deadlineEvent(event, stream, next));
     yield { due: next.due, state: current };
   }

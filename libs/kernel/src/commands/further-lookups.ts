@@ -4,7 +4,7 @@ import { NamedError } from '../named-error';
 import type { StreamId } from '../values/ids';
 import type { StreamState } from './decision';
 
-/** These streams stand beside the named lookups. Events don't record them, since they can be thousands. */
+/** The key under which `known` holds these further streams. Events don't record them, since they can be thousands. */
 const further = Symbol('further lookups');
 
 type Known = Readonly<Record<string, StreamState>> & { readonly [further]?: ReadonlyMap<StreamId, StreamState> };
@@ -16,23 +16,23 @@ export class LookupsMissing extends NamedError {
   }
 }
 
-/** The lookups with these further streams. */
+/** Adds loaded streams to the further lookups in `known`. */
 export const withFurther = <Lookups extends Known>(known: Lookups, loaded: readonly StreamState[]): Lookups => ({
   ...known,
-  [further]: new Map([...(known[further] ?? []), ...loaded.map((one) => [one.stream, one] as const)]),
+  [further]: new Map([...(known[further] ?? []), ...loaded.map((lookup) => [lookup.stream, lookup] as const)]),
 });
 
 /**
- * The streams under the names that are given for them.
- * @throws LookupsMissing
+ * Returns the states of these streams, under the same names as in `streams`.
+ * @throws LookupsMissing if some of them are not loaded yet
  */
 export function lookUpFurther<State = unknown>(known: Known, streams: Readonly<Record<string, StreamId>>) {
-  const named = new Map(Object.values(known).map((one) => [one.stream, one]));
-  const find = (stream: StreamId) => named.get(stream) ?? known[further]?.get(stream);
+  const lookupsByStream = new Map(Object.values(known).map((lookup) => [lookup.stream, lookup]));
+  const find = (stream: StreamId) => lookupsByStream.get(stream) ?? known[further]?.get(stream);
   const missing = Object.values(streams).filter((stream) => !find(stream));
   if (missing.length > 0) throw new LookupsMissing(missing);
-  const found = Object.fromEntries(Object.entries(streams).map(([name, stream]) => [name, find(stream)]));
-  return { ...found, [further]: known[further] } as unknown as Record<string, StreamState<State>>;
+  const statesByName = Object.fromEntries(Object.entries(streams).map(([name, stream]) => [name, find(stream)]));
+  return { ...statesByName, [further]: known[further] } as unknown as Record<string, StreamState<State>>;
 }
 
 /** The answer, or the streams that have to be loaded before it can be given. */

@@ -23,6 +23,7 @@ const mostNamed = 50;
 function schemaRefusals(errors: Iterable<ValueError>): readonly Refusal[] {
   const byField = new Map<string, Refusal>();
   for (const error of errors) {
+    // The path "/quantity/value" becomes the field "quantity.value".
     const field = error.path.slice(1).replaceAll('/', '.');
     if (!byField.has(field)) byField.set(field, inputRefusal(field, `must ${describeRequirement(error)}`));
     if (byField.size === mostNamed) break;
@@ -38,8 +39,10 @@ function describeRequirement({ type, schema, message }: ValueError): string {
   const bounds: StringOptions & IntegerOptions & ArrayOptions = schema;
   const { minLength = 0, maxLength, minimum, maximum, minItems = 0, maxItems, uniqueItems } = bounds;
   if (maxLength !== undefined) return `have ${minLength} to ${maxLength} characters`;
-  if (minimum !== undefined)
-    return `be a whole number from ${minimum} ${maximum === undefined ? 'on' : `to ${maximum}`}`;
+  if (minimum !== undefined) {
+    const upperEnd = maximum === undefined ? 'on' : `to ${maximum}`;
+    return `be a whole number from ${minimum} ${upperEnd}`;
+  }
   if (maxItems !== undefined) return `have ${minItems} to ${maxItems} entries${uniqueItems ? ', each once' : ''}`;
   return `be as its schema says: ${message}`;
 }

@@ -48,7 +48,7 @@ describe('A table of refusals', () => {
     expect(refusal('TOO_MANY').code).toBe('TOO_MANY');
   });
 
-  it('is listed by sentencesOf as pairs of code and message', () => {
+  it('can be listed as pairs of code and message', () => {
     expect(sentencesOf(table)).toEqual([
       ['CLOSED', 'It is closed.'],
       ['TOO_MANY', 'At most {most}, and {left} are left.'],

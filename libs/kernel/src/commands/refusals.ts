@@ -2,14 +2,19 @@
 import type { Refusal } from '../events/event';
 import { formatMoney } from '../values/money';
 import { ifSet } from '../values/if-set';
+import { orThrow } from '../values/or-throw';
 import { withUnit } from '../values/quantity';
 import { remedySchema, type Figure, type Remedy } from './remedy';
 
 /**
- * What a table holds for a code: the sentence, which says what happened and what to do. Figures stand in it by name:
- * "At most {most} members." If it is a list, the input field that the sentence is always about follows, and the remedy
- * where that differs from the usual one. The usual remedy is to correct the field or, without a field, to load the data
- * again.
+ * What a table holds for a code. The sentence says what happened and what to do, and names its figures in braces:
+ *
+ *     TOO_MANY_INVITED: 'At most {most} members.'
+ *     TOO_EARLY: ['Choose a later day.', 'startsAt']
+ *     NOT_PAID_YET: ['The payment has not arrived.', 'WAIT']
+ *
+ * In a list, the sentence is followed by the input field that it is about, by a remedy, or by both. The default remedy
+ * is to correct the field or, without a field, to load the data again.
  */
 type TableEntry = string | readonly [sentence: string, ...about: (Remedy | Uncapitalize<string>)[]];
 
@@ -32,25 +37,34 @@ type Arguments<Entry extends TableEntry> = [Names<Sentence<Entry>>] extends [nev
  * An unknown code, or a sentence without its values, does not compile. `field` replaces the input field that the table
  * names.
  */
-export const refusals =
-  <const Table extends RefusalTable>(table: Table) =>
-  <Code extends keyof Table & string>(code: Code, ...[figures]: Arguments<Table[Code]>): Refusal => {
-    const { sentence, ...defaults } = readEntry(table[code]!);
-    const { field = defaults.field, ...values }: Readonly<Record<string, Figure | undefined>> = figures ?? {};
-    const { remedy = field === undefined ? 'REFRESH' : 'FIX_INPUT' } = defaults;
-    const message = sentence.replace(/\{(\w+)\}/g, (_, name: string) => formatFigure(values[name]!));
-    return {
-      code,
-      message,
-      remedy,
-      ...ifSet({ field }),
-      ...(Object.keys(values).length > 0 && { values: values as Record<string, Figure> }),
-    };
+export function refusals<const Table extends RefusalTable>(table: Table) {
+  return <Code extends keyof Table & string>(code: Code, ...[figures]: Arguments<Table[Code]>): Refusal =>
+    buildRefusal(code, orThrow<TableEntry>(table[code], 'the sentence of a refusal'), figures ?? {});
+}
+
+function buildRefusal(code: string, entry: TableEntry, figures: Readonly<Record<string, Figure | undefined>>): Refusal {
+  const { sentence, field: defaultField, remedy: declaredRemedy } = readEntry(entry);
+  const { field = defaultField, ...values } = figures;
+  const defaultRemedy = field === undefined ? 'REFRESH' : 'FIX_INPUT';
+  // Each name in braces is replaced by its figure.
+  const message = sentence.replace(/\{(\w+)\}/g, (_, name: string) => {
+    const figure = values[name];
+    // A missing figure spoils the sentence, but must not turn the refusal into an error.
+    return figure === undefined ? 'undefined' : formatFigure(figure);
+  });
+  const hasValues = Object.keys(values).length > 0;
+  return {
+    code,
+    message,
+    remedy: declaredRemedy ?? defaultRemedy,
+    ...ifSet({ field: field as string | undefined }),
+    ...(hasValues && { values: values as Record<string, Figure> }),
   };
+}
 
 function readEntry(entry: TableEntry) {
-  const [sentence, ...about] = typeof entry === 'string' ? [entry] : entry;
-  return { sentence, field: about.find((one) => !isRemedy(one)), remedy: about.find(isRemedy) };
+  const [sentence, ...details] = typeof entry === 'string' ? [entry] : entry;
+  return { sentence, field: details.find((detail) => !isRemedy(detail)), remedy: details.find(isRemedy) };
 }
 
 const isRemedy = (word: string): word is Remedy => word in remedySchema.words;

@@ -8,16 +8,17 @@ export const formatVersion = 1;
 
 /** An event of a format that this build does not know. */
 export class UnknownEventFormat extends NamedError {
-  constructor({ stream, revision }: Pick<StoredEvent, 'stream' | 'revision'>, found: unknown) {
+  constructor({ stream, revision }: Pick<StoredEvent, 'stream' | 'revision'>, format: unknown) {
     super(
-      `Revision ${revision} of ${stream} has the format ${String(found)}, which this build does not know. Run a newer build.`,
+      `Revision ${revision} of ${stream} has the format ${String(format)}, which this build does not know. Run a newer build.`,
     );
   }
 }
 
 /**
- * The text of an event whose hash is its leaf: the canonical JSON of `[place, rest]`. Sequence, store positions and the
- * store's own time of creation are left out, so that the leaf stays the same when the log moves to another store.
+ * Writes an event as the canonical JSON of `[place, rest]`. The hash of this text is the event's leaf in the log's hash
+ * tree. The sequence number, the store's position and the store's own time are left out, so that the leaf stays the
+ * same when the log moves to another store.
  */
 export function leafBody(event: StoredEvent): string {
   const { association, stream, revision, eventId, type, schemaVersion, occurredAt, recordedAt, data, metadata } = event;
@@ -41,8 +42,8 @@ export function readLeafBody(body: string): StoredEvent {
 }
 
 /**
- * Sets the fields one by one, so that all event objects have the same hidden class. V8 reads such objects much faster
- * than ones made by spreading.
+ * Joins the two halves of a leaf body. It sets the fields one by one, so that all event objects have the same hidden
+ * class. V8 reads such objects much faster than ones made by spreading.
  */
 export function eventOf(
   { association, stream, revision, recordedAt }: EventPlace,

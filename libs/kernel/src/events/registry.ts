@@ -1,6 +1,7 @@
 import type { TSchema } from '@sinclair/typebox';
 import { getOrAdd } from '../by-key';
 import { NamedError } from '../named-error';
+import { orThrow } from '../values/or-throw';
 import type { DomainEvent, EventDefinition, RecordedEvent, StoredEvent } from './event';
 import { LogRestored } from './log-restored';
 import { checkOf } from '../schema-check';
@@ -72,8 +73,10 @@ export class EventRegistry {
     if (stored.schemaVersion > definition.version) throw new UnknownEvent(stored.type, stored.schemaVersion);
     if (stored.schemaVersion === definition.version) return stored;
     let data = stored.data;
-    for (let version = stored.schemaVersion; version < definition.version; version++)
-      data = definition.upcasters[version]!(data);
+    for (let version = stored.schemaVersion; version < definition.version; version++) {
+      const upcaster = orThrow(definition.upcasters[version], 'the upcaster of an event');
+      data = upcaster(data);
+    }
     return { ...stored, data };
   }
 

@@ -1,12 +1,15 @@
-// What the results of a period are computed from. Each fact says how something stands, and replaces the earlier fact
-// about the same thing. So a corrected mistake leaves nothing behind. Amounts are in minor units.
+// The facts from which the results of a period are computed: what members were billed, what they saved, and what the
+// association bore. Each fact says how something stands, and replaces the earlier fact about the same thing. So a
+// corrected mistake leaves nothing behind. Amounts are in minor units, such as cents.
 import type { Instant } from '../values/clock';
 import type { EnterpriseId } from '../values/ids';
 import type { ActionRef } from './fact';
 
-/** What the compared things would have cost alone or, of a sale, brought. */
+/** A baseline: what a member would have paid for the same things alone or, in a sale, would have earned alone. */
 export interface AmountAlone {
+  /** What it is a price for, such as buying alone. */
   readonly basis: string;
+  /** A price is `HARD` if it was quoted or paid independently, and `SOFT` if somebody could have chosen it to suit. */
   readonly class: 'HARD' | 'SOFT';
   readonly minor: number;
 }
@@ -15,9 +18,9 @@ export type AccountHeading = 'billed' | 'earned' | 'invested' | 'dividends' | 'd
 
 /** Facts about one member. Amounts have the sign of its account: positive if it owes them. */
 interface MemberFacts {
-  /** When it got goods, used a machine, delivered or voted. Empty if it did not after all. */
+  /** The times at which the member got goods, used a machine, delivered or voted. Empty if it did not after all. */
   tookPart: { times: readonly Instant[]; isUnconfirmed?: boolean };
-  /** Its whole bill before disputes, and the part of that which is for the compared things. */
+  /** `bill` is the member's whole bill before disputes. `compared` is the part of it that the `baselines` cover. */
   compared: { bill: number; compared: number; baselines: readonly AmountAlone[]; at: Instant };
   /** The bill of this part is on a monthly invoice, which is another part of the joint action. */
   invoiced: { invoice: string };
@@ -33,7 +36,7 @@ interface MemberFacts {
     at: Instant;
     isContribution: boolean;
   };
-  /** What it was asked to pay ahead, and no bill has used yet. */
+  /** The amount that the member was asked to pay ahead, and that no bill has used yet. */
   prepaid: { minor: number };
   /** A decision on a dispute changed its bill. */
   disputed: { id: string; minor: number };
@@ -43,7 +46,10 @@ interface MemberFacts {
 interface ActionFacts {
   /** When the goods arrived, or the campaign ended. */
   happened: { at: Instant };
-  /** Contributions paid for `spent`. Of that, `compared` is for what each of the `users` would have paid alone. */
+  /**
+   * The members' contributions paid for something that they share. `spent` is its cost. `compared` is the part of that
+   * cost which is compared with what each of the `users` would have paid alone.
+   */
   pooled: { spent: number; compared: number; baselines: readonly AmountAlone[]; users: readonly EnterpriseId[] };
   /** A grant towards what was spent. */
   granted: { id: string; minor: number };
@@ -51,6 +57,7 @@ interface ActionFacts {
   borne: { id: string; minor: number; at: Instant };
 }
 
+/** Turns a table of facts into a union, in which `fact` holds the name: `{ fact: 'prepaid', minor }` and so on. */
 type Tagged<Facts> = { [Name in keyof Facts]: Readonly<{ fact: Name } & Facts[Name]> }[keyof Facts];
 
 export type ResultFact = { readonly action: ActionRef } & (

@@ -89,9 +89,10 @@ export interface Sealer {
   /** Hashes idempotency keys into command ids. */
   readonly hash: KeyedHash;
   /**
-   * A keyed hash, as base64url, that tells whether a repeated command has the same input. `left` is the data of the
-   * events that the command left. The hash also depends on the key of everybody whose personal data is sealed in them:
-   * once one of these keys is destroyed, nobody can find the input by guessing, and the result is undefined.
+   * A keyed hash, as base64url, that tells whether a repeated command has the same input. The hash also depends on the
+   * key of everybody whose personal data is sealed in the command's events. Once one of these keys is destroyed, nobody
+   * can find the input by guessing, and the result is undefined.
+   * @param recordedData the data of the command's events
    */
-  fingerprint(input: string, left: readonly JsonObject[]): string | undefined;
+  fingerprint(input: string, recordedData: readonly JsonObject[]): string | undefined;
 }

@@ -31,6 +31,9 @@ export class InvalidShares extends NamedError {}
  * Equal remainders are ordered by the SHA-256 of (action, line, id). So the order of `shares` has no effect, a replay
  * gives the same result, and no member is favoured every time. A negative total (a credit note) is shared as its
  * opposite.
+ *
+ * For example, 100 cents by the weights 1, 2 and 4 have the quotas 14.29, 28.57 and 57.14. The floors add up to 99. The
+ * last cent goes to the largest remainder, 0.57, so the parts are 14, 29 and 57.
  * @throws InvalidShares
  */
 export function allocate(total: Money, shares: readonly Share[], tie: TieBreak): ReadonlyMap<string, Money> {
@@ -56,26 +59,31 @@ export function allocateQuantity(
 }
 
 function apportion(total: bigint, shares: readonly Share[], tie: TieBreak): Map<string, bigint> {
-  const weights = integerWeights(shares);
-  const sum = [...weights.values()].reduce((a, b) => a + b, 0n);
-  if (sum === 0n) throw new InvalidShares('There is nothing to share by: the weights add up to zero.');
+  const weights = toIntegerWeights(shares);
+  const totalWeight = sumBigInts([...weights.values()]);
+  if (totalWeight === 0n) throw new InvalidShares('There is nothing to share by: the weights add up to zero.');
 
   const sign = total < 0n ? -1n : 1n;
+  const units = sign * total;
   const quotas = [...weights].map(([id, weight]) => {
-    // The exact quota is this product divided by `sum`. It is split into a whole number and a remainder.
-    const product = sign * total * weight;
-    return { id, floor: product / sum, remainder: product % sum, rank: precedence(tie, id) };
+    // The exact quota is this product divided by `totalWeight`. It is split into a whole number and a remainder.
+    const product = units * weight;
+    return { id, floor: product / totalWeight, remainder: product % totalWeight, rank: calculateTieRank(tie, id) };
   });
-  const unitsLeft = sign * total - quotas.reduce((given, { floor }) => given + floor, 0n);
-  quotas.sort((a, b) => compare(b.remainder, a.remainder) || compare(a.rank, b.rank));
-  const parts = new Map(
-    quotas.map(({ id, floor }, place) => [id, sign * (BigInt(place) < unitsLeft ? floor + 1n : floor)]),
-  );
-  return mapValues(weights, (_, id) => parts.get(id)!);
+  const unitsLeft = units - sumBigInts(quotas.map(({ floor }) => floor));
+  const byRemainder = quotas.toSorted((a, b) => compare(b.remainder, a.remainder) || compare(a.rank, b.rank));
+  const roundedUp = new Set(byRemainder.slice(0, Number(unitsLeft)));
+
+  const parts = new Map<string, bigint>();
+  for (const quota of quotas) {
+    const part = roundedUp.has(quota) ? quota.floor + 1n : quota.floor;
+    parts.set(quota.id, sign * part);
+  }
+  return parts;
 }
 
 /** The weights as whole numbers of one common unit, so that quotas and remainders are exact. */
-function integerWeights(shares: readonly Share[]): Map<string, bigint> {
+function toIntegerWeights(shares: readonly Share[]): Map<string, bigint> {
   for (const { id, weight } of shares)
     if (!weight.isFinite() || weight.lt(0)) throw new InvalidShares(`The weight of ${id} is ${weight.toFixed()}.`);
   const decimals = Math.max(0, ...shares.map(({ weight }) => weight.decimalPlaces()));
@@ -87,13 +95,14 @@ function integerWeights(shares: readonly Share[]): Map<string, bigint> {
   return weights;
 }
 
+/** With 2 decimals, 12.5 becomes 1250. */
 const toWholeUnits = (value: Decimal, decimals: number): bigint => BigInt(value.toFixed(decimals).replace('.', ''));
 
 /**
  * The rank of a party among those with equal remainders: a hash that nobody can choose. Each part is preceded by its
  * length (4 bytes, big-endian), so that two different triples never give the same bytes.
  */
-function precedence({ action, line }: TieBreak, id: string): string {
+function calculateTieRank({ action, line }: TieBreak, id: string): string {
   const parts = [action, line, id].flatMap((part) => {
     const bytes = utf8ToBytes(part);
     const length = new Uint8Array(4);
@@ -103,7 +112,12 @@ function precedence({ action, line }: TieBreak, id: string): string {
   return bytesToHex(sha256(concatBytes(...parts)));
 }
 
-const compare = <T extends bigint | string>(a: T, b: T): number => (a < b ? -1 : a > b ? 1 : 0);
+const sumBigInts = (values: readonly bigint[]): bigint => values.reduce((sum, value) => sum + value, 0n);
 
-const mapValues = <A, B>(map: ReadonlyMap<string, A>, change: (value: A, key: string) => B): Map<string, B> =>
-  new Map([...map].map(([key, value]) => [key, change(value, key)]));
+function compare<Value extends bigint | string>(a: Value, b: Value): number {
+  if (a === b) return 0;
+  return a < b ? -1 : 1;
+}
+
+const mapValues = <From, To>(map: ReadonlyMap<string, From>, change: (value: From) => To): Map<string, To> =>
+  new Map([...map].map(([key, value]) => [key, change(value)]));

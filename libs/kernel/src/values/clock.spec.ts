@@ -69,7 +69,7 @@ describe('An Instant', () => {
     expect(later(instant('2024-02-28'), days(2))).toBe('2024-03-01T00:00:00.000Z');
   });
 
-  test('from the wall clock is the current time', () => {
+  test('is the current time when it comes from the wall clock', () => {
     const before = Date.now();
     const now = Date.parse(wallClock.now());
     expect(now).toBeGreaterThanOrEqual(before);

@@ -11,8 +11,10 @@ export interface Clock {
   now(): Instant;
 }
 
+/** Matches "2025-03-01", or a date with a time and a zone: "2025-03-01T08:30+03:00". The first group is the date. */
 const datePattern = /^(\d{4}-\d\d-\d\d)(T\d\d:\d\d(:\d\d(\.\d{1,9})?)?(Z|[+-]\d\d:\d\d))?$/;
 
+/** Matches "2025-03-01T08:30:00.000Z". */
 const instantPattern = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
 
 const firstInstant = Date.parse('0000-01-01T00:00:00.000Z');

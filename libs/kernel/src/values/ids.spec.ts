@@ -37,11 +37,11 @@ describe('Ids', () => {
     ['key', commandId(hash, reop, person('per_1'), 'registerDemand', 'key-2', thing)],
     ['thing', commandId(hash, reop, person('per_1'), 'registerDemand', 'key-1', 'bulkPurchase-reop.bp_2')],
     ['boundary between parts', commandId(hash, reop, person('per_1'), 'registerDemandkey', '-1', thing)],
-  ])('of commands differ if the %s differs', (_, other) => {
-    expect(other).not.toBe(command);
+  ])('differ between two commands if the %s differs', (_, otherId) => {
+    expect(otherId).not.toBe(command);
   });
 
-  test('that one command creates are all different', () => {
+  test('differ between all things that one command creates', () => {
     const made = [
       eventId(command, 0),
       eventId(command, 1),

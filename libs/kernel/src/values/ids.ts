@@ -1,5 +1,6 @@
 import { parse, stringify, v5 as uuidV5 } from 'uuid';
 import { canonicalJson } from './json';
+import { orThrow } from './or-throw';
 
 type Brand<T, Name extends string> = T & { readonly __brand: Name };
 
@@ -26,6 +27,7 @@ export const systemActor = 'system' as PersonId;
 const namespace = parse('6b5f0f1e-4c64-5d0b-9a3e-6f8d2f0c7a11');
 
 export const idPattern = /^[a-z][a-z0-9_]{0,63}$/;
+/** Matches a stream's name, such as "bulkPurchase-kaffa.seed". The groups are category, association and id. */
 export const streamPattern = /^([a-z][A-Za-z0-9]*)-([a-z][a-z0-9_]{0,63})\.([A-Za-z0-9_-]{1,80})$/;
 
 /** @throws RangeError when `id` can't be an association's id */
@@ -44,11 +46,15 @@ export function streamId(category: string, association: AssociationId, id: strin
 /** The parts of a stream's name. @throws RangeError when the text is no stream name */
 export function parseStreamId(stream: string): { category: string; association: AssociationId; id: string } {
   const match = streamPattern.exec(stream);
-  if (!match) throw new RangeError(`"${stream.slice(0, 200)}" is not a stream's name.`);
-  return { category: match[1]!, association: match[2] as AssociationId, id: match[3]! };
+  const category = match?.[1];
+  const association = match?.[2];
+  const id = match?.[3];
+  if (!category || !association || !id) throw new RangeError(`"${stream.slice(0, 200)}" is not a stream's name.`);
+  return { category, association: association as AssociationId, id };
 }
 
 const utf8 = new TextEncoder();
+/** Derives a UUID that is always the same for the same parts. */
 const derive = (...parts: readonly string[]): string => uuidV5(utf8.encode(canonicalJson(parts)), namespace);
 
 /**
@@ -58,10 +64,10 @@ const derive = (...parts: readonly string[]): string => uuidV5(utf8.encode(canon
 export type KeyedHash = (text: string) => Uint8Array;
 
 /**
- * The id of a command. It is the same when the same person repeats the same operation on the same thing with the same
- * idempotency key. The thing is part of it because people use one key for two things, and both commands' events would
- * otherwise get the same ids. People also write names into keys, so the id is a keyed hash: its first 16 bytes, as a
- * UUID of version 8.
+ * The id of a command. It is the same when the same person repeats the same operation on the same subject, such as a
+ * stream, with the same idempotency key. The subject is part of it because people use one key for two subjects, and
+ * both commands' events would otherwise get the same ids. People also write names into keys, so the id is a keyed hash:
+ * its first 16 bytes, as a UUID of version 8.
  */
 export function commandId(
   hash: KeyedHash,
@@ -69,12 +75,12 @@ export function commandId(
   actor: PersonId,
   operation: string,
   key: string,
-  thing = '',
+  subject = '',
 ): CommandId {
-  const bytes = hash(canonicalJson(['command', association, actor, operation, thing, key])).slice(0, 16);
+  const bytes = hash(canonicalJson(['command', association, actor, operation, subject, key])).slice(0, 16);
   // Sets the bits for the version (8) and the variant of a UUID.
-  bytes[6] = (bytes[6]! & 0x0f) | 0x80;
-  bytes[8] = (bytes[8]! & 0x3f) | 0x80;
+  bytes[6] = (orThrow(bytes[6], 'the version byte of a UUID') & 0x0f) | 0x80;
+  bytes[8] = (orThrow(bytes[8], 'the variant byte of a UUID') & 0x3f) | 0x80;
   return stringify(bytes) as CommandId;
 }
 

@@ -57,8 +57,11 @@ const suspiciousText = /[\u202A-\u202E\u2066-\u2069]|\\u(?:0000|d)/;
  * again.
  * @throws NotCanonical as `canonicalJson` does
  */
-export const isCanonical = (text: string, read: unknown): boolean =>
-  (!suspiciousText.test(text) && JSON.stringify(read) === text && isInOrder(read)) || canonicalJson(read) === text;
+export function isCanonical(text: string, parsedValue: unknown): boolean {
+  const isPlainlyCanonical =
+    !suspiciousText.test(text) && JSON.stringify(parsedValue) === text && isInOrder(parsedValue);
+  return isPlainlyCanonical || canonicalJson(parsedValue) === text;
+}
 
 /** Whether all keys are sorted and all numbers are integers. */
 function isInOrder(value: unknown): boolean {
@@ -80,24 +83,25 @@ function canonicalString(value: string, path: string): string {
 }
 
 function canonicalArray(values: readonly unknown[], path: string): string {
-  let out = '[';
-  for (let i = 0; i < values.length; i++) out += (i > 0 ? ',' : '') + canonicalJson(values[i], `${path}[${i}]`);
-  return `${out}]`;
+  let json = '[';
+  for (let i = 0; i < values.length; i++) json += (i > 0 ? ',' : '') + canonicalJson(values[i], `${path}[${i}]`);
+  return `${json}]`;
 }
 
 function canonicalObject(value: object, path: string): string {
   const prototype: unknown = Object.getPrototypeOf(value);
   if (prototype !== Object.prototype && prototype !== null)
-    throw new NotCanonical(path, `only plain objects and lists have a JSON form, and this is a ${kindOf(value)}`);
+    throw new NotCanonical(path, `only plain objects and lists have a JSON form, and this is a ${describeType(value)}`);
   const record = value as Record<string, unknown>;
   // UTF-16 code unit order, which is what JavaScript's default sort gives and RFC 8785 asks for.
-  let out = '{';
-  let first = true;
+  let json = '{';
+  let isFirst = true;
   for (const key of Object.keys(record).sort()) {
-    out += `${first ? '' : ','}${canonicalString(key, `${path} (key)`)}:${canonicalJson(record[key], `${path}.${key}`)}`;
-    first = false;
+    json += `${isFirst ? '' : ','}${canonicalString(key, `${path} (key)`)}:${canonicalJson(record[key], `${path}.${key}`)}`;
+    isFirst = false;
   }
-  return `${out}}`;
+  return `${json}}`;
 }
 
-const kindOf = (value: object): string => Object.prototype.toString.call(value).slice(8, -1);
+/** Takes "Date" out of "[object Date]". */
+const describeType = (value: object): string => Object.prototype.toString.call(value).slice(8, -1);

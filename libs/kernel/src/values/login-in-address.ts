@@ -1,11 +1,15 @@
 // Reads the user and the password in the address of a server, whether or not they are percent-encoded.
 
+/** Matches a name or an IPv6 address in brackets, with or without a port. */
 const host = String.raw`(?:\[[\da-f:.]+\]|[^\s,:/?#@]+)(?::\d+)?`;
 
-/** A host with options behind it. An @ in an option does not end the login. */
+/** Matches the login and the hosts if options follow: "user:pw@a,b" in "user:pw@a,b?name=x@y". */
 const beforeOptions = new RegExp(String.raw`^(?:[^/?#]*@)?${host}(?:,${host})*(?=(?:/[^?#@]*)?\?[\w.-]+=)`, 'i');
 
-/** An encoded login, and a host that can hardly be a piece of a password. An @ in the path does not end the login. */
+/**
+ * Matches an encoded login and its host if a path follows: "user:pw@example.org" in "user:pw@example.org/x@y". The host
+ * must be localhost, or have a dot or a port, so that it can hardly be a piece of a password.
+ */
 const beforePath = /^[^:/?#@]+:[^:/?#@]+@(?:localhost|[\w-]+(?:\.[\w-]+)+|[\w.-]+:\d+)(?=\/)/i;
 
 /**
@@ -14,17 +18,24 @@ const beforePath = /^[^:/?#@]+:[^:/?#@]+@(?:localhost|[\w-]+(?:\.[\w-]+)+|[\w.-]
  * @param hasPath whether addresses of this kind have a path, as that of a bucket does
  */
 export function withEncodedLogin(address: string, { hasPath = false } = {}): string {
+  // The scheme is taken with its slashes, as "esdb://". It is empty if the address has none.
   const [, scheme = '', rest = ''] = /^([a-z+]+:\/*|)(.*)$/is.exec(address.trim()) ?? [];
-  const [authority = rest] = beforeOptions.exec(rest) ?? (hasPath ? beforePath.exec(rest) : null) ?? [];
-  const end = authority.lastIndexOf('@');
-  if (scheme === '' || end < 0) return scheme + rest;
-  const [user = '', ...password] = rest.slice(0, end).split(':');
-  const login = password.length > 0 ? [user, password.join(':')] : [user];
-  return scheme + login.map((part) => encodeURIComponent(asMeant(part))).join(':') + rest.slice(end);
+  const loginEnd = findAuthority(rest, { hasPath }).lastIndexOf('@');
+  if (scheme === '' || loginEnd < 0) return scheme + rest;
+  const [user = '', ...passwordParts] = rest.slice(0, loginEnd).split(':');
+  const loginParts = passwordParts.length > 0 ? [user, passwordParts.join(':')] : [user];
+  const encodedLogin = loginParts.map((part) => encodeURIComponent(decodeIfEncoded(part))).join(':');
+  return scheme + encodedLogin + rest.slice(loginEnd);
 }
 
-/** Text with a sign that no encoded login has, or with a stray %, was pasted as it is. */
-function asMeant(part: string): string {
+/** Cuts off the options or the path, since an @ in them does not end the login. */
+function findAuthority(afterScheme: string, { hasPath }: { hasPath: boolean }): string {
+  const match = beforeOptions.exec(afterScheme) ?? (hasPath ? beforePath.exec(afterScheme) : null);
+  return match ? match[0] : afterScheme;
+}
+
+/** Decodes a user or a password. If it has a /, ? or #, or a stray %, it was not encoded and is returned as it is. */
+function decodeIfEncoded(part: string): string {
   try {
     return /[/?#]/.test(part) ? part : decodeURIComponent(part);
   } catch {

@@ -22,7 +22,7 @@ const minorUnits = new Map([...iso4217].map(([, code = '', minorUnit = '']) => [
 const currencies = [...minorUnits].filter(([, minorUnit]) => minorUnit !== 'N.A.').map(([code]) => code);
 
 describe('Money', () => {
-  test.each(currencies)('of %s is written and read without loss', (currency) => {
+  test.each(currencies)('is written and read without loss in %s', (currency) => {
     fc.assert(
       fc.property(fc.maxSafeInteger(), (minor) => {
         fc.pre(Math.abs(minor) < 10 ** 15);
@@ -51,7 +51,7 @@ describe('Money', () => {
     ['CLF', 12_345, '1.2345'],
     ['JPY', 0, '0'],
     ['XCG', 250, '2.50'],
-  ])('%s %d minor units reads %s', (currency, minor, text) => {
+  ])('formats %s %d minor units as %s', (currency, minor, text) => {
     expect(formatMoney(money(minor, currency))).toBe(text);
     expect(parseMoney(text, currency)).toEqual({ minor, currency });
   });
@@ -70,7 +70,7 @@ describe('Money', () => {
     ['1', 'ZZZ', 'is not a currency'],
     ['1', 'etb', 'is not a currency'],
     ['1', 'birr and more', 'is not a currency'],
-  ])('"%s" %s is refused: %s', (amount, currency, why) => {
+  ])('refuses "%s" %s: %s', (amount, currency, why) => {
     expect(() => parseMoney(amount, currency)).toThrow(InvalidMoney);
     expect(() => parseMoney(amount, currency)).toThrow(why);
   });
@@ -79,7 +79,7 @@ describe('Money', () => {
     expect(parseMoney('1.00', 'XOF')).toEqual(money(1, 'XOF'));
   });
 
-  test.each([0.5, NaN, 2 ** 53, Infinity])('%d minor units are refused', (minor) => {
+  test.each([0.5, NaN, 2 ** 53, Infinity])('refuses %d minor units', (minor) => {
     expect(() => money(minor, 'ETB')).toThrow(InvalidMoney);
   });
 
@@ -93,7 +93,7 @@ describe('Money', () => {
     ['-0.005', -1],
     ['0.004999999', 0],
     ['1.015', 102],
-  ])('%s birr round, half away from zero, to %d santim', (amount, minor) => {
+  ])('rounds %s birr, half away from zero, to %d santim', (amount, minor) => {
     expect(roundMoney(new Decimal(amount), 'ETB')).toEqual(money(minor, 'ETB'));
   });
 

@@ -37,24 +37,24 @@ const codesNotPaidIn: ReadonlySet<Currency> = new Set('XAG XAU XPD XPT XBA XBB X
 const newerCurrencies: readonly (readonly [Currency, number])[] = [['XCG', 2]];
 
 /** Stored amounts depend on the decimals: those of a currency never change. */
-const digitsOf: ReadonlyMap<Currency, number> = new Map(
+const digitsByCurrency: ReadonlyMap<Currency, number> = new Map(
   [...currencyCodes.data.map(({ code, digits }) => [code, digits] as const), ...newerCurrencies].filter(
     ([code]) => !codesNotPaidIn.has(code),
   ),
 );
 
 /**
- * The number of decimals of a currency by ISO 4217: XOF 0, ETB 2, TND 3. @throws InvalidMoney also for a code that
- * nobody pays in
+ * The number of decimals of a currency by ISO 4217: XOF 0, ETB 2, TND 3.
+ * @throws InvalidMoney for an unknown code, or one that nobody pays in
  */
 export function currencyDigits(currency: Currency): number {
-  const digits = digitsOf.get(currency);
+  const digits = digitsByCurrency.get(currency);
   if (digits === undefined)
     throw new InvalidMoney(`"${currency.slice(0, 10)}" is not a currency of ISO 4217, such as ETB or XOF.`);
   return digits;
 }
 
-export const isCurrency = (code: string): boolean => digitsOf.has(code);
+export const isCurrency = (code: string): boolean => digitsByCurrency.has(code);
 
 /** Minor units in one major unit: 100 for ETB; a small integer, so exact. */
 const minorUnits = (currency: Currency): number => 10 ** currencyDigits(currency);
@@ -91,10 +91,11 @@ export const roundMoney = (amount: Decimal, currency: Currency): Money =>
 export const moneyToDecimal = ({ minor, currency }: Money): Decimal => new Decimal(minor).div(minorUnits(currency));
 
 /** @throws InvalidMoney when currencies differ */
-export const addMoney = (a: Money, b: Money): Money => money(a.minor + sameCurrency(a, b).minor, a.currency);
+export const addMoney = (a: Money, b: Money): Money => money(a.minor + requireSameCurrency(a, b).minor, a.currency);
 
 /** @throws InvalidMoney when currencies differ */
-export const subtractMoney = (a: Money, b: Money): Money => money(a.minor - sameCurrency(a, b).minor, a.currency);
+export const subtractMoney = (a: Money, b: Money): Money =>
+  money(a.minor - requireSameCurrency(a, b).minor, a.currency);
 
 export const negateMoney = ({ minor, currency }: Money): Money => money(-minor, currency);
 
@@ -102,13 +103,14 @@ export const sumMoney = (amounts: readonly Money[], currency: Currency): Money =
   amounts.reduce(addMoney, money(0, currency));
 
 /** The sum in minor units of amounts, items or lines that have the same currency. */
-export const sumMinor = (all: readonly { readonly minor: number }[]): number => sumBy(all, ({ minor }) => minor);
+export const sumMinor = (entries: readonly { readonly minor: number }[]): number =>
+  sumBy(entries, ({ minor }) => minor);
 
-/** The same for things that each have an `amount`. */
-export const sumAmounts = (all: readonly { readonly amount: Money }[]): number =>
-  sumBy(all, ({ amount }) => amount.minor);
+/** Like `sumMinor`, for entries that each have an `amount`. */
+export const sumAmounts = (entries: readonly { readonly amount: Money }[]): number =>
+  sumBy(entries, ({ amount }) => amount.minor);
 
-function sameCurrency(a: Money, b: Money): Money {
+function requireSameCurrency(a: Money, b: Money): Money {
   if (a.currency !== b.currency) throw new InvalidMoney(`${a.currency} and ${b.currency} can't be added.`);
   return b;
 }

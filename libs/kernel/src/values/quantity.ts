@@ -8,6 +8,7 @@ export type Quantity = {
   readonly unit: string;
 };
 
+/** Up to 12 digits without a leading zero, and up to 6 decimals without a trailing zero. */
 const decimalPattern = '^(0|[1-9]\\d{0,11})(\\.\\d{0,5}[1-9])?$';
 const canonicalDecimal = new RegExp(decimalPattern);
 
@@ -26,8 +27,8 @@ export const quantitySchema = Type.Object(
 export class InvalidQuantity extends NamedError {}
 
 /**
- * "1200.50" → { value: "1200.5" }. @throws InvalidQuantity when the value is negative, far too large or has more than 6
- * decimals
+ * Reads a quantity into its canonical form: "1200.50" becomes "1200.5".
+ * @throws InvalidQuantity when the value is negative, far too large or has more than 6 decimals
  */
 export function quantity(value: string, unit: string): Quantity {
   if (!/^\d{1,12}(\.\d{1,6})?$/.test(value))
@@ -44,8 +45,11 @@ export function quantityOf(value: Decimal, unit: string): Quantity {
 
 /** A figure with its unit, as people read it: "10 kg", and "10 × 500 g" if the unit begins with a figure itself. */
 export function withUnit(figure: string, unit: string): string {
-  if (!/^[.,]?\p{N}/u.test(unit)) return `${figure} ${unit}`;
-  return `${figure} × ${unit.replace(/^([\d.,]+)([km]?g|[mcd]?l|oz|lbs?)(?!\p{L})/iu, '$1 $2')}`;
+  const beginsWithFigure = /^[.,]?\p{N}/u.test(unit);
+  if (!beginsWithFigure) return `${figure} ${unit}`;
+  // Puts a space between a figure and a unit of weight or volume: "500g" becomes "500 g".
+  const spacedUnit = unit.replace(/^([\d.,]+)([km]?g|[mcd]?l|oz|lbs?)(?!\p{L})/iu, '$1 $2');
+  return `${figure} × ${spacedUnit}`;
 }
 
 export const quantityToDecimal = ({ value }: Quantity): Decimal => new Decimal(value);

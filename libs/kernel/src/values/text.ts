@@ -1,6 +1,9 @@
 // Text that people type, and that other programs read.
 
-/** Mail programs read these characters as the end of an address, a second address or a comment. */
+/**
+ * Matches the text between the dots and the @ of an address. It excludes the characters that mail programs read as the
+ * end of an address, a second address or a comment.
+ */
 const addressPart = '[^\\s@.,;:<>()[\\]\\\\"\\x00-\\x1f\\x7f-\\x9f]+';
 
 /** Exactly one e-mail address, without a name. */
