@@ -39,7 +39,7 @@ export class Consequences {
     return leaving(database, (request) => this.carryOut(request));
   }
 
-  /** The outcome of a command, with the position at which all its consequences can be read. */
+  /** Waits for the consequences of a command. Returns its outcome, with the position at which they can be read. */
   async of(outcome: Outcome, { reached }: Pick<RunningProcesses, 'reached'>): Promise<Outcome> {
     const { events, position, repeated } = outcome;
     // A repeated command returns no events, but consequences of the first one may still be under way.
@@ -51,7 +51,7 @@ export class Consequences {
     return { ...outcome, position: end() };
   }
 
-  /** The correlation id of the first command, which a repeated one has in its place. It is in the event on the log. */
+  /** Reads the correlation id that a repeated command had the first time, from its last event in the log. */
   private async firstCorrelationId({ stream, revision }: Outcome): Promise<string> {
     for await (const [event] of this.log.readStream(stream, revision, revision))
       if (event) return event.metadata.correlationId;
@@ -60,10 +60,11 @@ export class Consequences {
 
   private async carryOut(request: CommandRequest): Promise<Outcome> {
     const outcome = await this.execute(request);
-    const correlationId = request.correlationId!;
+    const { correlationId } = request;
+    if (correlationId === undefined) return outcome;
     this.lastPositions.set(correlationId, latest(outcome.position, this.lastPositions.get(correlationId)));
     return outcome;
   }
 }
 
-const latest = (one: Position, other: Position = 0n): Position => (one > other ? one : other);
+const latest = (a: Position, b: Position = 0n): Position => (a > b ? a : b);

@@ -3,8 +3,8 @@ import { EntryErased } from '@jointly/domain';
 import type { Process } from './process';
 
 /**
- * Destroys the keys of erased people and enterprises. Since the erasure is on the log, this also happens again after
- * the key store was restored from a backup together with the checkpoints.
+ * The process that destroys the keys of erased people and enterprises, so that their personal data can't be decrypted.
+ * If the keys and the checkpoints are restored from a backup, it reads the erasure again and destroys them again.
  */
 export const erasure = (destroy: (association: AssociationId, subject: string) => unknown): Process => ({
   name: 'erasure',

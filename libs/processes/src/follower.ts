@@ -1,4 +1,4 @@
-import type { EventRegistry, StoredEvent, StreamId } from '@jointly/kernel';
+import { orThrow, type EventRegistry, type StoredEvent, type StreamId } from '@jointly/kernel';
 import {
   retryTransientFaults,
   type EventFeed,
@@ -20,7 +20,10 @@ export interface ProcessStatus extends Omit<Status, 'state'> {
   readonly position: Position;
 }
 
-/** Runs one process over the feed. An event that can't be handled holds back its own stream only. */
+/**
+ * Runs one process over the feed. An event that can't be handled is parked: it is stored and tried again later. It
+ * holds back the later events of its own stream only.
+ */
 export class Follower {
   /** The position up to which everything is done. */
   position: Position = 0n;
@@ -58,10 +61,11 @@ export class Follower {
   }
 
   get status(): ProcessStatus {
+    const progress = { name: this.process.name, position: this.position };
+    if (this.failure) return { ...progress, ...this.failure };
     const error = this.parking.reason;
-    const parked = error !== undefined && { state: 'parked' as const, error };
-    const state = this.caughtUp ? 'running' : 'catching-up';
-    return { name: this.process.name, position: this.position, state, ...parked, ...this.failure };
+    if (error !== undefined) return { ...progress, state: 'parked', error };
+    return { ...progress, state: this.caughtUp ? 'running' : 'catching-up' };
   }
 
   get stopped(): boolean {
@@ -73,14 +77,15 @@ export class Follower {
     try {
       await this.retryParked(batch, signal);
       const newEvents = batch.events.filter(({ position }) => position > this.position);
-      for (const events of groupsOfCommands(newEvents.filter((event) => !this.isIgnored(event)))) {
+      const relevantEvents = newEvents.filter((event) => !this.isIgnored(event));
+      for (const events of groupByCommands(relevantEvents)) {
         if (signal.aborted) break;
         await Promise.all(events.map((event) => this.handle(event, signal)));
-        this.lastHandled = events.at(-1)!;
+        this.lastHandled = orThrow(events.at(-1), 'the last event of a group');
         this.position = this.lastHandled.position;
       }
       if (!signal.aborted) this.lastHandled = newEvents.at(-1) ?? this.lastHandled;
-      if (this.process.flush) await this.retryUntilDone(() => this.process.flush!(), signal);
+      if (this.process.flush) await this.retryUntilDone(() => this.process.flush?.(), signal);
     } catch (error) {
       // A process that is stopped in the middle of a batch has no checkpoint after it, and repeats it at the next
       // start.
@@ -124,11 +129,14 @@ export class Follower {
 
   private async handle({ position: _, ...event }: SequencedEvent, signal: AbortSignal): Promise<void> {
     const park = (error: string): Promise<void> => this.retryUntilDone(() => this.parking.park(event, error), signal);
-    if (this.parking.has(event.stream)) await park('It comes after an event that could not be handled.');
-    else {
-      const fault = await this.handleOnce(event, signal);
-      if (fault) await park(fault.message).then(() => this.onFault(this.status, fault));
+    if (this.parking.has(event.stream)) {
+      await park('It comes after an event that could not be handled.');
+      return;
     }
+    const fault = await this.handleOnce(event, signal);
+    if (!fault) return;
+    await park(fault.message);
+    this.onFault(this.status, fault);
   }
 
   /**
@@ -136,13 +144,17 @@ export class Follower {
    * from its beginning, this is done only at its end.
    */
   private async retryParked({ events, caughtUp }: FeedBatch, signal: AbortSignal): Promise<void> {
-    this.retried &&= caughtUp;
-    if (!caughtUp) return;
-    const changed = new Set(events.map(({ association }) => association));
-    const shouldRetry = ([first]: readonly Parked[]): boolean => !this.retried || changed.has(first!.event.association);
-    for (const stream of this.parking.all.filter(shouldRetry))
-      for (const parked of stream) {
-        if (await this.handleOnce(parked.event, signal)) break;
+    if (!caughtUp) {
+      this.retried = false;
+      return;
+    }
+    const changedAssociations = new Set(events.map(({ association }) => association));
+    const shouldRetry = ([first]: readonly Parked[]): boolean =>
+      !this.retried || changedAssociations.has(orThrow(first, 'the first parked event of a stream').event.association);
+    for (const parkedEvents of this.parking.all.filter(shouldRetry))
+      for (const parked of parkedEvents) {
+        const fault = await this.handleOnce(parked.event, signal);
+        if (fault) break;
         await this.retryUntilDone(() => this.parking.release(parked), signal);
       }
     this.retried = true;
@@ -151,10 +163,10 @@ export class Follower {
   /** @returns the error, if the event can't be handled */
   private async handleOnce(event: StoredEvent, signal: AbortSignal): Promise<Error | undefined> {
     try {
-      const happened = this.registry.upcast(event);
+      const upcastEvent = this.registry.upcast(event);
       // An event that was parked because an older build could not read it may be one that this process ignores.
-      if (this.process.ignores?.(happened)) return undefined;
-      await this.retryUntilDone(() => this.process.handle(happened), signal);
+      if (this.process.ignores?.(upcastEvent)) return undefined;
+      await this.retryUntilDone(() => this.process.handle(upcastEvent), signal);
       return undefined;
     } catch (error) {
       if (signal.aborted || isAbort(error)) throw error;
@@ -162,8 +174,8 @@ export class Follower {
     }
   }
 
-  private async retryUntilDone(handleOnce: () => Promise<void> | void, signal: AbortSignal): Promise<void> {
-    await retryTransientFaults(handleOnce, signal, (error) => this.reportRetry(error));
+  private async retryUntilDone(work: () => Promise<void> | void, signal: AbortSignal): Promise<void> {
+    await retryTransientFaults(work, signal, (error) => this.reportRetry(error));
     this.failure = undefined;
   }
 }
@@ -173,13 +185,14 @@ export class Follower {
  * once. A group contains the events of only one command for each stream, since those of the next command may depend on
  * them.
  */
-function* groupsOfCommands(events: readonly SequencedEvent[]): Generator<readonly SequencedEvent[]> {
+function* groupByCommands(events: readonly SequencedEvent[]): Generator<readonly SequencedEvent[]> {
   let group: SequencedEvent[] = [];
   const commands = new Map<StreamId, string>();
   for (const event of events) {
     const { stream, eventId, metadata } = event;
     const command = metadata.commandId ?? eventId;
-    if ((commands.get(stream) ?? command) !== command) {
+    const commandInGroup = commands.get(stream);
+    if (commandInGroup !== undefined && commandInGroup !== command) {
       yield group;
       group = [];
       commands.clear();

@@ -1,8 +1,10 @@
 import { commandOnLeaving } from '@jointly/domain';
 import type { CommandRequest, Outcome } from '@jointly/event-store';
-import { canonicalJson, systemActor, type RecordedEvent } from '@jointly/kernel';
+import { canonicalJson, orThrow, systemActor, type RecordedEvent } from '@jointly/kernel';
 import { ReactionRefused, type Process, type Reaction } from './process';
 import type { ProcessDatabase } from './process-database';
+
+type Dispatch = (request: CommandRequest) => Promise<Outcome>;
 
 export const isLeaving = ({ type }: RecordedEvent): boolean => type === 'MembershipEnded';
 
@@ -10,48 +12,51 @@ export const isLeaving = ({ type }: RecordedEvent): boolean => type === 'Members
  * Tells every joint action in which a member takes part that it has left. The member's own stream does not list them,
  * so this process notes them as it reads the log. Each command decides on the present state, and can be repeated.
  */
-export function leaving(database: ProcessDatabase, dispatch: (request: CommandRequest) => Promise<Outcome>): Process {
-  /** Commands that are not on disk yet, each with its enterprise. */
-  const noted = new Map<string, string>();
+export function leaving(database: ProcessDatabase, dispatch: Dispatch): Process {
+  /** The commands to send when an enterprise leaves, as JSON, each with its enterprise. They are not on disk yet. */
+  const unsavedCommands = new Map<string, string>();
   /**
    * The enterprises that have left. A member's command that was decided just before its leaving can be recorded after
    * it. The joint action is then told at once.
    */
   const leavers = new Set<string>();
-  const flush = (): void => {
-    database.noteOnLeaving(noted);
-    noted.clear();
-  };
-  const send = async (command: string, cause: RecordedEvent): Promise<void> => {
-    const reaction = JSON.parse(command) as Reaction;
-    const { correlationId } = cause.metadata;
-    const idempotencyKey = `leaving:${cause.eventId}:${command}`;
-    const { refusal, revision } = await dispatch({
-      ...reaction,
-      actor: systemActor,
-      idempotencyKey,
-      correlationId,
-      cause,
-    });
-    // After a restore, a joint action that was noted may no longer be in the log.
-    if (refusal && revision >= 0) throw new ReactionRefused(cause, reaction, refusal);
+  const saveCommands = (): void => {
+    database.noteOnLeaving(unsavedCommands);
+    unsavedCommands.clear();
   };
   return {
     name: 'leaving',
     ignores: (event) => !isLeaving(event) && event.type !== 'MemberAdmitted' && !commandOnLeaving(event),
-    flush: () => Promise.resolve(flush()),
+    flush: () => Promise.resolve(saveCommands()),
     async handle(event) {
       const enterprise = `${event.association} ${event.data['enterpriseId'] as string}`;
-      if (event.type === 'MemberAdmitted') leavers.delete(enterprise);
-      else if (isLeaving(event)) {
+      if (event.type === 'MemberAdmitted') {
+        leavers.delete(enterprise);
+      } else if (isLeaving(event)) {
         leavers.add(enterprise);
-        flush();
-        for (const command of database.onLeaving(enterprise)) await send(command, event);
+        saveCommands();
+        for (const command of database.onLeaving(enterprise)) await sendCommand(dispatch, command, event);
       } else {
-        const command = canonicalJson({ ...commandOnLeaving(event)! });
-        noted.set(command, enterprise);
-        if (leavers.has(enterprise)) await send(command, event);
+        // The event shows that the enterprise takes part in a joint action.
+        const command = canonicalJson({ ...orThrow(commandOnLeaving(event), 'the command for a member that leaves') });
+        unsavedCommands.set(command, enterprise);
+        if (leavers.has(enterprise)) await sendCommand(dispatch, command, event);
       }
     },
   };
+}
+
+/** @param command a `Reaction` as JSON */
+async function sendCommand(dispatch: Dispatch, command: string, cause: RecordedEvent): Promise<void> {
+  const reaction = JSON.parse(command) as Reaction;
+  const { refusal, revision } = await dispatch({
+    ...reaction,
+    actor: systemActor,
+    idempotencyKey: `leaving:${cause.eventId}:${command}`,
+    correlationId: cause.metadata.correlationId,
+    cause,
+  });
+  // After a restore, a joint action that was noted may no longer be in the log. Its refusal is no fault.
+  const actionExists = revision >= 0;
+  if (refusal && actionExists) throw new ReactionRefused(cause, reaction, refusal);
 }

@@ -1,19 +1,26 @@
 import { LRUCache } from 'lru-cache';
 import { upToEntries, type EventId } from '@jointly/kernel';
-import { ChangeSignal, type EventFeed, type EventStore } from '@jointly/event-store';
+import { ChangeSignal, type EventFeed, type EventStore, type FeedBatch } from '@jointly/event-store';
 
 /** The milliseconds that other servers have to carry out what follows from their own events. */
 const patience = 3_000;
 const maxOwnEvents = 10_000;
 
 /**
- * Lets each server on a log carry out what follows from the events that it wrote itself. Processes that read the
- * returned feed get the events of other servers some seconds later. By then nothing is left to do, or the other server has
- * ended and this one takes over.
+ * When several servers share a log, this lets each be the first to carry out the consequences of its own events. The
+ * returned store notes which events this server writes. The returned feed holds those of other servers back for some
+ * seconds. By then nothing is left to do, or the other server has ended and this one takes over.
  */
 export function ownFirst(store: EventStore, feed: EventFeed, now = Date.now): { store: EventStore; feed: EventFeed } {
   const ownEvents = new LRUCache<EventId, true>(upToEntries(maxOwnEvents));
   const ownAppends = new ChangeSignal();
+  /** Only a batch at the end of the log that has no event of this server is held back. */
+  const calculateDelay = ({ events, caughtUp }: FeedBatch): number => {
+    const last = events.at(-1);
+    if (!last || !caughtUp || events.some(({ eventId }) => ownEvents.has(eventId))) return 0;
+    const ageMs = Math.max(0, now() - Date.parse(last.recordedAt));
+    return Math.max(0, patience - ageMs);
+  };
   return {
     store: {
       ...store,
@@ -31,11 +38,9 @@ export function ownFirst(store: EventStore, feed: EventFeed, now = Date.now): { 
       close: () => feed.close(),
       async *subscribe(options) {
         for await (const batch of feed.subscribe(options)) {
-          const last = batch.events.at(-1);
-          const canWait = last && batch.caughtUp && !batch.events.some(({ eventId }) => ownEvents.has(eventId));
-          const age = last ? Math.max(0, now() - Date.parse(last.recordedAt)) : 0;
+          const delayMs = calculateDelay(batch);
           // An event that this server writes now comes after this batch and must not be delayed. So it ends the wait.
-          if (canWait && age < patience) await ownAppends.waitForChange(options.signal, patience - age);
+          if (delayMs > 0) await ownAppends.waitForChange(options.signal, delayMs);
           yield batch;
         }
       },

@@ -1,4 +1,4 @@
-import type { StoredEvent, StreamId } from '@jointly/kernel';
+import { orThrow, type StoredEvent, type StreamId } from '@jointly/kernel';
 import type { Parked, ProcessDatabase } from './process-database';
 
 /** Keeps the streams in which an event could not be handled. Their later events wait in order; other streams go on. */
@@ -12,9 +12,10 @@ export class Parking {
     for (const parked of database.parked(process)) this.add(parked);
   }
 
-  /** Why the first of them could not be handled. */
+  /** Why the first event of the first parked stream could not be handled. It is undefined if nothing is parked. */
   get reason(): string | undefined {
-    return [...this.streams.values()][0]?.[0]!.error;
+    const [firstStream] = this.streams.values();
+    return firstStream?.[0]?.error;
   }
 
   has(stream: StreamId): boolean {
@@ -33,7 +34,8 @@ export class Parking {
   /** Removes an event that was handled after all. */
   release({ id, event: { stream } }: Parked): void {
     this.database.unpark(id);
-    const remaining = this.streams.get(stream)!.filter((parked) => parked.id !== id);
+    const parkedEvents = orThrow(this.streams.get(stream), 'the parked events of a stream');
+    const remaining = parkedEvents.filter((parked) => parked.id !== id);
     if (remaining.length > 0) this.streams.set(stream, remaining);
     else this.streams.delete(stream);
   }

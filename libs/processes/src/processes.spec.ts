@@ -80,7 +80,7 @@ describe('a process manager', () => {
     expect(asked).toEqual(['d']);
   });
 
-  it('that is new reads the log from its start, while the others keep their checkpoints', async () => {
+  it('reads the log from its start when it is new, while the others keep their checkpoints', async () => {
     const fair = market();
     const path = newPath();
     const seen: string[] = [];

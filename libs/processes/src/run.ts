@@ -39,64 +39,107 @@ const defaultBatchSize = 200;
  * the log.
  */
 export async function startProcesses(options: ProcessesOptions): Promise<RunningProcesses> {
-  const { feed, registry, database, processes, onFault, after: begin, batchSize = defaultBatchSize } = options;
+  const { feed, registry, database, processes, onFault } = options;
   const followers = processes.map((process) => new Follower(process, database, registry, feed, onFault));
   for (const follower of followers) await follower.resume();
-  const stopping = new AbortController();
-  const progress = new ChangeSignal();
-  const activeFollowers = (): Follower[] => followers.filter(({ stopped }) => !stopped);
 
-  const followOnce = async (): Promise<void> => {
-    await begin;
-    const positions = activeFollowers().map(({ position }) => position);
-    const lowestPosition = positions.reduce((a, b) => (a < b ? a : b), await feed.head());
-    for await (const batch of feed.subscribe({ after: lowestPosition, signal: stopping.signal, batchSize })) {
-      for (const follower of activeFollowers()) {
-        await follower.apply(batch, stopping.signal);
+  const runner = new ProcessRunner(followers, options);
+  const running = runner.run();
+  return {
+    status: () => followers.map(({ status }) => status),
+    reached: (last, patience) => runner.waitForPosition(last, patience),
+    settled: () => runner.waitUntilSettled(),
+    async stop() {
+      runner.abort();
+      await running;
+    },
+  };
+}
+
+/** Reads the feed once for all processes, and gives each batch to one follower after the other. */
+class ProcessRunner {
+  private readonly stopping = new AbortController();
+  /** It is notified after each batch, and when the run has ended. */
+  private readonly progress = new ChangeSignal();
+
+  constructor(
+    private readonly followers: readonly Follower[],
+    private readonly options: ProcessesOptions,
+  ) {}
+
+  /** Follows the feed until `abort` is called. A fault that will not pass by itself stops all processes. */
+  async run(): Promise<void> {
+    try {
+      await this.retryUntilDone(() => this.followFeed());
+    } catch (error) {
+      if (this.stopping.signal.aborted) return;
+      for (const follower of this.activeFollowers) follower.fail(error);
+    } finally {
+      this.progress.notify();
+    }
+  }
+
+  abort(): void {
+    this.stopping.abort();
+  }
+
+  async waitForPosition(last: () => Position, patience?: number): Promise<void> {
+    const { signal } = this.stopping;
+    const until = patience === undefined ? Infinity : Date.now() + patience;
+    const isAnyBehind = (): boolean => this.activeFollowers.some(({ position }) => position < last());
+    while (!signal.aborted && Date.now() < until && isAnyBehind()) {
+      const remainingMs = patience === undefined ? undefined : until - Date.now();
+      await this.progress.waitForChange(signal, remainingMs);
+    }
+  }
+
+  /** Handling events may append new ones. So this waits again until the end of the log stays where it is. */
+  async waitUntilSettled(): Promise<void> {
+    const { feed } = this.options;
+    for (;;) {
+      const head = await feed.head();
+      await this.waitForPosition(() => head);
+      if (this.stopping.signal.aborted || (await feed.head()) === head) return;
+    }
+  }
+
+  private get activeFollowers(): Follower[] {
+    return this.followers.filter(({ stopped }) => !stopped);
+  }
+
+  private async followFeed(): Promise<void> {
+    const { feed, after: readyToBegin, batchSize = defaultBatchSize } = this.options;
+    const { signal } = this.stopping;
+    await readyToBegin;
+    const positions = this.activeFollowers.map(({ position }) => position);
+    const head = await feed.head();
+    const lowestPosition = positions.reduce((a, b) => (a < b ? a : b), head);
+    for await (const batch of feed.subscribe({ after: lowestPosition, signal, batchSize })) {
+      for (const follower of this.activeFollowers) {
+        await follower.apply(batch, signal);
         // Reading and handling may both finish without waiting. Without this pause, no request would be answered until
         // the end of the log is reached.
         if (!batch.caughtUp) await nextTurn();
       }
       // Some of the batch may not be done. It is repeated at the next start.
-      if (stopping.signal.aborted) return;
-      await retryTransientFaults(saveCheckpoints, stopping.signal, retry);
-      if (stopping.signal.aborted) return;
-      for (const follower of activeFollowers()) follower.finish(batch);
-      progress.notify();
+      if (signal.aborted) return;
+      await this.retryUntilDone(() => this.saveCheckpoints());
+      if (signal.aborted) return;
+      for (const follower of this.activeFollowers) follower.finish(batch);
+      this.progress.notify();
     }
-  };
-  const saveCheckpoints = (): void =>
-    database.inTransaction(() => activeFollowers().forEach((follower) => follower.saveCheckpoint()));
-  const retry = (error: Error): void => activeFollowers().forEach((follower) => follower.reportRetry(error));
-  const running = retryTransientFaults(followOnce, stopping.signal, retry)
-    .catch((error: unknown) => {
-      if (!stopping.signal.aborted) activeFollowers().forEach((follower) => follower.fail(error));
-    })
-    .finally(() => progress.notify());
+  }
 
-  const reached: RunningProcesses['reached'] = async (last, patience) => {
-    const until = patience === undefined ? Infinity : Date.now() + patience;
-    while (
-      !stopping.signal.aborted &&
-      Date.now() < until &&
-      activeFollowers().some(({ position }) => position < last())
-    )
-      await progress.waitForChange(stopping.signal, patience && until - Date.now());
-  };
+  private saveCheckpoints(): void {
+    this.options.database.inTransaction(() => {
+      for (const follower of this.activeFollowers) follower.saveCheckpoint();
+    });
+  }
 
-  return {
-    status: () => followers.map(({ status }) => status),
-    reached,
-    async settled() {
-      for (;;) {
-        const head = await feed.head();
-        await reached(() => head);
-        if (stopping.signal.aborted || (await feed.head()) === head) return;
-      }
-    },
-    async stop() {
-      stopping.abort();
-      await running;
-    },
-  };
+  /** Repeats the work while its fault may pass by itself. The status of each process shows the fault meanwhile. */
+  private retryUntilDone(work: () => Promise<void> | void): Promise<void> {
+    return retryTransientFaults(work, this.stopping.signal, (error) => {
+      for (const follower of this.activeFollowers) follower.reportRetry(error);
+    });
+  }
 }

@@ -1,13 +1,14 @@
 import {
-  NamedError,
   indexBy,
+  NamedError,
+  orThrow,
   parseStreamId,
   type AnyAggregate,
   type Clock,
   type Deadline,
   type RecordedEvent,
-  type StreamState,
   type StreamId,
+  type StreamState,
 } from '@jointly/kernel';
 import { retryTransientFaults } from '@jointly/event-store';
 import type { Process } from './process';
@@ -51,6 +52,7 @@ export class Timers implements Process {
   private readonly failedStreams = new Set<StreamId>();
   private readonly stopping = new AbortController();
   private alarm: NodeJS.Timeout | undefined;
+  // Refreshes of the table run one after the other, and so do calls of `runDue`. These are the last of each.
   private refreshing: Promise<unknown> = Promise.resolve();
   private firing: Promise<void> = Promise.resolve();
 
@@ -88,7 +90,7 @@ export class Timers implements Process {
   /** Wakes streams until no deadline is due by the clock, the earliest first. */
   runDue(): Promise<void> {
     const turn = this.firing.then(async () => {
-      for (let timer = this.nextDue(); timer; timer = this.nextDue()) await this.recordDeadlinesOf(timer);
+      for (let timer = this.nextDue(); timer; timer = this.nextDue()) await this.wakeStream(timer);
     });
     this.firing = turn.catch(() => undefined);
     return turn;
@@ -110,15 +112,18 @@ export class Timers implements Process {
     return timer && timer.due <= this.options.clock.now() ? timer : undefined;
   }
 
-  private async recordDeadlinesOf(timer: Timer): Promise<void> {
+  private async wakeStream(timer: Timer): Promise<void> {
     const { tick, onFault } = this.options;
     const retry = <Result>(attempt: () => Promise<Result>): Promise<Result> =>
       retryTransientFaults(attempt, this.stopping.signal, ignoreFailure);
     try {
       await retry(() => tick(timer.stream));
       // After `tick`, the state from `load` is new enough in any case. So no revision has to be asked for.
-      const waiting = (await retry(() => this.refresh(new Map([[timer.stream, 0]])))).get(timer.stream)!;
-      if (waiting.some(({ name, due }) => name === timer.name && due === timer.due)) throw new DeadlineIgnored(timer);
+      const anyRevision = new Map([[timer.stream, 0]]);
+      const deadlinesByStream = await retry(() => this.refresh(anyRevision));
+      const deadlines = orThrow(deadlinesByStream.get(timer.stream), 'the deadlines of a stream');
+      const isStillPending = deadlines.some(({ name, due }) => name === timer.name && due === timer.due);
+      if (isStillPending) throw new DeadlineIgnored(timer);
     } catch (error) {
       if (this.stopping.signal.aborted) return;
       this.failedStreams.add(timer.stream);
@@ -126,19 +131,24 @@ export class Timers implements Process {
     }
   }
 
-  /** Runs one refresh at a time. Of two that overlap, the one that read an older state could write last. */
+  /**
+   * Loads these streams, stores the earliest deadline of each as its timer, and returns all their deadlines. Only one
+   * refresh runs at a time. Of two that overlap, the one that read an older state could write last.
+   * @param streams each with the least revision to load
+   */
   private refresh(streams: ReadonlyMap<StreamId, number>): Promise<ReadonlyMap<StreamId, readonly Deadline[]>> {
     const turn = this.refreshing.then(async () => {
       const states = await Promise.all([...streams].map(([stream, revision]) => this.options.load(stream, revision)));
-      const waiting = new Map(states.map(({ stream, state }) => [stream, this.deadlinesOf(stream, state)]));
-      this.options.database.replaceTimers(new Map([...waiting].map(([stream, all]) => [stream, earliest(all)])));
-      return waiting;
+      const deadlinesByStream = new Map(states.map(({ stream, state }) => [stream, this.listDeadlines(stream, state)]));
+      const timers = new Map([...deadlinesByStream].map(([stream, deadlines]) => [stream, findEarliest(deadlines)]));
+      this.options.database.replaceTimers(timers);
+      return deadlinesByStream;
     });
     this.refreshing = turn.catch(() => undefined);
     return turn;
   }
 
-  private deadlinesOf(stream: StreamId, state: unknown): readonly Deadline[] {
+  private listDeadlines(stream: StreamId, state: unknown): readonly Deadline[] {
     return this.aggregates.get(parseStreamId(stream).category)?.deadlines?.(state) ?? [];
   }
 
@@ -147,8 +157,8 @@ export class Timers implements Process {
     if (this.options.clock.kind !== 'wall' || this.stopping.signal.aborted) return;
     const timer = this.next();
     if (!timer) return;
-    const wait = Date.parse(timer.due) - Date.now();
-    this.alarm = setTimeout(() => void this.recordAndSchedule(), Math.min(Math.max(wait, 0), longestSleepMs)).unref();
+    const msUntilDue = Math.max(Date.parse(timer.due) - Date.now(), 0);
+    this.alarm = setTimeout(() => void this.recordAndSchedule(), Math.min(msUntilDue, longestSleepMs)).unref();
   }
 
   private async recordAndSchedule(): Promise<void> {
@@ -165,5 +175,10 @@ export class Timers implements Process {
 /** Faults that may be over at the next attempt are not reported. */
 const ignoreFailure = (): void => undefined;
 
-const earliest = (deadlines: readonly Deadline[]): Deadline | undefined =>
-  deadlines.reduce<Deadline | undefined>((first, next) => (first && first.due <= next.due ? first : next), undefined);
+function findEarliest(deadlines: readonly Deadline[]): Deadline | undefined {
+  let first: Deadline | undefined;
+  for (const deadline of deadlines) {
+    if (!first || deadline.due < first.due) first = deadline;
+  }
+  return first;
+}
