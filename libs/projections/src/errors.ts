@@ -47,8 +47,8 @@ export class LogShortened extends NamedError {
 
 /** Another projector moved the checkpoint. This one must not write any more. */
 export class OwnershipLost extends NamedError {
-  constructor(projection: string, at: Position) {
-    super(`Another process has moved ${projection} on from ${at}. Only one projector may run on a directory.`);
+  constructor(projection: string, position: Position) {
+    super(`Another process has moved ${projection} on from ${position}. Only one projector may run on a directory.`);
   }
 }
 

@@ -70,7 +70,7 @@ describe('A projection', () => {
     expect(contents(once, derived)).toEqual(contents(often, derived));
   });
 
-  it('that is new catches up with the others, which fold nothing twice', async () => {
+  it('catches up with the others when it is new, and they fold nothing twice', async () => {
     const apart = temporaryDirectory();
     const together = temporaryDirectory();
     await foldAll(logOf(numbers(6)), apart, [totals]);

@@ -56,11 +56,11 @@ export const documentKey = (association: AssociationId, id: DocumentId): string 
   typeof id === 'string' ? `${association}/${id}` : [association, ...id].join('/');
 
 /** New values of a document's fields, or a function that returns them. The other fields stay. */
-export type Change<Document> = Partial<Document> | ((known: Document) => Partial<Document>);
+export type Change<Document> = Partial<Document> | ((document: Document) => Partial<Document>);
 
-export const withChange = <Document>(known: Document, change: Change<Document>): Document => ({
-  ...known,
-  ...(typeof change === 'function' ? change(known) : change),
+export const withChange = <Document>(document: Document, change: Change<Document>): Document => ({
+  ...document,
+  ...(typeof change === 'function' ? change(document) : change),
 });
 
 /** What a fold can do with a table of documents. It reaches only those of the event's association. */
@@ -130,19 +130,19 @@ type StoredRow<Table> =
 /** The tables of a projection in the form that Kysely needs. */
 export type Schema<Tables> = { [Name in keyof Tables & string]: StoredRow<Tables[Name]> };
 
-export const columnsOf = (table: AnyTable): string[] =>
+export const listColumns = (table: AnyTable): string[] =>
   table.kind === 'documents'
     ? ['key', 'association', 'sequence', 'document', ...Object.keys(table.columns)]
     : ['association', 'sequence', ...table.columns];
 
 /** Columns have no declared type, so that SQLite stores each value unchanged. */
 export function tableDdl(name: string, table: AnyTable): string {
-  const columns = columnsOf(table).map((column) => (column === 'key' ? 'key PRIMARY KEY' : quote(column)));
+  const columns = listColumns(table).map((column) => (column === 'key' ? 'key PRIMARY KEY' : quote(column)));
   return `CREATE TABLE ${quote(name)} (${columns.join(', ')});`;
 }
 
 /** The name of each index of a table, and the statement that creates it unless it exists. */
-export const indexesOf = (name: string, table: AnyTable): { readonly name: string; readonly ddl: string }[] =>
+export const listIndexes = (name: string, table: AnyTable): { readonly name: string; readonly ddl: string }[] =>
   table.indexes.map((columns, number) => {
     const index = `${name}_${number}`;
     const ddl = `CREATE INDEX IF NOT EXISTS ${quote(index)} ON ${quote(name)} (${columns.map(quote).join(', ')})`;

@@ -1,11 +1,11 @@
 import type { Database } from '@jointly/sqlite';
 import { mapValues, sumBy } from 'es-toolkit';
 import { isDamage, isTransient } from '@jointly/event-store';
-import type { AssociationId } from '@jointly/kernel';
+import { orThrow, type AssociationId } from '@jointly/kernel';
 import { FoldFailed } from '../errors';
 import type { PreparedEvent } from './incoming';
 import type { AnyProjection, StreamStates } from '../projection';
-import { writerOf, type Place, type TableWriter } from './table-writers';
+import { createTableWriter, type Place, type TableWriter } from './table-writers';
 import type { Changed, Writers } from '../tables';
 
 const noStates: StreamStates = { before: undefined, after: undefined };
@@ -16,16 +16,17 @@ export class Folding {
   /** The place of the event that is being folded. The tables' writers store it with each change. */
   private readonly place: Place = { association: '' as AssociationId, sequence: 0 };
   /** The categories of the streams that the projection folds. */
-  private readonly follows: ReadonlySet<string>;
-  private readonly wantsStatesOf: ReadonlySet<string>;
+  private readonly foldedCategories: ReadonlySet<string>;
+  /** The categories for which its fold also needs the stream's state before and after each event. */
+  private readonly categoriesWithStates: ReadonlySet<string>;
 
   constructor(
     database: Database,
     private readonly projection: AnyProjection,
   ) {
-    this.tables = mapValues(projection.tables, (table, name) => writerOf(database, name, table, this.place));
-    this.follows = new Set(projection.categories);
-    this.wantsStatesOf = new Set(projection.aggregates?.map(({ category }) => category));
+    this.tables = mapValues(projection.tables, (table, name) => createTableWriter(database, name, table, this.place));
+    this.foldedCategories = new Set(projection.categories);
+    this.categoriesWithStates = new Set(projection.aggregates?.map(({ category }) => category));
   }
 
   /**
@@ -35,9 +36,9 @@ export class Folding {
   fold(events: readonly PreparedEvent[]): void {
     const writers = this.tables as unknown as Writers<AnyProjection['tables']>;
     for (let index = 0; index < events.length; index++) {
-      const { event, category, error, states = noStates, stateError } = events[index]!;
-      if (!this.follows.has(category)) continue;
-      const unreadable = error ?? (this.wantsStatesOf.has(category) ? stateError : undefined);
+      const { event, category, error, states = noStates, stateError } = orThrow(events[index], 'an event of the batch');
+      if (!this.foldedCategories.has(category)) continue;
+      const unreadable = error ?? (this.categoriesWithStates.has(category) ? stateError : undefined);
       if (unreadable) throw new FoldFailed(index, unreadable);
       try {
         this.place.association = event.association;
@@ -56,7 +57,7 @@ export class Folding {
 
   /** Writes the waiting documents. Must be called inside a transaction. */
   flush(): void {
-    this.addUp();
+    this.updateAllTotals();
     for (const writer of this.writers) writer.flush();
   }
 
@@ -71,12 +72,12 @@ export class Folding {
   }
 
   /** Updates the totals of each table from its documents that are about to be written. */
-  private addUp(): void {
-    for (const [table, total] of Object.entries(this.projection.totals ?? {}))
-      for (const changed of this.tables[table]!.changes()) {
+  private updateAllTotals(): void {
+    for (const [table, updateTotals] of Object.entries(this.projection.totals ?? {}))
+      for (const changed of orThrow(this.tables[table], 'the table of a total').changes()) {
         this.place.association = changed.association;
         this.place.sequence = changed.sequence;
-        (total as (changed: Changed<object>, tables: unknown) => void)(changed, this.tables);
+        (updateTotals as (changed: Changed<object>, tables: unknown) => void)(changed, this.tables);
       }
   }
 

@@ -2,6 +2,7 @@
 import {
   compactedIfDue,
   indexBy,
+  orThrow,
   updatedWeight,
   type AnyAggregate,
   type EventRegistry,
@@ -57,12 +58,12 @@ export class Preparation {
 
   async prepare(batch: FeedBatch): Promise<PreparedEvent[]> {
     const states = await this.statesBefore(batch.events);
-    const incoming = batch.events.map((stored) => this.prepareEvent(stored, states));
+    const preparedEvents = batch.events.map((stored) => this.prepareEvent(stored, states));
     for (const [stream, folded] of states) {
       const weight = updatedWeight(folded.weight, folded.revision, folded.state);
       this.cachedStates.set(stream, { ...folded, weight }, weight.bytes);
     }
-    return incoming;
+    return preparedEvents;
   }
 
   /**
@@ -75,11 +76,14 @@ export class Preparation {
       const aggregate = this.aggregates.get(categoryOf(stream));
       if (!aggregate || states.has(stream)) continue;
       const cached = this.cachedStates.get(stream);
-      states.set(stream, cached?.revision === revision - 1 ? cached : await this.read(aggregate, stream, revision - 1));
+      const revisionBefore = revision - 1;
+      const folded = cached?.revision === revisionBefore ? cached : await this.read(aggregate, stream, revisionBefore);
+      states.set(stream, folded);
     }
     return states;
   }
 
+  /** Reads and folds a stream up to the revision `to`. */
   private async read(aggregate: AnyAggregate, stream: RecordedEvent['stream'], to: number): Promise<Folded> {
     if (to < 0) return { revision: -1, state: aggregate.initial };
     let folded = await this.startingState(aggregate, stream, to);
@@ -106,7 +110,7 @@ export class Preparation {
       error = unknownEvent;
     }
     if (!aggregate) return { event, category, error };
-    const before = states.get(stored.stream)!;
+    const before = orThrow(states.get(stored.stream), 'the state of a stream before its event');
     const after = error ? { ...before, error } : this.evolve(aggregate, before, () => event);
     states.set(stored.stream, after);
     return { event, category, error, states: { before: before.state, after: after.state }, stateError: after.error };
@@ -116,9 +120,9 @@ export class Preparation {
   private evolve(aggregate: AnyAggregate, folded: Folded, event: () => RecordedEvent): Folded {
     if (folded.error) return folded;
     try {
-      const happened = event();
-      const state = compactedIfDue(aggregate, aggregate.evolve(folded.state, happened), happened);
-      return { ...folded, revision: happened.revision, state };
+      const upcastEvent = event();
+      const state = compactedIfDue(aggregate, aggregate.evolve(folded.state, upcastEvent), upcastEvent);
+      return { ...folded, revision: upcastEvent.revision, state };
     } catch (error) {
       return { ...folded, error };
     }

@@ -6,7 +6,7 @@ import { OwnershipLost } from '../errors';
 import { Folding } from './folding';
 import type { PreparedEvent } from './incoming';
 import type { AnyProjection } from '../projection';
-import { indexesOf, quote, tableDdl } from '../tables';
+import { listIndexes, quote, tableDdl } from '../tables';
 
 /**
  * The position up to which a projection has folded the log, and the event that shows whether the log is still the same.
@@ -20,7 +20,8 @@ export interface Checkpoint {
 /** The checkpoint of a projection that has folded `events`, the last ones up to `through`. */
 export function checkpointAt(through: Position, events: readonly PreparedEvent[]): Checkpoint {
   const last = events.at(-1)?.event;
-  return { position: through, ...(last && { lastEvent: { position: last.position, id: last.eventId } }) };
+  if (!last) return { position: through };
+  return { position: through, lastEvent: { position: last.position, id: last.eventId } };
 }
 
 interface CheckpointRow {
@@ -47,7 +48,7 @@ const incomplete = 1;
 /** The SQLite file of a projection. A projector keeps it up to date, and its content can always be folded again. */
 export class ProjectionFile {
   private readonly folding: Folding;
-  private readonly advance;
+  private readonly moveCheckpoint;
   private readonly noteError;
 
   private constructor(
@@ -56,7 +57,7 @@ export class ProjectionFile {
     private readonly projection: AnyProjection,
   ) {
     this.folding = new Folding(database, projection);
-    this.advance = moveCheckpoint(database);
+    this.moveCheckpoint = prepareCheckpointMove(database);
     this.noteError = database.prepare<[string, string]>('UPDATE checkpoint SET error = ? WHERE position = ?');
   }
 
@@ -116,7 +117,7 @@ export class ProjectionFile {
     try {
       this.database
         .transaction(() => {
-          if (!this.advance(from, to)) throw new OwnershipLost(this.projection.name, from);
+          if (!this.moveCheckpoint(from, to)) throw new OwnershipLost(this.projection.name, from);
           this.folding.fold(events);
           this.folding.flush();
         })
@@ -129,20 +130,20 @@ export class ProjectionFile {
   }
 
   dropIndexes(): void {
-    for (const { name } of allIndexesOf(this.projection)) this.database.exec(`DROP INDEX IF EXISTS ${quote(name)}`);
+    for (const { name } of listAllIndexes(this.projection)) this.database.exec(`DROP INDEX IF EXISTS ${quote(name)}`);
   }
 
   /** Creates one of the indexes that the file lacks. Returns false if it has all. */
   addMissingIndex(): boolean {
     const present = this.database.prepare(`SELECT name FROM sqlite_schema WHERE type = 'index'`).pluck().all();
-    const missing = allIndexesOf(this.projection).find(({ name }) => !present.includes(name));
+    const missing = listAllIndexes(this.projection).find(({ name }) => !present.includes(name));
     if (missing) this.database.exec(missing.ddl);
     return missing !== undefined;
   }
 
   /** Stores a fault for people who look at the file while no projector runs. */
-  fault(at: Position, reason: string): void {
-    this.noteError.run(reason, `${at}`);
+  fault(position: Position, reason: string): void {
+    this.noteError.run(reason, `${position}`);
   }
 
   close(): void {
@@ -154,14 +155,17 @@ export class ProjectionFile {
   }
 }
 
-/** Moves the checkpoint if it is still at `from`, and returns whether it was. */
-export function moveCheckpoint(database: Database): (from: Position, to: Checkpoint) => boolean {
+/** Prepares a function that moves the checkpoint if it is still at `from`, and returns whether it was. */
+export function prepareCheckpointMove(database: Database): (from: Position, to: Checkpoint) => boolean {
   const move = database.prepare<[string, string | null, string | null, string]>(
     `UPDATE checkpoint SET position = ?, event_position = coalesce(?, event_position),
      event_id = coalesce(?, event_id), error = NULL WHERE position = ?`,
   );
-  return (from, { position, lastEvent }) =>
-    move.run(`${position}`, lastEvent ? `${lastEvent.position}` : null, lastEvent?.id ?? null, `${from}`).changes > 0;
+  return (from, { position, lastEvent }) => {
+    const eventPosition = lastEvent ? `${lastEvent.position}` : null;
+    const { changes } = move.run(`${position}`, eventPosition, lastEvent?.id ?? null, `${from}`);
+    return changes > 0;
+  };
 }
 
 export function createTables(database: Database, projection: AnyProjection, identity: LogIdentity): void {
@@ -172,11 +176,11 @@ export function createTables(database: Database, projection: AnyProjection, iden
     .run(identity.logId, identity.restoreEpoch);
 }
 
-const allIndexesOf = ({ tables }: AnyProjection) =>
-  Object.entries(tables).flatMap(([name, table]) => indexesOf(name, table));
+const listAllIndexes = ({ tables }: AnyProjection) =>
+  Object.entries(tables).flatMap(([name, table]) => listIndexes(name, table));
 
 export function createIndexes(database: Database, projection: AnyProjection): void {
-  for (const { ddl } of allIndexesOf(projection)) database.exec(ddl);
+  for (const { ddl } of listAllIndexes(projection)) database.exec(ddl);
 }
 
 /** The path of a projection's current version. */

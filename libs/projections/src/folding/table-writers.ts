@@ -3,8 +3,8 @@ import { LRUCache } from 'lru-cache';
 import { getOrAdd, upToEntries, type AssociationId } from '@jointly/kernel';
 import { MissingDocument } from '../errors';
 import {
-  columnsOf,
-  indexesOf,
+  listColumns,
+  listIndexes,
   quote,
   documentKey,
   withChange,
@@ -43,7 +43,7 @@ export interface TableWriter {
   afterRollback(): void;
 }
 
-export const writerOf = (database: Database, name: string, table: AnyTable, place: Place): TableWriter =>
+export const createTableWriter = (database: Database, name: string, table: AnyTable, place: Place): TableWriter =>
   table.kind === 'documents'
     ? new DocumentWriter(database, name, table, place)
     : new RowWriter(database, name, table, place);
@@ -56,9 +56,10 @@ class DocumentWriter<Document extends object> implements Documents<Document>, Ta
   /** Documents that wait to be written. */
   private readonly changed = new Map<string, Waiting<Document>>();
   /** A cache of documents as the file contains them. False stands for one that it does not contain. */
-  private readonly known = new LRUCache<string, Document | false>(upToEntries(maxCachedDocuments));
+  private readonly cache = new LRUCache<string, Document | false>(upToEntries(maxCachedDocuments));
   private readonly select: Statement<[string], string>;
   private readonly upsert: Statement<SqlValue[]>;
+  /** For each extra column, the function that takes its value from a document. */
   private readonly extract: readonly ((document: Document) => SqlValue)[];
 
   constructor(
@@ -67,7 +68,7 @@ class DocumentWriter<Document extends object> implements Documents<Document>, Ta
     table: DocumentTable<Document>,
     private readonly place: Place,
   ) {
-    const columns = columnsOf(table);
+    const columns = listColumns(table);
     // The first column is the key, which stays the same.
     const assignments = columns.slice(1).map((column) => `${quote(column)} = excluded.${quote(column)}`);
     this.extract = Object.values<From<Document>>(table.columns).map((from) =>
@@ -75,7 +76,7 @@ class DocumentWriter<Document extends object> implements Documents<Document>, Ta
     );
     this.select = database.prepare<[string], string>(`SELECT document FROM ${quote(name)} WHERE key = ?`).pluck();
     this.upsert = database.prepare<SqlValue[]>(
-      `${insert(name, columns)} ON CONFLICT (key) DO UPDATE SET ${assignments.join(', ')}`,
+      `${buildInsertSql(name, columns)} ON CONFLICT (key) DO UPDATE SET ${assignments.join(', ')}`,
     );
   }
 
@@ -108,7 +109,7 @@ class DocumentWriter<Document extends object> implements Documents<Document>, Ta
 
   *changes(): Generator<Changed<Document> & Place> {
     // oxlint-disable-next-line jointly/no-hand-written-idiom -- a rebuild sorts every changed document, and sortBy does more work for each comparison
-    const inOrder = [...this.changed].sort(([, one], [, other]) => one.sequence - other.sequence);
+    const inOrder = [...this.changed].sort(([, a], [, b]) => a.sequence - b.sequence);
     for (const [key, { document, ...place }] of inOrder)
       yield { before: this.stored(key), after: document(), ...place };
   }
@@ -118,7 +119,7 @@ class DocumentWriter<Document extends object> implements Documents<Document>, Ta
       const document = makeDocument();
       const columns = this.extract.map((extractColumn) => extractColumn(document));
       this.upsert.run(key, association, sequence, JSON.stringify(document), ...columns);
-      this.known.set(key, document);
+      this.cache.set(key, document);
     }
   }
 
@@ -128,7 +129,7 @@ class DocumentWriter<Document extends object> implements Documents<Document>, Ta
 
   afterRollback(): void {
     this.changed.clear();
-    this.known.clear();
+    this.cache.clear();
   }
 
   private key(id: DocumentId): string {
@@ -138,9 +139,9 @@ class DocumentWriter<Document extends object> implements Documents<Document>, Ta
   private stored(key: string): Document | undefined {
     const read = (): Document | false => {
       const text = this.select.get(key);
-      return text !== undefined && (JSON.parse(text) as Document);
+      return text === undefined ? false : (JSON.parse(text) as Document);
     };
-    return getOrAdd(this.known, key, read) || undefined;
+    return getOrAdd(this.cache, key, read) || undefined;
   }
 }
 
@@ -154,7 +155,7 @@ class RowWriter<Row extends { [Column in keyof Row]: SqlValue }> implements Rows
     private readonly table: RowTable<Row>,
     private readonly place: Place,
   ) {
-    this.statement = database.prepare<SqlValue[]>(insert(name, columnsOf(table)));
+    this.statement = database.prepare<SqlValue[]>(buildInsertSql(name, listColumns(table)));
   }
 
   append(row: Row): void {
@@ -165,19 +166,20 @@ class RowWriter<Row extends { [Column in keyof Row]: SqlValue }> implements Rows
   amend(having: Partial<Row>, change: (row: Row) => Row): void {
     const { database, name, table, place } = this;
     // A file that is being folded from the start has no indexes yet, and each call would read the whole table.
-    for (const { ddl } of indexesOf(name, table)) database.exec(ddl);
+    for (const { ddl } of listIndexes(name, table)) database.exec(ddl);
     const conditions = ['association', ...Object.keys(having)].map((column) => `${quote(column)} IS ?`).join(' AND ');
     const assignments = table.columns.map((column) => `${quote(column)} = ?`).join(', ');
-    const found = database
+    const matchingRows = database
       .prepare<unknown[], Row & { rowid: number }>(`SELECT rowid, * FROM ${quote(name)} WHERE ${conditions}`)
       .all(place.association, ...Object.values(having));
     const update = database.prepare<SqlValue[]>(`UPDATE ${quote(name)} SET ${assignments} WHERE rowid = ?`);
-    for (const row of found) {
+    for (const row of matchingRows) {
       const changed = change(row);
       update.run(...table.columns.map((column) => changed[column]), row.rowid);
     }
   }
 
+  // Rows are written at once. Nothing waits in memory, so the remaining methods have nothing to do.
   *changes(): Generator<never> {}
 
   flush(): void {}
@@ -187,5 +189,5 @@ class RowWriter<Row extends { [Column in keyof Row]: SqlValue }> implements Rows
   afterRollback(): void {}
 }
 
-const insert = (name: string, columns: readonly string[]): string =>
+const buildInsertSql = (name: string, columns: readonly string[]): string =>
   `INSERT INTO ${quote(name)} (${columns.map(quote).join(', ')}) VALUES (${columns.map(() => '?').join(', ')})`;

@@ -5,7 +5,7 @@ import { foldAll, removeTemporaryDirectories, temporaryDirectory } from '../test
 
 afterAll(removeTemporaryDirectories);
 
-describe('fileStatusOf', () => {
+describe('Reading the status of a projection’s file', () => {
   it('gives a projection’s position, and why it stopped', async () => {
     const directory = temporaryDirectory();
     await foldAll(logOf([1, 2, 13, 4], 1), directory, [totals, superstitious]);

@@ -21,17 +21,17 @@ export interface FileStatus {
 /** Reads the state from the projection's file without changing it. A projector may run meanwhile. */
 export function fileStatusOf(directory: string, projection: AnyProjection): FileStatus {
   const path = projectionPath(directory, projection);
-  const nothing = { projection: projection.name, position: 0n };
-  if (!existsSync(path)) return nothing;
+  const emptyStatus = { projection: projection.name, position: 0n };
+  if (!existsSync(path)) return emptyStatus;
   const database = openDatabase(path, { readonly: true });
   try {
     const row = database.prepare('SELECT * FROM checkpoint').get() as CheckpointRow;
     const { position, log_id, restore_epoch, error } = row;
     const foldedFrom = `${log_id} ${restore_epoch}`;
-    return { ...nothing, position: BigInt(position), foldedFrom, ...ifSet({ error }) };
+    return { ...emptyStatus, position: BigInt(position), foldedFrom, ...ifSet({ error }) };
   } catch (error) {
     if (!isDamage(error)) throw error;
-    return { ...nothing, error: `${path} is damaged, and is made anew at the next start` };
+    return { ...emptyStatus, error: `${path} is damaged, and is made anew at the next start` };
   } finally {
     database.close();
   }
@@ -49,7 +49,8 @@ export async function requireWholeLog(
 ): Promise<void> {
   const { logId, restoreEpoch } = feed.identity;
   const head = await feed.head();
-  for (const { position, foldedFrom } of projections.map((projection) => fileStatusOf(directory, projection)))
+  const statuses = projections.map((projection) => fileStatusOf(directory, projection));
+  for (const { position, foldedFrom } of statuses)
     if (foldedFrom === `${logId} ${restoreEpoch}` && position > head) throw new LogShortened(Number(position - head));
 }
 

@@ -46,7 +46,7 @@ export function readWith<Database>(file: Connection): Kysely<Database> {
       createQueryCompiler: () => new SqliteQueryCompiler(),
     },
   });
-  // Kysely's way to its connection takes longer than most answers, which the file has kept.
+  // Compiled queries go straight to the file. Most answers are cached there, and Kysely's own steps would take longer.
   return Object.assign(database, { executeQuery: <Row>(query: CompiledQuery) => file.executeQuery<Row>(query) });
 }
 
@@ -55,7 +55,7 @@ export function readWith<Database>(file: Connection): Kysely<Database> {
  * decided afterwards, so that no answer leaks from one viewer to another.
  */
 export class AnswerCache {
-  private readonly answers: LRUCache<string, { readonly at: Position | string; readonly answer: Promise<object> }>;
+  private readonly answers: LRUCache<string, { readonly version: Position | string; readonly answer: Promise<object> }>;
 
   constructor(
     private readonly status: Pick<ProjectionStatus, 'position'> & Partial<Pick<ProjectionStatus, 'timesRemade'>>,
@@ -66,7 +66,7 @@ export class AnswerCache {
 
   /**
    * @param question the name of the query and its arguments, as text
-   * @param version of what the answer depends on, if that is not the whole projection
+   * @param version the version of the data that the answer depends on, if that is not the whole projection
    */
   async answer<Answer extends object>(
     projection: string,
@@ -76,12 +76,12 @@ export class AnswerCache {
   ): Promise<Answer> {
     // The position is read before the answer. So an answer may be newer than its position says, and is then read once
     // more, but it is never older.
-    const at = version ?? this.status.position(projection);
+    const currentVersion = version ?? this.status.position(projection);
     const key = `${projection} ${this.status.timesRemade?.(projection)} ${question}`;
-    const keptAnswer = this.answers.get(key);
-    if (keptAnswer?.at === at) return keptAnswer.answer as Promise<Answer>;
+    const cached = this.answers.get(key);
+    if (cached?.version === currentVersion) return cached.answer as Promise<Answer>;
     const answer = read();
-    this.answers.set(key, { at, answer });
+    this.answers.set(key, { version: currentVersion, answer });
     answer.catch(() => this.answers.delete(key));
     return answer;
   }

@@ -9,7 +9,7 @@ import type { ProjectionStatus } from './status';
 /** Where readers report damage of a file, and learn how far it is and whether it was made again. */
 export type Repairs = Pick<ProjectionStatus, 'position' | 'isReadable' | 'waitFor' | 'reportDamage' | 'timesRemade'>;
 
-const keptStatements = 500;
+const maxCachedStatements = 500;
 
 const maxWaitMs = 2_000;
 
@@ -17,7 +17,7 @@ const maxWaitMs = 2_000;
 const slowQueryMs = 10;
 
 /** The number of characters that are kept of a file's answers, and of one answer. A longer one is always read again. */
-const keptAnswers = { maxSize: 1_000_000, maxEntrySize: 100_000 };
+const answerCacheLimits = { maxSize: 1_000_000, maxEntrySize: 100_000 };
 
 /** What was read, and the version of the file at that time. */
 interface Answer {
@@ -31,8 +31,8 @@ interface Answer {
  */
 export class ReadModelFile implements DatabaseConnection {
   private database: Database;
-  private readonly statements = new LRUCache<string, Statement<unknown[]>>({ max: keptStatements });
-  private readonly answers = new LRUCache<string, Answer>({ ...keptAnswers, sizeCalculation: lengthOf });
+  private readonly statements = new LRUCache<string, Statement<unknown[]>>({ max: maxCachedStatements });
+  private readonly answers = new LRUCache<string, Answer>({ ...answerCacheLimits, sizeCalculation: countCharacters });
   private timesRemade: number | undefined;
   private version: unknown;
   /** The position of the projector when `version` was read. */
@@ -54,11 +54,11 @@ export class ReadModelFile implements DatabaseConnection {
       await this.repairs.waitFor([this.projection], 0n, maxWaitMs);
     this.openAgainIfRemade();
     try {
-      // It is read first, so no answer is older than its version.
+      // The version is read before the rows, so that no answer is older than its version.
       const version = this.currentVersion();
       const question = JSON.stringify([sql, parameters]);
-      const keptAnswer = this.answers.get(question);
-      if (keptAnswer && keptAnswer.version === version) return { rows: keptAnswer.rows as Row[] };
+      const cachedAnswer = this.answers.get(question);
+      if (cachedAnswer && cachedAnswer.version === version) return { rows: cachedAnswer.rows as Row[] };
       const startedAt = performance.now();
       const rows = this.prepared(sql).all(...parameters) as Row[];
       this.answers.set(question, { version, rows });
@@ -106,7 +106,7 @@ export class ReadModelFile implements DatabaseConnection {
   }
 }
 
-function lengthOf({ rows }: Answer, question: string): number {
+function countCharacters({ rows }: Answer, question: string): number {
   let length = question.length;
   for (const row of rows) for (const value of Object.values(row as object)) length += String(value).length;
   return length;

@@ -1,5 +1,6 @@
 // Knows how far projections have come, while a server runs.
 import type { Position } from '@jointly/event-store';
+import { orThrow } from '@jointly/kernel';
 import { withoutGaps, type CountEvents } from '../running/count-events';
 import { beingMadeAgain, ProjectionBehind, ProjectionFaulted } from '../errors';
 import type { ProjectionProgress } from '../running/projector';
@@ -35,7 +36,7 @@ const mostEventsPerMs = 10;
  * need.
  */
 export class ProjectionStatus {
-  private readonly known = new Map<string, ProjectionProgress>();
+  private readonly progressByName = new Map<string, ProjectionProgress>();
   private readonly waiters = new Set<Waiter>();
   /** The position from which each projection can be read: the log's end at the start, or the highest that it has had. */
   private readonly readableFrom = new Map<string, Position>();
@@ -60,7 +61,7 @@ export class ProjectionStatus {
     private readonly log: FollowedLog = { endAtStart: 0n, count: withoutGaps },
   ) {
     for (const { name, foldVersion: version } of projections) {
-      this.known.set(name, { projection: name, version, position: 0n, state: 'catching-up' });
+      this.progressByName.set(name, { projection: name, version, position: 0n, state: 'catching-up' });
       this.readableFrom.set(name, log.endAtStart);
       this.starting.add(name);
     }
@@ -85,7 +86,7 @@ export class ProjectionStatus {
 
   /** False while the projection is being prepared. Its file then has only a part of what it has to show. */
   isReadable(projection: string): boolean {
-    return this.position(projection) >= this.readableFrom.get(projection)!;
+    return this.position(projection) >= this.firstReadablePosition(projection);
   }
 
   /** A reader found damage in the file of this projection. The file is made again. */
@@ -93,7 +94,7 @@ export class ProjectionStatus {
     if (this.damaged.has(projection)) return;
     this.damaged.add(projection);
     const progress = { ...this.progress(projection), position: 0n };
-    this.known.set(projection, { ...progress, state: 'catching-up', error: beingMadeAgain });
+    this.progressByName.set(projection, { ...progress, state: 'catching-up', error: beingMadeAgain });
     this.onDamage(projection);
   }
 
@@ -104,8 +105,8 @@ export class ProjectionStatus {
 
   /** The projector has ended, and all projections keep their last state. */
   stopped(reason: string): void {
-    for (const [name, progress] of this.known)
-      this.known.set(name, { ...progress, state: 'stopped', error: progress.error ?? reason });
+    for (const [name, progress] of this.progressByName)
+      this.progressByName.set(name, { ...progress, state: 'stopped', error: progress.error ?? reason });
     this.starting.clear();
     this.notify();
   }
@@ -115,7 +116,7 @@ export class ProjectionStatus {
   }
 
   all(): ProjectionLag[] {
-    return [...this.known.values()].map((progress) => {
+    return [...this.progressByName.values()].map((progress) => {
       const { projection, position, state } = progress;
       const lagEvents = this.log.count(position, this.neededPosition(projection, this.head));
       const percent = this.percentPrepared(projection);
@@ -158,23 +159,28 @@ export class ProjectionStatus {
     const { projection, position, state, hasLastGoodState } = progress;
     // This report was sent before the projector knew of the damage.
     if (this.damaged.has(projection) && position > 0n) return;
+    const wasDamaged = this.damaged.delete(projection);
     // A position that goes back also means that the file was made again.
-    if (this.damaged.delete(projection) || wasReplaced || position < this.position(projection))
+    if (wasDamaged || wasReplaced || position < this.position(projection))
       this.remade.set(projection, this.timesRemade(projection) + 1);
-    this.known.set(projection, progress);
+    this.progressByName.set(projection, progress);
     if (this.isReadable(projection) || hasLastGoodState) this.readableFrom.set(projection, position);
     if (this.isReadable(projection) || state === 'stopped') this.starting.delete(projection);
   }
 
+  private firstReadablePosition(projection: string): Position {
+    return orThrow(this.readableFrom.get(projection), 'the position from which a projection can be read');
+  }
+
   /** The position that a reader waits for. */
   private neededPosition(projection: string, position: Position): Position {
-    const least = this.readableFrom.get(projection)!;
-    return least > position ? least : position;
+    const leastPosition = this.firstReadablePosition(projection);
+    return leastPosition > position ? leastPosition : position;
   }
 
   private percentPrepared(projection: string): number | undefined {
     if (this.isReadable(projection)) return undefined;
-    return Number((100n * this.position(projection)) / this.readableFrom.get(projection)!);
+    return Number((100n * this.position(projection)) / this.firstReadablePosition(projection));
   }
 
   private notify(): void {
@@ -196,7 +202,8 @@ export class ProjectionStatus {
       .map((name) => this.progress(name))
       .filter((progress) => progress.position < this.neededPosition(progress.projection, position));
     for (const { projection, state, error } of missing)
-      if (state === 'stopped') throw new ProjectionFaulted(projection, error!);
+      if (state === 'stopped')
+        throw new ProjectionFaulted(projection, orThrow(error, 'the reason why a projection has stopped'));
     return missing.length === 0;
   }
 
@@ -209,7 +216,7 @@ export class ProjectionStatus {
   }
 
   private progress(projection: string): ProjectionProgress {
-    const progress = this.known.get(projection);
+    const progress = this.progressByName.get(projection);
     if (!progress) throw new RangeError(`There is no projection ${projection}.`);
     return progress;
   }

@@ -6,7 +6,7 @@ import { FoldFailed, ProjectionFaulted } from '../errors';
 import { Folding } from '../folding/folding';
 import type { PreparedEvent } from '../folding/incoming';
 import type { AnyProjection } from '../projection';
-import { createIndexes, createTables, moveCheckpoint, type Checkpoint } from '../folding/projection-file';
+import { createIndexes, createTables, prepareCheckpointMove, type Checkpoint } from '../folding/projection-file';
 
 /**
  * A projection that is folded from the start of the log into a file of its own. The file is unusable before `finish`:
@@ -48,10 +48,10 @@ export class Draft {
   }
 
   /** Completes the file: creates the indexes, which is cheaper at the end, and writes everything to disk. */
-  finish(at: Checkpoint): void {
+  finish(checkpoint: Checkpoint): void {
     this.write();
     // A new file has its checkpoint at 0.
-    moveCheckpoint(this.database)(0n, at);
+    prepareCheckpointMove(this.database)(0n, checkpoint);
     createIndexes(this.database, this.projection);
     this.database.exec('COMMIT');
     this.database.close();

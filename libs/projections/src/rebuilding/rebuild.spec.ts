@@ -85,7 +85,7 @@ describe('A rebuild', () => {
             expect(contents(rebuilt, projection)).toEqual(contents(live, projection));
           for (const association of ['reop', 'samara']) {
             const own = events.filter(({ stream }) => (stream % 2 ? 'reop' : 'samara') === association);
-            const sum = own.reduce((all, { amount }) => all + amount, 0);
+            const sum = own.reduce((events, { amount }) => events + amount, 0);
             const kept = contents(live, grandTotals)['all'] as { key: string; document: string }[];
             expect(kept.find(({ key }) => key === association)?.document).toBe(
               own.length > 0 ? JSON.stringify({ sum }) : undefined,

@@ -12,7 +12,7 @@ interface RebuildProgress {
   readonly head: Position;
 }
 
-/** Small, so that few events are still in use when the garbage collector runs. Only these cost it time. */
+/** Batches are small, so that few events are still in use when the garbage collector runs. Only those cost it time. */
 const rebuildBatchSize = 500;
 
 const rebuildHeldDocuments = 20_000;

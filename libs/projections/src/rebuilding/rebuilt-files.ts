@@ -10,7 +10,7 @@ export const rebuiltPath = (directory: string, projection: AnyProjection): strin
 export const withRebuiltFile = (directory: string, projections: readonly AnyProjection[]): AnyProjection[] =>
   projections.filter((projection) => existsSync(rebuiltPath(directory, projection)));
 
-/** No projector may have the present file open. */
+/** Replaces a projection's file by its rebuilt one. No projector may have the present file open. */
 export const takeRebuiltFile = (directory: string, projection: AnyProjection): void =>
   replaceDatabase(projectionPath(directory, projection), rebuiltPath(directory, projection));
 
@@ -27,15 +27,16 @@ export class RebuiltFiles {
 
   /** @returns the names of the projections whose file was replaced */
   take(): string[] {
-    return withRebuiltFile(this.directory, this.projections).flatMap((projection) => {
+    const replacedNames: string[] = [];
+    for (const projection of withRebuiltFile(this.directory, this.projections)) {
       try {
         takeRebuiltFile(this.directory, projection);
-        return [projection.name];
+        replacedNames.push(projection.name);
       } catch {
-        // Windows can't replace a file that a reader has open. The next start takes it.
-        this.projections = this.projections.filter((other) => other !== projection);
-        return [];
+        // Windows can't replace a file that a reader has open. It is not tried again until the next start.
+        this.projections = this.projections.filter((candidate) => candidate !== projection);
       }
-    });
+    }
+    return replacedNames;
   }
 }

@@ -51,7 +51,7 @@ describe('An event that makes a fold throw', () => {
     }
   });
 
-  it('in an aggregate stops only the projections that use the aggregate’s state', async () => {
+  it('stops only the projections that use an aggregate’s state, if the aggregate’s fold throws', async () => {
     const { projections: status } = await foldAll(logOf([1, uncountable, 3], 1), temporaryDirectory(), projections);
     expect(status).toMatchObject([
       { projection: 'totals', state: 'running', position: 3n },

@@ -1,4 +1,5 @@
-// Runs projectors over the feed, so that those that are made again don't hold up the others.
+// Runs projectors over the feed. A lane is one subscription to the feed, shared by a group of projectors. Projectors
+// that are far behind, such as those whose file is made again, get a second lane so that they don't hold up the others.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { FeedBatch, Position } from '@jointly/event-store';
 import { withoutGaps } from './count-events';
@@ -23,21 +24,29 @@ const nearBatches = 5;
  */
 export async function followInLanes(projectors: readonly Projector[], options: LaneOptions): Promise<void> {
   const { count = withoutGaps, batchSize = defaultBatchSize, endAtStart = 0n, first, signal } = options;
-  const foremost = positionsOf(projectors).reduce((a, b) => (a > b ? a : b));
+  const foremost = listRunningPositions(projectors).reduce((a, b) => (a > b ? a : b));
   const late = projectors.filter(({ position }) => count(position, foremost) > nearBatches * batchSize);
-  // Two groups, which catch up in turn: the projection that all readers need, and then the others.
-  const lateGroups = [true, false].map((is) => late.filter(({ projection }) => (projection.name === first) === is));
+  // The late ones catch up in two groups: first the projection that all readers need, and then the others.
+  const urgent = late.filter(({ projection }) => projection.name === first);
+  const lessUrgent = late.filter(({ projection }) => projection.name !== first);
+  const lateGroups = [urgent, lessUrgent].filter((group) => group.length > 0);
+
   const head = await options.feed.head();
-  for (const projector of projectors) projector.aimAt(head > endAtStart ? head : endAtStart, late.length === 0);
+  const end = head > endAtStart ? head : endAtStart;
+  for (const projector of projectors) projector.aimAt(end, { defersIndexes: late.length === 0 });
+
   let current = projectors.filter((projector) => !late.includes(projector));
-  for (const group of lateGroups.filter(({ length }) => length > 0)) {
+  for (const group of lateGroups) {
     await catchUpBeside(current, group, options);
     current = projectors.filter((projector) => current.includes(projector) || group.includes(projector));
   }
   await keepUp(current, options, signal);
 }
 
-/** Ends when the late ones have reached the end of the log. If one lane fails, both have ended before that is thrown. */
+/**
+ * Runs two lanes until the late projectors have reached the end of the log. If one lane fails, its error is thrown
+ * after both have ended.
+ */
 async function catchUpBeside(current: readonly Projector[], late: readonly Projector[], options: LaneOptions) {
   const ending = new AbortController();
   const until = AbortSignal.any([options.signal, ending.signal]);
@@ -46,6 +55,7 @@ async function catchUpBeside(current: readonly Projector[], late: readonly Proje
   await Promise.all(lanes);
 }
 
+/** The lane of the projectors that are up to date. It follows the feed until it is aborted. */
 async function keepUp(projectors: readonly Projector[], options: LaneOptions, until: AbortSignal): Promise<void> {
   const { batches, preparation } = openLane(projectors, options, until);
   for await (const batch of batches) {
@@ -59,7 +69,7 @@ async function keepUp(projectors: readonly Projector[], options: LaneOptions, un
   }
 }
 
-/** The other lane gets a turn before each transaction. */
+/** The lane of the late projectors, which ends at the end of the log. The other lane gets a turn before each commit. */
 async function catchUp(projectors: readonly Projector[], options: LaneOptions, until: AbortSignal): Promise<void> {
   const { batches, preparation } = openLane(projectors, options, until);
   for await (const batch of batches) {
@@ -78,7 +88,7 @@ async function catchUp(projectors: readonly Projector[], options: LaneOptions, u
 function openLane(projectors: readonly Projector[], options: LaneOptions, signal: AbortSignal) {
   const { feed, registry, snapshots, batchSize = defaultBatchSize } = options;
   const aggregates = projectors.flatMap(({ projection }) => projection.aggregates ?? []);
-  const after = positionsOf(projectors).reduce((a, b) => (a < b ? a : b));
+  const after = listRunningPositions(projectors).reduce((a, b) => (a < b ? a : b));
   return {
     batches: feed.subscribe({ after, signal, batchSize }),
     preparation: new Preparation(feed, registry, aggregates, snapshots),
@@ -86,7 +96,7 @@ function openLane(projectors: readonly Projector[], options: LaneOptions, signal
 }
 
 /** The positions of the running projectors, or of all if none runs. Nothing is read for one that has stopped. */
-function positionsOf(projectors: readonly Projector[]): Position[] {
+function listRunningPositions(projectors: readonly Projector[]): Position[] {
   const running = projectors.filter((projector) => projector.running);
   return (running.length > 0 ? running : projectors).map(({ position }) => position);
 }

@@ -7,6 +7,7 @@ import {
   type Position,
   type Status,
 } from '@jointly/event-store';
+import { orThrow } from '@jointly/kernel';
 import { beingMadeAgain, FoldFailed, LogBehindReadModel, OwnershipLost, ReadModelDamaged } from '../errors';
 import type { PreparedEvent } from '../folding/incoming';
 import type { AnyProjection } from '../projection';
@@ -43,7 +44,8 @@ export class Projector {
     private readonly onHeldUp: () => void = () => undefined,
     private readonly madeAgain = false,
   ) {
-    this.checkpoint = this.saved = file.checkpoint;
+    this.saved = file.checkpoint;
+    this.checkpoint = this.saved;
     this.isComplete = file.isComplete;
   }
 
@@ -57,19 +59,23 @@ export class Projector {
 
   get progress(): ProjectionProgress {
     const { name, foldVersion } = this.projection;
-    const status: Status = this.caughtUp
-      ? { state: 'running' }
-      : { state: 'catching-up', ...(this.madeAgain && { error: beingMadeAgain }) };
-    const progress = { projection: name, version: foldVersion, position: this.position, ...status, ...this.failure };
+    const progress = { projection: name, version: foldVersion, position: this.position, ...this.status };
     return !this.running && this.isComplete ? { ...progress, hasLastGoodState: true } : progress;
   }
 
+  private get status(): Status {
+    if (this.failure) return this.failure;
+    if (this.caughtUp) return { state: 'running' };
+    return this.madeAgain ? { state: 'catching-up', error: beingMadeAgain } : { state: 'catching-up' };
+  }
+
   /**
-   * @param end the end of the log
-   * @param defersIndexes lets a new file go without indexes until then, since it is much cheaper to make them at once. On
-   * a long log that blocks the thread for seconds, so it is only for a start at which no other projection can be read yet.
+   * Sets the position at which a new file is complete, which is the end of the log.
+   *
+   * With `defersIndexes`, a new file gets its indexes only there, since it is much cheaper to make them at once. On a
+   * long log that blocks the thread for seconds, so it is only for a start at which no other projection can be read yet.
    */
-  aimAt(end: Position, defersIndexes: boolean): void {
+  aimAt(end: Position, { defersIndexes }: { readonly defersIndexes: boolean }): void {
     this.end = end;
     this.defersIndexes = defersIndexes;
   }
@@ -102,7 +108,8 @@ export class Projector {
       // The failed transaction was rolled back, so the events before the one that failed are folded again.
       if (error instanceof FoldFailed && error.index > 0) {
         const foldableEvents = newEvents.slice(0, error.index);
-        await this.apply({ through: foldableEvents.at(-1)!.event.position, caughtUp: false }, foldableEvents, signal);
+        const lastFoldable = orThrow(foldableEvents.at(-1), 'the event before the one that failed');
+        await this.apply({ through: lastFoldable.event.position, caughtUp: false }, foldableEvents, signal);
       }
       this.fault(error);
     }
@@ -125,12 +132,19 @@ export class Projector {
     this.checkpoint = to;
   }
 
-  /** A file gets the indexes that it lacks, also after an interrupted start, before it reaches the position for readers. */
+  /**
+   * Adds the indexes that the file lacks, for example after an interrupted start. If they are deferred, a new file goes
+   * without them until the batch that reaches `end`.
+   */
   private async prepareIndexes(through: Position, signal: AbortSignal): Promise<void> {
-    if (!this.defersIndexes || through >= this.end) {
-      while (await this.write(() => this.file.addMissingIndex(), signal)) await nextTurn();
-      this.hasIndexes = true;
-    } else if (this.position === 0n) await this.write(() => this.file.dropIndexes(), signal);
+    const areDeferred = this.defersIndexes && through < this.end;
+    if (areDeferred) {
+      if (this.position === 0n) await this.write(() => this.file.dropIndexes(), signal);
+      return;
+    }
+    // Each call adds one index, and returns false when none is missing. Other work gets a turn between two.
+    while (await this.write(() => this.file.addMissingIndex(), signal)) await nextTurn();
+    this.hasIndexes = true;
   }
 
   private async complete(signal: AbortSignal): Promise<void> {

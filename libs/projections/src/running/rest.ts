@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-const longestWithReadersMs = 20;
-const longestMs = 250;
+const maxShortRestMs = 20;
+const maxLongRestMs = 250;
 /** With fewer events in a transaction, a longer rest would save little. */
 const manyEvents = 10;
 
@@ -17,10 +17,14 @@ export class Rest {
     this.readers.abort();
   }
 
-  /** While readers wait or little happens, it rests for as long as it worked. */
-  async take(workedMs: number, events: number): Promise<void> {
+  /**
+   * Takes a short rest, as long as the batch's work took but 20 ms at most. After a batch of many events, a long rest
+   * follows, which ends as soon as a reader waits.
+   */
+  async take(workedMs: number, eventCount: number): Promise<void> {
     this.readers = new AbortController();
-    await sleep(Math.min(workedMs, longestWithReadersMs));
-    if (events >= manyEvents) await sleep(longestMs, undefined, { signal: this.readers.signal }).catch(() => undefined);
+    await sleep(Math.min(workedMs, maxShortRestMs));
+    if (eventCount >= manyEvents)
+      await sleep(maxLongRestMs, undefined, { signal: this.readers.signal }).catch(() => undefined);
   }
 }

@@ -8,8 +8,12 @@ import type { ProgressReport, ProjectionOptions } from './run-options';
 import { ProjectionStatus, type FollowedLog } from '../reading/status';
 
 type FromWorker = { readonly report: ProgressReport } | { readonly failed: string };
-/** The name of a projection in whose file a reader found damage, that a reader waits for events, or the order to stop. */
-type ToWorker = { readonly damaged: string } | 'awaited' | 'stop';
+type ToWorker =
+  /** A reader found damage in the file of this projection. */
+  | { readonly damaged: string }
+  /** A reader waits for events. */
+  | 'awaited'
+  | 'stop';
 
 const lookForRebuiltEveryMs = 1_000;
 
@@ -24,6 +28,7 @@ export async function serveProjections(
   if (isMainThread || !port) throw new ProjectionsFailed('serveProjections runs in a worker thread.');
   const sendToMain = (message: FromWorker): void => port.postMessage(message);
   const damaged = new Set<string>();
+  // Files can only be replaced between two runs. So the run is aborted for that, and the loop below begins another.
   let currentRun = new AbortController();
   let stopped = false;
   const rest = new Rest();
@@ -35,7 +40,9 @@ export async function serveProjections(
     currentRun.abort();
   });
   const rebuilt = new RebuiltFiles(options.directory, options.projections);
-  const looking = setInterval(() => rebuilt.areWaiting && currentRun.abort(), lookForRebuiltEveryMs).unref();
+  const rebuiltFilesTimer = setInterval(() => {
+    if (rebuilt.areWaiting) currentRun.abort();
+  }, lookForRebuiltEveryMs).unref();
   try {
     while (!stopped) {
       currentRun = new AbortController();
@@ -52,7 +59,7 @@ export async function serveProjections(
   } catch (error) {
     sendToMain({ failed: error instanceof Error ? error.message : String(error) });
   } finally {
-    clearInterval(looking);
+    clearInterval(rebuiltFilesTimer);
     options.snapshots?.close();
     await options.feed.close();
     port.close();
