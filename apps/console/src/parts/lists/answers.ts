@@ -1,23 +1,30 @@
-// What an answer is about, and for how long it counts.
-import { sortBy, uniqBy } from 'es-toolkit';
+// The preview of an imported list asks questions, such as whether its prices include tax. This file says what an answer
+// is about, and whether it is remembered for the next list.
+import { partition, uniqBy } from 'es-toolkit';
 import type { ListChoices } from '@jointly/tables';
 
 type Answer = NonNullable<ListChoices['answers']>[number];
 
-/** The API remembers no more answers for a layout. */
+/** The API remembers at most this many answers for one layout of columns. */
 const mostRemembered = 20;
 
 /** A code can name its subject behind a colon, as "TAX_KEY:2" does. The texts are the same for all subjects. */
-export const withoutSubject = (code: string): string => code.split(':')[0]!;
+export function withoutSubject(code: string): string {
+  const [kind = ''] = code.split(':');
+  return kind;
+}
 
 /** Whether an answer is one row's exception from a value for all rows. */
 export const isAboutOneRow = (question: string): boolean => question.startsWith('ROW:');
 
-/** The answers that say where the table is, and which letters it has. */
+/** Whether a question asks where the table is in the file, or which encoding the file has. */
 export const isAboutSource = (question: string): boolean => ['ENCODING', 'SHEET', 'HEADING_ROW'].includes(question);
 
-/** These answers overrule what one row or note says. The next list may say something else, so it is asked again. */
-const forOneList = [
+/**
+ * These answers overrule what one row or note says. The next list may say something else, so they are not remembered.
+ * An entry is a question, with any answer, or a question and one answer after a space.
+ */
+const answersForOneList = [
   'EXTRA_CELL',
   'TABS',
   'HIDDEN_ROWS',
@@ -31,12 +38,13 @@ const forOneList = [
   'SLASH_IN_PRICE PER',
 ];
 
+/** Whether an answer also holds for the next list. */
 export const isLasting = ({ question, answer }: Answer): boolean =>
   !isAboutOneRow(question) &&
-  !forOneList.includes(question) &&
-  !forOneList.includes(`${withoutSubject(question)} ${answer}`);
+  !answersForOneList.includes(question) &&
+  !answersForOneList.includes(`${withoutSubject(question)} ${answer}`);
 
-/** Rows have other places in the next list. So only the number of their exceptions is remembered, under this name. */
+/** The next list has other rows, so their exceptions aren't remembered. Only their number is, under this name. */
 const rowExceptions = 'ROW_EXCEPTIONS';
 
 /** How many rows of an earlier list had an exception from a value for all rows. */
@@ -47,7 +55,10 @@ export const countEarlierExceptions = ({ answers }: ListChoices = {}): number =>
 export function lastingAnswers(answers: readonly Answer[], earlier: readonly Answer[] = []): Answer[] {
   const count = answers.filter(({ question }) => isAboutOneRow(question)).length;
   const exceptions = count > 0 ? [{ question: rowExceptions, answer: `${count}` }] : [];
-  const kept = earlier.filter(({ question }) => question !== rowExceptions);
-  const all = uniqBy([...exceptions, ...answers, ...kept], ({ question }) => question).filter(isLasting);
-  return sortBy(all, [({ question }) => Number(!isAboutSource(question))]).slice(0, mostRemembered);
+  const earlierAnswers = earlier.filter(({ question }) => question !== rowExceptions);
+  const newestAnswers = uniqBy([...exceptions, ...answers, ...earlierAnswers], ({ question }) => question);
+  const lasting = newestAnswers.filter(isLasting);
+  // The answers about the source come first, so that the limit never drops them.
+  const [aboutSource, aboutContent] = partition(lasting, ({ question }) => isAboutSource(question));
+  return [...aboutSource, ...aboutContent].slice(0, mostRemembered);
 }

@@ -3,6 +3,9 @@ import { Card, Notice } from '../../components';
 import { useVisit } from '../../visit';
 import { ListField, UpdateButton } from './fields';
 
+/** A decoder puts this character in place of the bytes that it can't read. */
+const replacementCharacter = '\uFFFD';
+
 interface Props extends Encoding {
   readonly rows: readonly ListRow<unknown>[];
 }
@@ -10,7 +13,7 @@ interface Props extends Encoding {
 /** Shows the same words of a text file in each encoding, so that the person can choose the one with the right letters. */
 export function EncodingChoice({ chosen, guessed, options, rows }: Props) {
   const { t } = useVisit();
-  const damaged = rows.filter(({ cells }) => cells.some((cell) => `${cell}`.includes('\uFFFD'))).length;
+  const damaged = rows.filter(({ cells }) => cells.some((cell) => `${cell}`.includes(replacementCharacter))).length;
   const labels = options.map(({ name, sample }) => [name, `${sample} (${t(`list.encodings.${name}`)})`] as const);
   return (
     <Card footer={<UpdateButton />}>

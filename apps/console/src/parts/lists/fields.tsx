@@ -1,4 +1,4 @@
-// The fields and buttons of a preview. See said.ts.
+// The fields and buttons of the preview of an imported list. See said.ts for how they reach the server.
 import type { ComponentChildren } from 'preact';
 import { uniq } from 'es-toolkit';
 import type { Translate } from '@jointly/languages';
@@ -8,7 +8,10 @@ import { useVisit, VisitContext } from '../../visit';
 import { withoutSubject } from './answers';
 import type { Said } from './said';
 
-/** A field whose change needs a new preview. It shows the value by which the list was read, also after a refusal. */
+/**
+ * A field whose change needs a new preview. It shows the value by which the list was read, also after a refusal. A
+ * hidden twin, `was.<name>`, sends that value too, so that the server can tell whether the person changed it.
+ */
 export function ListField({ value = '', isTick, ...field }: FieldProps & { readonly isTick?: boolean }) {
   return (
     <VisitContext.Provider value={{ ...useVisit(), refused: undefined }}>
@@ -25,6 +28,7 @@ export function ListField({ value = '', isTick, ...field }: FieldProps & { reado
 }
 
 interface ButtonProps {
+  /** The settings that the button adds, such as `{ 'out.6': 'true' }` to leave out row 6. */
   readonly says?: Said;
   readonly isPrimary?: boolean;
   readonly children?: ComponentChildren;
@@ -40,12 +44,15 @@ export function UpdateButton({ says = {}, isPrimary, children }: ButtonProps) {
   );
 }
 
-/** A row that waits for an answer has the code of the question. The value `subject` can have a text of its own. */
+/**
+ * Translates a remark about a list or a row. It prefers a text for the remark's `subject` to the text for its code. A
+ * row that waits for an answer has the question's code, which has no text here, and so gets a general one.
+ */
 export const remarkText = (t: Translate, { code, values }: Remark): string =>
   t.optional(`list.remarks.${code}.${values['subject']}`, values) ??
   t.optional(`list.remarks.${withoutSubject(code)}`, values) ??
   t('list.remarks.OPEN_QUESTION');
 
-/** Two cells of a row can have the same remark, which is said once. */
+/** Translates the remarks of a row. If two cells have the same remark, it is shown once. */
 export const remarkTexts = (t: Translate, remarks: readonly Remark[]): string[] =>
   uniq(remarks.map((remark) => remarkText(t, remark)));

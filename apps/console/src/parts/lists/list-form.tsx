@@ -9,7 +9,7 @@ interface Props {
   readonly hint?: string;
   /** The label of the field for pasted text, if more than cells can be pasted. */
   readonly paste?: string;
-  /** The endings of the kind's own formats. */
+  /** Further file endings that this kind of list accepts, each after a comma, such as ",.bnn". */
   readonly accept?: string;
   /** Why the last list could not be read. */
   readonly fault?: string | undefined;

@@ -1,7 +1,7 @@
 // The preview of any list: one form with its columns, its questions, its rows, and the button that imports it.
 import type { ComponentChildren } from 'preact';
-import { sortBy, uniq } from 'es-toolkit';
-import type { ListRow } from '@jointly/tables';
+import { partition, sortBy, uniq } from 'es-toolkit';
+import type { ListRow, Remark } from '@jointly/tables';
 import {
   Alert,
   Card,
@@ -24,6 +24,7 @@ import { Rows } from './rows';
 import { isAnswered } from './said';
 import { Shapes } from './shapes';
 
+/** A row that will be imported. */
 export type TakenRow<Value> = ListRow<Value> & { readonly value: Value };
 
 export const takenRows = <Value,>({ rows }: Pick<LoadedList<Value>, 'rows'>) =>
@@ -31,21 +32,33 @@ export const takenRows = <Value,>({ rows }: Pick<LoadedList<Value>, 'rows'>) =>
 
 interface Props<Value> extends MutationFormProps {
   readonly of: LoadedList<Value>;
-  /** A row as it will be stored. Rows with a remark come first, and the others keep their order. A column with fields has the place `full`. */
+  /** The columns that show a row as it will be stored. A column with input fields needs the place `full`. */
   readonly columns: TableColumns<TakenRow<Value>>;
   readonly pageSize?: number;
   /** The heading of the card that has the children and the button. */
   readonly title: ComponentChildren;
   /** The text of the button that imports the list. Without it, there is nothing to import. */
   readonly submit: string | false;
-  /** A `FollowUpButton` beside it. */
+  /** A `FollowUpButton` that stands beside that button. */
   readonly followUp?: ComponentChildren;
   /** Whether people choose something in the rows. The button then comes after them. */
   readonly asksInRows?: boolean;
 }
 
-/** So many rows stand above the button themselves. Of a longer list, one row of each shape does. */
+/** A list of up to this many rows is shown whole above the button. A longer one shows a sample of its rows there. */
 const mostShownWhole = 12;
+
+const mostNotes = 20;
+const longestSheetNames = 1_000;
+
+/** These notes only inform. All others are shown as warnings. */
+const harmlessNotes = ['TITLE', 'FOOTNOTES', 'SECTIONS'];
+
+/** Rows with a remark come first, then the corrected ones, and then the rest. */
+function rankRow({ remarks, original }: ListRow<unknown>): number {
+  if (remarks.length > 0) return 0;
+  return original ? 1 : 2;
+}
 
 export function ListPreview<Value>({
   of: list,
@@ -61,18 +74,30 @@ export function ListPreview<Value>({
 }: Props<Value>) {
   const { t, isAlone } = useVisit();
   const { rows, said, faults, questions, isConfirmed } = list;
-  const withStatus = (...wanted: ListRow<Value>['status'][]) =>
-    wanted.flatMap((one) => rows.filter(({ status }) => status === one));
+  const withStatus = (status: ListRow<Value>['status']) => rows.filter((row) => row.status === status);
   const wrong = withStatus('WRONG');
-  const others = withStatus('LEFT_OUT', 'SKIPPED');
-  const isClear = faults.length + wrong.length === 0 && questions.every((question) => isAnswered(question, said));
+  const notImported = [...withStatus('LEFT_OUT'), ...withStatus('SKIPPED')];
+  const taken = sortBy(takenRows(list), [rankRow]);
+  const doubtfulCount = taken.filter(({ remarks }) => remarks.length > 0).length;
+
+  const isClear =
+    faults.length === 0 && wrong.length === 0 && questions.every((question) => isAnswered(question, said));
   const isReady = isClear && isConfirmed;
-  const taken = sortBy(takenRows(list), [({ remarks, original }) => (remarks.length > 0 ? 0 : original ? 1 : 2)]);
-  const doubts = taken.filter(({ remarks }) => remarks.length > 0).length;
   const leaveOutAll = Object.fromEntries(wrong.map(({ place }) => [`out.${place}`, 'true']));
   const constants = useConstantNames(list);
   const isShort = taken.length <= mostShownWhole;
-  const allRows = <Rows group="TAKEN" rows={taken} showsCells={isShort} {...{ columns, said, pageSize, constants }} />;
+  const showsAllRowsFirst = isShort && !asksInRows;
+  const allRows = (
+    <Rows
+      group="TAKEN"
+      rows={taken}
+      showsCells={isShort}
+      columns={columns}
+      said={said}
+      pageSize={pageSize}
+      constants={constants}
+    />
+  );
   const buttons = (
     <Row>
       {isReady && submit && <button class="primary">{submit}</button>}
@@ -96,45 +121,55 @@ export function ListPreview<Value>({
         said={said}
         action={<UpdateButton says={leaveOutAll}>{t('list.leaveOutAll', { count: wrong.length })}</UpdateButton>}
       />
-      {isShort ? !asksInRows && allRows : <Shapes rows={taken} {...{ columns, said }} />}
+      {showsAllRowsFirst && allRows}
+      {!isShort && <Shapes rows={taken} columns={columns} said={said} />}
       <Card title={title}>
         <KeepingTyped>{children}</KeepingTyped>
-        {doubts > 0 && <Notice tone="wait">{t('list.toCheck', { count: doubts })}</Notice>}
-        {others.length > 0 && <Notice>{t('list.notImported', { count: others.length })}</Notice>}
+        {doubtfulCount > 0 && <Notice tone="wait">{t('list.toCheck', { count: doubtfulCount })}</Notice>}
+        {notImported.length > 0 && <Notice>{t('list.notImported', { count: notImported.length })}</Notice>}
         {!isReady && <Notice tone="wait">{t(isClear ? 'list.notConfirmed' : 'list.notReady')}</Notice>}
         {!asksInRows && buttons}
       </Card>
-      {(!isShort || asksInRows) && allRows}
+      {!showsAllRowsFirst && allRows}
       {asksInRows && buttons}
-      <Rows group="OTHER" rows={others} said={said} />
+      <Rows group="OTHER" rows={notImported} said={said} />
     </MutationForm>
   );
 }
 
-/** What is said about the list as a whole. Its unused columns are named beside the used ones. */
-function Remarks({ of: { faults, notes, kind, remembered } }: { readonly of: LoadedList<unknown> }) {
-  const { t } = useVisit();
-  const withMeaning = ({ meaning = '' }) => ({ meaning: t.optional(`list.meanings.${kind.name}.${meaning}`) ?? '' });
-  const sheets = uniq(notes.flatMap(({ code, values }) => (code === 'OTHER_SHEET' ? `${values['sheet']}` : [])));
-  const others = notes.filter(({ code }) => code !== 'UNUSED_COLUMNS' && code !== 'OTHER_SHEET');
+/** Chooses the notes to show about the list as a whole. The note on unused columns is left to `Mapping`. */
+function chooseNotes({ notes, remembered }: LoadedList<unknown>): Remark[] {
+  const chosen: Remark[] = [];
   const exceptions = countEarlierExceptions(remembered);
-  const shown = [
-    ...(exceptions > 0 ? [{ code: 'EARLIER_EXCEPTIONS', values: { count: exceptions } }] : []),
-    ...(sheets.length > 0
-      ? [{ code: 'OTHER_SHEET', values: { count: sheets.length, text: sheets.join(', ').slice(0, 1_000) } }]
-      : []),
-    // The categories of many sheets must not take the place of a warning.
-    ...sortBy(others, [({ code }) => Number(code === 'SECTIONS')]).slice(0, 20),
-  ];
+  if (exceptions > 0) chosen.push({ code: 'EARLIER_EXCEPTIONS', values: { count: exceptions } });
+
+  // The notes on other sheets become one note that names them all.
+  const sheetNotes = notes.filter(({ code }) => code === 'OTHER_SHEET');
+  const sheets = uniq(sheetNotes.map(({ values }) => `${values['sheet']}`));
+  if (sheets.length > 0) {
+    const text = sheets.join(', ').slice(0, longestSheetNames);
+    chosen.push({ code: 'OTHER_SHEET', values: { count: sheets.length, text } });
+  }
+
+  // The notes on sections come last, so that those of many sheets don't push a warning beyond the limit.
+  const remaining = notes.filter(({ code }) => code !== 'UNUSED_COLUMNS' && code !== 'OTHER_SHEET');
+  const [sectionNotes, otherNotes] = partition(remaining, ({ code }) => code === 'SECTIONS');
+  const limited = [...otherNotes, ...sectionNotes].slice(0, mostNotes);
+  return [...chosen, ...limited];
+}
+
+/** Shows the faults and notes of the list as a whole. */
+function Remarks({ of: list }: { readonly of: LoadedList<unknown> }) {
+  const { t } = useVisit();
+  const { faults, kind } = list;
+  const translateMeaning = ({ meaning = '' }) => t.optional(`list.meanings.${kind.name}.${meaning}`) ?? '';
   return (
     <>
       {faults.map(({ code, values }) => (
-        <Alert>{remarkText(t, { code, values: { ...values, ...withMeaning(values) } })}</Alert>
+        <Alert>{remarkText(t, { code, values: { ...values, meaning: translateMeaning(values) } })}</Alert>
       ))}
-      {shown.map((note) => (
-        <Notice tone={['TITLE', 'FOOTNOTES', 'SECTIONS'].includes(note.code) ? undefined : 'wait'}>
-          {remarkText(t, note)}
-        </Notice>
+      {chooseNotes(list).map((note) => (
+        <Notice tone={harmlessNotes.includes(note.code) ? undefined : 'wait'}>{remarkText(t, note)}</Notice>
       ))}
     </>
   );

@@ -1,4 +1,5 @@
-// Reads the list in a form, with what the person says about it now and said about earlier lists.
+// Reads an uploaded or pasted list for its preview. It applies the person's settings in the form (`Said`, see said.ts),
+// and the choices that are remembered from earlier lists with the same headings.
 import { isEqual, uniqBy } from 'es-toolkit';
 import type { ListChoices, ListKind, Question, Reading } from '@jointly/tables';
 import { graphql } from '../../api/graphql';
@@ -38,9 +39,9 @@ export interface LoadedList<Value, Summary = unknown> extends Reading<Value, Sum
   readonly kind: Pick<ListKind<string, unknown, unknown>, 'name' | 'meanings' | 'several' | 'needs' | 'constants'>;
   /** Whether the person has confirmed the columns, for this list or an earlier one. Until then nothing is imported. */
   readonly isConfirmed: boolean;
-  /** As the API takes it: a file as Base64, or pasted text. */
+  /** The list as the API takes it: a file as Base64, or pasted text. */
   readonly content: { readonly file: string } | { readonly text: string };
-  /** With these, the API reads the list as it is shown. */
+  /** With these choices, the API reads the list as the preview shows it. */
   readonly choices: ListChoices;
   readonly said: Said;
   /** The hidden fields that show this preview again. A browser forgets the file that it sent. */
@@ -59,12 +60,17 @@ interface Options {
 async function readContent(form: FormData) {
   const sent = form.get('file') ?? form.get('list') ?? '';
   const file = typeof sent === 'string' ? sent : Buffer.from(await sent.arrayBuffer()).toString('base64');
-  // The pages that were opened before an update have other names for the text.
+  // A page that an earlier release rendered sends the text as `cells` or `rows`.
   const text = readText(form, 'text') || readText(form, 'cells') || readText(form, 'rows');
-  return file ? { file } : { text: text.trim() && text };
+  if (file) return { file };
+  const isBlank = text.trim() === '';
+  return { text: isBlank ? '' : text };
 }
 
-/** Undefined if no list was sent. For a file that can't be read, the reason. */
+/**
+ * Reads the list that a form has sent. Returns undefined if it sent none, and the reason if the list can't be read.
+ * The list is read up to three times, since a reading can bring up further settings that change how it is read.
+ */
 export async function loadList<Meaning extends string, Value, Known, Summary>(
   { form, query, readList, isAlone }: MemberVisit,
   kind: ListKind<Meaning, Value, Known, Summary>,
@@ -75,34 +81,41 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
   const content = form && (await readContent(form));
   if (!content || (content.text === '' && !isOptional)) return undefined;
   const key = { list: `${kind.name} ${owner}`.trim(), book };
-  const given = readSaid(form, kind.several);
+  const saidInForm = readSaid(form, kind.several);
+  const earlierLists = (await query(rememberedDocument, key)).rememberedListChoices ?? [];
   // An answer that the person has emptied does not come back from an earlier list.
-  const remembered = ((await query(rememberedDocument, key)).rememberedListChoices ?? []).map((earlier) => ({
+  const remembered = earlierLists.map((earlier) => ({
     ...earlier,
-    answers: earlier.answers.filter((answer) => isLasting(answer) && given[`answer.${answer.question}`] !== ''),
+    answers: earlier.answers.filter((answer) => isLasting(answer) && saidInForm[`answer.${answer.question}`] !== ''),
   }));
   const list = { content: content.text ?? Buffer.from(content.file, 'base64'), known, remembered };
-  const readWith = (some: Said) => readList(kind, { ...list, choices: toChoices(some, kind.meanings) });
-  const found = await readWith(given);
-  if ('reason' in found) return found.reason;
-  // What is remembered for the new table comes before what was chosen for another.
-  const proposed = { ...(!found.remembered && proposedAfterMove(form, found.columns, kind.several)), ...given };
-  const first = isEqual(proposed, given) ? found : await readWith(proposed);
-  if ('reason' in first) return first.reason;
-  const said = { ...saidEarlier(first), ...takenProposals(first.questions, proposed), ...proposed };
-  // The API gets what was remembered as said about this very list, so the preview has to read it so too.
-  const reading = isEqual(said, proposed) ? first : await readWith(said);
+  const readWith = (settings: Said) => readList(kind, { ...list, choices: toChoices(settings, kind.meanings) });
+
+  // 1. Read the list with the settings in the form.
+  const firstReading = await readWith(saidInForm);
+  if ('reason' in firstReading) return firstReading.reason;
+
+  // 2. If the person chose another sheet or heading row, carry their columns over to the new table, unless columns are
+  // remembered for it.
+  const carriedOver = firstReading.remembered ? {} : proposedAfterMove(form, firstReading.columns, kind.several);
+  const proposed = { ...carriedOver, ...saidInForm };
+  const secondReading = isEqual(proposed, saidInForm) ? firstReading : await readWith(proposed);
+  if ('reason' in secondReading) return secondReading.reason;
+
+  // 3. Add the remembered choices and the proposed answers. The API gets them as choices about this very list, so the
+  // preview has to read it with them too.
+  const said = {
+    ...rememberedAsSaid(secondReading),
+    ...takenProposals(secondReading.questions, proposed),
+    ...proposed,
+  };
+  const reading = isEqual(said, proposed) ? secondReading : await readWith(said);
   if ('reason' in reading) return reading.reason;
   if (reading.rows.filter(({ value }) => value).length > mostRows) return 'TOO_MANY_ROWS';
+
   const choices = toChoices(said, kind.meanings);
-  // A question stays once it is answered, so that the answer can be changed. One that is now asked about other subjects goes.
-  const asked = new Set(reading.questions.map(({ code }) => withoutSubject(code)));
-  // So does one about a cell, if other columns were chosen.
-  const hasOtherColumns = Object.keys(changesIn(form)).some((name) => name.startsWith('field.'));
-  const stays = ({ code, values }: Question) =>
-    said[`answer.${code}`] && !asked.has(withoutSubject(code)) && !(hasOtherColumns && values['column']);
-  const answered = Object.values(parsedField(readText(form, 'questions') || '[]')) as Question[];
-  const questions = uniqBy([...reading.questions, ...first.questions, ...answered.filter(stays)], ({ code }) => code);
+  const answered = findAnsweredQuestions(form, said, reading.questions);
+  const questions = uniqBy([...reading.questions, ...secondReading.questions, ...answered], ({ code }) => code);
   const isConfirmed = !said['unconfirmed'] && isSettled(reading, choices);
   const carried = keepLongValues(isAlone, {
     ...content,
@@ -117,27 +130,48 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
   return { ...reading, kind, content, choices, said, questions, isConfirmed, carried };
 }
 
-/** Whether each column that is used or filled was chosen, and none is missing. Earlier releases remembered only changes. */
-function isSettled({ columns, faults, questions }: Reading<unknown, unknown>, choices: ListChoices): boolean {
-  const chosen = new Set(choices.columns?.map(({ column }) => `column.${column}`));
-  const isUnclear = faults.length > 0 || questions.some(({ code }) => code.startsWith('COLUMN:'));
-  return columns.length === 0 || (!isUnclear && Object.keys(layoutIn(columns)).every((name) => chosen.has(name)));
+/**
+ * Finds the answered questions of the last preview that stay, so that the person can change the answer. A question goes
+ * if its kind is among the current questions, or if it is about a column and the person has chosen other columns.
+ */
+function findAnsweredQuestions(form: FormData, said: Said, currentQuestions: readonly Question[]): Question[] {
+  const currentKinds = new Set(currentQuestions.map(({ code }) => withoutSubject(code)));
+  const hasOtherColumns = Object.keys(changesIn(form)).some((name) => name.startsWith('field.'));
+  const lastQuestions = Object.values(parsedField(readText(form, 'questions') || '[]')) as Question[];
+  return lastQuestions.filter(({ code, values }) => {
+    if (!said[`answer.${code}`] || currentKinds.has(withoutSubject(code))) return false;
+    return !(hasOtherColumns && values['column']);
+  });
 }
 
-/** What was taken from an earlier list counts as said about this one. */
-const saidEarlier = ({ remembered, source, encoding }: Reading<unknown, unknown>): Said =>
-  Object.fromEntries([
-    ...(countEarlierExceptions(remembered) > 0 ? [['unconfirmed', 'true'] as const] : []),
-    ...(encoding?.chosen ? [['answer.ENCODING', encoding.chosen] as const] : []),
-    ...(source?.chosen.sheet ? [['answer.SHEET', source.chosen.sheet] as const] : []),
-    ...(source?.chosen.row ? [['answer.HEADING_ROW', source.chosen.row] as const] : []),
-    ...(remembered?.columns ?? []).map(({ column, meaning }) => [`column.${column}`, meaning] as const),
-    ...(remembered?.answers ?? [])
-      .filter(({ question }) => question.startsWith('ALL:'))
-      .map(({ question, answer }) => [`answer.${question}`, answer] as const),
-  ]);
+/**
+ * Whether no column is missing or in doubt, and a meaning was chosen for each column that is used or filled. Each one
+ * is checked, since earlier releases remembered only the columns that the person changed.
+ */
+function isSettled({ columns, faults, questions }: Reading<unknown, unknown>, choices: ListChoices): boolean {
+  if (columns.length === 0) return true;
+  if (faults.length > 0 || questions.some(({ code }) => code.startsWith('COLUMN:'))) return false;
+  const chosen = new Set(choices.columns?.map(({ column }) => `column.${column}`));
+  return Object.keys(layoutIn(columns)).every((name) => chosen.has(name));
+}
 
-/** Empty if it is remembered already. */
+/** Turns what a reading took from an earlier list into settings for this one. */
+function rememberedAsSaid({ remembered, source, encoding }: Reading<unknown, unknown>): Said {
+  const said: Record<string, string> = {};
+  // The exceptions of single rows are not remembered, so the person has to look at the list again.
+  if (countEarlierExceptions(remembered) > 0) said['unconfirmed'] = 'true';
+  if (encoding?.chosen) said['answer.ENCODING'] = encoding.chosen;
+  if (source?.chosen.sheet) said['answer.SHEET'] = source.chosen.sheet;
+  if (source?.chosen.row) said['answer.HEADING_ROW'] = source.chosen.row;
+  for (const { column, meaning } of remembered?.columns ?? []) said[`column.${column}`] = meaning;
+  for (const { question, answer } of remembered?.answers ?? []) {
+    const isValueForAllRows = question.startsWith('ALL:');
+    if (isValueForAllRows) said[`answer.${question}`] = answer;
+  }
+  return said;
+}
+
+/** Returns the choices to remember for the next list as JSON, or an empty text if there is nothing new to remember. */
 function toRemember({ layout, remembered }: Reading<unknown, unknown>, choices: ListChoices, key: object): string {
   const { columns = [], answers = [] } = choices;
   const next = { columns, answers: lastingAnswers(answers, remembered?.answers) };
@@ -146,7 +180,10 @@ function toRemember({ layout, remembered }: Reading<unknown, unknown>, choices: 
   return layout && !isRemembered ? JSON.stringify({ ...key, layout, ...next }) : '';
 }
 
-/** Only what the preview showed is imported. After a change, the new preview is shown first. */
+/**
+ * Refuses an import that differs from what the preview showed, so that the new preview is shown first. If the import
+ * can go ahead, it stores the person's choices for the next list.
+ */
 export async function requireShown(form: FormData, { query }: MemberVisit) {
   if (form.has('isExpired')) return unclear('LIST_EXPIRED', {});
   if (Object.keys(changesIn(form)).length > 0) return unclear('LIST_CHANGED', {});
@@ -157,8 +194,11 @@ export async function requireShown(form: FormData, { query }: MemberVisit) {
   return form;
 }
 
-/** The choices as hidden fields, for a mutation that reads the list again. */
-export const choicesAsInput = ({ choices: { leftOut = [], ...lists } }: LoadedList<unknown>): Said => ({
-  ...Object.fromEntries(Object.entries(lists).map(([name, rows]) => [`packed.choices.${name}`, JSON.stringify(rows)])),
-  ...Object.fromEntries(leftOut.map((place, index) => [`choices.leftOut.${index}`, place])),
-});
+/** Writes the choices as hidden fields, for a mutation that reads the list again. */
+export function choicesAsInput({ choices: { leftOut = [], ...lists } }: LoadedList<unknown>): Said {
+  const fields: Record<string, string> = {};
+  // With `packed.`, one field has all rows of a list as JSON.
+  for (const [name, rows] of Object.entries(lists)) fields[`packed.choices.${name}`] = JSON.stringify(rows);
+  for (const [index, place] of leftOut.entries()) fields[`choices.leftOut.${index}`] = place;
+  return fields;
+}

@@ -1,4 +1,5 @@
-// Says which column each field is taken from. The person confirms this once for a layout. See said.ts.
+// The card in which a person maps the columns of an imported list to fields. A column's meaning is the field that it
+// fills, such as "price". The person confirms the mapping once for all lists with the same headings. See said.ts.
 import type { ComponentChildren } from 'preact';
 import { partition } from 'es-toolkit';
 import type { ListColumn } from '@jointly/tables';
@@ -14,7 +15,10 @@ interface Props {
   readonly of: LoadedList<unknown>;
 }
 
-/** One choice of a column. A meaning that several columns can have gets one for each, and one more. */
+/**
+ * One drop-down list in which the person chooses the column for a meaning. If several columns can have the meaning, it
+ * gets a slot for each of them, and an empty slot for a further one.
+ */
 interface Slot {
   readonly meaning: string;
   readonly index: number;
@@ -23,30 +27,38 @@ interface Slot {
 
 const shorten = (text: string, most: number): string => (text.length > most ? `${text.slice(0, most)}…` : text);
 
-const questionAbout = ({ questions }: Props['of'], meaning: string) =>
+const findColumnQuestion = ({ questions }: Props['of'], meaning: string) =>
   questions.find(({ code }) => code === `COLUMN:${meaning}`);
 
-function slotsOf(list: Props['of']): Slot[] {
+function listSlots(list: Props['of']): Slot[] {
   const { meanings, several = [] } = list.kind;
   return meanings.flatMap((meaning) => {
-    const used = questionAbout(list, meaning) ? [] : list.columns.filter((column) => column.meaning === meaning);
-    const columns = used.length === 0 || several.includes(meaning) ? [...used, undefined] : used;
+    const used = findColumnQuestion(list, meaning) ? [] : list.columns.filter((column) => column.meaning === meaning);
+    const hasEmptySlot = used.length === 0 || several.includes(meaning);
+    const columns = hasEmptySlot ? [...used, undefined] : used;
     return columns.map((column, index) => ({ meaning, index, column }));
   });
 }
 
-/** The fields that are filled, needed or asked about, or that can have one value for all rows. */
+/**
+ * Whether a slot is shown at once, and not folded away. It is if it has a column, is asked about or is needed, or if
+ * its field can have one value for all rows.
+ */
 function isInView(list: Props['of'], { meaning, index, column }: Slot): boolean {
+  if (column || findColumnQuestion(list, meaning)) return true;
+  if (index > 0) return false;
+  // A list needs a column for one meaning of each group in `needs`.
   const { needs, constants = [] } = list.kind;
-  const isMissing = (group: readonly string[]) => !list.columns.some((one) => group.includes(one.meaning));
-  const isWanted = constants.includes(meaning) || needs.some((group) => group.includes(meaning) && isMissing(group));
-  return Boolean(column ?? questionAbout(list, meaning)) || (index === 0 && isWanted);
+  const isMissing = (group: readonly string[]) =>
+    !list.columns.some((listColumn) => group.includes(listColumn.meaning));
+  return constants.includes(meaning) || needs.some((group) => group.includes(meaning) && isMissing(group));
 }
 
 export function Mapping({ of: list }: Props) {
   const { t } = useVisit();
   const { columns, notes, isConfirmed, remembered } = list;
-  if (columns.length === 0 && (list.source?.sheets.length ?? 0) < 2) return null;
+  const hasSeveralSheets = (list.source?.sheets.length ?? 0) > 1;
+  if (columns.length === 0 && !hasSeveralSheets) return null;
   const unused = notes.find(({ code }) => code === 'UNUSED_COLUMNS');
   const notice = unused && <Notice tone="wait">{remarkText(t, unused)}</Notice>;
   if (!isConfirmed)
@@ -69,6 +81,7 @@ export function Mapping({ of: list }: Props) {
   );
 }
 
+/** Returns a function that translates a meaning into the name of its field. */
 const useFieldName = ({ kind }: Props['of']) => {
   const { t } = useVisit();
   return (meaning: string): string => t.optional(`list.meanings.${kind.name}.${meaning}`) ?? meaning;
@@ -87,7 +100,7 @@ export function useConstantNames(list: Props['of']): Record<string, string> {
 function Summary({ of: list }: Props) {
   const { t } = useVisit();
   const nameOf = useFieldName(list);
-  const parts = slotsOf(list).map(({ meaning, index, column }) => {
+  const parts = listSlots(list).map(({ meaning, index, column }) => {
     const field = nameOf(meaning);
     const constant = index === 0 && list.said[`answer.ALL:${meaning}`];
     if (column) return t('list.fromColumn', { field, column: column.heading || column.column });
@@ -101,7 +114,7 @@ function Summary({ of: list }: Props) {
 
 function Fields({ of: list, children }: Props & { readonly children?: ComponentChildren }) {
   const { t } = useVisit();
-  const [inView, rare] = partition(slotsOf(list), (slot) => isInView(list, slot));
+  const [inView, rare] = partition(listSlots(list), (slot) => isInView(list, slot));
   const grid = (slots: readonly Slot[]) => (
     <div class="mapping">
       {slots.map((slot) => (
@@ -130,19 +143,20 @@ function Fields({ of: list, children }: Props & { readonly children?: ComponentC
   );
 }
 
-const optionFor = ({ column, heading, examples: [example] }: ListColumn) =>
-  [
-    column,
-    `${column}: ${[shorten(heading, 30), example && `(${shorten(example, 20)})`].filter(Boolean).join(' ')}`,
-  ] as const;
+/** Returns the value and the label of a column's option, such as "C" and "C: Price (4.50)". */
+function toOption({ column, heading, examples: [example] }: ListColumn) {
+  const words = [shorten(heading, 30), example && `(${shorten(example, 20)})`].filter(Boolean);
+  return [column, `${column}: ${words.join(' ')}`] as const;
+}
 
 function ColumnChoice({ of: list, slot: { meaning, index, column } }: Props & { readonly slot: Slot }) {
   const { t } = useVisit();
   const name = useFieldName(list)(meaning);
-  const question = questionAbout(list, meaning);
-  const constant = `ALL:${meaning}`;
-  // A constant that the kind asks for stands among the questions.
-  const takesConstant = list.kind.constants?.includes(meaning) && !list.questions.some(({ code }) => code === constant);
+  const question = findColumnQuestion(list, meaning);
+  // A constant is one value for all rows. If the list asks for it, its input is among the questions and not here.
+  const constantCode = `ALL:${meaning}`;
+  const isConstantAsked = list.questions.some(({ code }) => code === constantCode);
+  const takesConstant = list.kind.constants?.includes(meaning) && !isConstantAsked;
   const examples = column && (joinWithDots(...column.examples.map((text) => shorten(text, 24))) || '–');
   return (
     <div class="stack tight">
@@ -152,13 +166,13 @@ function ColumnChoice({ of: list, slot: { meaning, index, column } }: Props & { 
         hint={question ? <b class="error">{t.optional('list.questions.COLUMN', question.values)}</b> : examples}
         value={question ? '' : (column?.column ?? 'none')}
         blank={question && ''}
-        options={{ none: t('list.leaveOut'), ...Object.fromEntries(list.columns.map(optionFor)) }}
+        options={{ none: t('list.leaveOut'), ...Object.fromEntries(list.columns.map(toOption)) }}
       />
       {takesConstant && !column && !question && index === 0 && (
         <ListField
-          name={`answer.${constant}`}
+          name={`answer.${constantCode}`}
           label={t('list.forAllRows', { field: name })}
-          value={list.said[`answer.${constant}`]}
+          value={list.said[`answer.${constantCode}`]}
         />
       )}
     </div>

@@ -1,34 +1,47 @@
-// Carries the person's columns over to the table that another sheet or heading row gives. See said.ts.
+// A move is the choice of another sheet or heading row in the preview of a list. It gives another table, whose columns
+// may have other letters. So the meanings that the person chose are carried over by heading. See said.ts.
 import { isEqual, omitBy } from 'es-toolkit';
 import type { ListColumn } from '@jointly/tables';
 import { changedLayout, changesIn, isMove, layoutIn, readField, saidOf, type Said } from './said';
 
-/** The heading of each column that has one, by the name that its choice has. */
-export const headingsIn = (columns: readonly ListColumn[]): Said =>
-  Object.fromEntries(columns.flatMap(({ column, heading }) => (heading ? [[`column.${column}`, heading]] : [])));
-
-/** Adds the meanings that a layout gives to its headings. */
-function withChosen(earlier: Said, headings: Said, layout: Said): Said {
-  const chosen = Object.entries(headings).flatMap(([name, heading]) => (layout[name] ? [[heading, layout[name]]] : []));
-  return omitBy({ ...earlier, ...Object.fromEntries(chosen) }, (meaning) => meaning === 'none') as Said;
+/** Returns the heading of each column that has one, such as `{ 'column.C': 'Price' }`. */
+export function headingsIn(columns: readonly ListColumn[]): Said {
+  const withHeading = columns.filter(({ heading }) => heading);
+  return Object.fromEntries(withHeading.map(({ column, heading }) => [`column.${column}`, heading]));
 }
 
-/** The meanings that were chosen before the form was sent, and in it, by heading. */
+/**
+ * Adds a layout's meanings to the earlier meanings by heading. The headings `{ 'column.C': 'Cost' }` and the layout
+ * `{ 'column.C': 'price' }` add `{ Cost: 'price' }`. A heading whose meaning is "none" is removed.
+ */
+function addMeanings(earlier: Said, headings: Said, layout: Said): Said {
+  const meanings = new Map(Object.entries(earlier));
+  for (const [name, heading] of Object.entries(headings)) {
+    const meaning = layout[name];
+    if (meaning) meanings.set(heading, meaning);
+  }
+  return omitBy(Object.fromEntries(meanings), (meaning) => meaning === 'none') as Said;
+}
+
+/** Reads the meanings that the person chose in this form and in the forms before it, by heading. */
 function chosenInForm(form: FormData, several: readonly string[]): Said {
   const fields = saidOf(changesIn(form), 'field.');
   const layout = fields.length > 0 ? changedLayout(form, fields, several) : {};
-  return withChosen(readField(form, 'meanings'), readField(form, 'headings'), layout);
+  return addMeanings(readField(form, 'meanings'), readField(form, 'headings'), layout);
 }
 
-/** All chosen meanings, by heading. Those of earlier tables stay, since a move may be taken back. */
+/** Returns all chosen meanings by heading. Those of earlier tables stay, since a move may be taken back. */
 export const byHeadings = (
   form: FormData,
   columns: readonly ListColumn[],
   said: Said,
   several: readonly string[] = [],
-) => withChosen(chosenInForm(form, several), headingsIn(columns), said);
+) => addMeanings(chosenInForm(form, several), headingsIn(columns), said);
 
-/** After a move, the chosen meanings of equal headings and the values for all rows are proposed for the new table. */
+/**
+ * Proposes settings for the new table after a move. A column gets the meaning that the person chose for its heading. A
+ * value for all rows stays, unless a column of the new table has its meaning.
+ */
 export function proposedAfterMove(
   form: FormData,
   columns: readonly ListColumn[],
@@ -37,17 +50,19 @@ export function proposedAfterMove(
   const changes = changesIn(form);
   if (!isMove(changes)) return {};
   const earlier = readField(form, 'said');
-  const chosen = new Map(Object.entries(chosenInForm(form, several)));
-  const taken = new Set(columns.map(({ heading }) => chosen.get(heading)));
-  const proposed = columns.map((column) => ({
-    ...column,
-    meaning: chosen.get(column.heading) ?? (taken.has(column.meaning) ? 'none' : column.meaning),
-  }));
+  const meaningByHeading = new Map(Object.entries(chosenInForm(form, several)));
+  const takenMeanings = new Set(columns.map(({ heading }) => meaningByHeading.get(heading)));
+  const proposedColumns = columns.map((column) => {
+    // A column loses its guessed meaning if the person chose that meaning for another heading.
+    const guessedMeaning = takenMeanings.has(column.meaning) ? 'none' : column.meaning;
+    return { ...column, meaning: meaningByHeading.get(column.heading) ?? guessedMeaning };
+  });
   const constants = saidOf({ ...earlier, ...changes }, 'answer.ALL:')
-    .filter(([meaning]) => !proposed.some((one) => one.meaning === meaning))
+    .filter(([meaning]) => !proposedColumns.some((column) => column.meaning === meaning))
     .map(([meaning, value]) => [`answer.ALL:${meaning}`, value] as const);
+  const changesColumns = !isEqual(proposedColumns, columns);
   return {
     ...Object.fromEntries(constants),
-    ...(!isEqual(proposed, columns) && { ...layoutIn(proposed), unconfirmed: 'true' }),
+    ...(changesColumns && { ...layoutIn(proposedColumns), unconfirmed: 'true' }),
   };
 }

@@ -7,7 +7,12 @@ import { ListField, UpdateButton } from './fields';
 import type { LoadedList } from './load-list';
 import { withHeadings } from './rows';
 
-/** The questions about a list as a whole. One about a column, the encoding, the sheet or the heading row has its own field. */
+const longestHint = 500;
+
+/**
+ * Shows the questions about a list as a whole. Those about a column, the encoding, the sheet or the heading row have
+ * their fields elsewhere in the preview.
+ */
 export function Questions({ of: { questions, said, rows } }: { readonly of: LoadedList<unknown> }) {
   const { t } = useVisit();
   const shown = questions.filter(({ code }) => withoutSubject(code) !== 'COLUMN' && !isAboutSource(code));
@@ -25,7 +30,10 @@ export function Questions({ of: { questions, said, rows } }: { readonly of: Load
   );
 }
 
-/** A subject can have a text of its own, as `list.questions.ALL.tax` for "ALL:tax". An open choice shows its whole row. */
+/**
+ * A question with options gets radio buttons, and any other a text field. Its code has a kind and may have a subject,
+ * as in "ALL:tax". The label is the text for both, `list.questions.ALL.tax`, or else the text for the kind.
+ */
 function QuestionField({
   code,
   values,
@@ -38,16 +46,14 @@ function QuestionField({
   const labels = options.map(
     (option) => [option, t.optional(`list.answers.${kind}.${option}`, values) ?? option] as const,
   );
+  // Until an option is chosen, the hint shows the whole row that the question is about.
+  const showsRow = row && !answer && options.length > 0;
+  const hint = showsRow && withHeadings({ cells: row.cells, headings: row.headings ?? [] }).slice(0, longestHint);
   return (
     <ListField
       name={`answer.${code}`}
       label={t.optional(`list.questions.${kind}.${subject}`, values) ?? t.optional(`list.questions.${kind}`, values)}
-      hint={
-        row &&
-        !answer &&
-        options.length > 0 &&
-        withHeadings({ cells: row.cells, headings: row.headings ?? [] }).slice(0, 500)
-      }
+      hint={hint}
       value={answer}
       {...(labels.length > 0 ? { type: 'radio', options: Object.fromEntries(labels) } : { size: 8 })}
     />

@@ -9,7 +9,7 @@ import type { Said } from './said';
 interface Props<Shown> extends Pick<CardProps, 'action' | 'note' | 'count'> {
   readonly group: 'WAITING' | 'WRONG' | 'SHAPES' | 'TAKEN' | 'OTHER';
   readonly rows: readonly Shown[];
-  /** Without them, each row is shown as the list has it. */
+  /** Without columns, each row is shown as the file has it. */
   readonly columns?: TableColumns<Shown>;
   readonly said: Said;
   /** The names of the fields that have one value for all rows, by their meanings. A row can have another. */
@@ -17,28 +17,41 @@ interface Props<Shown> extends Pick<CardProps, 'action' | 'note' | 'count'> {
   readonly pageSize?: number | undefined;
 }
 
-function pageOf<Shown>({ group, rows, said, pageSize = 50 }: Props<Shown>) {
-  const last = Math.ceil(rows.length / pageSize) - 1;
-  const page = Math.max(0, Math.min(last, Math.trunc(Number(said[`page.${group}`])) || 0));
-  return { page, last, before: page * pageSize, shown: rows.slice(page * pageSize, (page + 1) * pageSize) };
+/** On a page with more rows than this, a row without doubts gets its inputs only on request. */
+const mostRowsWithInputs = 100;
+const mostEditableCells = 100;
+const mostDescribedCells = 30;
+const longestHeading = 60;
+const longestRowText = 200;
+
+/** Matches all that follows the first 120 characters of a text. */
+const endOfLongCell = /(?<=^.{120}).+/s;
+
+/** Selects the rows of the page that the person has turned to. Pages are counted from 0. */
+function selectPage<Shown>({ group, rows, said, pageSize = 50 }: Props<Shown>) {
+  const lastPage = Math.ceil(rows.length / pageSize) - 1;
+  const requestedPage = Math.trunc(Number(said[`page.${group}`])) || 0;
+  const page = Math.max(0, Math.min(lastPage, requestedPage));
+  return { page, lastPage, rowsBefore: page * pageSize, shown: rows.slice(page * pageSize, (page + 1) * pageSize) };
 }
 
+/** A card with one page of a group's rows, and the buttons that turn the page. */
 export function PagedRows<Shown>(props: Props<Shown>) {
   const { t } = useVisit();
   const { group, rows, columns = {}, note, count, action } = props;
   if (rows.length === 0) return null;
   const title = t(`list.groups.${group}`);
   const total = rows.length;
-  const { page, last, before, shown } = pageOf(props);
-  const turn = (to: number, key: 'table.previous' | 'table.next') =>
-    to >= 0 && to <= last && <UpdateButton says={{ [`page.${group}`]: `${to}` }}>{t(key)}</UpdateButton>;
+  const { page, lastPage, rowsBefore, shown } = selectPage(props);
   const hasFields = group !== 'SHAPES';
-  const footer = (hasFields || last > 0) && (
+  const hasPages = lastPage > 0;
+  const turnTo = (newPage: number) => ({ [`page.${group}`]: `${newPage}` });
+  const footer = (hasFields || hasPages) && (
     <Row>
       {hasFields && <UpdateButton />}
-      {last > 0 && <small>{t('table.range', { from: before + 1, to: before + shown.length, total })}</small>}
-      {turn(page - 1, 'table.previous')}
-      {turn(page + 1, 'table.next')}
+      {hasPages && <small>{t('table.range', { from: rowsBefore + 1, to: rowsBefore + shown.length, total })}</small>}
+      {page > 0 && <UpdateButton says={turnTo(page - 1)}>{t('table.previous')}</UpdateButton>}
+      {page < lastPage && <UpdateButton says={turnTo(page + 1)}>{t('table.next')}</UpdateButton>}
       {action}
     </Row>
   );
@@ -49,16 +62,21 @@ export function PagedRows<Shown>(props: Props<Shown>) {
   );
 }
 
+/** Shows a group's rows, each with the inputs that correct it or leave it out. */
 export function Rows<Shown extends ListRow<unknown>>(props: Props<Shown> & { readonly showsCells?: boolean }) {
   const { t } = useVisit();
   const { columns, said, showsCells, constants } = props;
-  const isLong = pageOf(props).shown.length > 100;
-  // The fields of all rows would make a long page too large, so a row without doubts gets them on request.
+  const isLong = selectPage(props).shown.length > mostRowsWithInputs;
+  // The inputs of all rows would make a long page too large.
+  const hasInputs = (row: Shown) => !isLong || row.original || row.remarks.length > 0 || row.place === said.edit;
+  const columnsOfFile: TableColumns<Shown> = {
+    cells: { label: t('list.inFile'), value: ({ cells }) => rowText(cells).slice(0, longestRowText) },
+  };
   const correction = (row: Shown) => (
     <>
       {showsCells && <OwnCells row={row} />}
-      {!isLong || row.original || row.remarks[0] || row.place === said.edit ? (
-        <Correction {...{ row, said, constants }} />
+      {hasInputs(row) ? (
+        <Correction row={row} said={said} constants={constants} />
       ) : (
         <UpdateButton says={{ edit: row.place }}>{t('list.editRow', { row: row.place })}</UpdateButton>
       )}
@@ -68,25 +86,26 @@ export function Rows<Shown extends ListRow<unknown>>(props: Props<Shown> & { rea
     <PagedRows<Shown>
       {...props}
       columns={{
-        ...(columns ?? { cells: { label: t('list.inFile'), value: ({ cells }) => rowText(cells).slice(0, 200) } }),
+        ...(columns ?? columnsOfFile),
         row: { label: t(showsCells ? 'list.inFile' : 'list.row'), place: 'full', cell: correction },
       }}
     />
   );
 }
 
-/** The cells that a row was read from, each behind its heading. Without `used`, all of them. */
+/** Writes the filled cells of a row, each like "Price: 4.50". With `used`, it writes only those at these indexes. */
 export function withHeadings({
   cells,
   headings = [],
   used,
 }: Pick<ListRow<unknown>, 'cells' | 'headings' | 'used'>): string {
   const filled = [...cells.keys()].filter((index) => textIn(cells[index]) && (!used || used.includes(index)));
-  const write = (index: number) =>
-    [textIn(headings[index]).slice(0, 60), textIn(cells[index]).replace(/(?<=^.{120}).+/s, '…')]
-      .filter(Boolean)
-      .join(': ');
-  return rowText(filled.slice(0, 30).map(write));
+  const writeCell = (index: number) => {
+    const heading = textIn(headings[index]).slice(0, longestHeading);
+    const text = textIn(cells[index]).replace(endOfLongCell, '…');
+    return heading ? `${heading}: ${text}` : text;
+  };
+  return rowText(filled.slice(0, mostDescribedCells).map(writeCell));
 }
 
 export const OwnCells = ({ row }: { readonly row: ListRow<unknown> }) => <small>{withHeadings(row)}</small>;
@@ -95,49 +114,58 @@ interface CorrectionProps extends Pick<Props<unknown>, 'said' | 'constants'> {
   readonly row: ListRow<unknown>;
 }
 
-/** What is said about a row, and the fields that correct it or leave it out. */
-function Correction({ row, said, constants = {} }: CorrectionProps) {
+/** The inputs for the cells that a row was read from, and for its exceptions from the values for all rows. */
+function CellInputs({ row, said, constants = {} }: CorrectionProps) {
   const { t } = useVisit();
-  const { place, status, cells, headings = [], used, original } = row;
+  const { place, cells, headings = [], used = [] } = row;
+  // A filled cell without a heading is one too many, and the person may have to empty it.
+  const isSurplus = (index: number) => !headings[index] && cells[index];
+  const cellCount = Math.min(mostEditableCells, Math.max(headings.length, cells.length));
+  const indexes = range(cellCount).filter((index) => used.includes(index) || isSurplus(index));
+  return (
+    <div class="group inline">
+      {indexes.map((index) => {
+        // The column's letter goes before the row's number: "Seed!6" becomes "Seed!C6".
+        const cell = place.replace(/\d+$/, `${columnName(index)}$&`);
+        const label = t('list.cell', { cell });
+        return (
+          <ListField
+            name={`cell.${cell}`}
+            label={label}
+            hint={headings[index]}
+            value={textIn(cells[index])}
+            size={14}
+          />
+        );
+      })}
+      {Object.entries(constants).map(([meaning, field]) => (
+        <ListField
+          name={`answer.ROW:${meaning}:${place}`}
+          label={t('list.inRow', { field, row: place })}
+          value={said[`answer.ROW:${meaning}:${place}`] || said[`answer.ALL:${meaning}`]}
+          size={14}
+        />
+      ))}
+    </div>
+  );
+}
+
+/** Shows the remarks on a row, and the inputs that correct it or leave it out. */
+function Correction({ row, said, constants }: CorrectionProps) {
+  const { t } = useVisit();
+  const { place, status, used, original } = row;
   // An open question is asked once, above the rows. Its answer comes before any row is left out.
   const isWaiting = status === 'WAITING';
-  const remarks = status === 'WAITING' ? [] : row.remarks;
-  // Behind the last heading stand the cells that are too many.
-  const isShown = (index: number) => used?.includes(index) || (used && !headings[index] && cells[index]);
-  const indexes = range(Math.min(100, Math.max(headings.length, cells.length))).filter(isShown);
+  const remarks = isWaiting ? [] : row.remarks;
   return (
     <>
       {remarkTexts(t, remarks).map((text) => (
         <p class={status === 'WRONG' ? 'error' : undefined}>{text}</p>
       ))}
-      {original && <small>{t('list.correctedFrom', { text: rowText(original).slice(0, 200) })}</small>}
+      {original && <small>{t('list.correctedFrom', { text: rowText(original).slice(0, longestRowText) })}</small>}
       <details class="edit" open={place === said.edit || status === 'WRONG' || status === 'LEFT_OUT'}>
         <summary>{t('list.editRow', { row: place })}</summary>
-        {status !== 'LEFT_OUT' && used && (
-          <div class="group inline">
-            {indexes.map((index) => {
-              const cell = place.replace(/\d+$/, `${columnName(index)}$&`);
-              const label = t('list.cell', { cell });
-              return (
-                <ListField
-                  name={`cell.${cell}`}
-                  label={label}
-                  hint={headings[index]}
-                  value={textIn(cells[index])}
-                  size={14}
-                />
-              );
-            })}
-            {Object.entries(constants).map(([meaning, field]) => (
-              <ListField
-                name={`answer.ROW:${meaning}:${place}`}
-                label={t('list.inRow', { field, row: place })}
-                value={said[`answer.ROW:${meaning}:${place}`] || said[`answer.ALL:${meaning}`]}
-                size={14}
-              />
-            ))}
-          </div>
-        )}
+        {status !== 'LEFT_OUT' && used && <CellInputs row={row} said={said} constants={constants} />}
         {!isWaiting && (
           <ListField
             isTick

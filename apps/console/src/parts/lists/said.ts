@@ -1,38 +1,58 @@
 /*
- * What a person says about a list travels in the form of its preview. The field `said` has all that was said before, by
- * the names of its fields: `column.C`, `cell.C6`, `out.6`, `answer.DAY_ORDER`. Each field that is shown has a hidden
- * twin, such as `was.cell.C6`, so that a change is told from what the preview proposed. The columns are chosen by
- * field, as in `field.price.0`. `unconfirmed` is set from such a change until the person confirms the columns.
- * `own.DAY_ORDER` repeats an answer that the person gave, and did not merely leave as it was proposed.
+ * The preview of an imported list keeps no state of its own. All that the person has said about the list travels in the
+ * form, as JSON in the hidden field `said`. These are its settings:
+ *
+ *   column.C           the meaning of column C, such as "price", or "none"
+ *   cell.C6            the corrected text of cell C6
+ *   out.6              is set if row 6 is left out
+ *   answer.DAY_ORDER   the answer to the question DAY_ORDER
+ *   own.DAY_ORDER      the same answer, if the person gave it and did not merely leave it as it was proposed
+ *   unconfirmed        is set from a change of the columns until the person confirms them
+ *
+ * The form's visible fields have the same names, except those for columns: `field.price.0` has the letter of the first
+ * column for the meaning "price". Each visible field has a hidden twin with the value that the preview showed, such as
+ * `was.cell.C6`. A field that differs from its twin is a change.
  */
-import { sortBy } from 'es-toolkit';
+import { partition } from 'es-toolkit';
 import { cellPattern, type ListChoices, type ListColumn, type Question } from '@jointly/tables';
 import { parsedField, readText } from '../../forms/form-text';
 import { isAboutOneRow } from './answers';
 
+/** The settings of a preview, by their names. */
 export type Said = Readonly<Record<string, string>>;
 
+/** The most corrected cells, and the most answers, that are passed on. */
+const mostChoices = 500;
+const longestCell = 500;
+const longestAnswer = 30;
+
+/** Reads a field that holds settings as JSON. */
 export const readField = (form: FormData, name: string): Said => parsedField(readText(form, name) || '{}') as Said;
 
+/** Whether a text names a column of a spreadsheet, such as "C" or "AB". */
 const isColumn = (text: string): boolean => /^[A-Z]{1,2}$/.test(text);
 
-/** What follows the prefix in each such name, with its value. */
-export const saidOf = (said: Said, prefix: string) =>
-  Object.entries(said).flatMap(([name, value]) =>
-    name.startsWith(prefix) ? [[name.slice(prefix.length), String(value)] as const] : [],
-  );
-
-/** The fields that differ from what the preview showed. */
-export function changesIn(form: FormData): Said {
-  const fields = Object.fromEntries(form) as Said;
-  const changed = saidOf(fields, 'was.').filter(([name, shown]) => String(fields[name] ?? '').trim() !== shown.trim());
-  return Object.fromEntries(changed.map(([name]) => [name, String(fields[name] ?? '')]));
+/** Lists the settings with this prefix. With "cell.", the settings `{ 'cell.C6': '4' }` give `[['C6', '4']]`. */
+export function saidOf(said: Said, prefix: string) {
+  const matching = Object.entries(said).filter(([name]) => name.startsWith(prefix));
+  return matching.map(([name, value]) => [name.slice(prefix.length), String(value)] as const);
 }
 
-/** What the button says that confirms the columns. */
+/** Reads the fields that differ from what the preview showed. */
+export function changesIn(form: FormData): Said {
+  const fields = Object.fromEntries(form) as Said;
+  const sentValue = (name: string) => String(fields[name] ?? '');
+  const changed = saidOf(fields, 'was.').filter(([name, shown]) => sentValue(name).trim() !== shown.trim());
+  return Object.fromEntries(changed.map(([name]) => [name, sentValue(name)]));
+}
+
+/** The setting that the button for confirming the columns sends. */
 export const confirmation: Said = { unconfirmed: '' };
 
-/** What each column is taken for. An empty one that is not used is left open, since the next list may fill it. */
+/**
+ * Returns the layout: the meaning of each column, such as `{ 'column.C': 'price' }`. An empty column that is not used
+ * gets no entry, since the next list may fill it.
+ */
 export const layoutIn = (columns: readonly ListColumn[]): Said =>
   Object.fromEntries(
     columns
@@ -40,86 +60,106 @@ export const layoutIn = (columns: readonly ListColumn[]): Said =>
       .map(({ column, meaning }) => [`column.${column}`, meaning]),
   );
 
-/** The layout that was shown, after each changed field has given up its column and taken another. */
+/** Returns "price" for the field "price.0". */
+const meaningOfField = (field: string) => field.split('.')[0] ?? '';
+
+/**
+ * Returns the layout that the preview showed, after each changed field has given up its column and taken another.
+ * @param fields the changed fields with their new columns, such as `['price.0', 'D']`
+ * @param several the meanings that several columns can have. Such a field gives up only the column that it showed.
+ */
 export function changedLayout(form: FormData, fields: ReturnType<typeof saidOf>, several: readonly string[]): Said {
-  const shown = readField(form, 'layout');
-  const meaningOf = (field: string) => field.split('.')[0] ?? '';
   const isGivenUp = (column: string, meaning: string) =>
-    fields.some(
-      ([field]) =>
-        meaningOf(field) === meaning && (!several.includes(meaning) || form.get(`was.field.${field}`) === column),
-    );
-  const kept = saidOf(shown, 'column.').map(
-    ([column, meaning]) => [column, isGivenUp(column, meaning) ? 'none' : meaning] as const,
-  );
-  const taken = fields.flatMap(([field, column]) => (isColumn(column) ? [[column, meaningOf(field)] as const] : []));
-  return Object.fromEntries([...kept, ...taken].map(([column, meaning]) => [`column.${column}`, meaning]));
+    fields.some(([field]) => {
+      if (meaningOfField(field) !== meaning) return false;
+      return !several.includes(meaning) || form.get(`was.field.${field}`) === column;
+    });
+
+  const layout: Record<string, string> = {};
+  for (const [column, meaning] of saidOf(readField(form, 'layout'), 'column.')) {
+    layout[`column.${column}`] = isGivenUp(column, meaning) ? 'none' : meaning;
+  }
+  for (const [field, column] of fields) {
+    if (isColumn(column)) layout[`column.${column}`] = meaningOfField(field);
+  }
+  return layout;
 }
 
 /** A move is the choice of another sheet or heading row. */
 export const isMove = (changes: Said): boolean => 'answer.SHEET' in changes || 'answer.HEADING_ROW' in changes;
 
-const ownAnswersIn = (changes: Said): Said =>
+const copyAsOwnAnswers = (changes: Said): Said =>
   Object.fromEntries(saidOf(changes, 'answer.').map(([question, answer]) => [`own.${question}`, answer]));
 
-/** Another sheet or heading row gives another table, so only what was said about the file, its cells or its rows stays. */
-function afterMove(earlier: Said, changes: Said): Said {
-  const stays =
-    'answer.SHEET' in changes
-      ? /^answer\.(SHEET|HIDDEN_ROWS)$|^own\./
-      : /^answer\.(ENCODING|SHEET|HEADING_ROW|HIDDEN_ROWS|TABS|ROW:.+)$|^(cell|out|own)\./;
-  const said = { ...earlier, ...changes, ...ownAnswersIn(changes) };
+/** Matches the settings that hold for another sheet too: the sheet, hidden rows, and the person's own answers. */
+const holdsForOtherSheet = /^answer\.(SHEET|HIDDEN_ROWS)$|^own\./;
+
+/** Matches the settings that hold for another heading row too: own answers, and those on the file, cells and rows. */
+const holdsForOtherHeadingRow = /^answer\.(ENCODING|SHEET|HEADING_ROW|HIDDEN_ROWS|TABS|ROW:.+)$|^(cell|out|own)\./;
+
+/** A move gives another table, so only the settings that don't depend on the old table are kept. */
+function keepAfterMove(earlier: Said, changes: Said): Said {
+  const stays = 'answer.SHEET' in changes ? holdsForOtherSheet : holdsForOtherHeadingRow;
+  const said = { ...earlier, ...changes, ...copyAsOwnAnswers(changes) };
   return Object.fromEntries(Object.entries(said).filter(([name]) => stays.test(name)));
 }
 
 /**
- * The proposed answers that count without a word. If the person answered otherwise before a move, neither answer is safe
- * for the new table, so the question is open again.
+ * Adopts the answers that the reader of the list proposes. If the person gave another answer before a move, neither
+ * answer is safe for the new table, so the question is open again.
  */
-export const takenProposals = (questions: readonly Question[], said: Said): Said =>
-  Object.fromEntries(
-    questions.flatMap(({ code, answer }) =>
-      answer && answer === (said[`own.${code}`] ?? answer) ? [[`answer.${code}`, answer]] : [],
-    ),
-  );
+export function takenProposals(questions: readonly Question[], said: Said): Said {
+  const adopted: Record<string, string> = {};
+  for (const { code, answer: proposal } of questions) {
+    const ownAnswer = said[`own.${code}`] ?? proposal;
+    if (proposal && proposal === ownAnswer) adopted[`answer.${code}`] = proposal;
+  }
+  return adopted;
+}
 
-/** An answer that is none of the question's options was given for other cells. */
+/** An answer that is none of the question's options does not count, since it was given for other cells. */
 export function isAnswered({ code, options }: Question, said: Said): boolean {
   const answer = said[`answer.${code}`] ?? '';
   return options.length > 0 ? options.includes(answer) : answer !== '';
 }
 
-/** A button `ask` can say something too. Whoever changes or confirms the columns has chosen all of them as they were shown. */
+/**
+ * Reads all settings of a form: the earlier ones, then the changed fields, and then those of the pressed button, `ask`.
+ * Whoever changes or confirms the columns has chosen all the other columns as they were shown.
+ */
 export function readSaid(form: FormData, several: readonly string[] = []): Said {
   const earlier = readField(form, 'said');
   const byButton = readField(form, 'ask');
   const changes = changesIn(form);
-  if (isMove(changes)) return afterMove(earlier, changes);
+  if (isMove(changes)) return keepAfterMove(earlier, changes);
   const fields = saidOf(changes, 'field.');
   const isAboutColumns = fields.length > 0 || 'unconfirmed' in byButton;
   return {
     ...earlier,
     ...(isAboutColumns && { ...changedLayout(form, fields, several), unconfirmed: 'true' }),
     ...Object.fromEntries(Object.entries(changes).filter(([name]) => !name.startsWith('field.'))),
-    ...ownAnswersIn(changes),
+    ...copyAsOwnAnswers(changes),
     ...byButton,
   };
 }
 
-/** Without a word about the columns, they are left to what is remembered. */
+/** Turns the settings into the choices with which a list is read. Without chosen columns, remembered ones apply. */
 export function toChoices(said: Said, meanings: readonly string[]): ListChoices {
   const columns = saidOf(said, 'column.')
     .filter(([column, meaning]) => isColumn(column) && [...meanings, 'none'].includes(meaning))
     .map(([column, meaning]) => ({ column, meaning }));
-  return {
-    ...(columns.length > 0 && { columns }),
-    cells: saidOf(said, 'cell.')
-      .filter(([cell]) => new RegExp(cellPattern).test(cell))
-      .slice(0, 500)
-      .map(([cell, text]) => ({ cell, text: text.slice(0, 500) })),
-    leftOut: saidOf(said, 'out.').flatMap(([place, isTicked]) => (isTicked ? place : [])),
-    answers: sortBy(saidOf(said, 'answer.'), [([question]) => Number(isAboutOneRow(question))])
-      .flatMap(([question, answer]) => (answer ? { question, answer: answer.slice(0, 30) } : []))
-      .slice(0, 500),
-  };
+  const cells = saidOf(said, 'cell.')
+    .filter(([cell]) => new RegExp(cellPattern).test(cell))
+    .slice(0, mostChoices)
+    .map(([cell, text]) => ({ cell, text: text.slice(0, longestCell) }));
+  const leftOut = saidOf(said, 'out.')
+    .filter(([, isTicked]) => isTicked)
+    .map(([place]) => place);
+  // The answers about single rows come last, so that the limit drops them first.
+  const [aboutOneRow, aboutList] = partition(saidOf(said, 'answer.'), ([question]) => isAboutOneRow(question));
+  const answers = [...aboutList, ...aboutOneRow]
+    .filter(([, answer]) => answer)
+    .slice(0, mostChoices)
+    .map(([question, answer]) => ({ question, answer: answer.slice(0, longestAnswer) }));
+  return { ...(columns.length > 0 && { columns }), cells, leftOut, answers };
 }

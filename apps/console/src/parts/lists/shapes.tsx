@@ -1,4 +1,5 @@
-// One row of each shape, so that a person can check a long list without reading all of it.
+// Shows one row of each shape, so that a person can check a long list without reading all of it. Rows have the same
+// shape if they are written and read alike.
 import { groupBy, orderBy, pickBy, uniqBy } from 'es-toolkit';
 import type { ListRow } from '@jointly/tables';
 import { Notice, type TableColumns } from '../../components';
@@ -9,14 +10,19 @@ import type { Said } from './said';
 
 const shapesOnPage = 60;
 
-/** Shapes with remarks come first, and then the most frequent. A row of the file can give two, as one with a fee does. */
-function samplesOf<Shown extends ListRow<unknown>>(rows: readonly Shown[]) {
-  const shapes = Object.values(groupBy(rows, ({ shape }) => `shape ${shape}`)).map((same) => ({
-    sample: same.filter(({ place }) => place === same[0]?.place),
-    hasRemarks: Number(same.some(({ remarks }) => remarks.length > 0)),
-    alike: uniqBy(same, ({ place }) => place).length,
+/**
+ * Chooses the first row of each shape as its sample. Shapes with remarks come first, and then the most frequent. One
+ * row of the file can give two rows with the same `place`, as a payment with a fee does. The sample then has both.
+ */
+function chooseSamples<Shown extends ListRow<unknown>>(rows: readonly Shown[]) {
+  // The prefix keeps the groups in their order, since an object sorts keys that are numbers.
+  const rowsByShape = groupBy(rows, ({ shape }) => `shape ${shape}`);
+  const shapes = Object.values(rowsByShape).map((rowsOfShape) => ({
+    sample: rowsOfShape.filter(({ place }) => place === rowsOfShape[0]?.place),
+    priority: rowsOfShape.some(({ remarks }) => remarks.length > 0) ? 1 : 0,
+    alike: uniqBy(rowsOfShape, ({ place }) => place).length,
   }));
-  const samples = orderBy(shapes, ['hasRemarks', 'alike'], ['desc', 'desc']).flatMap(({ sample, alike }) =>
+  const samples = orderBy(shapes, ['priority', 'alike'], ['desc', 'desc']).flatMap(({ sample, alike }) =>
     sample.map((row) => ({ ...row, alike })),
   );
   return { samples, count: shapes.length };
@@ -30,7 +36,7 @@ interface Props<Shown> {
 
 export function Shapes<Shown extends ListRow<unknown>>({ rows, columns, said }: Props<Shown>) {
   const { t } = useVisit();
-  const { samples, count } = samplesOf(rows);
+  const { samples, count } = chooseSamples(rows);
   const inFile = (row: (typeof samples)[number]) => (
     <>
       <b>{t('list.alike', { row: row.place, count: row.alike - 1 })}</b>
@@ -40,8 +46,8 @@ export function Shapes<Shown extends ListRow<unknown>>({ rows, columns, said }: 
       ))}
     </>
   );
-  // A column with a line of its own has the fields of a row, which a form can have only once.
-  const results = pickBy(columns, (column) => Boolean(column && column.place !== 'full'));
+  // A column with the place `full` has a row's inputs. The table of all rows has them too, and a form needs them once.
+  const columnsWithoutInputs = pickBy(columns, (column) => Boolean(column && column.place !== 'full'));
   return (
     <>
       {samples.length > shapesOnPage && <Notice tone="wait">{t('list.moreShapes', { count })}</Notice>}
@@ -51,7 +57,7 @@ export function Shapes<Shown extends ListRow<unknown>>({ rows, columns, said }: 
         rows={samples}
         count={count}
         columns={{
-          ...(results as TableColumns<Shown>),
+          ...(columnsWithoutInputs as TableColumns<Shown>),
           inFile: { label: t('list.inFile'), place: 'full', cell: inFile },
         }}
         pageSize={shapesOnPage}

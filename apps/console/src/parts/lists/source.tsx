@@ -5,7 +5,8 @@ import { ListField } from './fields';
 /** Says in which sheet and row the headings stand. Without a choice, the fields show what was found. */
 export function SourceFields({ chosen, sheet, sheets, headingRow, rows }: Source) {
   const { t } = useVisit();
-  const found = headingRow > 0 ? t('list.source.foundRow', { row: `${headingRow}` }) : t('list.source.foundNoRow');
+  const foundRowText =
+    headingRow > 0 ? t('list.source.foundRow', { row: `${headingRow}` }) : t('list.source.foundNoRow');
   const rowOptions = rows.map(({ row, text }) => [row, `${row}: ${text}`] as const);
   return (
     <div class="mapping">
@@ -22,7 +23,7 @@ export function SourceFields({ chosen, sheet, sheets, headingRow, rows }: Source
         name="answer.HEADING_ROW"
         label={t('list.source.row')}
         value={chosen.row}
-        blank={chosen.row ? t('list.source.find') : found}
+        blank={chosen.row ? t('list.source.find') : foundRowText}
         options={{ 0: t('list.source.noRow'), ...Object.fromEntries(rowOptions) }}
       />
     </div>
