@@ -1,12 +1,13 @@
-// Finds prices alone that would make a saving too good to be true, such as a case's price given for one piece.
+// A price alone is what a member would pay or get without the joint action. This file finds those that would make a
+// saving too good to be true, such as a case's price given for one piece.
 import { question, type Question } from '../../forms/questions';
 import type { MemberVisit } from '../../visit';
 
 /** A price is asked about if it is this many times the other, or more. */
 const doubtfulFactor = 3;
 
-/** In the association's currency. */
 export interface Price {
+  /** The amount in the association's currency. */
   readonly amount: number;
   /** Only prices of the same grade, or for the same unit of use, are compared. */
   readonly per?: string;
@@ -14,7 +15,7 @@ export interface Price {
   readonly path?: string;
 }
 
-/** The prices of one thing. */
+/** The prices of one article or service: what a member gets alone, and what members get together. */
 export interface Prices {
   readonly name: string;
   readonly alone: readonly Price[];
@@ -23,26 +24,37 @@ export interface Prices {
   readonly isSale?: boolean;
 }
 
-/** Zero gives no scale: a machine can be free for members. */
+/** A low price of zero is never doubtful, since a machine can be free for members. */
 export const isSeveralTimes = (high: number, low: number): boolean =>
   low > 0 && Number((high / low).toFixed(6)) >= doubtfulFactor;
 
-const findGaps = ({ name, isSale, ...prices }: Prices) =>
-  prices.alone
-    .flatMap((alone) => prices.together.map((together) => ({ name, alone, together })))
-    .filter(({ alone, together }) => alone.per === together.per)
-    .filter(({ alone, together }) =>
-      isSale ? isSeveralTimes(together.amount, alone.amount) : isSeveralTimes(alone.amount, together.amount),
-    );
+/** Finds the pairs of a price alone and a price together that are too far apart. */
+function findGaps({ name, isSale, alone: pricesAlone, together: pricesTogether }: Prices) {
+  const gaps: { name: string; alone: Price; together: Price }[] = [];
+  for (const alone of pricesAlone) {
+    for (const together of pricesTogether) {
+      if (alone.per !== together.per) continue;
+      const isDoubtful = isSale
+        ? isSeveralTimes(together.amount, alone.amount)
+        : isSeveralTimes(alone.amount, together.amount);
+      if (isDoubtful) gaps.push({ name, alone, together });
+    }
+  }
+  return gaps;
+}
 
-/** One question for each typed price. Stored prices share the first question, which counts the others. */
-export function askAboutGaps({ format, who }: MemberVisit, things: readonly Prices[]): Question[] {
-  const write = ({ amount }: Price) =>
+/**
+ * Returns a question for each gap. The question about a typed price is shown at its field. Stored prices have no field,
+ * so only the first question about them is shown, and it says how many others there are.
+ */
+export function askAboutGaps({ format, who }: MemberVisit, comparisons: readonly Prices[]): Question[] {
+  const writePrice = ({ amount }: Price) =>
     `${format.number(amount, { maximumFractionDigits: 4 })} ${who.association?.currency}`;
-  const gaps = things.flatMap(findGaps);
+  const gaps = comparisons.flatMap(findGaps);
   return gaps.map(({ name, alone, together }) => {
     const path = alone.path ?? together.path;
-    const values = { name, alone: write(alone), together: write(together), others: String(path ? 0 : gaps.length - 1) };
+    const otherGapCount = path ? 0 : gaps.length - 1;
+    const values = { name, alone: writePrice(alone), together: writePrice(together), others: String(otherGapCount) };
     return question('PRICE_ALONE_FAR_OFF', `${path ?? name}=${alone.amount}:${together.amount}`, values, path);
   });
 }

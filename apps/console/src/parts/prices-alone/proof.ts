@@ -1,4 +1,5 @@
-// Results count a saving only if its price alone is proven, so pages promise no other saving.
+// A price alone is what a member would pay without the joint action. Results count a saving only if that price is
+// proven, so pages promise no other saving.
 
 /** A benchmark and a budget are not proven. */
 export const isProvenBasis = (basis: string): boolean => basis !== 'BENCHMARK' && basis !== 'BUDGET';

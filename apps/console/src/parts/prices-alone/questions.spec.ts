@@ -53,19 +53,22 @@ describe('A price alone that is far from the price together', () => {
     ['recordSaleOffer', 'prices.0.unitPrice', '36', '35', sale],
     ['proposePriceChange', 'article.priceAlone', '36', '', undefined],
     ['proposeCampaignBudget', 'lines.0.alone', '36', '35', undefined],
-  ] as const)('is asked about in %s if %s is "%s", but not if it is "%s"', async (mutation, field, far, near, node) => {
-    expect(await ask(mutation, { ...others, [`${field}.amount`]: far }, node)).toHaveLength(1);
-    expect(await ask(mutation, { ...others, [`${field}.amount`]: near }, node)).toEqual([]);
-  });
+  ] as const)(
+    'raises a question in %s if %s is "%s", but not if it is "%s"',
+    async (mutation, field, far, near, node) => {
+      expect(await ask(mutation, { ...others, [`${field}.amount`]: far }, node)).toHaveLength(1);
+      expect(await ask(mutation, { ...others, [`${field}.amount`]: near }, node)).toEqual([]);
+    },
+  );
 
-  it('is compared in one currency and for one unit', async () => {
+  it('raises no question if an exchange rate closes the gap, or if the units differ', async () => {
     expect(
       await ask('recordOffer', { 'tiers.0.unitPrice.amount': '1', 'exchange.rate': '10' }, purchase('12')),
     ).toEqual([]);
     expect(await ask('declareHireBaseline', { 'rate.amount': '99', per: 'METER' }, asset)).toEqual([]);
   });
 
-  it('is compared with each member’s part when a campaign ends', async () => {
+  it('raises a question when a campaign ends, compared with each member’s share of the cost', async () => {
     const budget = { lines: [{ name: 'Stand', amount: { amount: '100' }, alone: { amount: '150' } }] };
     const members = { 'enterpriseIds.0': 'mill', 'enterpriseIds.1': 'press' };
     expect(await ask('endCampaign', members, { __typename: 'Campaign', budget })).toEqual([
@@ -73,21 +76,30 @@ describe('A price alone that is far from the price together', () => {
     ]);
   });
 
-  it('is asked about again at the approval', async () => {
+  it('raises the question again when a proposal is approved', async () => {
     expect(await ask('decide', {}, purchase('120'))).toEqual(['Seed, 120 ETB, 12 ETB, 0']);
     expect(await ask('decide', {}, purchase('15'))).toEqual([]);
   });
 
-  it.each([false, true])('is found in a price list (many changes: %s)', async (hasNextPage) => {
-    const nodes = ['15', '120', '130'].map((amount) => ({
-      name: 'Glue',
-      priceAlone: { amount },
-      tiers: [priceOf('12')],
-    }));
-    const changedArticles = { pageInfo: { hasNextPage }, nodes: hasNextPage ? [] : nodes.map((after) => ({ after })) };
-    const agreement = { __typename: 'SupplyAgreement', versions: [{ status: 'PROPOSED', priceList: { id: 'list' } }] };
-    expect(await ask('decide', {}, agreement, { changedArticles, articles: { pageInfo: {}, nodes } })).toEqual([
-      'Glue, 120 ETB, 12 ETB, 1',
-    ]);
-  });
+  it.each([false, true])(
+    'raises one question for a proposed price list, which counts the other articles (many changes: %s)',
+    async (hasNextPage) => {
+      const nodes = ['15', '120', '130'].map((amount) => ({
+        name: 'Glue',
+        priceAlone: { amount },
+        tiers: [priceOf('12')],
+      }));
+      const changedArticles = {
+        pageInfo: { hasNextPage },
+        nodes: hasNextPage ? [] : nodes.map((after) => ({ after })),
+      };
+      const agreement = {
+        __typename: 'SupplyAgreement',
+        versions: [{ status: 'PROPOSED', priceList: { id: 'list' } }],
+      };
+      expect(await ask('decide', {}, agreement, { changedArticles, articles: { pageInfo: {}, nodes } })).toEqual([
+        'Glue, 120 ETB, 12 ETB, 1',
+      ]);
+    },
+  );
 });

@@ -1,18 +1,21 @@
-// Asks about a doubtful price alone wherever it, or the price that it is compared with, is entered or approved.
+// A price alone is what a member would pay or get without the joint action. These checks of forms ask "are you sure?"
+// if it is far from the price together. They run wherever either price is entered or approved.
 import { readText } from '../../forms/form-text';
 import type { Ask } from '../../forms/define-form';
 import type { MemberVisit } from '../../visit';
 import { askAboutGaps, type Price, type Prices } from './gaps';
 import { loadPrices } from './stored';
 
-/** The name of another field in the same row. */
-const beside = (field: string, name: string): string => field.replace(/\w+$/, name);
+/** Names another field in the same row: `prices.0.unitPrice` and "grade" give `prices.0.grade`. */
+const siblingField = (field: string, name: string): string => field.replace(/\w+$/, name);
 
-/** The fields of money that match, without the ending ".amount". */
-const findFields = (form: FormData, pattern: RegExp): string[] =>
-  [...form.keys()].flatMap((name) => /^(.+)\.amount$/.exec(name)?.[1] ?? []).filter((field) => pattern.test(field));
+/** Finds the form's fields of money that match the pattern. Their names are returned without the ending ".amount". */
+function findFields(form: FormData, pattern: RegExp): string[] {
+  const amountNames = [...form.keys()].filter((name) => name.endsWith('.amount'));
+  return amountNames.map((name) => name.slice(0, -'.amount'.length)).filter((field) => pattern.test(field));
+}
 
-/** An empty or unclear amount is NaN, and is never asked about. */
+/** Reads a price at the form's exchange rate. An empty or unclear one is NaN and raises no question. */
 function readPrice(form: FormData, { format }: MemberVisit, field: string): Price {
   const path = `${field}.amount`;
   const currency = readText(form, `${field}.currency`);
@@ -22,27 +25,29 @@ function readPrice(form: FormData, { format }: MemberVisit, field: string): Pric
 }
 
 interface OneSide {
+  /** Which of the two prices the form has. */
   readonly side: 'alone' | 'together';
-  /** The field with the id of the joint action, which has the other side. */
+  /** The field with the id of the joint action, which has the other price. */
   readonly id: string;
+  /** Matches the names of the fields with prices. */
   readonly fields: RegExp;
-  /** The field beside a price that says what it is for. */
+  /** The field beside a price that has its grade or its unit of use. */
   readonly per?: string;
 }
 
-const askAboutOneSide =
-  ({ side, id, fields, per }: OneSide): Ask =>
-  async (form, visit) => {
+/** Builds the check of a form that has only one of the two prices. It compares them with the stored other price. */
+function askAboutOneSide({ side, id: idField, fields, per }: OneSide): Ask {
+  return async (form, visit) => {
     const typed = findFields(form, fields).map((field) => ({
       ...readPrice(form, visit, field),
-      ...(per && { per: readText(form, beside(field, per)) }),
+      ...(per && { per: readText(form, siblingField(field, per)) }),
     }));
-    const stored = typed.length > 0 && readText(form, id) ? await loadPrices(visit, readText(form, id)) : [];
-    return askAboutGaps(
-      visit,
-      stored.map((prices) => ({ ...prices, [side]: typed })),
-    );
+    const actionId = readText(form, idField);
+    const stored = typed.length > 0 && actionId ? await loadPrices(visit, actionId) : [];
+    const comparisons = stored.map((prices) => ({ ...prices, [side]: typed }));
+    return askAboutGaps(visit, comparisons);
   };
+}
 
 export const askAboutBaseline = askAboutOneSide({ side: 'alone', id: 'purchaseId', fields: /^schedule\./ });
 export const askAboutOffer = askAboutOneSide({ side: 'together', id: 'purchaseId', fields: /^tiers\./ });
@@ -51,27 +56,31 @@ export const askAboutTariff = askAboutOneSide({ side: 'together', id: 'assetId',
 export const askAboutGatePrices = askAboutOneSide({ side: 'alone', id: 'saleId', fields: /^prices\./, per: 'grade' });
 export const askAboutSaleOffer = askAboutOneSide({ side: 'together', id: 'saleId', fields: /^prices\./, per: 'grade' });
 
-/** For a form whose rows have a name and both prices. */
-const askAboutRows =
-  (fieldsAlone: RegExp, together: string): Ask =>
-  (form, visit) => {
+/**
+ * Builds the check of a form whose rows have a name and both prices.
+ * @param fieldsAlone matches the names of the fields with prices alone
+ * @param fieldTogether the name of the field with the price together, within the row
+ */
+function askAboutRows(fieldsAlone: RegExp, fieldTogether: string): Ask {
+  return (form, visit) => {
     const readRow = (field: string): Prices => ({
-      name: readText(form, beside(field, 'name')),
+      name: readText(form, siblingField(field, 'name')),
       alone: [readPrice(form, visit, field)],
-      together: [readPrice(form, visit, beside(field, together))],
+      together: [readPrice(form, visit, siblingField(field, fieldTogether))],
     });
     return askAboutGaps(visit, findFields(form, fieldsAlone).map(readRow));
   };
+}
 
 export const askAboutArticlePrices = askAboutRows(/^article\.priceAlone$/, 'tiers.0.unitPrice');
 export const askAboutBudgetLines = askAboutRows(/^lines\.\d+\.alone$/, 'amount');
 
 // A budget line is for all members together. Only at the end is it known how many share it.
 export const askAboutCostPerMember: Ask = async (form, visit) => {
-  const members = [...form].filter(([name, value]) => name.startsWith('enterpriseIds') && value).length;
-  if (members === 0 || readText(form, 'reason')) return [];
+  const memberCount = [...form].filter(([name, value]) => name.startsWith('enterpriseIds') && value).length;
+  if (memberCount === 0 || readText(form, 'reason')) return [];
   const lines = await loadPrices(visit, readText(form, 'campaignId'));
-  const perMember = ({ amount }: Price) => ({ amount: amount / members });
+  const perMember = ({ amount }: Price) => ({ amount: amount / memberCount });
   return askAboutGaps(
     visit,
     lines.map((line) => ({ ...line, together: line.together.map(perMember) })),

@@ -1,4 +1,5 @@
-// The prices alone and together that a joint action or a price list has so far.
+// Loads the stored prices of a joint action or an agreement, so that gaps.ts can compare them: the prices that a member
+// has alone, and those that members have together.
 import { compact } from 'es-toolkit';
 import { loadAll } from '../../api/all';
 import { graphql, type ResultField } from '../../api/graphql';
@@ -176,6 +177,7 @@ const articlesDocument = graphql(
 
 type Stored<Type> = Extract<ResultField<typeof document, 'node'>, { __typename: Type }>;
 
+/** Converts an amount with its exchange rate. A missing amount becomes NaN, which raises no question. */
 const toPrice = (money: { readonly amount: string } | null | undefined, rate = '1'): Price => ({
   amount: Number(money?.amount) * Number(rate),
 });
@@ -185,49 +187,55 @@ export async function loadPrices(visit: MemberVisit, id: string): Promise<Prices
   const data = await visit.query(document, { id });
   const node = unlessWithheld(() => data.node);
   if (node?.__typename === 'SupplyAgreement') return loadArticles(visit, node);
-  const things = unlessWithheld(() => {
-    if (node?.__typename === 'BulkPurchase') return [ofPurchase(node)];
-    if (node?.__typename === 'SharedAsset') return [ofAsset(node)];
-    if (node?.__typename === 'JointSale') return [ofSale(node)];
-    return node?.__typename === 'Campaign' ? ofCampaign(node) : [];
+  const prices = unlessWithheld(() => {
+    if (node?.__typename === 'BulkPurchase') return [pricesOfPurchase(node)];
+    if (node?.__typename === 'SharedAsset') return [pricesOfAsset(node)];
+    if (node?.__typename === 'JointSale') return [pricesOfSale(node)];
+    return node?.__typename === 'Campaign' ? pricesOfCampaign(node) : [];
   });
-  return things ?? [];
+  return prices ?? [];
 }
 
-/** A price that is being corrected, or was, is not compared any more. */
-const ofPurchase = ({ title, baselines, offers, award }: Stored<'BulkPurchase'>): Prices => ({
-  name: title,
-  alone: baselines
-    .filter(({ id }) => baselines.every(({ corrects }) => corrects !== id))
-    .map(({ schedule }) => toPrice(schedule?.[0]?.unitPrice)),
-  together: (offers ?? [])
-    .filter(({ id, expired }) => (award ? id === award.offerId : !expired))
-    .map(({ tiers, exchange }) => toPrice(tiers[0]?.unitPrice, exchange?.rate)),
-});
+/** Compares the baselines that nothing corrects with the winning offer or, before the award, with all valid offers. */
+function pricesOfPurchase({ title, baselines, offers, award }: Stored<'BulkPurchase'>): Prices {
+  const isCorrected = (id: string) => baselines.some(({ corrects }) => corrects === id);
+  const currentBaselines = baselines.filter(({ id }) => !isCorrected(id));
+  const comparedOffers = (offers ?? []).filter(({ id, expired }) => (award ? id === award.offerId : !expired));
+  return {
+    name: title,
+    alone: currentBaselines.map(({ schedule }) => toPrice(schedule?.[0]?.unitPrice)),
+    together: comparedOffers.map(({ tiers, exchange }) => toPrice(tiers[0]?.unitPrice, exchange?.rate)),
+  };
+}
 
-const ofAsset = ({ title, hireBaselines, tariffs }: Stored<'SharedAsset'>): Prices => ({
+/** Compares the latest price of hiring elsewhere with the latest tariff for members. */
+const pricesOfAsset = ({ title, hireBaselines, tariffs }: Stored<'SharedAsset'>): Prices => ({
   name: title,
   alone: hireBaselines.slice(-1).map(({ rate, per }) => ({ ...toPrice(rate), per })),
   together: tariffs.slice(-1).map(({ member, basis }) => ({ ...toPrice(member), per: basis })),
 });
 
-const ofSale = ({ title, gatePrices, contract, bids }: Stored<'JointSale'>): Prices => ({
-  name: title,
-  isSale: true,
-  alone: gatePrices.at(-1)?.prices.map(({ grade, unitPrice }) => ({ ...toPrice(unitPrice), per: grade })) ?? [],
-  together: (contract ? [contract] : (bids ?? [])).flatMap(({ prices, exchange }) =>
-    prices.map(({ grade, unitPrice }) => ({ ...toPrice(unitPrice, exchange?.rate), per: grade })),
-  ),
-});
+/** Compares the latest prices at the farm gate with the contract or, before that, with all offers. */
+function pricesOfSale({ title, gatePrices, contract, bids }: Stored<'JointSale'>): Prices {
+  const latestGatePrices = gatePrices.at(-1)?.prices ?? [];
+  const comparedOffers = contract ? [contract] : (bids ?? []);
+  return {
+    name: title,
+    isSale: true,
+    alone: latestGatePrices.map(({ grade, unitPrice }) => ({ ...toPrice(unitPrice), per: grade })),
+    together: comparedOffers.flatMap(({ prices, exchange }) =>
+      prices.map(({ grade, unitPrice }) => ({ ...toPrice(unitPrice, exchange?.rate), per: grade })),
+    ),
+  };
+}
 
-const ofCampaign = ({ budget, proposedBudget }: Stored<'Campaign'>): Prices[] =>
-  (proposedBudget ?? budget)?.lines.map(({ name, alone, amount }) => ({
-    name,
-    alone: [toPrice(alone)],
-    together: [toPrice(amount)],
-  })) ?? [];
+/** Compares the two amounts of each line of the proposed budget or, without a proposal, of the approved one. */
+function pricesOfCampaign({ budget, proposedBudget }: Stored<'Campaign'>): Prices[] {
+  const lines = (proposedBudget ?? budget)?.lines ?? [];
+  return lines.map(({ name, alone, amount }) => ({ name, alone: [toPrice(alone)], together: [toPrice(amount)] }));
+}
 
-/** The articles that the proposed list adds or changes. The others were asked about before. */
+/** Loads the articles that the proposed list adds or changes. The others were asked about before. */
 async function loadArticles({ query }: MemberVisit, { versions }: Stored<'SupplyAgreement'>): Promise<Prices[]> {
   const id = versions.find(({ status }) => status === 'PROPOSED')?.priceList?.id;
   if (!id) return [];

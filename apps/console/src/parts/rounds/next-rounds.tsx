@@ -1,4 +1,4 @@
-// The suppliers whose next round can be opened, each as last time with one button.
+// Lists the suppliers whose next order round can be opened. One button opens it with the same details as last time.
 import { isNull, omitBy } from 'es-toolkit';
 import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
@@ -60,21 +60,27 @@ const openDocument = graphql(`
   }
 `);
 
-/** While a supplier's round is open, a second one is seldom meant. It can be opened from the agreement. */
+/**
+ * Loads the agreements whose next round can be opened. It leaves out those with an open round, since a second one is
+ * seldom meant. That can still be opened on the agreement's page.
+ */
 export async function loadNextRounds(visit: MemberVisit) {
   const { query } = visit;
-  const all = await loadAll(
+  const agreements = await loadAll(
     async (after) => (await query(document, { book: idOfBook(visit), after })).supplyAgreements,
   );
-  const ready = all.filter(({ nextRound }) => !nextRound.refusal);
-  const open = ready.length > 0 ? (await query(openDocument)).orderRounds?.nodes : [];
-  const inBook = open?.filter(({ id }) => consortiumOf(id) === visit.book?.id);
-  const next = ready.filter(({ code }) => !inBook?.some(({ reference }) => reference.startsWith(`${code}-`)));
-  return { next, hasAgreements: all.length > 0 };
+  const ready = agreements.filter(({ nextRound }) => !nextRound.refusal);
+  const openRounds = ready.length > 0 ? (await query(openDocument)).orderRounds?.nodes : [];
+  const openInBook = openRounds?.filter(({ id }) => consortiumOf(id) === visit.book?.id) ?? [];
+  // A round's reference begins with the code of its agreement, as in MILL-17.
+  const hasOpenRound = (code: string) => openInBook.some(({ reference }) => reference.startsWith(`${code}-`));
+  const next = ready.filter(({ code }) => !hasOpenRound(code));
+  return { next, hasAgreements: agreements.length > 0 };
 }
 type NextAgreement = Awaited<ReturnType<typeof loadNextRounds>>['next'][number];
 type Agreement = Omit<NextAgreement, 'rhythm'>;
 
+/** Builds the props of a form that opens an agreement's next round. */
 export function formToOpen({ t, linkTo }: MemberVisit, { id, code, nextRound: { number } }: Agreement, values = {}) {
   return {
     mutation: 'openOrderRound',
@@ -84,7 +90,7 @@ export function formToOpen({ t, linkTo }: MemberVisit, { id, code, nextRound: { 
   } as const;
 }
 
-/** A round keeps the prices with which it was opened. */
+/** Warns that newer prices wait for approval, since a round keeps the prices with which it was opened. */
 export function NewerPricesWait({ agreement }: { readonly agreement: Agreement }) {
   const { t, linkTo } = useMemberVisit();
   if (!agreement.versions.some(({ status }) => status === 'PROPOSED')) return null;
@@ -99,7 +105,7 @@ function NextRound({ agreement }: { readonly agreement: NextAgreement }) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   const { closesAt, deliveryAt, pickUp, deliveryAddress, cluster } = agreement.nextRound;
-  const usual = { closesAt, clusterId: cluster?.id, ...omitBy({ deliveryAt, pickUp, deliveryAddress }, isNull) };
+  const asLastTime = { closesAt, clusterId: cluster?.id, ...omitBy({ deliveryAt, pickUp, deliveryAddress }, isNull) };
   const planned = agreement.rhythm?.dates.find(({ status }) => status === 'PLANNED');
   const note = (
     <>
@@ -121,16 +127,16 @@ function NextRound({ agreement }: { readonly agreement: NextAgreement }) {
   );
   return (
     <Task icon="basket" title={format.name(agreement.supplier)} note={note}>
-      <Form {...formToOpen(visit, agreement, usual)} look={planned ? 'plain' : 'primary'} />
+      <Form {...formToOpen(visit, agreement, asLastTime)} look={planned ? 'plain' : 'primary'} />
     </Task>
   );
 }
 
-export function NextRounds({ all }: { readonly all: readonly NextAgreement[] }) {
+export function NextRounds({ all: agreements }: { readonly all: readonly NextAgreement[] }) {
   const { t } = useMemberVisit();
   return (
     <TaskCard title={t('round.list.next')} empty={false}>
-      {all.map((agreement) => (
+      {agreements.map((agreement) => (
         <NextRound agreement={agreement} />
       ))}
     </TaskCard>
