@@ -52,19 +52,19 @@ const tones = {
   FAILED: 'bad',
 } as const;
 
+const allPhases = Object.keys(tones) as (keyof typeof tones)[];
+
 /** The table of all rounds, or of those under one agreement. */
 export async function roundsTable(visit: MemberVisit, agreementId?: string, books: Books = []) {
   const { t, format, linkTo, query } = visit;
-  // A round that was called off leaves members' list.
-  const phases = isStaff(visit)
-    ? null
-    : (Object.keys(tones) as (keyof typeof tones)[]).filter((phase) => phase !== 'CANCELLED');
+  // Members don't see cancelled rounds in their list.
+  const phases = isStaff(visit) ? null : allPhases.filter((phase) => phase !== 'CANCELLED');
   const rows = await loadPage(
     visit,
     async ({ first, after }) =>
       (await query(document, { first, after, agreementId: agreementId ?? null, phases })).orderRounds,
   );
-  const seesTotals = isStaff(visit) && unlessWithheld(() => rows.nodes.map((one) => one.orderTotal));
+  const seesTotals = isStaff(visit) && unlessWithheld(() => rows.nodes.map((round) => round.orderTotal));
   return (
     <Table
       name={t('navigation.to.rounds')}
@@ -75,18 +75,18 @@ export async function roundsTable(visit: MemberVisit, agreementId?: string, book
         title: {
           label: t('round.round'),
           value: 'title',
-          href: (one) => linkTo('rounds', one.id),
-          note: (one) =>
+          href: (round) => linkTo('rounds', round.id),
+          note: (round) =>
             joinWithDots(
-              one.title !== one.reference && one.reference,
-              format.name(one.supplier),
-              whoseBook(visit, books, one.id),
+              round.title !== round.reference && round.reference,
+              format.name(round.supplier),
+              whoseBook(visit, books, round.id),
             ),
         },
         phase: {
           label: t('common.status'),
-          value: (one) => t(`round.phase.${one.phase}`),
-          tone: (one) => tones[one.phase],
+          value: (round) => t(`round.phase.${round.phase}`),
+          tone: (round) => tones[round.phase],
           place: 'key',
         },
         closesAt: { label: t('round.deadline'), day: 'closesAt', place: 'brief' },
@@ -101,8 +101,14 @@ export async function roundsTable(visit: MemberVisit, agreementId?: string, book
   );
 }
 
+interface HeaderProps {
+  /** Whether the import of a price list is the page's main button. */
+  readonly stressesImport?: boolean;
+  readonly books?: Books;
+}
+
 /** The header that the list of rounds and the list of prices share. */
-export function RoundsHeader({ isFirst, books = [] }: { readonly isFirst?: boolean; readonly books?: Books }) {
+export function RoundsHeader({ stressesImport, books = [] }: HeaderProps) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const title = t('navigation.to.rounds');
@@ -112,7 +118,7 @@ export function RoundsHeader({ isFirst, books = [] }: { readonly isFirst?: boole
         <LinkButton href={linkTo('invoices')}>{t('invoices.title')}</LinkButton>
       )}
       {isCoordinator(visit) && (
-        <LinkButton href={linkTo('rounds', 'import')} look={isFirst ? 'primary' : undefined} icon="add">
+        <LinkButton href={linkTo('rounds', 'import')} look={stressesImport ? 'primary' : undefined} icon="add">
           {t('round.import.title')}
         </LinkButton>
       )}
@@ -136,7 +142,7 @@ export async function roundList(visit: MemberVisit): Promise<PageContent> {
   const books = await loadBooks(visit);
   const body = (
     <>
-      <RoundsHeader isFirst={!hasAgreements} books={books} />
+      <RoundsHeader stressesImport={!hasAgreements} books={books} />
       <NextRounds all={next} />
       {await roundsTable(visit, undefined, books)}
     </>

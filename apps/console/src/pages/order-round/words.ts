@@ -1,4 +1,5 @@
-// How the pages of order rounds write articles, prices and moments.
+// How the pages of order rounds write articles, prices and sums.
+import { orThrow } from '@jointly/kernel';
 import type { Money } from '../../texts/formatter';
 import { isStaff, takesPart, type Visit } from '../../visit';
 import type { Article } from './fields.query';
@@ -6,18 +7,22 @@ import { priced } from '../../parts/money/amounts';
 import { findOwnCode } from '../../texts/article-code';
 import { joinWithDots } from '../../texts/join';
 
-export const getListPrice = ({ tiers }: Pick<Article, 'tiers'>): Money => priced(tiers[0]!.unitPrice);
+/** The list price is the price of the first tier. Later tiers are lower prices for larger quantities. */
+export const getListPrice = ({ tiers }: Pick<Article, 'tiers'>): Money =>
+  priced(orThrow(tiers[0], 'the first tier of an article').unitPrice);
 
 export const isPositive = (value: string | null | undefined): boolean => Number(value) > 0;
 
 type Packed = Pick<Article, 'code' | 'name' | 'unit' | 'step' | 'caseSize'> & Partial<Pick<Article, 'deposit'>>;
+
+/** Members order multiples of an article's step, and the supplier sells whole cases. */
 export const comesInCases = ({ step, caseSize }: Packed): boolean => Number(caseSize) > Number(step);
 
 /** Codes are for officers, who deal with the supplier. Members read names. */
 export const shownCode = (visit: Visit, article: Pick<Article, 'code' | 'name'>) =>
   takesPart(visit) && isStaff(visit) && findOwnCode(article);
 
-/** "F1 · bag · case of 4" */
+/** Describes how an article is packed, such as "F1 · bag · case of 4". */
 export const describePack = (visit: Visit, article: Packed): string =>
   joinWithDots(
     shownCode(visit, article),
@@ -26,12 +31,15 @@ export const describePack = (visit: Visit, article: Packed): string =>
     article.deposit && `${visit.t('invoices.line.DEPOSIT')} ${visit.format.exact(priced(article.deposit))}`,
   );
 
-/** The parts of a total with their labels. Those that few rounds have are left out if they are zero. */
+/** Few rounds have these parts, so they are left out if they are zero. */
+const rareParts = ['deposits', 'other'];
+
+/** Returns the label and the amount of each of these parts of a total. */
 export const describeSums = <Part extends 'goods' | 'freight' | 'deposits' | 'other' | 'fee' | 'tax' | 'total'>(
   { t, format }: Pick<Visit, 't' | 'format'>,
   sums: Readonly<Record<NoInfer<Part>, Money>>,
   parts: readonly Part[],
 ) =>
   parts
-    .filter((part) => (part !== 'deposits' && part !== 'other') || Number(sums[part].amount) !== 0)
+    .filter((part) => !rareParts.includes(part) || Number(sums[part].amount) !== 0)
     .map((part) => [t(`round.sum.${part}`), format.money(sums[part])] as const);

@@ -147,7 +147,7 @@ export const agreementDocument = graphql(
   [agreementFields, proposalFields],
 );
 
-/** The key of the text that says where a version stands. Without a version, a price list was never proposed. */
+/** Returns the key of the text for a version's status. A price list that was never proposed has no version. */
 export const statusText = (version: Pick<Agreement['versions'][number], 'status' | 'isWithdrawn'> | undefined) =>
   version?.isWithdrawn ? 'ownEntries.status' : (`round.version.${version?.status ?? 'NONE'}` as const);
 

@@ -1,4 +1,5 @@
 // The agreement with one supplier: the version to approve, the terms in force, and its rounds.
+import { orThrow } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
 import { unlessWithheld } from '../../../api/withheld';
 import { Badge, Card, Columns, FormWithReason, LinkButton, Meter, Notice, Timeline } from '../../../components';
@@ -30,8 +31,8 @@ export function StatusBadge({ agreement }: { readonly agreement: Agreement }) {
   return <Badge tone="good">{t('round.agreement.until', { day: format.lastDay(expiresAt) })}</Badge>;
 }
 
-/** The version that waits, with every price that it changes, or with all articles of a first list. */
-async function proposedVersion(visit: MemberVisit, agreement: Agreement, proposal: Proposal | undefined) {
+/** Shows the version that waits for approval, with the prices that it changes, or all articles of a first list. */
+async function loadProposedVersion(visit: MemberVisit, agreement: Agreement, proposal: Proposal | undefined) {
   const { t, format } = visit;
   const version = versionWith(agreement, 'PROPOSED');
   if (!version?.priceList) return null;
@@ -54,16 +55,16 @@ async function proposedVersion(visit: MemberVisit, agreement: Agreement, proposa
         </Notice>
       )}
       {await editedRowsTable(visit, priceListId)}
-      {await (changes ? changesTable : articlesTable)(visit, priceListId)}
+      {changes ? await changesTable(visit, priceListId) : await articlesTable(visit, priceListId)}
     </>
   );
 }
 
 function CurrentTerms({ agreement }: AgreementProps) {
   const { t, format, linkTo } = useMemberVisit();
-  const version = versionWith(agreement, 'CURRENT') ?? agreement.versions[0]!;
+  const version = versionWith(agreement, 'CURRENT') ?? orThrow(agreement.versions[0], 'a version of the agreement');
   const { terms, priceList } = version;
-  const used = unlessWithheld(() => agreement.ceiling);
+  const ceilingUse = unlessWithheld(() => agreement.ceiling);
   return (
     <Card
       title={t('common.terms')}
@@ -72,12 +73,15 @@ function CurrentTerms({ agreement }: AgreementProps) {
     >
       <TermsFacts terms={terms} />
       {version.status === 'CURRENT' && !versionWith(agreement, 'PROPOSED') && <MissingProof of={version} />}
-      {used && (
+      {ceilingUse && (
         <div>
           <p>
-            {t('round.agreement.used', { ordered: format.money(used.ordered), ceiling: format.money(used.ceiling) })}
+            {t('round.agreement.used', {
+              ordered: format.money(ceilingUse.ordered),
+              ceiling: format.money(ceilingUse.ceiling),
+            })}
           </p>
-          <Meter value={used.ordered} of={used.ceiling} />
+          <Meter value={ceilingUse.ordered} of={ceilingUse.ceiling} />
         </div>
       )}
       {maySend(agreement, 'endSupplyAgreement') && (
@@ -91,29 +95,37 @@ function CurrentTerms({ agreement }: AgreementProps) {
   );
 }
 
-function Versions({ agreement }: AgreementProps) {
-  const { t, format, linkTo } = useMemberVisit();
-  const entries = agreement.versions.map(({ version, priceList, evidence, approvedBy, ...one }) => ({
-    at: one.proposedAt,
+/** Describes a version as an entry of the timeline, with links to its price list and its papers. */
+function toTimelineEntry({ t, format, linkTo }: MemberVisit, version: Agreement['versions'][number]) {
+  const { evidence, pricesAloneEvidence, approvedBy } = version;
+  const priceList = orThrow(version.priceList, 'the price list of a version');
+  return {
+    at: version.proposedAt,
     text: (
       <>
-        <a href={linkTo('rounds', priceList!.id)}>{t('round.agreement.version', { version })}</a>
-        {` · ${t(statusText(one))} `}
+        <a href={linkTo('rounds', priceList.id)}>{t('round.agreement.version', { version: version.version })}</a>
+        {` · ${t(statusText(version))} `}
         {evidence.path && <a href={evidence.path}>{t('round.propose.offer')}</a>}
-        {one.pricesAloneEvidence?.path && (
+        {pricesAloneEvidence?.path && (
           <>
             {' · '}
-            <a href={one.pricesAloneEvidence.path}>{t('round.propose.shopProof')}</a>
+            <a href={pricesAloneEvidence.path}>{t('round.propose.shopProof')}</a>
           </>
         )}
       </>
     ),
     note: joinWithDots(
-      format.name(one.proposedBy),
+      format.name(version.proposedBy),
       approvedBy.length > 0 && t('round.agreement.approvedBy', { names: format.list(approvedBy.map(format.name)) }),
-      !one.isWithdrawn && one.rejection,
+      !version.isWithdrawn && version.rejection,
     ),
-  }));
+  };
+}
+
+function Versions({ agreement }: AgreementProps) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const entries = agreement.versions.map((version) => toTimelineEntry(visit, version));
   return (
     <Card title={t('round.agreement.versions')}>
       <Timeline entries={entries} />
@@ -128,7 +140,8 @@ export const agreementPage: Page = async (visit, id = '', part) => {
   if (!agreement) return undefined;
   if (part === 'article') return articlePage(visit, agreement);
   if (part === 'repeat') return rhythmPage(visit, agreement);
-  if (part) return part === 'open' ? openPage(visit, agreement) : undefined;
+  if (part === 'open') return openPage(visit, agreement);
+  if (part) return undefined;
   const proposal = unlessWithheld(() => answer.proposals)?.find(({ subject }) => subject?.id === id);
   const actions = isCoordinator(visit) && (
     <>
@@ -158,7 +171,7 @@ export const agreementPage: Page = async (visit, id = '', part) => {
     },
     <>
       {agreement.hasEnded && <Notice title={`${t('round.agreement.ended')}.`}>{agreement.endReason}</Notice>}
-      {await proposedVersion(visit, agreement, proposal)}
+      {await loadProposedVersion(visit, agreement, proposal)}
       <RhythmCard agreement={agreement} />
       <Columns>
         <CurrentTerms agreement={agreement} />

@@ -1,4 +1,5 @@
 // Adds, changes or withdraws one article of an agreement, without a new file.
+import { orThrow } from '@jointly/kernel';
 import { graphql } from '../../../api/graphql';
 import { FieldGroup, Form, Hidden, Input, LinkButton } from '../../../components';
 import type { PageContent } from '../../../frame';
@@ -23,14 +24,19 @@ const document = graphql(
 
 const mostTiers = 5;
 
+/** The decimals of a weighed article's quantities, unless it has another number of them already. */
+const usualDecimalsIfWeighed = 3;
+
 interface ArticleProps {
   readonly article: Article | null | undefined;
 }
 
 function PriceFields({ article }: ArticleProps) {
   const { t, who } = useMemberVisit();
-  const { currency } = who.association!;
-  const [first, ...lower] = article?.tiers ?? [];
+  const { currency } = orThrow(who.association, 'the association');
+  const [firstTier, ...lowerTiers] = article?.tiers ?? [];
+  // The lower tiers are followed by a blank row, if there is room for another tier.
+  const furtherRows = [...lowerTiers, undefined].slice(0, mostTiers - 1);
   return (
     <>
       <Hidden values={{ 'article.tiers.0.from': '0' }} />
@@ -39,11 +45,11 @@ function PriceFields({ article }: ArticleProps) {
         label={t('common.price')}
         hint={t('round.withoutTax')}
         currency={currency}
-        value={first?.unitPrice}
+        value={firstTier?.unitPrice}
         required
       />
       <Input name="article.taxRate" value={article?.taxRate} required />
-      {[...lower, undefined].slice(0, mostTiers - 1).map((tier, row) => (
+      {furtherRows.map((tier, row) => (
         <FieldGroup label={t('purchase.fields.furtherTier')}>
           <Input name={`article.tiers.${row + 1}.from`} label={t('round.oneArticle.from')} value={tier?.from} />
           <Input
@@ -72,8 +78,9 @@ function PriceFields({ article }: ArticleProps) {
 
 function ArticleFields({ article }: ArticleProps) {
   const { t } = useMemberVisit();
-  // An article whose quantities have fewer decimals than weighed goods keeps them.
-  const kinds = { 0: t('round.oneArticle.counted'), [article?.unitDecimals || 3]: t('round.oneArticle.weighed') };
+  // The person chooses "counted" or "weighed", and the form sends the number of decimals.
+  const decimalsIfWeighed = article?.unitDecimals || usualDecimalsIfWeighed;
+  const kinds = { 0: t('round.oneArticle.counted'), [decimalsIfWeighed]: t('round.oneArticle.weighed') };
   return (
     <>
       {!article && <Input name="article.code" hint={t('round.oneArticle.codeHint')} size={12} required />}
@@ -106,7 +113,7 @@ function ArticleFields({ article }: ArticleProps) {
   );
 }
 
-/** The address has the `code` of the article to change. An empty one adds an article, and without one the list is shown. */
+/** The address has the `code` of the article to change. An empty code adds an article, and no code shows the list. */
 export async function articlePage(visit: MemberVisit, agreement: Agreement): Promise<PageContent | undefined> {
   const { t, format, linkTo, address } = visit;
   const id = (versionWith(agreement, 'PROPOSED') ?? versionWith(agreement, 'CURRENT'))?.priceList?.id;
@@ -120,13 +127,13 @@ export async function articlePage(visit: MemberVisit, agreement: Agreement): Pro
     note: t('round.oneArticle.about'),
     back: [then, format.name(agreement.supplier)],
   } as const;
-  const linkFor = (one: string) => withParameter(visit, 'code', one);
-  const add = (
+  const linkFor = (articleCode: string) => withParameter(visit, 'code', articleCode);
+  const addButton = (
     <LinkButton href={linkFor('')} icon="add">
       {t('round.oneArticle.add')}
     </LinkButton>
   );
-  if (code === null) return withHeader({ ...header, actions: add }, await articlesTable(visit, id, linkFor));
+  if (code === null) return withHeader({ ...header, actions: addButton }, await articlesTable(visit, id, linkFor));
   const article = code ? (await visit.query(document, { id, code })).priceList?.article : undefined;
   const form = { mutation: 'proposePriceChange', then } as const;
   const agreementId = agreement.id;

@@ -1,4 +1,5 @@
 // What a price list changes against the approved one.
+import { orThrow } from '@jointly/kernel';
 import { graphql, type ResultField } from '../../../api/graphql';
 import { BeforeAndAfter, loadPage, Table, type Column } from '../../../components';
 import { useVisit, type MemberVisit, type Visit } from '../../../visit';
@@ -67,7 +68,7 @@ const document = graphql(
   [articleFields],
 );
 
-/** Undefined for a supplier's first list. */
+/** Returns undefined for a supplier's first list, which has nothing to be compared with. */
 export async function loadChanges({ query }: MemberVisit, id: string): Promise<Summary | undefined> {
   const changes = (await query(summaryDocument, { id })).priceList?.changes;
   return changes?.priceList ? changes : undefined;
@@ -93,7 +94,7 @@ export function ChangeSummary({ of: changes }: { readonly of: Summary }) {
   );
 }
 
-/** "from 8: 90.00" for each lower price. */
+/** Describes the lower prices for larger quantities, each like "from 8: 90.00". */
 export const describeTiers = ({ t, format }: Visit, { tiers }: Article): string =>
   joinWithDots(
     ...tiers
@@ -103,18 +104,18 @@ export const describeTiers = ({ t, format }: Visit, { tiers }: Article): string 
       ),
   );
 
-/** All that can differ beside the list price. */
+/** Describes all that can differ between two lists, except the list price. It has the name only if that changes. */
 function describeDetails(visit: Visit, article: Article | null, newName?: string): string | undefined {
   const { t, format } = visit;
   if (!article) return undefined;
   const alone = article.priceAlone && `${t('round.shopPrice')} ${format.exact(priced(article.priceAlone))}`;
   const { name, step, weight, depositTaxRate } = article;
+  const isRenamed = newName !== undefined && newName !== name;
   return joinWithDots(
-    name !== (newName ?? name) && name,
+    isRenamed && name,
     describePack(visit, article),
     step !== '1' && t('round.import.step', { step: format.number(step) }),
     weight && `${t('round.oneArticle.weight')} ${format.number(weight)}`,
-
     depositTaxRate && `${t('round.oneArticle.depositTax')} ${format.percent(depositTaxRate)}`,
     `${t('round.sum.tax')} ${format.percent(article.taxRate)}`,
     describeTiers(visit, article),
@@ -129,15 +130,17 @@ export async function changesTable(visit: MemberVisit, id: string) {
   const { t, query } = visit;
   const rows = await loadPage(
     visit,
-    async ({ first, after }, { show }) =>
-      (await query(document, { id, first, after, kind: kinds.find((kind) => kind === show) ?? null })).priceList
-        ?.changedArticles,
+    async ({ first, after }, { show }) => {
+      const shownKind = kinds.find((kind) => kind === show) ?? null;
+      const { priceList } = await query(document, { id, first, after, kind: shownKind });
+      return priceList?.changedArticles;
+    },
     'changes',
   );
-  const side = (name: 'before' | 'after'): Column<(typeof rows.nodes)[number]> => ({
+  const priceColumn = (name: 'before' | 'after'): Column<(typeof rows.nodes)[number]> => ({
     label: t(name === 'before' ? 'round.changes.before' : 'round.changes.after'),
-    value: (one) => one[name] && getListPrice(one[name]),
-    note: (one) => describeDetails(visit, one[name], one.after?.name),
+    value: (change) => change[name] && getListPrice(change[name]),
+    note: (change) => describeDetails(visit, change[name], change.after?.name),
   });
   const filters = t.labels('round.change', kinds);
   return (
@@ -148,15 +151,18 @@ export async function changesTable(visit: MemberVisit, id: string) {
       filters={{ all: t('round.changes.all'), ...filters }}
       download="priceChanges"
       columns={{
-        article: { label: t('round.article'), value: (one) => (one.after ?? one.before)!.name },
+        article: {
+          label: t('round.article'),
+          value: (change) => orThrow(change.after ?? change.before, 'the changed article').name,
+        },
         kind: {
           label: t('round.changes.kind'),
           value: ({ kind }) => t(`round.change.${kind}`),
           tone: ({ kind }) => tones[kind],
           place: 'key',
         },
-        before: side('before'),
-        after: side('after'),
+        before: priceColumn('before'),
+        after: priceColumn('after'),
       }}
     />
   );

@@ -1,4 +1,5 @@
 // What the same goods cost by several price lists.
+import { orThrow } from '@jointly/kernel';
 import { graphql } from '../../../api/graphql';
 import { Badge, Card, CheckboxList, Field, Notice, Row, Table } from '../../../components';
 import type { Page } from '../../../page';
@@ -46,11 +47,13 @@ const document = graphql(`
   }
 `);
 
+/** The most price lists that can be compared at once. */
 const mostLists = 5;
-/** Older lists are not offered. */
+
+/** The form offers only this many of the newest lists. */
 const mostOffered = 30;
 
-async function comparison(visit: MemberVisit, ids: string[], roundId: string | null) {
+async function loadComparison(visit: MemberVisit, ids: string[], roundId: string | null) {
   const { t, format, linkTo } = visit;
   if (ids.length < 2 || ids.length > mostLists)
     return <Notice>{t('round.compare.choose', { most: mostLists })}</Notice>;
@@ -60,7 +63,7 @@ async function comparison(visit: MemberVisit, ids: string[], roundId: string | n
   // A list without terms has no freight yet, so its total would look too good.
   const haveAllFreight = rows.every(({ freight }) => freight);
   const lowest = Math.min(...rows.map(({ total }) => Number(total.amount)));
-  const lacking = (codes: readonly string[]) =>
+  const describeMissing = (codes: readonly string[]) =>
     codes.length > 0 && t('round.compare.lacks', { count: codes.length, codes: format.list(codes.slice(0, 5)) });
   return (
     <Table
@@ -73,22 +76,25 @@ async function comparison(visit: MemberVisit, ids: string[], roundId: string | n
       columns={{
         list: {
           label: t('common.supplier'),
-          value: (one) => format.name(one.priceList?.supplier),
-          href: (one) => linkTo('rounds', one.priceList!.id),
-          note: (one) => joinWithDots(format.shortDayAndTime(one.priceList!.importedAt), lacking(one.missingArticles)),
+          value: (row) => format.name(row.priceList?.supplier),
+          href: (row) => linkTo('rounds', orThrow(row.priceList, 'the compared price list').id),
+          note: (row) => {
+            const { importedAt } = orThrow(row.priceList, 'the compared price list');
+            return joinWithDots(format.shortDayAndTime(importedAt), describeMissing(row.missingArticles));
+          },
         },
         goods: { label: t('round.sum.goods'), value: 'goods', place: 'brief' },
         freight: {
           label: t('round.sum.freight'),
-          value: (one) => one.freight ?? t('round.compare.noTerms'),
+          value: (row) => row.freight ?? t('round.compare.noTerms'),
           place: 'brief',
         },
         total: {
           label: t('round.sum.total'),
           value: 'total',
-          note: (one) =>
+          note: (row) =>
             haveAllFreight &&
-            Number(one.total.amount) === lowest && <Badge tone="good">{t('round.compare.lowest')}</Badge>,
+            Number(row.total.amount) === lowest && <Badge tone="good">{t('round.compare.lowest')}</Badge>,
           place: 'key',
         },
       }}
@@ -104,11 +110,11 @@ export const comparisonPage: Page = async (visit) => {
   const rounds = (await visit.query(roundsDocument)).orderRounds?.nodes ?? [];
   // Until the form is sent, the two newest lists are compared, by the quantities of the first round that is listed.
   const wasSubmitted = address.searchParams.has('round');
-  const ids = lists
-    .map(({ id }) => id)
-    .filter((id, place) => (wasSubmitted ? address.searchParams.getAll('list').includes(id) : place < 2));
-  const roundId =
-    (wasSubmitted ? rounds.find(({ id }) => id === address.searchParams.get('round')) : rounds[0])?.id ?? null;
+  const tickedIds = address.searchParams.getAll('list');
+  const comparedLists = wasSubmitted ? lists.filter(({ id }) => tickedIds.includes(id)) : lists.slice(0, 2);
+  const ids = comparedLists.map(({ id }) => id);
+  const round = wasSubmitted ? rounds.find(({ id }) => id === address.searchParams.get('round')) : rounds[0];
+  const roundId = round?.id ?? null;
   const quantities = {
     ...Object.fromEntries(rounds.map(({ id, reference }) => [id, reference])),
     '': t('round.compare.oneOfEach'),
@@ -116,7 +122,7 @@ export const comparisonPage: Page = async (visit) => {
   return withHeader(
     { title: t('round.compare.title'), back: [linkTo('rounds', 'prices'), t('round.prices.title')] },
     <>
-      {await comparison(visit, ids, roundId)}
+      {await loadComparison(visit, ids, roundId)}
       <Card>
         <form class="form">
           <CheckboxList

@@ -1,4 +1,4 @@
-// Where a price list differs from the supplier's file.
+// Lists the rows in which a price list differs from the supplier's file.
 import { graphql } from '../../../api/graphql';
 import { loadPage, Table } from '../../../components';
 import type { MemberVisit } from '../../../visit';
@@ -39,7 +39,7 @@ export async function editedRowsTable(visit: MemberVisit, id: string) {
       columns={{
         row: { label: t('change.field.row'), value: 'row' },
         inFile: { label: t('change.field.inFile'), value: 'inFile' },
-        corrected: { label: t('round.import.imported'), value: (one) => one.corrected ?? t('round.import.leftOut') },
+        corrected: { label: t('round.import.imported'), value: (row) => row.corrected ?? t('round.import.leftOut') },
       }}
     />
   );

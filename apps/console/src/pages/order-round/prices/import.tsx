@@ -1,4 +1,5 @@
 // Imports a supplier's price list from a file or from pasted cells.
+import { orThrow } from '@jointly/kernel';
 import { measureOf, prices, type ListedArticle } from '@jointly/tables';
 import { Decimal } from 'decimal.js';
 import { graphql } from '../../../api/graphql';
@@ -41,7 +42,10 @@ const knownDocument = graphql(`
   }
 `);
 
-/** Questions settle what these would say, or only other programs' exports have them. Each is shown only while it is in use. */
+/**
+ * The preview offers these fields only while a column is mapped to them. Its questions settle some of them, and only
+ * the exports of other programs have the rest.
+ */
 const rareFields = [
   'number',
   'article',
@@ -67,13 +71,18 @@ async function loadPrices(visit: MemberVisit, supplierId: string, currency: stri
   return loadList(visit, prices, { currency, isPreview: true, earlier }, { owner: supplierId, book });
 }
 
-/** Its case is just one step, such as 0.1 kg. */
+/** Whether an article is sold loose. Its case is then just one step, such as 0.1 kg. */
 const isLoose = ({ caseSize, step }: ListedArticle): boolean => caseSize === step && Number(step) < 1;
 
-/** An article as it will be stored. */
+const listPriceOf = ({ tiers }: ListedArticle): string => orThrow(tiers[0], 'the first tier of an article').price;
+
+/** Returns the article's first alias that has only digits. */
+const findArticleNumber = ({ aliases }: ListedArticle) => aliases?.find((alias) => /^\d+$/.test(alias));
+
+/** The columns that show each article as it will be stored. */
 function articleColumns({ t, format }: MemberVisit, currency: string): TableColumns<TakenRow<ListedArticle>> {
   const money = (amount: string) => format.exact(priced({ amount, currency }));
-  const times = (amount: string, quantity: string) =>
+  const multiplyPrice = (amount: string, quantity: string) =>
     money(new Decimal(amount).times(quantity).toDecimalPlaces(4).toFixed());
 
   const priceNote = ({ tiers, deposit }: ListedArticle) =>
@@ -85,8 +94,7 @@ function articleColumns({ t, format }: MemberVisit, currency: string): TableColu
     name: {
       label: t('round.article'),
       value: ({ value }) => value.name,
-      note: ({ value }) =>
-        joinWithDots(value.aliases?.find((aliase) => /^\d+$/.test(aliase)) ?? findOwnCode(value), value.section),
+      note: ({ value }) => joinWithDots(findArticleNumber(value) ?? findOwnCode(value), value.section),
     },
     unit: {
       label: t('round.import.oneUnit'),
@@ -100,7 +108,7 @@ function articleColumns({ t, format }: MemberVisit, currency: string): TableColu
     },
     price: {
       label: t('round.import.unitPrice'),
-      value: ({ value }) => money(value.tiers[0]!.price),
+      value: ({ value }) => money(listPriceOf(value)),
       note: ({ value }) => priceNote(value),
       place: 'key',
     },
@@ -112,7 +120,7 @@ function articleColumns({ t, format }: MemberVisit, currency: string): TableColu
     },
     casePrice: {
       label: t('round.import.casePrice'),
-      value: ({ value }) => (isLoose(value) ? undefined : times(value.tiers[0]!.price, value.caseSize)),
+      value: ({ value }) => (isLoose(value) ? undefined : multiplyPrice(listPriceOf(value), value.caseSize)),
       place: 'brief',
     },
     tax: { label: t('round.sum.tax'), value: ({ value }) => format.percent(value.taxRate), place: 'brief' },
@@ -126,6 +134,7 @@ function articleColumns({ t, format }: MemberVisit, currency: string): TableColu
 
 const mostNamed = 10;
 
+/** Warns of shop prices that are several times the list price, and so are probably for another unit. */
 function HighShopPrices({ rows }: { readonly rows: readonly TakenRow<ListedArticle>[] }) {
   const { t, format } = useVisit();
   const high = rows.filter(({ value }) => isSeveralTimes(Number(value.priceAlone), Number(value.tiers[0]?.price)));
@@ -135,11 +144,13 @@ function HighShopPrices({ rows }: { readonly rows: readonly TakenRow<ListedArtic
   );
 }
 
+/** Returns the form that asks for a list or, once a readable list was sent, its preview. */
 async function importForm(visit: MemberVisit, suppliers: Named[]) {
   const { t, format, linkTo, form, address, who } = visit;
-  const wanted = (form && readText(form, 'supplierId')) || address.searchParams.get('supplier');
-  const supplier = suppliers.find(({ id }) => id === wanted) ?? (suppliers.length === 1 ? suppliers[0] : undefined);
-  const { currency } = who.association!;
+  const supplierId = (form && readText(form, 'supplierId')) || address.searchParams.get('supplier');
+  const onlySupplier = suppliers.length === 1 ? suppliers[0] : undefined;
+  const supplier = suppliers.find(({ id }) => id === supplierId) ?? onlySupplier;
+  const { currency } = orThrow(who.association, 'the association');
   const list = supplier && (await loadPrices(visit, supplier.id, currency));
   if (!supplier || typeof list !== 'object') {
     return (
@@ -147,7 +158,7 @@ async function importForm(visit: MemberVisit, suppliers: Named[]) {
         label={t('round.import.file')}
         hint={t('round.import.columns')}
         accept=",.bnn"
-        fault={list as string | undefined}
+        fault={typeof list === 'string' ? list : undefined}
       >
         <Field
           name="supplierId"
@@ -162,9 +173,9 @@ async function importForm(visit: MemberVisit, suppliers: Named[]) {
   }
   const count = takenRows(list).length;
   const agreement = (await allAgreements(visit)).find(
-    (one) => one.supplier?.id === supplier.id && versionWith(one, 'CURRENT'),
+    (candidate) => candidate.supplier?.id === supplier.id && versionWith(candidate, 'CURRENT'),
   );
-  const propose = agreement && (
+  const proposeButton = agreement && (
     <FollowUpButton
       mutation="proposePriceChange"
       values={{ agreementId: agreement.id, priceListId: '{id}' }}
@@ -182,7 +193,7 @@ async function importForm(visit: MemberVisit, suppliers: Named[]) {
       columns={articleColumns(visit, currency)}
       title={t('round.prices.of', { supplier: format.name(supplier) })}
       submit={count > 0 && count <= mostArticles && t('round.import.submit')}
-      followUp={propose}
+      followUp={proposeButton}
     >
       <p>
         {count > mostArticles

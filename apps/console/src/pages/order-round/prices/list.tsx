@@ -29,26 +29,30 @@ const document = graphql(`
   }
 `);
 
-export const allPriceLists = async (visit: MemberVisit) =>
-  (await loadAll(async (after) => (await visit.query(document, { book: idOfBook(visit), after })).priceLists)).filter(
-    (one) => one.isComplete,
+/** Loads all price lists whose import is complete. */
+export async function allPriceLists(visit: MemberVisit) {
+  const lists = await loadAll(
+    async (after) => (await visit.query(document, { book: idOfBook(visit), after })).priceLists,
   );
+  return lists.filter(({ isComplete }) => isComplete);
+}
 
 export const pricesPage: Page = async (visit) => {
   const { t, format, linkTo } = visit;
   const [agreements, lists] = await Promise.all([allAgreements(visit), allPriceLists(visit)]);
-  const versionOf = (id: string) =>
-    agreements.flatMap(({ versions }) => versions).find(({ priceList }) => priceList?.id === id);
-  const supplier: Column<(typeof agreements | typeof lists)[number]> = {
+  const findVersion = (priceListId: string) =>
+    agreements.flatMap(({ versions }) => versions).find(({ priceList }) => priceList?.id === priceListId);
+  // Both tables begin with this column.
+  const supplierColumn: Column<(typeof agreements | typeof lists)[number]> = {
     label: t('common.supplier'),
-    value: (one) => format.name(one.supplier),
-    href: (one) => linkTo('rounds', one.id),
+    value: (row) => format.name(row.supplier),
+    href: (row) => linkTo('rounds', row.id),
   };
-  // The association's next rounds stand on the list of rounds.
+  // Only a consortium's next rounds are shown here. Those of the association are on the list of rounds.
   const { next = [] } = visit.book && isCoordinator(visit) ? await loadNextRounds(visit) : {};
   const body = (
     <>
-      <RoundsHeader isFirst />
+      <RoundsHeader stressesImport />
       <NextRounds all={next} />
       <Table
         id="agreements"
@@ -56,11 +60,15 @@ export const pricesPage: Page = async (visit) => {
         rows={agreements}
         empty={false}
         columns={{
-          supplier: { ...supplier, note: (one) => one.code },
-          status: { label: t('common.status'), cell: (one) => <StatusBadge agreement={one} />, place: 'key' },
+          supplier: { ...supplierColumn, note: (agreement) => agreement.code },
+          status: {
+            label: t('common.status'),
+            cell: (agreement) => <StatusBadge agreement={agreement} />,
+            place: 'key',
+          },
           ceiling: {
             label: t('round.terms.ceiling'),
-            value: (one) => versionWith(one, 'CURRENT')?.terms.ceiling,
+            value: (agreement) => versionWith(agreement, 'CURRENT')?.terms.ceiling,
             place: 'brief',
           },
         }}
@@ -74,16 +82,16 @@ export const pricesPage: Page = async (visit) => {
         hasSearch={lists.length > 8}
         sort="-importedAt"
         columns={{
-          supplier,
+          supplier: supplierColumn,
           status: {
             label: t('common.status'),
-            cell: (one) => <Badge>{t(statusText(versionOf(one.id)))}</Badge>,
+            cell: (list) => <Badge>{t(statusText(findVersion(list.id)))}</Badge>,
             place: 'key',
           },
           importedAt: {
             label: t('round.prices.imported'),
             day: 'importedAt',
-            cell: (one) => format.shortDayAndTime(one.importedAt),
+            cell: (list) => format.shortDayAndTime(list.importedAt),
             place: 'brief',
           },
           articles: { label: t('round.articles'), value: 'articleCount', place: 'brief' },

@@ -52,12 +52,15 @@ const articlesDocument = graphql(
   [articleFields],
 );
 
-/** @param linkFor where the name of the article with this code leads */
+/**
+ * Loads one page of a list's articles, and returns it as a table.
+ * @param linkFor returns the address to which the name of the article with this code leads
+ */
 export async function articlesTable(visit: MemberVisit, id: string, linkFor?: (code: string) => string) {
   const { t, format, query } = visit;
   const rows = await loadPage(
     visit,
-    async (asked) => (await query(articlesDocument, { id, ...asked })).priceList?.articles,
+    async (page) => (await query(articlesDocument, { id, ...page })).priceList?.articles,
     'articles',
   );
   return (
@@ -72,25 +75,25 @@ export async function articlesTable(visit: MemberVisit, id: string, linkFor?: (c
         name: {
           label: t('round.article'),
           value: 'name',
-          href: (one) => linkFor?.(one.code),
-          note: (one) => one.section,
+          href: (article) => linkFor?.(article.code),
+          note: (article) => article.section,
         },
         code: { label: t('round.code'), value: 'code', place: 'brief' },
         unit: { label: t('round.unit'), value: 'unit', place: 'brief' },
-        case: { label: t('round.case'), value: (one) => Number(one.caseSize), place: 'brief' },
-        tax: { label: t('round.sum.tax'), value: (one) => format.percent(one.taxRate), place: 'brief' },
+        case: { label: t('round.case'), value: (article) => Number(article.caseSize), place: 'brief' },
+        tax: { label: t('round.sum.tax'), value: (article) => format.percent(article.taxRate), place: 'brief' },
         alone: {
           label: t('round.shopPrice'),
-          value: (one) => one.priceAlone && priced(one.priceAlone),
+          value: (article) => article.priceAlone && priced(article.priceAlone),
           place: 'brief',
         },
         price: {
           label: t('common.price'),
           value: getListPrice,
-          note: (one) =>
+          note: (article) =>
             joinWithDots(
-              describeTiers(visit, one),
-              one.deposit && t('round.import.deposit', { amount: format.exact(priced(one.deposit)) }),
+              describeTiers(visit, article),
+              article.deposit && t('round.import.deposit', { amount: format.exact(priced(article.deposit)) }),
             ),
           place: 'key',
         },
@@ -104,11 +107,10 @@ export const priceListPage: Page = async (visit, id = '', part) => {
   const { priceList } = await visit.query(document, { id });
   if (!priceList?.supplier) return undefined;
   const { supplier, articleCount, importedAt, file, hasPricesAlone } = priceList;
-  const agreement = (await allAgreements(visit)).find((one) => one.supplier?.id === supplier.id);
-  if (part)
-    return part === 'propose'
-      ? proposePage(visit, { id, hasFile: file !== null, hasPricesAlone }, supplier, agreement)
-      : undefined;
+  const agreement = (await allAgreements(visit)).find((candidate) => candidate.supplier?.id === supplier.id);
+  if (part === 'propose')
+    return proposePage(visit, { id, hasFile: file !== null, hasPricesAlone }, supplier, agreement);
+  if (part) return undefined;
   const changes = await loadChanges(visit, id);
   const actions = (
     <>

@@ -1,3 +1,4 @@
+// A shop price is what a member would pay alone. It counts for members' savings only if a paper proves it.
 import { Notice } from '../../../components';
 import { isProvenBasis } from '../../../parts/prices-alone/proof';
 import { useMemberVisit, useVisit } from '../../../visit';

@@ -13,6 +13,8 @@ type Agreement = AgreementProps['agreement'];
 type Rhythm = NonNullable<Agreement['rhythm']>;
 type RoundDate = Rhythm['dates'][number];
 
+const mostWeeksBetweenRounds = 12;
+
 const tones = { PLANNED: undefined, OPENED: 'good', SKIPPED: 'wait', NO_PRICES: 'bad' } as const;
 
 function SkipButton({ agreement, date: { status, closesAt } }: AgreementProps & { readonly date: RoundDate }) {
@@ -25,13 +27,13 @@ function SkipButton({ agreement, date: { status, closesAt } }: AgreementProps & 
 
 function NextDates({ agreement, rhythm }: AgreementProps & { readonly rhythm: Rhythm }) {
   const { t, format, linkTo } = useMemberVisit();
-  const describe = ({ status, opensAt, deliveryAt }: RoundDate) =>
-    status !== 'SKIPPED' &&
-    status !== 'OPENED' &&
-    joinWithDots(
+  const describePlan = ({ status, opensAt, deliveryAt }: RoundDate) => {
+    if (status === 'SKIPPED' || status === 'OPENED') return false;
+    return joinWithDots(
       opensAt > format.now && t('round.rhythm.opens', { time: format.shortDayAndTime(opensAt) }),
       deliveryAt && t('round.rhythm.delivery', { day: format.weekday(deliveryAt) }),
     );
+  };
   return (
     <Table
       id="dates"
@@ -42,7 +44,7 @@ function NextDates({ agreement, rhythm }: AgreementProps & { readonly rhythm: Rh
           label: t('round.deadline'),
           cell: ({ closesAt }) => `${format.weekday(closesAt)}, ${format.time(closesAt)}`,
           href: ({ round }) => round && linkTo('rounds', round.id),
-          note: (date) => date.round?.title ?? describe(date),
+          note: (date) => date.round?.title ?? describePlan(date),
         },
         status: {
           label: t('common.status'),
@@ -102,7 +104,9 @@ export async function rhythmPage(visit: MemberVisit, agreement: Agreement): Prom
   const isFirst = nextRound.number === 1;
   const clusters = isFirst ? await loadClusters(visit) : [];
   const clusterId = rhythm?.cluster?.id ?? nextRound.cluster?.id;
-  const intervals = Object.fromEntries(range(1, 13).map((count) => [count, t('round.rhythm.every', { count })]));
+  const intervals = Object.fromEntries(
+    range(1, mostWeeksBetweenRounds + 1).map((count) => [count, t('round.rhythm.every', { count })]),
+  );
   const back = linkTo('rounds', agreementId);
   return formPage(
     { title: t(rhythm ? 'round.rhythm.change' : 'round.rhythm.start'), back: [back, format.name(agreement.supplier)] },

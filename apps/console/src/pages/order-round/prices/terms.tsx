@@ -1,4 +1,5 @@
 // The terms of an agreement: to read, and to propose with a price list.
+import { orThrow } from '@jointly/kernel';
 import { Decimal } from 'decimal.js';
 import { median } from 'es-toolkit';
 import { graphql } from '../../../api/graphql';
@@ -56,18 +57,23 @@ const pricesDocument = graphql(`
   }
 `);
 
-/** The suggested limit for slips: about the price of two usual articles, which fits any currency. */
+/**
+ * Suggests the value from which a member signs a slip for goods beyond its basket. It is about the price of two usual
+ * articles, which fits any currency. A median price of 23 gives 46, which is rounded to 50.
+ */
 async function suggestSlipFrom({ query }: MemberVisit, id: string): Promise<string> {
-  const articles = (await query(pricesDocument, { id })).priceList!.articles.nodes;
-  const usual = median(articles.map(({ tiers }) => Number(tiers[0]!.unitPrice.amount)));
-  return new Decimal(usual * 2).toSignificantDigits(1).ceil().toFixed();
+  const { priceList } = await query(pricesDocument, { id });
+  const articles = orThrow(priceList, 'the price list').articles.nodes;
+  const listPrices = articles.map(({ tiers }) => orThrow(tiers[0], 'the first tier of an article').unitPrice);
+  const medianPrice = median(listPrices.map(({ amount }) => Number(amount)));
+  return new Decimal(medianPrice * 2).toSignificantDigits(1).ceil().toFixed();
 }
 
 function TermsFields({ terms, slipFrom }: { readonly terms: Terms | undefined; readonly slipFrom: string }) {
   const { t, format, who } = useMemberVisit();
-  const money = (name: 'ceiling' | 'minimumOrder' | 'freight' | 'freeFrom' | 'slipFrom') => ({
+  const moneyProps = (name: 'ceiling' | 'minimumOrder' | 'freight' | 'freeFrom' | 'slipFrom') => ({
     name: `terms.${name}`,
-    currency: who.association!.currency,
+    currency: orThrow(who.association, 'the association').currency,
     value: terms?.[name],
   });
   const isValid = terms && Date.parse(terms.expiresAt) > Date.parse(format.now);
@@ -75,13 +81,18 @@ function TermsFields({ terms, slipFrom }: { readonly terms: Terms | undefined; r
   const payments = t.labels('round.terms.pay', ['BEFORE_LOADING', 'ON_DELIVERY', 'IN_30_DAYS', 'IN_60_DAYS']);
   return (
     <>
-      <Input {...money('ceiling')} label={t('round.terms.ceiling')} hint={t('round.terms.ceilingHint')} size={14} />
+      <Input
+        {...moneyProps('ceiling')}
+        label={t('round.terms.ceiling')}
+        hint={t('round.terms.ceilingHint')}
+        size={14}
+      />
       <Input name="terms.expiresAt" day="end" text={lastDay} />
-      <Input {...money('freight')} label={t('round.terms.freight')} hint={t('round.terms.freightHint')} />
+      <Input {...moneyProps('freight')} label={t('round.terms.freight')} hint={t('round.terms.freightHint')} />
       <Input name="terms.payment" options={payments} value={terms?.payment ?? 'IN_30_DAYS'} />
       <FieldGroup label={t('round.terms.optional')}>
-        <Input {...money('minimumOrder')} label={t('round.terms.minimumOrder')} />
-        <Input {...money('freeFrom')} label={t('round.terms.freeFrom')} />
+        <Input {...moneyProps('minimumOrder')} label={t('round.terms.minimumOrder')} />
+        <Input {...moneyProps('freeFrom')} label={t('round.terms.freeFrom')} />
         <Input
           name="terms.freightTaxRate"
           label={t('round.terms.freightTaxRate')}
@@ -101,7 +112,7 @@ function TermsFields({ terms, slipFrom }: { readonly terms: Terms | undefined; r
         value={terms?.fillFrom ?? '1'}
       />
       <Input
-        {...money('slipFrom')}
+        {...moneyProps('slipFrom')}
         value={terms?.slipFrom ?? slipFrom}
         expected={null}
         label={t('change.field.slipFrom')}
@@ -117,9 +128,11 @@ function TermsFields({ terms, slipFrom }: { readonly terms: Terms | undefined; r
   );
 }
 
-/** "Adama Mill" gives ADAMA. */
-const codeFor = (name: string): string | undefined =>
-  /[A-Z][A-Z0-9]{1,11}/.exec(name.normalize('NFKD').replace(/\p{M}/gu, '').toUpperCase())?.[0];
+/** Suggests an agreement's code: the first 2 to 12 letters and digits in a row. "Adama Mill" gives ADAMA. */
+function suggestCode(supplierName: string): string | undefined {
+  const withoutAccents = supplierName.normalize('NFKD').replace(/\p{M}/gu, '');
+  return /[A-Z][A-Z0-9]{1,11}/.exec(withoutAccents.toUpperCase())?.[0];
+}
 
 interface ProposedList {
   readonly id: string;
@@ -159,7 +172,7 @@ export async function proposePage(
   return formPage(
     {
       title,
-      note: t('round.propose.about', { currency: who.association!.currency }),
+      note: t('round.propose.about', { currency: orThrow(who.association, 'the association').currency }),
       back: [back, t('round.prices.of', { supplier: format.name(supplier) })],
     },
     <Form
@@ -174,7 +187,7 @@ export async function proposePage(
           name="code"
           label={t('round.propose.code')}
           hint={t('round.propose.codeHint')}
-          value={codeFor(supplier.name ?? '')}
+          value={suggestCode(supplier.name ?? '')}
           size={12}
           autocapitalize="characters"
         />
