@@ -16,7 +16,7 @@ export const articleColumn = <Line extends LineWith<'name'>>(
   ...(note && { note }),
 });
 
-/** A quantity of the line, in the unit of its article. */
+/** A column that shows the quantity in the line's `field`, in the unit of the line's article. */
 export const quantityColumn = <Field extends string>(
   label: string,
   field: Field,
@@ -28,19 +28,19 @@ export const quantityColumn = <Field extends string>(
 });
 
 interface LineInputProps extends Omit<InputProps, 'name'> {
-  /** The line's path in the mutation's input. */
-  readonly at: string;
+  /** The line's path in the mutation's input, such as `lines.3`. */
+  readonly path: string;
   readonly code: string;
   /** Set if `value` is a recorded figure. The form then shows the difference before it is saved. */
   readonly isCorrection?: boolean;
 }
 
-/** The quantity of one line of a form. */
-export const LineInput = ({ at, code, isCorrection, ...input }: LineInputProps) => (
+/** The input for the quantity of one line of a form. The article's code is sent in a hidden field. */
+export const LineInput = ({ path, code, isCorrection, ...input }: LineInputProps) => (
   <>
-    <Hidden values={{ [`${at}.article`]: code }} />
-    <Input name={`${at}.quantity`} {...input} />
-    {isCorrection && <RecordedFigure path={`${at}.quantity`} of={input.value} unit={input.unit} />}
+    <Hidden values={{ [`${path}.article`]: code }} />
+    <Input name={`${path}.quantity`} {...input} />
+    {isCorrection && <RecordedFigure path={`${path}.quantity`} of={input.value} unit={input.unit} />}
   </>
 );
 
@@ -50,7 +50,10 @@ export function TreasurerWarning() {
   return isTreasurer(visit) ? <Notice tone="wait">{visit.t('round.handOut.byTreasurer')}</Notice> : null;
 }
 
-/** @param asksMember whether the box for asking the member is ticked at first */
+/**
+ * The proof that a member took goods. An officer attaches a signed slip, or asks the member to confirm on its phone.
+ * @param asksMember whether the box for asking the member is ticked at first
+ */
 export function SlipInput({ asksMember = false }) {
   const { t } = useVisit();
   return (

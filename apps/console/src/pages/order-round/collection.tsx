@@ -6,21 +6,21 @@ type Collection = Readonly<Record<'deliveryAt' | 'pickUp' | 'deliveryAddress', s
 };
 
 /** When and where the goods of a round arrive and are collected. */
-export function CollectionFields({ of }: { readonly of: Collection }) {
+export function CollectionFields({ of: collection }: { readonly of: Collection }) {
   const { t, format } = useVisit();
-  const hasPlaces = of.places.length > 0;
+  const hasPlaces = collection.places.length > 0;
   return (
     <>
-      <Input name="deliveryAt" label={t('round.open.deliveryAt')} value={of.deliveryAt} />
-      {hasPlaces && <p>{t('round.places.are', { names: format.list(of.places.map(({ name }) => name)) })}</p>}
-      {(!hasPlaces || of.pickUp) && (
-        <Input name="pickUp" label={t('round.pickUp')} hint={t('round.open.pickUpHint')} value={of.pickUp} />
+      <Input name="deliveryAt" label={t('round.open.deliveryAt')} value={collection.deliveryAt} />
+      {hasPlaces && <p>{t('round.places.are', { names: format.list(collection.places.map(({ name }) => name)) })}</p>}
+      {(!hasPlaces || collection.pickUp) && (
+        <Input name="pickUp" label={t('round.pickUp')} hint={t('round.open.pickUpHint')} value={collection.pickUp} />
       )}
       <Input
         name="deliveryAddress"
         label={t('round.deliveryAddress')}
         hint={hasPlaces ? undefined : t('round.open.deliveryAddressHint')}
-        value={of.deliveryAddress}
+        value={collection.deliveryAddress}
       />
     </>
   );

@@ -19,24 +19,25 @@ export const waitingFields = graphql(
 );
 type Proposal = ResultOf<typeof waitingFields>;
 
-/** What the viewer can decide on, and whom the rest waits for. */
-export function RoundDecisions({ all }: { readonly all: readonly Proposal[] }) {
+/** Shows the proposals on which the viewer can decide, and says whom the others wait for. */
+export function RoundDecisions({ proposals }: { readonly proposals: readonly Proposal[] }) {
   const { t, format, who } = useMemberVisit();
-  const waitsForViewer = ({ waitsFor }: Proposal) => waitsFor.some((one) => isViewer(who, one));
-  const forOthers = all.filter((one) => !waitsForViewer(one));
+  const waitsForViewer = ({ waitsFor }: Proposal) => waitsFor.some((person) => isViewer(who, person));
+  const forOthers = proposals.filter((proposal) => !waitsForViewer(proposal));
   // The notice names the people for whom the first one waits.
   const names = format.either(forOthers[0]?.waitsFor.map(format.name) ?? []);
-  const count = (kind: Proposal['kind']) => forOthers.filter((forOther) => forOther.kind === kind).length;
+  const countKind = (kind: Proposal['kind']) => forOthers.filter((proposal) => proposal.kind === kind).length;
   const title = format.list(
     present([
-      count('WORD') > 0 && t('round.paper.waiting', { count: count('WORD') }),
-      count('PHONE_ORDER') > 0 && t('round.phone.waiting', { count: count('PHONE_ORDER') }),
-      count('INVOICE') > 0 && t('round.invoice.waiting'),
+      // A `WORD` is a command from a member's signed paper.
+      countKind('WORD') > 0 && t('round.paper.waiting', { count: countKind('WORD') }),
+      countKind('PHONE_ORDER') > 0 && t('round.phone.waiting', { count: countKind('PHONE_ORDER') }),
+      countKind('INVOICE') > 0 && t('round.invoice.waiting'),
     ]),
   );
   return (
     <>
-      <ProposalsToDecide all={all.filter(waitsForViewer)} />
+      <ProposalsToDecide all={proposals.filter(waitsForViewer)} />
       {forOthers.length > 0 && (
         <Notice tone="wait" title={`${title}.`}>
           {names ? t('round.waitingFor', { names }) : t('round.waitingForNobody')}

@@ -1,4 +1,4 @@
-// What several pages of order rounds ask for.
+// The GraphQL fragments that several pages of order rounds share.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 

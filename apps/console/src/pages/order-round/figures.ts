@@ -19,19 +19,25 @@ interface WithFigures extends Pick<Round, 'basis' | 'orderedAt' | 'billedAt'> {
   } | null;
 }
 
+/** Returns what members will save. Nothing is promised without proven prices alone, or once the round is billed. */
+function findExpectedSaving({ basis, billedAt, billing, order }: WithFigures): Money | null | undefined {
+  if (!isProvenBasis(basis) || billedAt) return undefined;
+  return billing ? billing.saving : order?.provenSavingOnGoods;
+}
+
 export function roundFigures({ t, format }: Visit, round: WithFigures): StatProps[] {
-  const { order, billing, orderedAt, terms, billedAt } = round;
+  const { order, billing, orderedAt, terms } = round;
   if (!order) return [];
-  const saving = isProvenBasis(round.basis) && !billedAt && (billing ? billing.saving : order.provenSavingOnGoods);
-  const unfilled = order.lines.filter(({ toFillCase }) => isPositive(toFillCase)).length;
-  const minimum =
+  const saving = findExpectedSaving(round);
+  const unfilledCases = order.lines.filter(({ toFillCase }) => isPositive(toFillCase)).length;
+  const minimumNote =
     !orderedAt &&
     terms.minimumOrder &&
     t('round.figures.minimum', { goods: format.exact(order.goods), minimum: format.exact(terms.minimumOrder) });
   return present<StatProps>([
     billing?.isBilled
       ? { label: t('round.figures.billed'), value: billing.total }
-      : { label: t(orderedAt ? 'round.ordered' : 'round.figures.soFar'), value: order.total, note: minimum },
+      : { label: t(orderedAt ? 'round.ordered' : 'round.figures.soFar'), value: order.total, note: minimumNote },
     saving && {
       label: t('round.figures.willSave'),
       value: saving,
@@ -39,6 +45,6 @@ export function roundFigures({ t, format }: Visit, round: WithFigures): StatProp
       isSaved: true,
     },
     { label: t('round.figures.members'), value: order.basketCount },
-    !orderedAt && { label: t('round.figures.unfilled'), value: unfilled },
+    !orderedAt && { label: t('round.figures.unfilled'), value: unfilledCases },
   ]);
 }

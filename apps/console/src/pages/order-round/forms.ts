@@ -1,3 +1,4 @@
+// Registers the mutations that the forms of order rounds may send, with the checks and questions that run before each.
 import { defineForm } from '../../forms/define-form';
 import { requireShown } from '../../parts/lists/load-list';
 import { askAboutArticlePrices } from '../../parts/prices-alone/questions';

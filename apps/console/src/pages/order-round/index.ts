@@ -11,15 +11,17 @@ import { priceListPage } from './prices/price-list';
 import { sheetPage } from './sheet';
 import { staffPage } from './staff';
 
-/** The beginning of an id says what it is the id of. */
-const byId: Page = (visit, id, ...rest) => {
-  if (id.startsWith('round_') && rest[0] === 'sheet') return sheetPage(visit, id);
-  if (id.startsWith('round_')) return (isStaff(visit) ? staffPage : memberPage)(visit, id, ...rest);
+/** Chooses the page by the prefix of the id in the address. */
+const pageById: Page = (visit, id, ...rest) => {
+  if (id.startsWith('round_')) {
+    if (rest[0] === 'sheet') return sheetPage(visit, id);
+    return isStaff(visit) ? staffPage(visit, id, ...rest) : memberPage(visit, id, ...rest);
+  }
   if (id.startsWith('agreement_')) return agreementPage(visit, id, ...rest);
   return id.startsWith('priceList_') ? priceListPage(visit, id, ...rest) : undefined;
 };
 
 export const rounds = route(
   { '': roundList, prices: pricesPage, import: forOfficersOfBook(importPage), compare: comparisonPage },
-  byId,
+  pageById,
 );

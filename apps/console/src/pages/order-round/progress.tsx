@@ -5,7 +5,10 @@ import type { Round } from './fields.query';
 
 export const isCalledOff = ({ phase }: Pick<Round, 'phase'>): boolean => phase === 'CANCELLED' || phase === 'FAILED';
 
-/** The steps of a round, or why it ended early. */
+/** The phase in which each of the four steps is the current one. In the last phase, all steps are done. */
+const phasesInOrder = ['OPEN', 'CLOSED', 'ORDERED', 'RECEIVED', 'BILLED'];
+
+/** Shows the steps of a round, or why it ended early. */
 export function Progress({ round }: { readonly round: Round }) {
   const { t, format } = useVisit();
   const { phase, closesAt, orderedAt, deliveryAt, receivedAt, billedAt, cancelReason, nextStep } = round;
@@ -15,7 +18,7 @@ export function Progress({ round }: { readonly round: Round }) {
         {cancelReason}
       </Notice>
     );
-  const day = (at: string | null) => at && format.shortDay(at);
+  const day = (moment: string | null) => moment && format.shortDay(moment);
   const orderBy = phase === 'CLOSED' && nextStep?.dueAt && t('round.due', { day: format.shortDay(nextStep.dueAt) });
   const expected = deliveryAt && t('round.expected', { day: format.shortDay(deliveryAt) });
   const steps = [
@@ -27,5 +30,5 @@ export function Progress({ round }: { readonly round: Round }) {
     { label: t('round.delivery'), note: !round.orderSkippedAt && (day(receivedAt) ?? expected) },
     { label: t('round.billing'), note: day(billedAt) },
   ];
-  return <Steps steps={steps} current={['OPEN', 'CLOSED', 'ORDERED', 'RECEIVED', 'BILLED'].indexOf(phase)} />;
+  return <Steps steps={steps} current={phasesInOrder.indexOf(phase)} />;
 }

@@ -1,5 +1,6 @@
-// Who gets how much of each article: to print, and to enter what the scales show.
-import { groupBy } from '@jointly/kernel';
+// The sheet says who gets how much of each article. It can be printed, or used as the form in which officers enter what
+// they weigh and hand out.
+import { groupBy, orThrow } from '@jointly/kernel';
 import { loadAll } from '../../api/all';
 import { graphql, type ResultField } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
@@ -71,37 +72,43 @@ const basketsDocument = graphql(`
 
 type SheetRound = ResultField<typeof roundDocument, 'orderRound'>;
 
-/** The articles by their names, each with its members by their names. `at` is a share's place in the hand-out. */
-async function loadArticles(visit: MemberVisit, round: SheetRound) {
-  const { query, format } = visit;
-  const asked = { id: round.id, ...readAskedPlace(visit, round) };
-  const baskets = await loadAll(
-    async (after) => (await query(basketsDocument, { ...asked, after })).orderRound?.baskets,
-  );
-  const shares = baskets.flatMap(({ enterprise, place, lines }, row) =>
-    lines.flatMap(({ article, planned, taken }, position) => {
-      if (!isPositive(planned) && !isPositive(taken)) return [];
-      const at = { member: `members.${row}`, line: `members.${row}.lines.${position}` };
-      const quantity = { value: taken!, unit: article.unit };
-      return {
-        article,
-        at,
-        place,
-        quantity,
-        expected: isPositive(planned) ? planned : null,
-        enterpriseId: enterprise!.id,
-        name: format.name(enterprise),
-      };
-    }),
-  );
-  const { compare } = format;
-  return [...groupBy(shares, ({ article }) => article.code).values()].sort(([first], [second]) =>
-    compare(first?.article.name ?? '', second?.article.name ?? ''),
-  );
+type SheetBasket = ResultField<typeof basketsDocument, 'orderRound'>['baskets']['nodes'][number];
+
+/** Lists a member's shares. A share is what one member gets of one article. */
+function listShares({ format }: MemberVisit, { enterprise, place, lines }: SheetBasket, row: number) {
+  return lines.flatMap(({ article, planned, taken }, position) => {
+    if (!isPositive(planned) && !isPositive(taken)) return [];
+    return {
+      article,
+      // These are the paths in the input of the mutation that records the hand-out.
+      memberPath: `members.${row}`,
+      linePath: `members.${row}.lines.${position}`,
+      place,
+      quantity: { value: orThrow(taken, 'the taken quantity of an ordered line'), unit: article.unit },
+      expected: isPositive(planned) ? planned : null,
+      enterpriseId: orThrow(enterprise, 'the enterprise of a basket').id,
+      name: format.name(enterprise),
+    };
+  });
 }
 
-/** The shares of one article. */
-type Shares = Awaited<ReturnType<typeof loadArticles>>[number];
+/** The shares of one article. There is at least one. */
+type Shares = Readonly<ReturnType<typeof listShares>>;
+
+const articleOf = (shares: Shares) => orThrow(shares[0], 'the first share of an article').article;
+
+/** Loads the shares, grouped by article. Articles are sorted by name, and so are the members of each article. */
+async function loadArticles(visit: MemberVisit, round: SheetRound) {
+  const { query, format } = visit;
+  const variables = { id: round.id, ...readAskedPlace(visit, round) };
+  const baskets = await loadAll(
+    async (after) => (await query(basketsDocument, { ...variables, after })).orderRound?.baskets,
+  );
+  const shares = baskets.flatMap((basket, row) => listShares(visit, basket, row));
+  const articles = [...groupBy(shares, ({ article }) => article.code).values()];
+  const { compare } = format;
+  return articles.sort((first, second) => compare(articleOf(first).name, articleOf(second).name));
+}
 
 interface SheetProps {
   readonly round: SheetRound;
@@ -110,7 +117,7 @@ interface SheetProps {
 
 const articleColumn = ({ t, format }: MemberVisit): Column<Shares> => ({
   label: t('round.article'),
-  value: (shares) => shares[0]!.article.name,
+  value: (shares) => articleOf(shares).name,
   note: (shares) => writeValue(sumValues(shares.map(({ quantity }) => quantity)), format),
 });
 
@@ -121,8 +128,8 @@ function Sheet({
 }: Pick<SheetProps, 'articles'> & { readonly title: string; readonly where: string | null }) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const list = (shares: Shares) => (
-    <ul class={shares[0]!.article.unitDecimals > 0 ? 'goods weighed' : 'goods'}>
+  const renderShares = (shares: Shares) => (
+    <ul class={articleOf(shares).unitDecimals > 0 ? 'goods weighed' : 'goods'}>
       {shares.map(({ name, quantity }) => (
         <li>
           {name}: <b>{format.quantity(quantity)}</b>
@@ -139,7 +146,7 @@ function Sheet({
         isBare
         columns={{
           article: articleColumn(visit),
-          members: { label: t('round.toCollect'), cell: list, place: 'full', isSelfExplanatory: true },
+          members: { label: t('round.toCollect'), cell: renderShares, place: 'full', isSelfExplanatory: true },
         }}
       />
     </PrintSheet>
@@ -147,38 +154,41 @@ function Sheet({
 }
 
 /** Each place has a sheet of its own, which starts a page. */
-function Printed({ round, articles }: SheetProps) {
+function PrintedSheets({ round, articles }: SheetProps) {
   const visit = useMemberVisit();
   if (round.places.length === 0) return <Sheet title={round.title} articles={articles} where={round.pickUp} />;
   if (articles.length === 0) return <EmptyState icon="basket" title={visit.t('round.places.noGoods')} />;
   return placesWithNone(round).map((place) => {
-    const here = articles.map((shares) => shares.filter(isAt(place))).filter((shares) => shares.length > 0);
+    const articlesOfPlace = articles.map((shares) => shares.filter(isAt(place))).filter((shares) => shares.length > 0);
     const title = `${round.title}: ${nameOfPlace(visit, place)}`;
     return (
-      here.length > 0 && <Sheet title={title} articles={here} where={joinWithDots(place?.details, round.pickUp)} />
+      articlesOfPlace.length > 0 && (
+        <Sheet title={title} articles={articlesOfPlace} where={joinWithDots(place?.details, round.pickUp)} />
+      )
     );
   });
 }
 
-export const requireQuantity: Check = (form) =>
-  [...form.keys()].some((name) => name.endsWith('.quantity') && readText(form, name).trim())
-    ? form
-    : unclear('NO_QUANTITY', {});
+/** Refuses a hand-out in which no quantity was typed. */
+export const requireQuantity: Check = (form) => {
+  const hasQuantity = [...form.keys()].some((name) => name.endsWith('.quantity') && readText(form, name).trim());
+  return hasQuantity ? form : unclear('NO_QUANTITY', {});
+};
 
-/** About the most fields on one page. */
+/** A page has about this many inputs at most. */
 const mostFields = 1500;
 
 /** The fields begin empty. So only what is typed is recorded, and two officers can weigh at the same time. */
-function Weights({ round, articles }: SheetProps) {
+function HandOutForm({ round, articles }: SheetProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const count = articles.flat().length;
-  const fields = (shares: Shares) => (
+  const shareCount = articles.flat().length;
+  const renderInputs = (shares: Shares) => (
     <div class="weights">
-      {shares.map(({ article, at, name, quantity, expected }) => (
+      {shares.map(({ article, linePath, name, quantity, expected }) => (
         <div>
           <LineInput
-            at={at.line}
+            path={linePath}
             code={article.code}
             label={`${name}: ${article.name}`}
             hint={`${name}: ${format.quantity(quantity)}`}
@@ -192,17 +202,19 @@ function Weights({ round, articles }: SheetProps) {
       ))}
     </div>
   );
-  const members = articles.flat().map(({ at, enterpriseId }) => [`${at.member}.enterpriseId`, enterpriseId] as const);
+  const members = articles
+    .flat()
+    .map(({ memberPath, enterpriseId }) => [`${memberPath}.enterpriseId`, enterpriseId] as const);
   return (
     <Table
       name={t('round.sheet.title')}
       rows={articles}
-      pageSize={Math.ceil((articles.length * mostFields) / count)}
-      {...(count > mostFields && { hasSearch: true, title: t('round.articles'), note: t('table.saveEachPage') })}
+      pageSize={Math.ceil((articles.length * mostFields) / shareCount)}
+      {...(shareCount > mostFields && { hasSearch: true, title: t('round.articles'), note: t('table.saveEachPage') })}
       form={{ mutation: 'recordRoundHandOut', values: { roundId: round.id }, then: linkToSamePlace(visit, round) }}
       columns={{
         article: articleColumn(visit),
-        members: { label: t('round.slips.taken'), cell: fields, place: 'full' },
+        members: { label: t('round.slips.taken'), cell: renderInputs, place: 'full' },
       }}
       buttons={
         <>
@@ -216,22 +228,24 @@ function Weights({ round, articles }: SheetProps) {
   );
 }
 
-/** Members get it only where they see all baskets. */
+/** Members get this page only in a round in which they see all baskets. */
 export const sheetPage: Page = async (visit, id = '') => {
   const { t, query, address } = visit;
   const round = (await query(roundDocument, { id })).orderRound;
-  if (!round?.orderedAt || isCalledOff(round) || !(isStaff(visit) || round.disclosure === 'OPEN')) return undefined;
+  if (!round?.orderedAt || isCalledOff(round)) return undefined;
+  const seesAllBaskets = isStaff(visit) || round.disclosure === 'OPEN';
+  if (!seesAllBaskets) return undefined;
   const sheet = { round, articles: await loadArticles(visit, round) };
   const title = t('round.sheet.title');
   const isForm =
     maySend(round, 'recordRoundHandOut') && sheet.articles.length > 0 && !address.searchParams.has('paper');
   const tabs = <PlaceTabs round={round} />;
   const note = !round.receivedAt && t('round.slips.early');
-  if (!isForm) return subpage(visit, round, { title, note }, [tabs, <Printed {...sheet} />]);
+  if (!isForm) return subpage(visit, round, { title, note }, [tabs, <PrintedSheets {...sheet} />]);
   const actions = (
     <LinkButton href={withParameter(visit, 'paper', '1')} icon="print">
       {t('round.sheet.paper')}
     </LinkButton>
   );
-  return subpage(visit, round, { title, note: t('round.sheet.about'), actions }, [tabs, <Weights {...sheet} />]);
+  return subpage(visit, round, { title, note: t('round.sheet.about'), actions }, [tabs, <HandOutForm {...sheet} />]);
 };

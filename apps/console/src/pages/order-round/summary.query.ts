@@ -1,3 +1,4 @@
+// The queries of a round's summary. See summary.ts.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { moneyFields } from '../../parts/joint-actions/summary';

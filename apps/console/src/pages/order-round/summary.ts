@@ -1,3 +1,4 @@
+// The summary of a round: its stage, its sums, and the lists of its articles, baskets and invoices.
 import { loadAll } from '../../api/all';
 import { unlessWithheld } from '../../api/withheld';
 import { listOf, type LoadSummary, type SummaryFigure } from '../../parts/joint-actions/summary';
@@ -9,7 +10,7 @@ import { roundFigures } from './figures';
 import { describeSums } from './words';
 import { roundDocument, basketsDocument, type Round } from './summary.query';
 
-/** The sums of the bills, and before billing those of the order. */
+/** Lists the sums of the members' bills. Before the billing, it lists the sums of the order. */
 function listFigures(visit: Visit, round: Round): SummaryFigure[] {
   const { order, billing, supplier } = round;
   if (!order) return [];

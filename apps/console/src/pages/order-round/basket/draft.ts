@@ -1,4 +1,5 @@
-// A basket that is being filled. It travels in the form, so that searching and paging lose nothing. See also unsaved.ts.
+// A draft is a basket that is being filled. It travels in the form, so that searching and paging lose nothing. See also
+// unsaved.ts.
 import { Decimal } from 'decimal.js';
 import type { Unclear } from '@jointly/console-contract';
 import { readText } from '../../../forms/form-text';
@@ -10,7 +11,7 @@ export interface DraftLine {
   readonly most: string;
 }
 
-/** By the codes of the articles. */
+/** The lines of a basket, by the codes of their articles. */
 export type Draft = ReadonlyMap<string, DraftLine>;
 
 export type SavedLine = {
@@ -27,19 +28,24 @@ export const toDraft = (lines: readonly SavedLine[], format: Formatter): Draft =
     ]),
   );
 
-const isZero = (typed: string): boolean => /^0*$/.test(typed);
+const isEmptyOrZero = (typed: string): boolean => /^0*$/.test(typed);
 
+/** Reads the draft that a form has sent, without the lines in which no quantity was typed. */
 export function readDraft(form: FormData): Draft {
-  const rows = [...form.keys()].flatMap((name) => /^(lines\.\d+)\.article$/.exec(name)?.[1] ?? []);
-  const lines = rows.map((row) => {
-    const quantity = readText(form, `${row}.quantity`).trim();
-    const most = readText(form, `${row}.most`).trim();
-    return [readText(form, `${row}.article`), { quantity, most }] as const;
-  });
-  return new Map(lines.filter(([, { quantity, most }]) => !isZero(quantity) || !isZero(most)));
+  const draft = new Map<string, DraftLine>();
+  for (const name of form.keys()) {
+    // Each line has a field such as `lines.3.article`. Its path is then `lines.3`.
+    const path = /^(lines\.\d+)\.article$/.exec(name)?.[1];
+    if (!path) continue;
+    const quantity = readText(form, `${path}.quantity`).trim();
+    const most = readText(form, `${path}.most`).trim();
+    if (isEmptyOrZero(quantity) && isEmptyOrZero(most)) continue;
+    draft.set(readText(form, name), { quantity, most });
+  }
+  return draft;
 }
 
-/** The line for the API, or why one of its figures is unclear. */
+/** Returns the line as the API takes it, or the reason why a figure is unclear. Only the reason has a `code`. */
 export function readLine(line: DraftLine, format: Formatter): { quantity: string; most: string } | Unclear {
   const quantity = format.read(line.quantity || '0', {});
   const most = line.most ? format.read(line.most, {}) : quantity;
@@ -47,23 +53,31 @@ export function readLine(line: DraftLine, format: Formatter): { quantity: string
   return typeof most === 'string' ? { quantity, most } : most;
 }
 
-/** The draft after the button "more:F1" or "less:F1". It moves to the next whole step. */
+/**
+ * Applies the button "more:F1" or "less:F1", which moves the quantity of article F1 to the next multiple of its step.
+ * With a step of 2, a quantity of 5 becomes 6 or 4. Any other button leaves the draft as it is.
+ */
 export function applyStep(
   draft: Draft,
   button: string,
-  stepOf: (code: string) => string | undefined,
+  findStep: (code: string) => string | undefined,
   format: Formatter,
 ): Draft {
-  const [, way, code = ''] = /^(less|more):(.*)$/s.exec(button) ?? [];
-  const step = way && stepOf(code);
+  const [, direction, code = ''] = /^(less|more):(.*)$/s.exec(button) ?? [];
+  const step = direction && findStep(code);
   const line = readLine(draft.get(code) ?? { quantity: '', most: '' }, format);
   if (!step || 'code' in line) return draft;
-  const steps = new Decimal(line.quantity).div(step);
-  const quantity = (way === 'more' ? steps.floor().plus(1) : steps.ceil().minus(1)).times(step);
+
+  const stepsBefore = new Decimal(line.quantity).div(step);
+  const stepsAfter = direction === 'more' ? stepsBefore.floor().plus(1) : stepsBefore.ceil().minus(1);
+  const quantity = stepsAfter.times(step);
   const keepsMost = line.most !== line.quantity && quantity.lt(line.most);
+
   const changed = new Map(draft);
-  if (quantity.lte(0)) changed.delete(code);
-  else
+  if (quantity.lte(0)) {
+    changed.delete(code);
+  } else {
     changed.set(code, { quantity: format.typed(quantity.toFixed()), most: keepsMost ? format.typed(line.most) : '' });
+  }
   return changed;
 }

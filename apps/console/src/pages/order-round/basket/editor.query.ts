@@ -1,4 +1,6 @@
-// Loads what the form of a basket shows: a page of articles, and the draft with its price.
+// Loads what the form of a basket shows: a page of articles, and the draft with its price. The form's buttons named
+// `ask` save nothing. They send the form back to its page to search, turn the page, or change or discard the draft.
+import { orThrow } from '@jointly/kernel';
 import { chunk, mapAsync } from 'es-toolkit';
 import { graphql } from '../../../api/graphql';
 import { readText } from '../../../forms/form-text';
@@ -77,48 +79,62 @@ const quoteDocument = graphql(`
 /** The most lines that the API prices at once. */
 const mostLines = 200;
 
-/** The search and the page. Another search begins on the first page. */
-function readPlace(form = new FormData()) {
+/** The most articles that one query finds by their codes. */
+const codesPerQuery = 100;
+
+/** Reads which articles the person is looking at: the search, the section and the page. */
+function readView(form = new FormData()) {
   const search = readText(form, 'q').trim();
   const section = readText(form, 'section');
-  const key = JSON.stringify([search, section]);
-  const [, turnedTo] = /^page:(.*)$/.exec(readText(form, 'ask')) ?? [];
-  return {
-    search,
-    section,
-    key,
-    after: readText(form, 'searched') === key ? (turnedTo ?? readText(form, 'after')) : '',
-  };
+  // The form sends this key back as `searched`. If it differs then, the search is new and begins on the first page.
+  const searchKey = JSON.stringify([search, section]);
+  const isSameSearch = readText(form, 'searched') === searchKey;
+  // A button that turns the page sends "page:" and the cursor.
+  const requestedCursor = /^page:(.*)$/.exec(readText(form, 'ask'))?.[1];
+  const after = isSameSearch ? (requestedCursor ?? readText(form, 'after')) : '';
+  return { search, section, searchKey, after };
 }
 
+/** Loads one page of the round's articles, and as `chosen` the articles of the draft. */
 async function loadArticles(
   { query }: MemberVisit,
   id: string,
   draft: Draft,
-  { search, section, after }: ReturnType<typeof readPlace>,
+  { search, section, after }: ReturnType<typeof readView>,
 ) {
   const page = { id, search: search || null, section: section || null, after: after || null };
-  const ask = async (codes: string[]) => (await query(articlesDocument, { ...page, codes })).orderRound!;
+  const loadWithCodes = async (codes: string[]) => {
+    const { orderRound } = await query(articlesDocument, { ...page, codes });
+    return orThrow(orderRound, 'the round');
+  };
   // A draft that is too long keeps its lines, so that the member can choose which to remove.
-  const [firstCodes = [], ...moreCodes] = chunk([...draft.keys()].slice(0, 2 * mostLines), 100);
-  const first = await ask(firstCodes);
-  const answers = [first, ...(await mapAsync(moreCodes, ask))];
+  const draftCodes = [...draft.keys()].slice(0, 2 * mostLines);
+  const [firstCodes = [], ...furtherCodes] = chunk(draftCodes, codesPerQuery);
+  const first = await loadWithCodes(firstCodes);
+  const answers = [first, ...(await mapAsync(furtherCodes, loadWithCodes))];
   return { ...first, chosen: answers.flatMap(({ chosen }) => chosen.nodes) };
 }
 
 /** Prices the draft. `errors` are by article code, and `problem` is the one that is shown above the form. */
 async function quoteDraft({ query, format, t }: MemberVisit, id: string, draft: Draft) {
   const errors = new Map<string, string>();
-  const lines = [...draft].flatMap(([article, typed]) => {
+  const lines: { article: string; quantity: string; most: string }[] = [];
+  for (const [article, typed] of draft) {
     const line = readLine(typed, format);
     if ('code' in line) errors.set(article, t.refusal(line));
-    return 'code' in line ? [] : { article, ...line };
-  });
+    else lines.push({ article, ...line });
+  }
   if (lines.length > mostLines) return { errors, problem: t('round.basket.tooLong', { most: mostLines }) };
-  const quote = (await query(quoteDocument, { id, lines })).orderRound!.basketQuote;
-  const problem = quote.refusal ? format.refusal(quote.refusal) : [...errors.values()][0];
-  const refusedLine = lines[Number(/^lines\.(\d+)/.exec(quote.refusal?.path ?? '')?.[1])];
-  if (refusedLine) errors.set(refusedLine.article, problem!);
+
+  const { orderRound } = await query(quoteDocument, { id, lines });
+  const quote = orThrow(orderRound, 'the round').basketQuote;
+  if (!quote.refusal) return { errors, problem: [...errors.values()][0], quote };
+
+  const problem = format.refusal(quote.refusal);
+  // The refusal of one line has a path such as `lines.3.quantity`.
+  const refusedIndex = Number(/^lines\.(\d+)/.exec(quote.refusal.path ?? '')?.[1]);
+  const refusedLine = lines[refusedIndex];
+  if (refusedLine) errors.set(refusedLine.article, problem);
   return { errors, problem, quote };
 }
 
@@ -132,39 +148,46 @@ interface Baskets {
   readonly isAgain?: boolean;
 }
 
-/** The draft as it was sent or, on a new visit, as the person left it. */
+/** Returns the draft that the form has sent. Without a form, it returns the draft as the person left it. */
 function chooseDraft(visit: MemberVisit, basket: BasketId, { saved, last = [], isAgain }: Baskets, form?: FormData) {
   const savedDraft = toDraft(saved, visit.format);
   if (form) return readText(form, 'ask') === 'discard' ? savedDraft : readDraft(form);
   return findUnsaved(visit, basket, savedDraft) ?? (isAgain ? toDraft(last, visit.format) : savedDraft);
 }
 
+/** Loads all that the form shows. If the form was sent, it also applies its button and keeps the unsaved changes. */
 export async function loadEditing(visit: MemberVisit, basket: BasketId, baskets: Baskets) {
   const { roundId: id } = basket;
   const { saved, last = [] } = baskets;
-  const usual = new Map([...last, ...saved].map(({ article, quantity }) => [article.code, quantity]));
+  const usualQuantities = new Map([...last, ...saved].map(({ article, quantity }) => [article.code, quantity]));
+  // Only the basket's form has this field. The page has other forms too.
   const form = visit.form?.has('searched') ? visit.form : undefined;
   const sent = chooseDraft(visit, basket, baskets, form);
-  const place = readPlace(form);
-  const { articles, sections, chosen, basis, unprovenArticles, version } = await loadArticles(visit, id, sent, place);
-  // The round may have taken a newer list since the draft was begun.
-  const typed = new Map([...sent].filter(([code]) => chosen.some((one) => one.code === code)));
-  const stepOf = (code: string) => [...articles.nodes, ...chosen].find((one) => one.code === code)?.step;
-  const draft = form ? applyStep(typed, readText(form, 'ask'), stepOf, visit.format) : typed;
-  const elsewhere = chosen.filter(({ code }) => draft.has(code) && !articles.nodes.some((one) => one.code === code));
+  const view = readView(form);
+  const { articles, sections, chosen, basis, unprovenArticles, version } = await loadArticles(visit, id, sent, view);
+
+  // The round may have taken a newer price list since the draft was begun, so articles may be gone.
+  const stillListed = new Map([...sent].filter(([code]) => chosen.some((article) => article.code === code)));
+  const findStep = (code: string) => [...articles.nodes, ...chosen].find((article) => article.code === code)?.step;
+  const draft = form ? applyStep(stillListed, readText(form, 'ask'), findStep, visit.format) : stillListed;
+
+  const isOnPage = (code: string) => articles.nodes.some((article) => article.code === code);
+  const chosenOnOtherPages = chosen.filter(({ code }) => draft.has(code) && !isOnPage(code));
   const changes = findChanges(draft, toDraft(saved, visit.format), visit.format);
   if (form) keepChanges(visit, basket, changes);
+
+  // A form keeps the round's version with which it began, until a refusal has told the person of newer prices.
+  const versionInForm = form && !visit.refused ? readText(form, 'version') : '';
   return {
     draft,
-    // A form keeps the version with which it began, until a refusal has told the person of newer prices.
-    version: (!visit.refused && form && readText(form, 'version')) || String(version),
+    version: versionInForm || String(version),
     isUnsaved: changes.length > 0,
-    usual,
+    usualQuantities,
     isNew: saved.length === 0,
-    place,
+    view,
     articles,
     sections,
-    elsewhere,
+    chosenOnOtherPages,
     proof: { basis, unprovenArticles },
     ...(await quoteDraft(visit, id, draft)),
   };

@@ -34,37 +34,69 @@ type Props = { readonly editing: Editing };
 /** Up to this many steps, a member is not asked about a quantity that is far from its usual one. */
 const usualSteps = 20;
 
-function Line({
-  editing: { draft, errors, quote, usual, proof },
-  article,
-  row,
-}: Props & { readonly article: Article; readonly row: number }) {
+type LineProps = Props & { readonly article: Article; readonly row: number };
+
+/** Shows the list price, how much lower it is than a proven price alone, and the prices of larger quantities. */
+function Prices({ editing: { proof }, article }: Omit<LineProps, 'row'>) {
   const visit = useVisit();
   const { t, format } = visit;
-  const { code, name, priceAlone, step, unit } = article;
-  const line = draft.get(code);
+  const { code, priceAlone } = article;
   const price = getListPrice(article);
-  const at = `lines.${row}`;
-  const saving =
-    priceAlone && hasProvenPrice(proof, code) && new Decimal(priceAlone.amount).minus(price.amount).toFixed();
-  const quoted = quote?.lines.find((one) => one.article.code === code);
+  const isProven = priceAlone && hasProvenPrice(proof, code);
+  const saving = isProven ? new Decimal(priceAlone.amount).minus(price.amount).toFixed() : '0';
+  const savingText =
+    isPositive(saving) && t('round.basket.less', { amount: format.exact(priced({ ...price, amount: saving })) });
+  return (
+    <small>
+      <b>{format.exact(price)}</b> {joinWithDots(savingText, describeTiers(visit, article))}
+    </small>
+  );
+}
+
+/** The input for the most that the member would take to fill a case. */
+function MostInput({ name, text }: { readonly name: string; readonly text: string }) {
+  const visit = useVisit();
+  return (
+    // Rows are numbered anew each time, so the field must not take its text from a refused form.
+    <VisitContext.Provider value={{ ...visit, refused: undefined }}>
+      <Input
+        name={name}
+        label={<small>{visit.t('round.basket.most')}</small>}
+        text={text}
+        size={4}
+        data-now={updateButtonId}
+        data-most
+      />
+    </VisitContext.Provider>
+  );
+}
+
+function Line({ editing, article, row }: LineProps) {
+  const visit = useVisit();
+  const { t, format } = visit;
+  const { draft, errors, quote, usualQuantities } = editing;
+  const { code, name, step, unit } = article;
+  const line = draft.get(code);
+  const path = `lines.${row}`;
+  const quoted = quote?.lines.find((quotedLine) => quotedLine.article.code === code);
   return (
     <Product
       id={code}
       title={name}
-      name={`${at}.quantity`}
+      name={`${path}.quantity`}
       quantity={line?.quantity ?? ''}
       figure={quoted?.quantity}
       step={step}
       amount={quoted && format.money(quoted.amount)}
       error={errors.get(code)}
     >
-      <Hidden values={{ [`${at}.article`]: code, [`else.${at}.quantity`]: line && '0' }} />
+      {/* With `else.`, a quantity that the person has emptied is sent as 0. */}
+      <Hidden values={{ [`${path}.article`]: code, [`else.${path}.quantity`]: line && '0' }} />
       <Expected
-        name={`${at}.quantity`}
+        name={`${path}.quantity`}
         label={name}
         unit={unit}
-        figure={usual.get(code)}
+        figure={usualQuantities.get(code)}
         usualUpTo={Number(step) * usualSteps}
       />
       <small>
@@ -73,37 +105,20 @@ function Line({
           step !== '1' && t('round.basket.step', { step: format.quantity({ value: step, unit }) }),
         )}
       </small>
-      <small>
-        <b>{format.exact(price)}</b>{' '}
-        {joinWithDots(
-          saving &&
-            isPositive(saving) &&
-            t('round.basket.less', { amount: format.exact(priced({ ...price, amount: saving })) }),
-          describeTiers(visit, article),
-        )}
-      </small>
+      <Prices editing={editing} article={article} />
       <ToFill article={article} />
-      {line && (comesInCases(article) || line.most) && (
-        // Rows are numbered anew each time, so the field must not take its text from a refused form.
-        <VisitContext.Provider value={{ ...visit, refused: undefined }}>
-          <Input
-            name={`${at}.most`}
-            label={<small>{t('round.basket.most')}</small>}
-            text={line.most}
-            size={4}
-            data-now={updateButtonId}
-            data-most
-          />
-        </VisitContext.Provider>
-      )}
+      {line && (comesInCases(article) || line.most) && <MostInput name={`${path}.most`} text={line.most} />}
     </Product>
   );
 }
 
-/** The Enter key presses the first button of a form. That has to be this one, and not a "−". */
-function Search({ editing: { place, sections, articles } }: Props) {
+/**
+ * The search of a long list. The Enter key presses the first button of a form, which must not be an article's "−".
+ * So a short list, which has no search, gets a hidden button that updates the form.
+ */
+function Search({ editing: { view, sections, articles } }: Props) {
   const { t } = useVisit();
-  const isLong = articles.pageInfo.hasNextPage || place.after || place.search || place.section;
+  const isLong = articles.pageInfo.hasNextPage || view.after || view.search || view.section;
   const options = sections.map(({ name }) => ({ id: name, name }));
   const button = { id: updateButtonId, name: 'ask', value: 'update' };
   if (!isLong)
@@ -114,14 +129,14 @@ function Search({ editing: { place, sections, articles } }: Props) {
     );
   return (
     <div class="inline" role="search">
-      <Field name="q" label={t('round.basket.search')} value={place.search} size={14} />
+      <Field name="q" label={t('round.basket.search')} value={view.search} size={14} />
       {sections.length > 1 && (
         <Field
           name="section"
           label={t('round.basket.section')}
           options={options}
           blank={t('round.basket.allSections')}
-          value={place.section}
+          value={view.section}
         />
       )}
       <button {...button}>{t('table.search')}</button>
@@ -131,11 +146,12 @@ function Search({ editing: { place, sections, articles } }: Props) {
 
 function Articles({ editing }: Props) {
   const { t } = useVisit();
-  const { articles, elsewhere, place } = editing;
-  const rows = [...articles.nodes, ...elsewhere];
-  const card = (title: string, some: readonly Article[]) => (
+  const { articles, chosenOnOtherPages, view } = editing;
+  const rows = [...articles.nodes, ...chosenOnOtherPages];
+  const bySection = groupBy(articles.nodes, ({ section }) => section ?? t('round.articles'));
+  const renderCard = (title: string, cardArticles: readonly Article[]) => (
     <Card title={title} isFlush>
-      {some.map((article) => (
+      {cardArticles.map((article) => (
         <Line editing={editing} article={article} row={rows.indexOf(article)} />
       ))}
     </Card>
@@ -143,12 +159,10 @@ function Articles({ editing }: Props) {
   const { hasNextPage, endCursor } = articles.pageInfo;
   return (
     <>
-      {[...groupBy(articles.nodes, ({ section }) => section ?? t('round.articles'))].map(([title, some]) =>
-        card(title, some),
-      )}
+      {[...bySection].map(([title, cardArticles]) => renderCard(title, cardArticles))}
       {articles.nodes.length === 0 && <EmptyState icon="search" title={t('table.noMatch')} />}
       <Row>
-        {place.after && (
+        {view.after && (
           <button name="ask" value="page:">
             {t('table.first')}
           </button>
@@ -167,7 +181,7 @@ function Articles({ editing }: Props) {
           </button>
         )}
       </Row>
-      {elsewhere.length > 0 && card(t('round.basket.elsewhere'), elsewhere)}
+      {chosenOnOtherPages.length > 0 && renderCard(t('round.basket.elsewhere'), chosenOnOtherPages)}
     </>
   );
 }
@@ -180,7 +194,7 @@ interface EditorProps extends Props {
 
 const hasPaper = (form: FormData): boolean => Boolean((form.get('evidence') as File | null)?.size);
 
-/** Somebody who sees their last basket may take "Save basket" for the button that orders it again. */
+/** Refuses a new basket without lines. A person may mistake "Save basket" for the button that repeats the last one. */
 export const refuseEmptyBasket: Check = (form) =>
   form.has('isNew') && readDraft(form).size === 0 && !hasPaper(form) ? unclear('BASKET_EMPTY', {}) : form;
 
@@ -194,7 +208,7 @@ export const sendAsPhoneOrder: Check = (form, { t }) => {
   return toForm([['do', phoneMutation], ...form]);
 };
 
-/** It stands at the foot of the screen, so that the first tap moves no article. */
+/** This badge stands at the foot of the screen, so that the articles don't move when it appears. */
 function Unsaved() {
   const { t } = useVisit();
   return (
@@ -206,16 +220,17 @@ function Unsaved() {
 
 export function BasketEditor({ editing, roundId, enterpriseId, isFromPaper }: EditorProps) {
   const { t, format, linkTo, refused } = useMemberVisit();
-  const { place, quote, problem } = editing;
+  const { view, quote, problem } = editing;
   const saving = quote?.provenSavingOnGoods;
-  const next = isFromPaper
+  const showsSaving = !problem && saving && isPositive(saving.amount);
+  const afterSaving = isFromPaper
     ? { then: linkTo('rounds', roundId, 'baskets'), done: t('done.setBaskets') }
     : { then: linkTo('rounds', roundId) };
   return (
-    <MutationForm mutation="setBasket" values={{ roundId, enterpriseId }} {...next} data-kept>
+    <MutationForm mutation="setBasket" values={{ roundId, enterpriseId }} {...afterSaving} data-kept>
       <Stack>
         <Hidden values={{ version: editing.version }} />
-        <Hidden values={{ searched: place.key, after: place.after, isNew: editing.isNew ? 'true' : undefined }} />
+        <Hidden values={{ searched: view.searchKey, after: view.after, isNew: editing.isNew ? 'true' : undefined }} />
         {problem && !refused && <Alert>{problem}</Alert>}
         <Search editing={editing} />
         <Articles editing={editing} />
@@ -223,12 +238,7 @@ export function BasketEditor({ editing, roundId, enterpriseId, isFromPaper }: Ed
         <Checkout
           label={t(isFromPaper ? 'round.atMost' : 'round.basket.youPayAtMost')}
           total={problem ? undefined : quote?.limitWithTax}
-          saving={
-            !problem &&
-            saving &&
-            isPositive(saving.amount) &&
-            t('round.basket.youSave', { amount: format.exact(saving) })
-          }
+          saving={showsSaving && t('round.basket.youSave', { amount: format.exact(saving) })}
         >
           {editing.isUnsaved && <Unsaved />}
           <button class="primary">{t('round.basket.save')}</button>

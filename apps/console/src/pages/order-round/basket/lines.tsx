@@ -15,11 +15,16 @@ interface LinesProps {
   readonly isBare?: boolean;
 }
 
-/** What a member wants and, after the order, what it gets. */
+/** The table of a basket's lines. It shows what the member wants and, after the order, what it gets. */
 export function BasketLines({ lines, shopPrices, ...look }: LinesProps) {
   const visit = useVisit();
   const { t, format } = visit;
   const isOrdered = lines.some(({ taken }) => taken !== null);
+  // The unsigned part is what the member took beyond its basket without signing a slip.
+  const describeUnsigned = ({ unsigned, article: { unit } }: Basket['lines'][number]) => {
+    if (unsigned === null || !isPositive(unsigned)) return false;
+    return t('round.basket.unsigned', { quantity: format.quantity({ value: unsigned, unit }) });
+  };
   return (
     <Table
       {...look}
@@ -37,7 +42,7 @@ export function BasketLines({ lines, shopPrices, ...look }: LinesProps) {
           ),
           note: ({ article }) => shownCode(visit, article),
         },
-        price: { label: t('common.price'), value: (one) => priced(one.unitPrice), place: 'brief' },
+        price: { label: t('common.price'), value: (line) => priced(line.unitPrice), place: 'brief' },
         alone: shopPrices &&
           lines.some(({ article }) => article.priceAlone) && {
             label: t('round.shopPrice'),
@@ -52,9 +57,7 @@ export function BasketLines({ lines, shopPrices, ...look }: LinesProps) {
         },
         taken: isOrdered && {
           ...quantityColumn(t('round.toCollect'), 'taken'),
-          note: ({ unsigned, article: { unit } }) =>
-            isPositive(unsigned) &&
-            t('round.basket.unsigned', { quantity: format.quantity({ value: unsigned!, unit }) }),
+          note: describeUnsigned,
         },
         amount: { label: t('common.amount'), value: 'amount', total: true, place: 'key' },
       }}

@@ -1,3 +1,4 @@
+// The query of the page on which a member sees a round and its own basket.
 import { graphql, type ResultField } from '../../../api/graphql';
 import { proposalFields } from '../../../parts/approvals/decisions';
 import { takingFields } from '../extras/takings.query';

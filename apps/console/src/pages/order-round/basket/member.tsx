@@ -1,4 +1,5 @@
 // A round as a member sees it: the form of its basket, and later what it gets and pays.
+import { orThrow } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
 import { Card, Checks, Facts, Form, LinkButton, Notice, Row, Stat, Stats } from '../../../components';
 import type { Page } from '../../../page';
@@ -28,24 +29,28 @@ interface Props {
   readonly changes?: BillChanges | undefined;
 }
 
-const basketForm = (visit: MemberVisit, round: MemberRound, values: object) =>
-  ({
+/** Builds the props of a form that sets the member's basket with one button. */
+function basketForm(visit: MemberVisit, round: MemberRound, values: object) {
+  const enterpriseId = orThrow(visit.firm, 'the enterprise of the visit').id;
+  return {
     mutation: 'setBasket',
     then: visit.linkTo('rounds', round.id),
-    values: { roundId: round.id, enterpriseId: visit.firm!.id, ...values },
-  }) as const;
+    values: { roundId: round.id, enterpriseId, ...values },
+  } as const;
+}
 
 function SameAsLastTime({ round }: Props) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   const last = round.lastBasket;
   if (!last?.lines.length) return null;
-  const fields = last.lines.flatMap(({ article, quantity, most }, row) =>
-    Object.entries({ article: article.code, quantity: format.typed(quantity), most: format.typed(most) }).map(
-      ([name, value]) => [`lines.${row}.${name}`, value] as const,
-    ),
-  );
-  const wanted = ({ quantity, most, article: { unit } }: (typeof last.lines)[number]) =>
+  const lineFields: Record<string, string> = {};
+  for (const [row, { article, quantity, most }] of last.lines.entries()) {
+    lineFields[`lines.${row}.article`] = article.code;
+    lineFields[`lines.${row}.quantity`] = format.typed(quantity);
+    lineFields[`lines.${row}.most`] = format.typed(most);
+  }
+  const describeWanted = ({ quantity, most, article: { unit } }: (typeof last.lines)[number]) =>
     joinWithDots(
       format.quantity({ value: quantity, unit }),
       most !== quantity && t('round.basket.upTo', { most: format.number(most) }),
@@ -58,12 +63,12 @@ function SameAsLastTime({ round }: Props) {
       }
     >
       <Facts
-        of={last.lines.map((line) => [line.article.name, wanted(line)])}
+        of={last.lines.map((line) => [line.article.name, describeWanted(line)])}
         total={[t('round.basket.youPayAtMost'), last.limitWithTax]}
       />
       <Row>
         <Form
-          {...basketForm(visit, round, { ...Object.fromEntries(fields), version: String(round.version) })}
+          {...basketForm(visit, round, { ...lineFields, version: String(round.version) })}
           submit={t('round.last.submit')}
         />
         <LinkButton href={linkTo('rounds', round.id, 'again')}>{t('round.last.change')}</LinkButton>
@@ -78,7 +83,9 @@ function WhatHappensNext({ round }: Props) {
   const { phase, closesAt, pickUp, deliveryAt, terms, progress, basket } = round;
   const isOpen = phase === 'OPEN';
   const mayDecline = isOpen && basket?.status !== 'EMPTY' && maySend(round, 'setBasket');
-  const isBelowMinimum = isOpen && terms.minimumOrder && (progress ?? 0) < 100;
+  const isBeforeOrder = isOpen || phase === 'CLOSED';
+  // `progress` says roughly what percentage of the minimum order the baskets have reached.
+  const unreachedMinimum = isOpen && terms.minimumOrder && (progress ?? 0) < 100 ? terms.minimumOrder : undefined;
   return (
     <Card title={t('round.next.title')}>
       <Checks
@@ -89,11 +96,11 @@ function WhatHappensNext({ round }: Props) {
           pickUp && { tone: 'good', text: t('round.next.pickUp', { place: pickUp }) },
           {
             tone: 'good',
-            text: t(terms.paidAhead && (isOpen || phase === 'CLOSED') ? 'round.next.payAhead' : 'round.next.invoice'),
+            text: t(terms.paidAhead && isBeforeOrder ? 'round.next.payAhead' : 'round.next.invoice'),
           },
-          (isOpen || phase === 'CLOSED') && { text: t('round.next.cases') },
+          isBeforeOrder && { text: t('round.next.cases') },
           basket?.lines.some(({ article }) => article.unitDecimals > 0) && { text: t('round.next.weighed') },
-          isBelowMinimum && { text: t('round.next.minimum', { amount: format.money(terms.minimumOrder!) }) },
+          unreachedMinimum && { text: t('round.next.minimum', { amount: format.money(unreachedMinimum) }) },
         ]}
       />
       {mayDecline && (
@@ -108,10 +115,14 @@ function WhatHappensNext({ round }: Props) {
   );
 }
 
-function Bill({ round: { id, basket, results }, changes }: Props) {
+interface BillProps extends Props {
+  readonly bill: NonNullable<NonNullable<MemberRound['basket']>['bill']>;
+}
+
+function Bill({ round: { id, results }, bill, changes }: BillProps) {
   const visit = useMemberVisit();
   const { t, linkTo, firm } = visit;
-  const { total, ...parts } = basket!.bill!;
+  const { total, ...parts } = bill;
   const changed = listBillChanges(visit, changes);
   const toPay = add(total, ...changed.map(([, amount]) => amount));
   return (
@@ -134,20 +145,22 @@ function Bill({ round: { id, basket, results }, changes }: Props) {
 }
 
 /** The top of the page: the member's bill or, before that, the most that its basket can cost. */
-function Standing({ round, changes }: Props) {
+function BasketCost({ round, changes }: Props) {
   const { t, format, linkTo } = useMemberVisit();
   const { basket, orderedAt } = round;
-  if (basket?.bill) return <Bill round={round} changes={changes} />;
+  if (basket?.bill) return <Bill round={round} bill={basket.bill} changes={changes} />;
   if (basket?.status === 'LEFT_OUT')
     return (
       <Notice tone="bad" title={t('round.basket.leftOut')}>
         {basket.leftOutReason}
       </Notice>
     );
-  if (basket?.status !== 'FILLED')
-    return basket?.paperWaits || basket?.priceChanges.length ? null : <Notice>{t('round.basket.none')}</Notice>;
+  if (basket?.status !== 'FILLED') {
+    const isExplainedAbove = basket?.paperWaits || basket?.priceChanges.length;
+    return isExplainedAbove ? null : <Notice>{t('round.basket.none')}</Notice>;
+  }
   const { limitWithTax, provenSavingOnGoods: saving, goods, isPaidAhead, credit, waived } = basket;
-  const needed = waived ? subtract(limitWithTax, waived) : limitWithTax;
+  const toPayAhead = waived ? subtract(limitWithTax, waived) : limitWithTax;
   return (
     <>
       <Stats>
@@ -163,7 +176,7 @@ function Standing({ round, changes }: Props) {
       {waived && <Notice tone="good">{t('round.basket.waived', { amount: format.money(waived) })}</Notice>}
       {isPaidAhead === false && credit && (
         <Notice tone="wait">
-          {t('round.basket.payAhead', { amount: format.money(needed), credit: format.money(credit) })}{' '}
+          {t('round.basket.payAhead', { amount: format.money(toPayAhead), credit: format.money(credit) })}{' '}
           <a href={linkTo('money')}>{t('round.basket.viewAccount')}</a>
         </Notice>
       )}
@@ -180,7 +193,7 @@ function Summary({ round, changes }: Props) {
   return (
     <>
       {refusal && <Notice>{format.refusal(refusal)}</Notice>}
-      <Standing round={round} changes={changes} />
+      <BasketCost round={round} changes={changes} />
       {phase !== 'BILLED' && <Progress round={round} />}
       {basket && (isFilled || basket.lines.some(({ taken }) => taken !== null)) && (
         <BasketLines
@@ -215,18 +228,19 @@ export const memberPage: Page = async (visit, id = '', part) => {
   const basketId = { roundId: id, enterpriseId: firm.id };
   const hasUnsaved = findUnsaved(visit, basketId, toDraft(baskets.saved, format)) !== undefined;
   const isBegun = hasUnsaved || visit.form?.has('searched');
-  const isEditing = mayChange && (isNew || isBegun || part === 'basket' || part === 'again');
+  const asksForForm = part === 'basket' || part === 'again';
+  const isEditing = mayChange && (isNew || isBegun || asksForForm);
   const editing = isEditing ? await loadEditing(visit, basketId, baskets) : undefined;
   const note = editing
     ? t('round.basket.orderBy', { time: format.shortDayAndTime(round.closesAt), currency: round.currency })
     : format.name(round.supplier);
-  const change = mayChange && !editing && (
+  const changeButton = mayChange && !editing && (
     <LinkButton href={linkTo('rounds', id, 'basket')} look="primary">
       {t('round.basket.change')}
     </LinkButton>
   );
   return withHeader(
-    { title, note, back: [linkTo('rounds'), t('navigation.to.rounds')], actions: change, isNarrow: true },
+    { title, note, back: [linkTo('rounds'), t('navigation.to.rounds')], actions: changeButton, isNarrow: true },
     <ToFillContext.Provider value={await loadToFill(visit, round)}>
       <ProposalsToDecide all={phoneOrders} />
       <OwnTakings round={round} />

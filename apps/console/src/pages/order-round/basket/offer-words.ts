@@ -1,4 +1,4 @@
-// The words for an article at two prices.
+// Describes how an article differs between an older and a newer price list.
 import { priced } from '../../../parts/money/amounts';
 import { joinWithDots } from '../../../texts/join';
 import type { Visit } from '../../../visit';
@@ -20,9 +20,14 @@ function listDetails(visit: Visit, article: Article) {
   ];
 }
 
-/** What the article has beside its list price, and the other has not. */
-export function describeDifferences(visit: Visit, article: Article | null, other: Article | null): string | undefined {
-  if (!article || !other) return undefined;
-  const shared = listDetails(visit, other);
-  return joinWithDots(...listDetails(visit, article).filter((detail, place) => detail !== shared[place])) || undefined;
+/** Describes the details of `article` that differ from those of `compared`. The list price is not among them. */
+export function describeDifferences(
+  visit: Visit,
+  article: Article | null,
+  compared: Article | null,
+): string | undefined {
+  if (!article || !compared) return undefined;
+  const comparedDetails = listDetails(visit, compared);
+  const differing = listDetails(visit, article).filter((detail, index) => detail !== comparedDetails[index]);
+  return joinWithDots(...differing) || undefined;
 }

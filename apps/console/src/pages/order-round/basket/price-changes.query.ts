@@ -33,7 +33,7 @@ const document = graphql(
 export type RepricedRound = ResultField<typeof document, 'orderRound'>;
 export type LineChange = NonNullable<RepricedRound['basket']>['priceChanges'][number];
 
-/** Undefined for a basket that newer prices have not changed. */
+/** Loads what newer prices changed in a basket. Returns undefined if they changed nothing. */
 export async function loadPriceChanges(
   { query }: MemberVisit,
   id: string,

@@ -1,4 +1,5 @@
-// What newer prices did to a basket, and the member's answer to those that are higher.
+// A round can take a newer price list before it is ordered. This card shows what that did to a basket, and asks the
+// member whether it accepts the lines that became dearer or were replaced.
 import { Card, Checkbox, Form, Hidden, Input, Row, Table, type Column } from '../../../components';
 import { joinWithDots } from '../../../texts/join';
 import { useMemberVisit, type Visit } from '../../../visit';
@@ -17,15 +18,16 @@ const tones = {
   WITHDRAWN: 'bad',
 } as const;
 
+/** The columns for an article's old price, its new price, and what that means for a line of a basket. */
 export function changeColumns<Shown extends Change>(visit: Visit) {
   const { t } = visit;
-  const side = (name: 'before' | 'after', other: 'before' | 'after'): Column<Shown> => ({
+  const priceColumn = (name: 'before' | 'after', oppositeSide: 'before' | 'after'): Column<Shown> => ({
     label: t(name === 'before' ? 'round.changes.before' : 'round.changes.after'),
     value: (change) => {
       const article = change[name];
       return article && getListPrice(article);
     },
-    note: (change) => describeDifferences(visit, change[name], change[other]),
+    note: (change) => describeDifferences(visit, change[name], change[oppositeSide]),
   });
   const outcome: Column<Shown> = {
     label: t('round.changes.kind'),
@@ -33,7 +35,7 @@ export function changeColumns<Shown extends Change>(visit: Visit) {
     tone: (change) => tones[change.outcome],
     place: 'key',
   };
-  return { before: side('before', 'after'), after: side('after', 'before'), outcome };
+  return { before: priceColumn('before', 'after'), after: priceColumn('after', 'before'), outcome };
 }
 
 interface Props {
@@ -48,6 +50,7 @@ interface Props {
 
 interface AnswerProps {
   readonly values: Readonly<Record<string, string>>;
+  /** The changed lines that wait for the member's yes. */
   readonly waiting: readonly LineChange[];
 }
 
@@ -95,6 +98,7 @@ export function PriceChanges({ round, enterpriseId, isFromPaper, mayAnswer, isEd
   if (!round?.basket) return null;
   const changes = round.basket.priceChanges;
   const waiting = changes.filter(({ awaitsAnswer }) => awaitsAnswer);
+  // A line that changed for the worse is out of the basket, unless the member can still accept it.
   const isDropped = ({ outcome, awaitsAnswer }: LineChange) => tones[outcome] !== 'good' && !awaitsAnswer;
   const values = { roundId: round.id, enterpriseId, version: String(round.version) };
   const Answer = isFromPaper ? AnswerOnPaper : OwnAnswer;

@@ -1,4 +1,4 @@
-// Tells members how much more fills a case. They see that only where they see the whole order.
+// Tells members how much more of an article would fill a case. They see that only in rounds whose whole order they see.
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import { graphql } from '../../../api/graphql';
@@ -22,16 +22,18 @@ const document = graphql(`
   }
 `);
 
-/** What is missing to fill a case as the saved baskets stand, by article. */
+/** The quantity that the saved baskets lack to fill a case, by the article's code. */
 export const ToFillContext = createContext<ReadonlyMap<string, string>>(new Map());
 
 export async function loadToFill({ query }: MemberVisit, { id, phase, disclosure }: MemberRound) {
-  const order = phase === 'OPEN' && disclosure === 'OPEN' ? (await query(document, { id })).orderRound?.order : null;
+  const seesOpenOrder = phase === 'OPEN' && disclosure === 'OPEN';
+  const order = seesOpenOrder ? (await query(document, { id })).orderRound?.order : null;
   return new Map(order?.lines.map(({ article, toFillCase }) => [article.code, toFillCase]));
 }
 
 export function ToFill({ article: { code } }: { readonly article: Pick<Article, 'code'> }) {
   const { t, format } = useVisit();
   const missing = useContext(ToFillContext).get(code);
-  return isPositive(missing) ? <small>{t('round.basket.toFill', { quantity: format.number(missing!) })}</small> : null;
+  if (missing === undefined || !isPositive(missing)) return null;
+  return <small>{t('round.basket.toFill', { quantity: format.number(missing) })}</small>;
 }

@@ -14,20 +14,22 @@ export interface BasketId {
   readonly enterpriseId: string;
 }
 
-/** An article's code with its line; null if the line was removed. */
+/** An article's code with its changed line. The line is null if it was removed. */
 type Change = readonly [code: string, line: DraftLine | null];
 
-const kept = new LRUCache<string, readonly Change[]>({
+const thirtyDaysInMs = 30 * 86_400_000;
+
+const unsavedChanges = new LRUCache<string, readonly Change[]>({
   maxSize: 20_000_000,
   maxEntrySize: 100_000,
   sizeCalculation: (changes) => JSON.stringify(changes).length,
-  ttl: 30 * 86_400_000,
+  ttl: thirtyDaysInMs,
 });
 
-const keyOf = ({ who, linkAs }: MemberVisit, { roundId, enterpriseId }: BasketId): string =>
+const cacheKey = ({ who, linkAs }: MemberVisit, { roundId, enterpriseId }: BasketId): string =>
   JSON.stringify([linkAs(undefined, 'rounds', roundId), enterpriseId, who.me?.person?.id]);
 
-/** "2.50" is the same as "2.5". A line that can't be read is the same as no other. */
+/** "2.50" is the same as "2.5". A line that can't be read differs from every line. */
 function isSameLine(typed: DraftLine | undefined, saved: DraftLine | undefined, format: Formatter): boolean {
   if (!typed || !saved) return typed === saved;
   const typedLine = readLine(typed, format);
@@ -43,22 +45,23 @@ export function findChanges(draft: Draft, saved: Draft, format: Formatter): Chan
 }
 
 export function keepChanges(visit: MemberVisit, basket: BasketId, changes: readonly Change[]): void {
-  if (changes.length > 0) kept.set(keyOf(visit, basket), changes);
-  else kept.delete(keyOf(visit, basket));
+  if (changes.length > 0) unsavedChanges.set(cacheKey(visit, basket), changes);
+  else unsavedChanges.delete(cacheKey(visit, basket));
 }
 
-/** The saved basket with the person's changes. Undefined if that is the saved basket itself. */
+/** Returns the saved basket with the person's unsaved changes, or undefined if they change nothing. */
 export function findUnsaved(visit: MemberVisit, basket: BasketId, saved: Draft): Draft | undefined {
-  const changes = kept.get(keyOf(visit, basket));
+  const changes = unsavedChanges.get(cacheKey(visit, basket));
   if (!changes) return undefined;
   const draft = new Map(saved);
-  for (const [code, line] of changes)
+  for (const [code, line] of changes) {
     if (line) draft.set(code, line);
     else draft.delete(code);
+  }
   return findChanges(draft, saved, visit.format).length > 0 ? draft : undefined;
 }
 
-/** What is sent replaces the unsaved changes. If it is refused, the form is shown again and keeps them anew. */
+/** Forgets the unsaved changes when the basket is sent. After a refusal, the form is shown and keeps them anew. */
 export const forgetUnsaved: Check = (form, visit) => {
   keepChanges(visit, { roundId: readText(form, 'roundId'), enterpriseId: readText(form, 'enterpriseId') }, []);
   return form;

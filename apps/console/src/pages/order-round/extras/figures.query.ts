@@ -1,3 +1,4 @@
+// The prices and differences in quantity that a second officer has to accept before a round is billed.
 import { graphql } from '../../../api/graphql';
 
 export const figureFields = graphql(`

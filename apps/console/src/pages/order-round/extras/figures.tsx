@@ -1,4 +1,6 @@
-// The prices and differences that a second officer accepts, with the billing or before it.
+// Some figures of a round need a second officer: the price of goods that an officer entered, and any article of which
+// members take more than arrived. The treasurer accepts them with the billing. If the treasurer entered them, another
+// officer accepts them first.
 import { uniqBy } from 'es-toolkit';
 import { Card, Form, Hidden, Notice, Table } from '../../../components';
 import { priced } from '../../../parts/money/amounts';
@@ -50,7 +52,7 @@ export function FiguresTable({ id, figures }: { readonly id: string; readonly fi
   );
 }
 
-/** The fields by which a form accepts these figures as they are shown. */
+/** The hidden fields by which a form accepts these figures as they are shown. */
 export const AcceptedKeys = ({ figures }: { readonly figures: readonly Figure[] }) => (
   <>
     {figures.map(({ key }) => (
@@ -59,25 +61,28 @@ export const AcceptedKeys = ({ figures }: { readonly figures: readonly Figure[] 
   </>
 );
 
+/** Whether a figure has to be accepted before the billing. Its `persons` are the officers who can accept it. */
 export const waitsForAcceptance = ({ figuresToAccept }: StaffRound): boolean =>
   figuresToAccept?.some(({ persons }) => persons.length > 0);
 
-/** The figures that no treasurer can accept with the billing. */
+/** Shows the figures that no treasurer can accept with the billing: as a form, or as a notice of who accepts them. */
 export function FiguresToAccept({ round }: StaffProps) {
   const { t, format, who } = useMemberVisit();
   if (!waitsForAcceptance(round)) return null;
-  const own = round.figuresToAccept.filter(({ persons }) => persons.some((person) => isViewer(who, person)));
-  const others = uniqBy(
+  const viewersFigures = round.figuresToAccept.filter(({ persons }) => persons.some((person) => isViewer(who, person)));
+  const acceptors = uniqBy(
     round.figuresToAccept.flatMap(({ persons }) => persons),
     (person) => person?.id,
   );
-  if (own.length === 0)
-    return <Notice tone="wait">{t('round.accept.waitsFor', { names: format.either(others.map(format.name)) })}</Notice>;
+  if (viewersFigures.length === 0)
+    return (
+      <Notice tone="wait">{t('round.accept.waitsFor', { names: format.either(acceptors.map(format.name)) })}</Notice>
+    );
   return (
     <Card title={t('step.acceptRoundFigures.title')} note={t('round.accept.about')}>
       <Form mutation="acceptRoundFigures" values={{ roundId: round.id }} submit={t('round.accept.submit')}>
-        <FiguresTable id="to-accept" figures={own} />
-        <AcceptedKeys figures={own} />
+        <FiguresTable id="to-accept" figures={viewersFigures} />
+        <AcceptedKeys figures={viewersFigures} />
       </Form>
     </Card>
   );

@@ -1,4 +1,5 @@
-// The form that records goods at a price of their own with the member that takes them, or corrects their figures.
+// The forms that record an extra with the member that takes it, or correct it. An extra is an article at a price of its
+// own, such as a replacement, leftovers at a lower price, or goods from the shelf.
 import { Card, Form, Input } from '../../../components';
 import type { Options } from '../../../components/fields';
 import type { Check } from '../../../forms/define-form';
@@ -10,30 +11,48 @@ import { SlipInput, TreasurerWarning } from '../article-lines';
 import type { StaffProps } from '../staff/query';
 import type { Extra } from './query';
 
-/** A crate has only a deposit. An invoice takes no price of zero, and knows that line without one. */
+/** Matches the names of fields such as `lines.3.unitPrice.amount`. */
+const priceFieldPattern = /^lines\.\d+\.unitPrice\.amount$/;
+
+/** Matches a typed zero, such as "0", "0.00" or "0,00". */
+const zeroPattern = /^0([.,]0*)?$/;
+
+/**
+ * Removes the prices of crates from the form of an invoice. A crate is an extra with a deposit and a price of zero. The
+ * API refuses a price of zero, but takes such a line without a price.
+ */
 export const dropPricesOfCrates: Check = (form) => {
-  for (const name of [...form.keys()].filter((key) => /^lines\.\d+\.unitPrice\.amount$/.test(key))) {
-    const line = name.replace('.unitPrice.amount', '');
-    if (readText(form, `${line}.article`).startsWith('+') && /^0([.,]0*)?$/.test(readText(form, name)))
-      for (const part of ['amount', 'currency']) form.delete(`${line}.unitPrice.${part}`);
+  const priceFields = [...form.keys()].filter((name) => priceFieldPattern.test(name));
+  for (const priceField of priceFields) {
+    const line = priceField.replace('.unitPrice.amount', '');
+    // The codes of extras begin with a plus.
+    const isExtra = readText(form, `${line}.article`).startsWith('+');
+    if (isExtra && zeroPattern.test(readText(form, priceField))) {
+      form.delete(`${line}.unitPrice.amount`);
+      form.delete(`${line}.unitPrice.currency`);
+    }
   }
   return form;
 };
 
 interface FieldsProps extends StaffProps {
   readonly extras: readonly Extra[];
-  readonly first: Partial<Extra>;
+  /** The values with which the form begins. */
+  readonly initial: Partial<Extra>;
   readonly isCorrection?: boolean;
 }
 
-/** A long list has too many articles to choose from, so its code is typed. A replacement can have leftovers too. */
-function ListedArticle({ round: { articles }, extras, first }: FieldsProps) {
+/**
+ * Asks on which article the extra is based. A long price list has too many articles to choose from, so the code is
+ * typed. Leftovers can also be based on another extra that the supplier delivered, such as a replacement.
+ */
+function ListedArticle({ round: { articles }, extras, initial }: FieldsProps) {
   const { t } = useMemberVisit();
-  const field = { name: 'basedOn', hint: t('round.extras.basedOnHint'), value: first.basedOn };
+  const field = { name: 'basedOn', hint: t('round.extras.basedOnHint'), value: initial.basedOn };
   const options = [
     ...articles.nodes.map((article) => ({ id: article.code, name: nameWithCode(article) })),
     ...extras
-      .filter(({ code, source }) => source === 'DELIVERY' && code === first.basedOn)
+      .filter(({ code, source }) => source === 'DELIVERY' && code === initial.basedOn)
       .map(({ code, name }) => ({ id: code, name })),
   ];
   return articles.pageInfo.hasNextPage ? (
@@ -43,12 +62,12 @@ function ListedArticle({ round: { articles }, extras, first }: FieldsProps) {
   );
 }
 
-function ArticleFields({ round, extras, first, isCorrection }: FieldsProps) {
+function ArticleFields({ round, extras, initial, isCorrection }: FieldsProps) {
   const { t } = useMemberVisit();
   const { currency, orderSkippedAt } = round;
   const sources = t.labels('round.extras.source', orderSkippedAt ? ['SHELF'] : ['SHELF', 'DELIVERY', 'LEFTOVERS']);
-  const Price = isCorrection ? CorrectedInput : Input;
-  const price = { currency, required: false, size: 8, expected: null };
+  const PriceInput = isCorrection ? CorrectedInput : Input;
+  const priceProps = { currency, required: false, size: 8, expected: null };
   return (
     <>
       <Input
@@ -56,30 +75,30 @@ function ArticleFields({ round, extras, first, isCorrection }: FieldsProps) {
         label={t('round.extras.from')}
         type="radio"
         options={sources}
-        value={first.source ?? 'SHELF'}
+        value={initial.source ?? 'SHELF'}
       />
-      <ListedArticle round={round} extras={extras} first={first} />
+      <ListedArticle round={round} extras={extras} initial={initial} />
       <div class="inline">
-        <Input name="name" label={t('common.name')} value={first.name} size={24} />
-        <Input name="unit" value={first.unit} size={8} />
+        <Input name="name" label={t('common.name')} value={initial.name} size={24} />
+        <Input name="unit" value={initial.unit} size={8} />
       </div>
       <div class="inline">
-        <Price
-          {...price}
+        <PriceInput
+          {...priceProps}
           name="unitPrice"
           label={t('round.extras.unitPrice', { currency })}
-          value={first.unitPrice ?? undefined}
+          value={initial.unitPrice ?? undefined}
         />
-        <Input name="taxRate" label={t('round.extras.taxRate')} value={first.taxRate} size={4} />
+        <Input name="taxRate" label={t('round.extras.taxRate')} value={initial.taxRate} size={4} />
       </div>
       <div class="inline">
-        <Price
-          {...price}
+        <PriceInput
+          {...priceProps}
           name="deposit"
           label={t('round.extras.deposit', { currency })}
-          value={first.deposit ?? undefined}
+          value={initial.deposit ?? undefined}
         />
-        <Input name="depositTaxRate" label={t('round.extras.depositTaxRate')} value={first.depositTaxRate} size={4} />
+        <Input name="depositTaxRate" label={t('round.extras.depositTaxRate')} value={initial.depositTaxRate} size={4} />
       </div>
     </>
   );
@@ -92,7 +111,7 @@ function Received({ round, value }: StaffProps & { readonly value?: string | nul
   return <Input name="received" {...words} value={value} expected={null} size={6} />;
 }
 
-export function ExtraForm({ round, extras, first, members }: FieldsProps & { readonly members: Options }) {
+export function ExtraForm({ round, extras, initial, members }: FieldsProps & { readonly members: Options }) {
   const { t, linkTo } = useMemberVisit();
   return (
     <Card title={t('round.extras.record')} note={t('round.extras.about')}>
@@ -102,7 +121,7 @@ export function ExtraForm({ round, extras, first, members }: FieldsProps & { rea
         submit={t('round.extras.submit')}
         then={linkTo('rounds', round.id, 'extras')}
       >
-        <ArticleFields round={round} extras={extras} first={first} />
+        <ArticleFields round={round} extras={extras} initial={initial} />
         <div class="inline">
           <Input name="enterpriseId" label={t('common.member')} options={members} blank="" />
           <Input name="quantity" label={t('round.extras.quantity')} size={6} />
@@ -115,7 +134,11 @@ export function ExtraForm({ round, extras, first, members }: FieldsProps & { rea
   );
 }
 
-export function ExtraCorrectionForm({ round, extras, extra }: Omit<FieldsProps, 'first'> & { readonly extra: Extra }) {
+export function ExtraCorrectionForm({
+  round,
+  extras,
+  extra,
+}: Omit<FieldsProps, 'initial'> & { readonly extra: Extra }) {
   const { t, linkTo } = useMemberVisit();
   const back = linkTo('rounds', round.id, 'extras');
   return (
@@ -128,7 +151,7 @@ export function ExtraCorrectionForm({ round, extras, extra }: Omit<FieldsProps, 
         then={back}
         cancel={back}
       >
-        <ArticleFields round={round} extras={extras} first={extra} isCorrection />
+        <ArticleFields round={round} extras={extras} initial={extra} isCorrection />
         <Received round={round} value={extra.received} />
         <Input name="evidence" label={t('round.extras.newSlips')} hint={t('round.extras.newSlipsHint')} />
         <TreasurerWarning />

@@ -1,4 +1,5 @@
-// The goods of a round that have a price of their own, and those that earlier rounds had.
+// The tab with the extras of a round, and with those that earlier rounds had. An extra is an article at a price of its
+// own, such as a replacement, leftovers at a lower price, or goods from the shelf.
 import { maySend } from '../../../api/mutations';
 import { LinkButton, Row, Table } from '../../../components';
 import { FormsInCell } from '../../../parts/corrections/row-forms';
@@ -13,9 +14,16 @@ import { extrasDocument, type Extra } from './query';
 import { SlipsToSign, WaitingTakings } from './takings';
 import { describePrice, describeTakers } from './words';
 
+/**
+ * The parameters of this page's address:
+ * - `correct` has the code of an extra to correct.
+ * - `again` has the code of an extra of this round, and `earlier` the name of one of an earlier round, to record again.
+ * - `leftovers` has the code of an article whose leftovers are sold at a lower price.
+ * - `show` is "delivered" for the form for goods of the delivery, or "slips" for the slips to sign.
+ */
 type Choice = 'correct' | 'again' | 'earlier' | 'leftovers' | 'show';
 
-/** The address of this page with its form filled in. */
+/** Builds the address of this page with one of these parameters. */
 export function linkToExtra({ linkTo, address }: MemberVisit, roundId: string, choice: Choice, value: string): string {
   const link = new URL(linkTo('rounds', roundId, 'extras'), address);
   link.searchParams.set(choice, value);
@@ -88,21 +96,24 @@ function EarlierExtras({ round, extras }: StaffProps & { readonly extras: readon
   );
 }
 
-/** What the form begins with. The leftovers of an earlier round are on the shelf by now. */
-function findFirstValues(
+/** Returns the values with which the form begins, as the address chooses them. */
+function findInitialValues(
   { address }: MemberVisit,
   extras: readonly Extra[],
   earlier: readonly Extra[],
 ): Partial<Extra> {
-  const chosen = (choice: Choice) => address.searchParams.get(choice);
-  const former = earlier.find(({ name }) => name === chosen('earlier'));
-  if (former) {
-    const basedOn = former.basedOn?.startsWith('+') ? null : former.basedOn;
-    return { ...former, basedOn, source: former.source === 'LEFTOVERS' ? 'SHELF' : former.source };
+  const readChoice = (choice: Choice) => address.searchParams.get(choice);
+  const earlierExtra = earlier.find(({ name }) => name === readChoice('earlier'));
+  if (earlierExtra) {
+    // A code with a plus names another extra of the earlier round, and means nothing in this one.
+    const basedOn = earlierExtra.basedOn?.startsWith('+') ? null : earlierExtra.basedOn;
+    // The leftovers of an earlier round have gone to the shelf.
+    const source = earlierExtra.source === 'LEFTOVERS' ? 'SHELF' : earlierExtra.source;
+    return { ...earlierExtra, basedOn, source };
   }
-  if (chosen('show') === 'delivered') return { source: 'DELIVERY' };
-  if (chosen('leftovers')) return { source: 'LEFTOVERS', basedOn: chosen('leftovers') };
-  return extras.find(({ code }) => code === chosen('again')) ?? {};
+  if (readChoice('show') === 'delivered') return { source: 'DELIVERY' };
+  if (readChoice('leftovers')) return { source: 'LEFTOVERS', basedOn: readChoice('leftovers') };
+  return extras.find(({ code }) => code === readChoice('again')) ?? {};
 }
 
 export const extrasPage: RoundPage = async (visit, round) => {
@@ -112,6 +123,7 @@ export const extrasPage: RoundPage = async (visit, round) => {
   if (address.searchParams.get('show') === 'slips')
     return subpage(visit, round, { title: t('round.taking.list') }, <SlipsToSign round={round} />);
   const { extras, earlierExtras } = orderRound;
+  // Only a person who may record extras gets the members, and with them the forms.
   const members = maySend(round, 'recordRoundHandOut') && (await loadMembers(visit));
   const corrected = members && extras.find(({ code }) => code === address.searchParams.get('correct'));
   if (corrected) {
@@ -122,17 +134,18 @@ export const extrasPage: RoundPage = async (visit, round) => {
     };
     return subpage(visit, round, header, <ExtraCorrectionForm round={round} extras={extras} extra={corrected} />);
   }
-  const first = findFirstValues(visit, extras, earlierExtras);
-  const form = members && <ExtraForm round={round} extras={extras} first={first} members={members} />;
+  const initial = findInitialValues(visit, extras, earlierExtras);
+  const form = members && <ExtraForm round={round} extras={extras} initial={initial} members={members} />;
   const earlier = earlierExtras.filter(({ name }) => !extras.some((extra) => extra.name === name));
   return tabPage(
     visit,
     round,
     <>
-      {first.source && form}
+      {/* A form that the address has filled in stands at the top. */}
+      {initial.source && form}
       <WaitingTakings round={round} slips={linkToExtra(visit, round.id, 'show', 'slips')} />
       <Extras round={round} extras={extras} />
-      {!first.source && form}
+      {!initial.source && form}
       {members && <EarlierExtras round={round} extras={earlier} />}
       {round.depositArticles.length === 0 && (
         <Row>

@@ -1,3 +1,5 @@
+// Queries the extras of a round and of earlier rounds. An extra is an article that an officer entered with its own
+// price.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 

@@ -1,3 +1,4 @@
+// A taking is goods that a member took beyond its basket, and is asked to confirm in place of signing a slip.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 

@@ -1,4 +1,5 @@
-// Goods that a member confirms in place of a slip: its own button, and the officers' list.
+// A taking is goods that a member took beyond its basket, and is asked to confirm in place of signing a slip. They are
+// not billed until it does. This file has the member's card, the officers' list, and the slips to print.
 import { maySend } from '../../../api/mutations';
 import { Card, EmptyState, Facts, FoldedForm, Form, Input, Notice, PrintSheet, Row, Table } from '../../../components';
 import { FormsInCell } from '../../../parts/corrections/row-forms';
@@ -13,14 +14,17 @@ interface Props {
   readonly round: { readonly id: string; readonly takingsToConfirm: readonly Taking[] };
 }
 
-const nameLine = ({ format }: MemberVisit, { quantity, article: { name, unit } }: Taking['lines'][number]): string =>
-  `${name}, ${format.quantity({ value: quantity, unit })}`;
+const describeLine = (
+  { format }: MemberVisit,
+  { quantity, article: { name, unit } }: Taking['lines'][number],
+): string => `${name}, ${format.quantity({ value: quantity, unit })}`;
 
+/** Builds the hidden values of a form that says yes or no to a taking, with the total that the page shows. */
 const answerValues = (
   { format }: MemberVisit,
   roundId: string,
   { enterprise, total }: Taking,
-  isAccepted: boolean,
+  { isAccepted }: { readonly isAccepted: boolean },
 ) => ({
   roundId,
   enterpriseId: enterprise?.id,
@@ -34,7 +38,7 @@ function TakenGoods({ taking }: { readonly taking: Taking }) {
   const { t } = visit;
   const lines = taking.lines.map((line) => {
     const price = describePrice(visit, { ...line.article, unitPrice: getListPrice(line.article) });
-    return [nameLine(visit, line), price] as const;
+    return [describeLine(visit, line), price] as const;
   });
   return (
     <>
@@ -75,12 +79,12 @@ function TakingCard({ roundId, taking }: { readonly roundId: string; readonly ta
       <Row>
         <Form
           mutation="answerRoundTaking"
-          values={answerValues(visit, roundId, taking, true)}
+          values={answerValues(visit, roundId, taking, { isAccepted: true })}
           submit={t('round.taking.yes', { amount: format.money(taking.total) })}
         />
         <Form
           mutation="answerRoundTaking"
-          values={answerValues(visit, roundId, taking, false)}
+          values={answerValues(visit, roundId, taking, { isAccepted: false })}
           submit={t('round.taking.no')}
           look="plain"
           done={t('round.taking.declined')}
@@ -90,7 +94,7 @@ function TakingCard({ roundId, taking }: { readonly roundId: string; readonly ta
   );
 }
 
-/** What the viewer's own enterprises are asked to confirm. */
+/** Shows a card for each taking that one of the viewer's own enterprises is asked to confirm. */
 export const OwnTakings = ({ round: { id, takingsToConfirm } }: Props) => (
   <>
     {takingsToConfirm
@@ -101,7 +105,7 @@ export const OwnTakings = ({ round: { id, takingsToConfirm } }: Props) => (
   </>
 );
 
-function WaysToMend({ round, taking }: StaffProps & { readonly taking: Taking }) {
+function SlipOrWithdrawal({ round, taking }: StaffProps & { readonly taking: Taking }) {
   const visit = useMemberVisit();
   const { t } = visit;
   return (
@@ -110,7 +114,7 @@ function WaysToMend({ round, taking }: StaffProps & { readonly taking: Taking })
         <FoldedForm
           title={t('round.taking.slip')}
           mutation="answerRoundTaking"
-          values={answerValues(visit, round.id, taking, true)}
+          values={answerValues(visit, round.id, taking, { isAccepted: true })}
           submit={t('round.handOut.submit')}
           done={t('round.taking.signed')}
         >
@@ -127,7 +131,10 @@ function WaysToMend({ round, taking }: StaffProps & { readonly taking: Taking })
   );
 }
 
-/** @param slips the address of the slips to sign */
+/**
+ * The officers' table of the takings that are not confirmed.
+ * @param slips the address of the slips to sign
+ */
 export function WaitingTakings({ round, slips }: StaffProps & { readonly slips: string }) {
   const visit = useMemberVisit();
   const { t, format } = visit;
@@ -140,7 +147,10 @@ export function WaitingTakings({ round, slips }: StaffProps & { readonly slips: 
       action={<a href={slips}>{t('round.taking.print')}</a>}
       rows={round.takingsToConfirm}
       columns={{
-        member: { ...nameColumn(visit), note: ({ lines }) => format.list(lines.map((line) => nameLine(visit, line))) },
+        member: {
+          ...nameColumn(visit),
+          note: ({ lines }) => format.list(lines.map((line) => describeLine(visit, line))),
+        },
         status: {
           label: t('common.status'),
           cell: ({ isDeclined }) => t(isDeclined ? 'round.taking.saidNo' : 'round.taking.waits'),
@@ -150,7 +160,7 @@ export function WaitingTakings({ round, slips }: StaffProps & { readonly slips: 
         total: { label: t('round.sum.total'), value: 'total', place: 'key' },
         mend: maySend(round, 'recordRoundHandOut') && {
           label: t('mend.withdraw'),
-          cell: (taking) => !taking.isDeclined && <WaysToMend round={round} taking={taking} />,
+          cell: (taking) => !taking.isDeclined && <SlipOrWithdrawal round={round} taking={taking} />,
           place: 'end',
         },
       }}

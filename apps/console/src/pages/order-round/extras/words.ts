@@ -12,7 +12,7 @@ interface Priced {
   readonly deposit: Price | null;
 }
 
-/** "ETB 4.50 per jar · plus 7% tax · Deposit ETB 0.15" */
+/** Describes a price, such as "ETB 4.50 per jar · plus 7% tax · Deposit ETB 0.15". */
 export function describePrice({ t, format }: Visit, { unit, unitPrice, taxRate, deposit }: Priced): string {
   const price = unitPrice && Number(unitPrice.amount) > 0 && format.exact(priced(unitPrice));
   return joinWithDots(
@@ -27,6 +27,7 @@ interface Taker {
   readonly quantity: string;
 }
 
+/** Names each member with the quantity that it takes. A negative quantity is one that the member returns. */
 export const describeTakers = ({ t, format }: Visit, takers: readonly Taker[], unit: string): string =>
   joinWithDots(
     ...takers.map(({ enterprise, quantity: value }) => {

@@ -1,4 +1,4 @@
-// Where one member collects: as the member chooses it, and as an officer enters it.
+// The place where one member collects its goods. The member chooses it, or an officer enters it.
 import { maySend } from '../../../api/mutations';
 import { Card, FoldedForm, Form, Input, Notice, Stack } from '../../../components';
 import { keepsBooks, useMemberVisit, type MemberVisit, type Visit } from '../../../visit';
@@ -38,14 +38,15 @@ interface OwnPlaceProps {
   readonly isOrdering: boolean;
 }
 
+/** Shows a member its place, or asks it to choose one. */
 export function OwnPlace({ round, basket, isOrdering }: OwnPlaceProps) {
   const { t } = useMemberVisit();
   if (!basket || round.places.length === 0 || isCalledOff(round)) return null;
-  const { place, removedPlace: name, status, paperWaits, lines } = basket;
+  const { place, removedPlace, status, paperWaits, lines } = basket;
   const hasGoods = status !== 'LEFT_OUT' && (lines.length > 0 || paperWaits);
   if (!isOrdering && !hasGoods) return null;
-  const others = round.places.filter(({ placeId }) => placeId !== place?.placeId);
-  const buttons = maySend(round, 'chooseRoundPlace') && <PlaceButtons roundId={round.id} places={others} />;
+  const otherPlaces = round.places.filter(({ placeId }) => placeId !== place?.placeId);
+  const buttons = maySend(round, 'chooseRoundPlace') && <PlaceButtons roundId={round.id} places={otherPlaces} />;
   if (place)
     return (
       <Card title={t('round.places.yours', { name: place.name })} note={place.details}>
@@ -60,13 +61,18 @@ export function OwnPlace({ round, basket, isOrdering }: OwnPlaceProps) {
   if (!buttons) return round.billedAt ? null : <Notice tone="wait">{t('round.places.ask')}</Notice>;
   return (
     <Card title={t('round.places.where')} note={t('round.places.remembered')}>
-      <Notice tone="wait">{name ? t('round.places.removed', { name }) : t('round.places.notChosen')}</Notice>
+      <Notice tone="wait">
+        {removedPlace ? t('round.places.removed', { name: removedPlace }) : t('round.places.notChosen')}
+      </Notice>
       {buttons}
     </Card>
   );
 }
 
-/** `viewerActions` lists this command only for a given member. Inspectors get the form once they check in goods. */
+/**
+ * Whether the viewer may enter members' places. `maySend` can't tell, since the API lists `assignRoundPlace` only for a
+ * given member. Inspectors get the form once they may record the receipt of the goods.
+ */
 export const mayAssignPlaces = (visit: MemberVisit, round: StaffRound): boolean =>
   !isCalledOff(round) && (keepsBooks(visit) || maySend(round, 'recordRoundReceipt'));
 

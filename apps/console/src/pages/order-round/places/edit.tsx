@@ -12,22 +12,24 @@ import type { Place } from './words';
 const mostPlaces = 20;
 const blankRows = 2;
 
+/** Removes all fields of the places whose box "remove" is ticked, since the mutation replaces the whole list. */
 export const dropRemovedPlaces: Check = (form) => {
+  // The box of the field `places.2.name` is `places.2.isRemoved`.
   const isRemoved = (name: string) => form.has(name.replace(/^(places\.\d+\.).*/, '$1isRemoved'));
   return toForm([...form].filter(([name]) => !name.startsWith('places.') || !isRemoved(name)));
 };
 
 function PlaceRow({ place, row }: { readonly place: Partial<Place>; readonly row: number }) {
   const { t } = useMemberVisit();
-  const at = `places.${row}`;
+  const path = `places.${row}`;
   const number = row + 1;
   return (
     <FieldGroup label={place.name ?? t('round.places.new')}>
-      {place.placeId && <Hidden values={{ [`${at}.placeId`]: place.placeId }} />}
-      <Input name={`${at}.name`} label={t('round.places.name', { number })} value={place.name} />
-      <Input name={`${at}.details`} label={t('round.places.details', { number })} value={place.details} />
+      {place.placeId && <Hidden values={{ [`${path}.placeId`]: place.placeId }} />}
+      <Input name={`${path}.name`} label={t('round.places.name', { number })} value={place.name} />
+      <Input name={`${path}.details`} label={t('round.places.details', { number })} value={place.details} />
       {place.placeId && (
-        <Checkbox name={`${at}.isRemoved`}>{t('round.places.remove', { name: place.name ?? '' })}</Checkbox>
+        <Checkbox name={`${path}.isRemoved`}>{t('round.places.remove', { name: place.name ?? '' })}</Checkbox>
       )}
     </FieldGroup>
   );
@@ -37,17 +39,18 @@ export const editPlacesPage: RoundPage = (visit, round) => {
   const { t, linkTo } = visit;
   if (!maySend(round, 'setRoundPlaces')) return undefined;
   const hasPlaces = round.places.length > 0;
-  const given = hasPlaces ? round.places : [{ details: round.pickUp }];
-  const rows = [...given, ...Array.from({ length: blankRows }, () => ({}))].slice(0, mostPlaces);
-  const tab = linkTo('rounds', round.id, 'places');
-  const back = hasPlaces ? tab : linkTo('rounds', round.id);
+  // A round without a list of places has one place in `pickUp`, which becomes the first row.
+  const currentPlaces = hasPlaces ? round.places : [{ details: round.pickUp }];
+  const rows = [...currentPlaces, ...Array.from({ length: blankRows }, () => ({}))].slice(0, mostPlaces);
+  const placesTab = linkTo('rounds', round.id, 'places');
+  const back = hasPlaces ? placesTab : linkTo('rounds', round.id);
   return formPage(
     { title: t('round.places.title'), note: t('round.places.about'), back: [back, round.title] },
     <Form
       mutation="setRoundPlaces"
       values={{ roundId: round.id }}
       submit={t('round.places.save')}
-      then={tab}
+      then={placesTab}
       cancel={back}
     >
       {rows.map((place, row) => (

@@ -31,7 +31,7 @@ const document = graphql(`
   }
 `);
 
-/** Empty if the viewer does not see all baskets. */
+/** Returns an empty list if the viewer does not see all baskets. */
 export async function loadGoodsByPlace({ query }: MemberVisit, id: string) {
   const { orderRound } = await query(document, { id });
   return unlessWithheld(() => orderRound?.goodsByPlace) ?? [];

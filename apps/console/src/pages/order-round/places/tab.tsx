@@ -18,17 +18,19 @@ import { isAt, keyOfPlace, nameOfPlace, placeColumn, placesWithNone } from './wo
 type Answer = Awaited<ReturnType<typeof loadAnswers>>[number];
 type GoodsProps = StaffProps & { readonly goods: readonly PlaceGoods[] };
 
-const filtersByPlace = (visit: MemberVisit, round: StaffRound) => ({
-  all: visit.t('round.places.all'),
-  ...Object.fromEntries(
-    placesWithNone(round).map((place) => [keyOfPlace(place), { label: nameOfPlace(visit, place), keeps: isAt(place) }]),
-  ),
-});
+/** Builds a table's filters: one for all rows, one for each place, and one for the rows without a place. */
+function filtersByPlace(visit: MemberVisit, round: StaffRound) {
+  const filters = placesWithNone(round).map((place) => {
+    const filter = { label: nameOfPlace(visit, place), keeps: isAt(place) };
+    return [keyOfPlace(place), filter] as const;
+  });
+  return { all: visit.t('round.places.all'), ...Object.fromEntries(filters) };
+}
 
 function Places({ round, goods }: GoodsProps) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
-  const papers = ({ place, basketCount }: PlaceGoods) =>
+  const printLinks = ({ place, basketCount }: PlaceGoods) =>
     basketCount > 0 && (
       <FormsInCell>
         <a href={`${linkTo('rounds', round.id, 'sheet')}?place=${keyOfPlace(place)}`}>{t('round.sheet.title')}</a>
@@ -50,7 +52,7 @@ function Places({ round, goods }: GoodsProps) {
         },
         baskets: goods.length > 0 && { label: t('round.baskets'), value: 'basketCount', place: 'key' },
         papers: round.orderedAt !== null &&
-          !isCalledOff(round) && { label: t('round.slips.title'), cell: papers, place: 'end' },
+          !isCalledOff(round) && { label: t('round.slips.title'), cell: printLinks, place: 'end' },
       }}
     />
   );
@@ -78,6 +80,7 @@ function Members({ round, answers }: StaffProps & { readonly answers: readonly A
         goods: { label: t('round.sum.goods'), value: 'goods', total: true, place: 'key' },
       }}
       {...(mayAssignPlaces(visit, round) && {
+        // This name sends the mutation for each ticked row. See forms/requests.ts.
         select: { name: 'each..*.', value: ({ enterprise }: Answer) => `enterpriseId=${enterprise?.id}` },
         form: { mutation: 'assignRoundPlace', values: { roundId: round.id } },
         buttons: (
@@ -124,19 +127,22 @@ function Goods({ round, goods }: GoodsProps) {
   );
 }
 
-const collects = ({ status, goods, paperWaits }: Answer): boolean =>
+/** A member with an empty basket can have taken other goods, such as leftovers. */
+const hasGoodsToCollect = ({ status, goods, paperWaits }: Answer): boolean =>
   status === 'FILLED' || paperWaits || (status === 'EMPTY' && isPositive(goods.amount));
 
 export const placesPage: RoundPage = async (visit, round) => {
   if (round.places.length === 0) return overviewPage(visit, round);
   const goods = await loadGoodsByPlace(visit, round.id);
-  const answers = (await loadAnswers(visit, round, null, 'NAME')).filter(collects);
-  const count = answers.filter(isAt(null)).length;
+  const answers = (await loadAnswers(visit, round, { orderBy: 'NAME' })).filter(hasGoodsToCollect);
+  const countWithoutPlace = answers.filter(isAt(null)).length;
   return tabPage(
     visit,
     round,
     <>
-      {count > 0 && <Notice tone="wait">{visit.t('round.places.missing', { count })}</Notice>}
+      {countWithoutPlace > 0 && (
+        <Notice tone="wait">{visit.t('round.places.missing', { count: countWithoutPlace })}</Notice>
+      )}
       <Places round={round} goods={goods} />
       <Members round={round} answers={answers} />
       {round.orderedAt && <Goods round={round} goods={goods} />}

@@ -7,15 +7,16 @@ import type { Round } from '../fields.query';
 export type Place = Round['places'][number];
 type AtPlace = { readonly place: Pick<Place, 'placeId'> | null };
 
+/** Lists the round's places, followed by null for the members without a place. */
 export const placesWithNone = ({ places }: Pick<Round, 'places'>): (Place | null)[] => [...places, null];
 
-/** What stands for a place in an address. */
+/** Returns the text that stands for a place in a page's address. */
 export const keyOfPlace = (place: AtPlace['place']): string => place?.placeId ?? 'none';
 
-export const isAt =
-  (place: AtPlace['place']) =>
-  (row: AtPlace): boolean =>
-    keyOfPlace(row.place) === keyOfPlace(place);
+/** Builds a filter that keeps the rows at this place. */
+export function isAt(place: AtPlace['place']) {
+  return (row: AtPlace): boolean => keyOfPlace(row.place) === keyOfPlace(place);
+}
 
 export const nameOfPlace = ({ t }: Visit, place: Pick<Place, 'name'> | null): string =>
   place?.name ?? t('round.places.none');

@@ -51,12 +51,16 @@ const answersDocument = graphql(`
   }
 `);
 
-/** The members that have answered, or those that have not. */
+interface AnswerOptions {
+  readonly status?: 'NO_ANSWER' | null;
+  readonly orderBy?: 'NAME' | null;
+}
+
+/** Loads the members that have answered a round. With the status `NO_ANSWER`, it loads those that have not. */
 export const loadAnswers = (
   { query }: MemberVisit,
   { id, orderedAt }: Pick<StaffRound, 'id' | 'orderedAt'>,
-  status: 'NO_ANSWER' | null = null,
-  orderBy: 'NAME' | null = null,
+  { status = null, orderBy = null }: AnswerOptions = {},
 ) =>
   loadAll(
     async (after) =>

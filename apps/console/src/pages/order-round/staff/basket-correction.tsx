@@ -12,21 +12,36 @@ type Answer = Pick<Basket, 'status'> & { readonly enterprise: { readonly id: str
 export const mayCorrectBaskets = (visit: MemberVisit, { phase }: StaffRound): boolean =>
   keepsBooks(visit) && ['ORDERED', 'RECEIVED', 'BILLED'].includes(phase);
 
+/** Officers can't correct the basket of an enterprise of their own. */
 export const mayCorrectBasket = (visit: MemberVisit, round: StaffRound, { status, enterprise }: Answer): boolean =>
   mayCorrectBaskets(visit, round) &&
   status === 'FILLED' &&
   !visit.who.me?.enterprises.some(({ id }) => id === enterprise?.id);
 
-function WantedInputs({ line, at }: { readonly line: Basket['lines'][number]; readonly at: string }) {
+function WantedInputs({ line, path }: { readonly line: Basket['lines'][number]; readonly path: string }) {
   const { t } = useMemberVisit();
   const { article, quantity, most } = line;
   const { code, name, unit } = article;
   const label = t('round.correctBasket.wanted', { name, unit });
   return (
     <>
-      <LineInput {...{ at, code, label, unit }} value={quantity} expected={null} isCorrection required />
+      <LineInput
+        path={path}
+        code={code}
+        label={label}
+        unit={unit}
+        value={quantity}
+        expected={null}
+        isCorrection
+        required
+      />
       {most !== quantity && (
-        <Input name={`${at}.most`} label={t('round.correctBasket.most', { name, unit })} value={most} expected={null} />
+        <Input
+          name={`${path}.most`}
+          label={t('round.correctBasket.most', { name, unit })}
+          value={most}
+          expected={null}
+        />
       )}
     </>
   );
@@ -36,7 +51,7 @@ export function CorrectBasketForm({ round, basket }: StaffProps & { readonly bas
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
   if (!mayCorrectBasket(visit, round, basket)) return null;
-  // The other lines are goods that the member took without ordering them.
+  // A line whose `most` is zero has goods that the member took without ordering them.
   const lines = basket.lines.filter(({ most }) => isPositive(most));
   const note = t(round.phase === 'ORDERED' ? 'round.correctBasket.ordered' : 'round.correctBasket.delivered');
   return (
@@ -48,7 +63,7 @@ export function CorrectBasketForm({ round, basket }: StaffProps & { readonly bas
         then={linkTo('rounds', round.id, 'baskets')}
       >
         {lines.map((line, row) => (
-          <WantedInputs line={line} at={`lines.${row}`} />
+          <WantedInputs line={line} path={`lines.${row}`} />
         ))}
         <OtherArticles title={t('round.correctBasket.other')} list="lines" start={lines.length} articles={undefined} />
         <SignedPaperInput />

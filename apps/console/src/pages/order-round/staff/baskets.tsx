@@ -1,4 +1,5 @@
 // The members of a round: those that have answered, and those that have not.
+import { orThrow } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
 import { unlessWithheld } from '../../../api/withheld';
 import { Card, EmptyState, Table, type TableColumns } from '../../../components';
@@ -17,28 +18,35 @@ import { mayMoveBaskets, MoveBasket } from './move';
 
 type Answer = Awaited<ReturnType<typeof loadAnswers>>[number];
 
+const enterpriseIdOf = ({ enterprise }: Answer): string => orThrow(enterprise, 'the enterprise of a basket').id;
+
+interface Status {
+  readonly text: string;
+  readonly tone: 'good' | 'wait' | 'bad' | undefined;
+}
+
+function describeStatus({ t }: MemberVisit, { status, paperWaits, priceChanges, isPaidAhead, waived }: Answer): Status {
+  if (paperWaits) return { text: t('round.answer.paper'), tone: 'wait' };
+  if (priceChanges.some(({ awaitsAnswer }) => awaitsAnswer)) return { text: t('round.answer.newPrices'), tone: 'wait' };
+  if (status !== 'FILLED') return { text: t(`round.answer.${status}`), tone: undefined };
+  // `isPaidAhead` is null where no payment ahead is asked for.
+  if (isPaidAhead === null) return { text: t(`round.answer.${status}`), tone: 'good' };
+  if (!isPaidAhead) return { text: t('round.answer.unpaid'), tone: 'bad' };
+  return { text: t(waived ? 'round.answer.waived' : 'round.answer.paid'), tone: 'good' };
+}
+
 function memberColumns(visit: MemberVisit, round: StaffRound): TableColumns<Answer> {
   const { t, linkTo } = visit;
-  const statusOf = ({ status, paperWaits, priceChanges, isPaidAhead, waived }: Answer) => {
-    if (paperWaits) return { text: t('round.answer.paper'), tone: 'wait' } as const;
-    if (priceChanges.some(({ awaitsAnswer }) => awaitsAnswer))
-      return { text: t('round.answer.newPrices'), tone: 'wait' } as const;
-    if (status === 'FILLED' && isPaidAhead !== null)
-      return isPaidAhead
-        ? ({ text: t(waived ? 'round.answer.waived' : 'round.answer.paid'), tone: 'good' } as const)
-        : ({ text: t('round.answer.unpaid'), tone: 'bad' } as const);
-    return { text: t(`round.answer.${status}`), tone: status === 'FILLED' ? 'good' : undefined } as const;
-  };
   return {
     member: {
       ...nameColumn(visit),
-      href: (one) => linkTo('rounds', round.id, 'members', one.enterprise!.id),
-      note: (one) => one.leftOutReason,
+      href: (answer) => linkTo('rounds', round.id, 'members', enterpriseIdOf(answer)),
+      note: (answer) => answer.leftOutReason,
     },
     status: {
       label: t('common.status'),
-      value: (one) => statusOf(one).text,
-      tone: (one) => statusOf(one).tone,
+      value: (answer) => describeStatus(visit, answer).text,
+      tone: (answer) => describeStatus(visit, answer).tone,
       place: 'brief',
     },
   };
@@ -46,12 +54,9 @@ function memberColumns(visit: MemberVisit, round: StaffRound): TableColumns<Answ
 
 /** Shows the order without the ticked baskets, before it is placed. */
 async function previewWithout(visit: MemberVisit, round: StaffRound, ticked: readonly Answer[]): Promise<PageContent> {
-  const leftOut = ticked.map(({ enterprise }) => ({ id: enterprise!.id, name: visit.format.name(enterprise) }));
-  const reducedRound = (await loadRound(
-    visit,
-    round.id,
-    leftOut.map(({ id }) => id),
-  ))!;
+  const leftOut = ticked.map((answer) => ({ id: enterpriseIdOf(answer), name: visit.format.name(answer.enterprise) }));
+  const without = leftOut.map(({ id }) => id);
+  const reducedRound = orThrow(await loadRound(visit, round.id, { without }), 'the round');
   return subpage(
     visit,
     round,
@@ -60,19 +65,31 @@ async function previewWithout(visit: MemberVisit, round: StaffRound, ticked: rea
   );
 }
 
+/** Leads to the member's page, where an officer corrects its basket or records what it took. */
+function correctionLink(visit: MemberVisit, round: StaffRound, { enterprise, status }: Answer) {
+  if (!enterprise) return null;
+  if (!maySend(round, 'recordRoundHandOut') && !mayCorrectBasket(visit, round, { enterprise, status })) return null;
+  return (
+    <CorrectLink
+      href={visit.linkTo('rounds', round.id, 'members', enterprise.id)}
+      name={visit.format.name(enterprise)}
+    />
+  );
+}
+
 export const basketsPage: RoundPage = async (visit, round) => {
   const { t, form } = visit;
   const rows = await loadAnswers(visit, round);
   const mayLeaveOut = round.phase === 'CLOSED' && maySend(round, 'changeRoundDeadline');
   const ticked = rows.filter(
-    ({ enterprise, status }) => status === 'FILLED' && form?.getAll('without').includes(enterprise!.id),
+    (answer) => answer.status === 'FILLED' && form?.getAll('without').includes(enterpriseIdOf(answer)),
   );
   if (mayLeaveOut && ticked.length > 0) return previewWithout(visit, round, ticked);
   const seesBills = unlessWithheld(() => rows.some(({ bill }) => bill));
   const mayHandOut = maySend(round, 'recordRoundHandOut');
   const filters = {
     all: t('round.answer.all'),
-    unpaid: { label: t('round.answer.unpaid'), keeps: (one: Answer) => one.isPaidAhead === false },
+    unpaid: { label: t('round.answer.unpaid'), keeps: (answer: Answer) => answer.isPaidAhead === false },
   };
   return tabPage(
     visit,
@@ -84,30 +101,23 @@ export const basketsPage: RoundPage = async (visit, round) => {
       download={round.orderedAt ? 'baskets.ordered' : 'baskets'}
       {...(round.terms.paidAhead && !round.orderedAt && { filters })}
       {...(mayLeaveOut && {
-        select: { name: 'without', value: (one: Answer) => one.enterprise!.id },
+        select: { name: 'without', value: enterpriseIdOf },
         buttons: <button>{t('round.place.leaveOutTicked')}</button>,
       })}
       columns={{
         ...memberColumns(visit, round),
         place: round.places.length > 0 && placeColumn(visit),
-        goods: { label: t('round.sum.goods'), value: (one) => one.goods, total: true, place: 'key' },
+        goods: { label: t('round.sum.goods'), value: (answer) => answer.goods, total: true, place: 'key' },
         limit: !round.orderedAt && { label: t('round.atMost'), value: 'limitWithTax', place: 'brief' },
         billed: seesBills && {
           label: t('round.phase.BILLED'),
-          value: (one) => one.bill?.total,
+          value: (answer) => answer.bill?.total,
           total: true,
           place: 'brief',
         },
         correct: (mayHandOut || mayCorrectBaskets(visit, round)) && {
           label: t('mend.correct'),
-          cell: ({ enterprise, status }) =>
-            enterprise &&
-            (mayHandOut || mayCorrectBasket(visit, round, { enterprise, status })) && (
-              <CorrectLink
-                href={visit.linkTo('rounds', round.id, 'members', enterprise.id)}
-                name={visit.format.name(enterprise)}
-              />
-            ),
+          cell: (answer) => correctionLink(visit, round, answer),
           place: 'end',
         },
         move: mayMoveBaskets(visit, round) && {
@@ -121,9 +131,10 @@ export const basketsPage: RoundPage = async (visit, round) => {
   );
 };
 
+/** Lists the members that have not answered, with a reminder to send to them. */
 export const silentPage: RoundPage = async (visit, round) => {
   const { t, format, linkAs, address } = visit;
-  const rows = await loadAnswers(visit, round, 'NO_ANSWER');
+  const rows = await loadAnswers(visit, round, { status: 'NO_ANSWER' });
   const link = new URL(linkAs(undefined, 'rounds', round.id), address).href;
   const text = t('round.remind.text', { title: round.title, time: format.shortDayAndTime(round.closesAt), link });
   return tabPage(

@@ -1,7 +1,7 @@
 // What members are billed for a round, beside the supplier's invoices.
 import { maySend } from '../../../api/mutations';
 import { Card, Facts, Form, FormWithReason, LinkButton, Notice, Row, Stack, Table } from '../../../components';
-import { keepsBooks, useMemberVisit } from '../../../visit';
+import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
 import { isViewersStep, tabPage, type RoundPage } from './head';
 import { type StaffProps, type StaffRound } from './query';
 import { SellerWarning } from '../../../parts/money/seller-warning';
@@ -13,6 +13,12 @@ import { nameColumn } from '../../../parts/members/member-column';
 import { HandOutsToConfirm } from './confirmation';
 import { CorrectLink } from './correct-link';
 
+/** Chooses the text of the button, which may bill for the first time or again, and may also accept figures. */
+function labelBillButton({ t }: MemberVisit, { billedAt, figuresToAccept }: StaffRound, amount: string): string {
+  if (figuresToAccept?.length) return t(billedAt ? 'round.accept.andBillAgain' : 'round.accept.andBill', { amount });
+  return billedAt ? t('round.bill.again') : t('round.bill.submit', { amount });
+}
+
 export function BillingCard({ round }: StaffProps) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
@@ -22,11 +28,9 @@ export function BillingCard({ round }: StaffProps) {
   const isDue = !billing.isBilled && nextStep?.command !== 'decide' && isViewersStep(round, 'billRound');
   const mayBill = isDue && !billingRefusal;
   const isBeforeInvoice = nextStep?.command === 'recordRoundInvoice';
+  // The association bears the costs that members are not billed for. A negative amount is its gain.
   const borne = Number(billing.borne.amount);
-  const amount = format.money(billing.total);
-  const plainly = billedAt ? t('round.bill.again') : t('round.bill.submit', { amount });
-  const submit =
-    figures.length > 0 ? t(billedAt ? 'round.accept.andBillAgain' : 'round.accept.andBill', { amount }) : plainly;
+  const submit = labelBillButton(visit, round, format.money(billing.total));
   return (
     <Card
       title={t(billing.isBilled ? 'round.figures.billed' : 'step.billRound.title')}
@@ -75,16 +79,21 @@ export function BillingCard({ round }: StaffProps) {
 function StepBeforeBilling({ round }: StaffProps) {
   const { t, format, linkTo } = useMemberVisit();
   const { id, nextStep, refusalIfAccepted: refusal, handOutsToConfirm } = round;
+  // The billing is refused if the viewer has recorded something that it rests on, such as the receipt or a hand-out.
   const isOwnRecord = refusal?.code === 'SAME_PERSON';
-  const withLink = (text: string, href: string, link: string) => (
+  const noticeWithLink = (text: string, href: string, link: string) => (
     <Notice tone="wait">
       {text} <a href={href}>{link}</a>
     </Notice>
   );
   if (nextStep?.command === 'decide')
-    return withLink(t('round.bill.invoiceWaits'), linkTo('rounds', id), t('round.bill.toApproval'));
+    return noticeWithLink(t('round.bill.invoiceWaits'), linkTo('rounds', id), t('round.bill.toApproval'));
   if (nextStep?.command === 'recordRoundInvoice' && isOwnRecord)
-    return withLink(t('round.bill.invoiceFirst'), linkTo('rounds', id, 'invoice'), t('step.recordRoundInvoice.title'));
+    return noticeWithLink(
+      t('round.bill.invoiceFirst'),
+      linkTo('rounds', id, 'invoice'),
+      t('step.recordRoundInvoice.title'),
+    );
   if (waitsForAcceptance(round)) return null;
   if (refusal && !isOwnRecord && isViewersStep(round, 'billRound'))
     return <Notice tone="bad">{format.refusal(refusal)}</Notice>;
@@ -94,7 +103,7 @@ function StepBeforeBilling({ round }: StaffProps) {
   return <Notice tone="wait">{t('step.billRound.waits')}</Notice>;
 }
 
-/** What billing again changes for each member. */
+/** Shows what billing again changes for each member. */
 function Differences({ round: { billDifferences } }: StaffProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;
@@ -117,7 +126,7 @@ function Differences({ round: { billDifferences } }: StaffProps) {
 
 const tones = { OWED: 'good', WAITING: 'wait', VOIDED: undefined } as const;
 
-/** Only those who record invoices find the command among their actions, even while it is refused. */
+/** Whether the viewer records this round's invoices. Only such people have the command, even while it is refused. */
 export const isTreasurer = ({ viewerActions }: StaffRound): boolean =>
   viewerActions.some(({ command }) => command === 'recordRoundInvoice');
 
@@ -126,11 +135,12 @@ function SupplierInvoices({ round }: StaffProps) {
   const { id, invoices } = round;
   if (!invoices) return null;
   const valid = invoices.filter(({ status }) => status !== 'VOIDED');
-  // Only the latest paper of an invoice can be voided.
-  const voidable = [...new Map(valid.map((one) => [one.creditsId ?? one.id, one])).values()];
+  // An invoice and its credit notes are the papers of that invoice. Only the latest of them can be voided.
+  const latestByInvoice = new Map(valid.map((paper) => [paper.creditsId ?? paper.id, paper]));
+  const voidable = [...latestByInvoice.values()];
   const mayRecord = maySend(round, 'recordRoundInvoice') || isViewersStep(round, 'recordRoundInvoice');
   const mayCorrect = maySend(round, 'voidRoundInvoice') && isTreasurer(round);
-  const nameOf = ({ isCreditNote, number }: (typeof invoices)[number]) =>
+  const describePaper = ({ isCreditNote, number }: (typeof invoices)[number]) =>
     `${t(isCreditNote ? 'invoices.kind.CREDIT_NOTE' : 'invoices.kind.INVOICE')} ${number}`;
   return (
     <Card
@@ -144,11 +154,11 @@ function SupplierInvoices({ round }: StaffProps) {
             </Row>
           )}
           {maySend(round, 'voidRoundInvoice') &&
-            voidable.map((one) => (
+            voidable.map((paper) => (
               <FormWithReason
-                title={`${t('mend.withdraw')}: ${nameOf(one)}`}
+                title={`${t('mend.withdraw')}: ${describePaper(paper)}`}
                 mutation="voidRoundInvoice"
-                values={{ invoiceId: one.id }}
+                values={{ invoiceId: paper.id }}
               />
             ))}
         </Stack>
@@ -162,9 +172,9 @@ function SupplierInvoices({ round }: StaffProps) {
         columns={{
           number: {
             label: t('invoices.number'),
-            value: nameOf,
-            note: (one) => format.name(one.supplier),
-            href: (one) => one.evidence.path,
+            value: describePaper,
+            note: (paper) => format.name(paper.supplier),
+            href: (paper) => paper.evidence.path,
           },
           status: {
             label: t('common.status'),
@@ -178,15 +188,15 @@ function SupplierInvoices({ round }: StaffProps) {
             label: t('mend.correct'),
             cell: (paper) =>
               voidable.includes(paper) && (
-                <CorrectLink href={linkTo('rounds', id, 'correct', paper.id)} name={nameOf(paper)} />
+                <CorrectLink href={linkTo('rounds', id, 'correct', paper.id)} name={describePaper(paper)} />
               ),
             place: 'end',
           },
           credit: mayRecord && {
             label: t('invoices.kind.CREDIT_NOTE'),
-            cell: (one) =>
-              one.status === 'OWED' &&
-              !one.isCreditNote && <a href={linkTo('rounds', id, 'invoice', one.id)}>{t('round.credit.title')}</a>,
+            cell: (paper) =>
+              paper.status === 'OWED' &&
+              !paper.isCreditNote && <a href={linkTo('rounds', id, 'invoice', paper.id)}>{t('round.credit.title')}</a>,
             place: 'end',
           },
         }}

@@ -2,7 +2,8 @@ import { graphql } from '../../../api/graphql';
 import { figureFields } from '../extras/figures.query';
 import { takingFields } from '../extras/takings.query';
 
-/** What waits for somebody's word before it is billed. */ export const confirmationFields = graphql(
+/** The figures, takings and hand-outs that somebody has to accept or confirm before they are billed. */
+export const confirmationFields = graphql(
   `
     fragment HandOutsToConfirmFields on OrderRound {
       ...FiguresToAcceptFields

@@ -8,18 +8,18 @@ import type { StaffProps, StaffRound } from './query';
 
 type Entry = StaffRound['handOutsToConfirm'][number];
 
-export function HandOutsToConfirm({ round: { id, handOutsToConfirm: all } }: StaffProps) {
+export function HandOutsToConfirm({ round: { id, handOutsToConfirm: entries } }: StaffProps) {
   const visit = useMemberVisit();
   const { t, format, who } = visit;
-  if (!all?.length) return null;
-  const own = all.filter(({ persons }) => persons.some((person) => isViewer(who, person)));
-  const names = format.either(
-    uniqBy(
-      all.flatMap(({ persons }) => persons),
-      (person) => person?.id,
-    ).map(format.name),
+  if (!entries?.length) return null;
+  // The `persons` of an entry are those who can confirm it.
+  const viewersEntries = entries.filter(({ persons }) => persons.some((person) => isViewer(who, person)));
+  const confirmers = uniqBy(
+    entries.flatMap(({ persons }) => persons),
+    (person) => person?.id,
   );
-  if (own.length === 0)
+  const names = format.either(confirmers.map(format.name));
+  if (viewersEntries.length === 0)
     return <Notice tone="wait">{names ? t('round.confirm.waitsFor', { names }) : t('round.confirm.nobody')}</Notice>;
   return (
     <Card title={t('step.confirmRoundHandOuts.title')} note={t('round.confirm.about')}>
@@ -27,7 +27,7 @@ export function HandOutsToConfirm({ round: { id, handOutsToConfirm: all } }: Sta
         <Table
           id="to-confirm"
           name={t('step.confirmRoundHandOuts.title')}
-          rows={own}
+          rows={viewersEntries}
           pageSize={Infinity}
           isBare
           columns={{
@@ -36,7 +36,7 @@ export function HandOutsToConfirm({ round: { id, handOutsToConfirm: all } }: Sta
             quantity: quantityColumn(t('common.quantity'), 'quantity', 'key'),
           }}
         />
-        {own.map(({ enterprise, article, quantity, isEmpties }, row) => (
+        {viewersEntries.map(({ enterprise, article, quantity, isEmpties }, row) => (
           <Hidden
             values={{
               [`entries.${row}.enterpriseId`]: enterprise?.id,

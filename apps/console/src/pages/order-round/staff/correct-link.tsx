@@ -1,6 +1,6 @@
 import { useVisit } from '../../../visit';
 
-/** "Correct" in a row of a table. `name` says what it corrects, for people who hear the link without its row. */
+/** The link "Correct" in a row of a table. `name` tells users of a screen reader what it corrects. */
 export function CorrectLink({ href, name }: { readonly href: string; readonly name: string }) {
   const text = useVisit().t('mend.correct');
   return (

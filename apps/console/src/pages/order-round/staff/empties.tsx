@@ -1,4 +1,4 @@
-// The empties that members returned, and the form that records them.
+// Empties are crates and bottles that members return to get their deposit back. This tab lists and records them.
 import { graphql, type ResultField } from '../../../api/graphql';
 import { maySend } from '../../../api/mutations';
 import { Card, Checkbox, Form, Hidden, Input, Table } from '../../../components';
@@ -40,13 +40,16 @@ const document = graphql(`
   }
 `);
 
-/** Somebody who enters a second return may not know that it replaces the first. The field `recorded` has what is entered. */
+/**
+ * A second return of a member and an article replaces the first, which the person may not know. So it is refused
+ * unless the box `replaces` is ticked. The hidden fields `recorded` list the returns that exist.
+ */
 export const refuseUnnoticedReplacement: Check = (form) => {
   const entry = `${readText(form, 'enterpriseId')} ${readText(form, 'lines.0.article')}`;
   return form.getAll('recorded').includes(entry) && !form.has('replaces') ? unclear('EMPTIES_RECORDED', {}) : form;
 };
 
-/** In a round without an order, that goes without saying. */
+/** Asks whether the empties are from earlier rounds. In a round without an order, they always are. */
 function FromEarlierRounds({ round }: StaffProps) {
   const { t } = useVisit();
   if (round.orderSkippedAt) return <Hidden values={{ isFromEarlierRounds: 'true' }} />;
@@ -57,8 +60,8 @@ export const emptiesPage: RoundPage = async (visit, round, memberId) => {
   const { t, format, linkTo } = visit;
   const { orderRound } = await visit.query(document, { id: round.id });
   if (!orderRound || !round.receivedAt) return undefined;
-  const ofMember = orderRound.empties.filter(({ enterprise }) => enterprise?.id === memberId);
-  if (memberId) return correctionPage(visit, round, ofMember);
+  const membersEmpties = orderRound.empties.filter(({ enterprise }) => enterprise?.id === memberId);
+  if (memberId) return correctionPage(visit, round, membersEmpties);
   const articles = [...orderRound.depositArticles, ...orderRound.formerDepositArticles].map(({ code, name }) => ({
     id: code,
     name,
@@ -89,7 +92,7 @@ export const emptiesPage: RoundPage = async (visit, round, memberId) => {
         rows={orderRound.empties}
         columns={{
           member: nameColumn(visit),
-          article: { label: t('round.article'), value: (one) => one.article.name, place: 'brief' },
+          article: { label: t('round.article'), value: (returned) => returned.article.name, place: 'brief' },
           quantity: quantityColumn(t('common.quantity'), 'quantity', 'key'),
           correct: members !== false && {
             label: t('mend.correct'),
@@ -125,7 +128,7 @@ function correctionPage(visit: MemberVisit, round: StaffRound, returned: Returne
       <Form mutation="recordRoundEmpties" values={values} submit={t('round.receipt.save')} then={back} cancel={back}>
         {returned.map(({ article, quantity }, row) => (
           <LineInput
-            at={`lines.${row}`}
+            path={`lines.${row}`}
             code={article.code}
             label={article.name}
             value={quantity}

@@ -33,6 +33,7 @@ function Figures({ round }: StaffProps) {
 export const isViewersStep = ({ viewerActions }: StaffRound, mutation: Mutation): boolean =>
   viewerActions.some(({ command, refusal }) => command === mutation && refusal?.remedy !== 'ASK_SOMEBODY');
 
+/** The buttons for what is needed in the round's phase, and a menu with its other pages. */
 function Actions({ round }: StaffProps) {
   const { t, linkTo } = useMemberVisit();
   const { id, phase, orderedAt, receivedAt, agreement, deliveryNote, order } = round;
@@ -43,7 +44,7 @@ function Actions({ round }: StaffProps) {
     </LinkButton>
   );
   const isOrdered = orderedAt && !isCalledOff(round) && !round.orderSkippedAt;
-  const more = present([
+  const menuLinks = present([
     isOrdered && order && phase !== 'ORDERED' && link('order', t('round.purchaseOrder.title')),
     isOrdered && phase !== 'RECEIVED' && link('sheet', t('round.sheet.title')),
     isOrdered && phase !== 'RECEIVED' && link('slips', t('round.slips.title')),
@@ -53,7 +54,7 @@ function Actions({ round }: StaffProps) {
   ]);
   return (
     <>
-      {more.length > 0 && <Menu label={t('common.more')}>{more}</Menu>}
+      {menuLinks.length > 0 && <Menu label={t('common.more')}>{menuLinks}</Menu>}
       {phase === 'OPEN' &&
         maySend(round, 'changeRoundDeadline') &&
         button('meeting', t('round.meeting.title'), 'people')}
@@ -69,6 +70,7 @@ export const leftoversOf = ({ order }: StaffRound) => order?.lines.filter(({ lef
 /** A page of a round for officers. `part` is the next part of the path. */
 export type RoundPage = (visit: MemberVisit, round: StaffRound, part?: string) => ReturnType<Page>;
 
+/** Builds a page that shows `content` below the round's header, steps, figures and tabs. */
 export function tabPage(
   { t, format, linkTo }: MemberVisit,
   round: StaffRound,
@@ -103,7 +105,7 @@ export function tabPage(
   );
 }
 
-/** A page below the round, with the way back to it. A printed sheet has a heading of its own. */
+/** Builds a page without the tabs, and with a link back to the round. A printed sheet has a heading of its own. */
 export function subpage(
   visit: MemberVisit,
   round: Pick<StaffRound, 'id' | 'title'>,

@@ -20,7 +20,8 @@ import { receiptPage } from './receipt';
 import type { RoundPage } from './head';
 import { invoiceCorrectionPage } from './invoice-correction';
 
-const parts: Record<string, RoundPage> = {
+/** The pages by the part of the path that follows the round's id. Any other part shows the overview. */
+const pagesByPart: Record<string, RoundPage> = {
   baskets: basketsPage,
   'no-answer': silentPage,
   places: placesPage,
@@ -44,6 +45,9 @@ const parts: Record<string, RoundPage> = {
 const withoutLines = ['invoice', 'slips', 'move'];
 
 export const staffPage: Page = async (visit, id = '', part = '', ...rest) => {
-  const round = await loadRound(visit, id, null, withoutLines.includes(part) ? 1 : null);
-  return round && (Object.hasOwn(parts, part) ? parts[part]! : overviewPage)(visit, round, ...rest);
+  const round = await loadRound(visit, id, { mostLines: withoutLines.includes(part) ? 1 : null });
+  if (!round) return undefined;
+  const namedPage = Object.hasOwn(pagesByPart, part) ? pagesByPart[part] : undefined;
+  const page = namedPage ?? overviewPage;
+  return page(visit, round, ...rest);
 };

@@ -46,24 +46,26 @@ const document = graphql(`
 `);
 type Paper = NonNullable<ResultField<typeof document, 'orderRound'>['invoices']>[number];
 
-/** A credit note also lists the free lines of the papers before it. */
+/** Returns the free lines that this paper added. A credit note also lists those of the papers before it. */
 function ownFreeLines(papers: readonly Paper[], { id, creditsId, freeLines }: Paper) {
   const before = papers.findLast((paper) => paper.id !== id && (paper.creditsId ?? paper.id) === creditsId);
   return freeLines.slice(before?.freeLines.length);
 }
 
+/** `corrects` is the id of the paper to correct. */
 export const invoiceCorrectionPage: RoundPage = async (visit, round, corrects) => {
   const { t, linkTo } = visit;
   const { id, currency, billedAt } = round;
-  const papers = (await visit.query(document, { id })).orderRound?.invoices?.filter(
-    ({ status }) => status !== 'VOIDED',
-  );
-  const paper = papers?.find((standing) => standing.id === corrects);
-  const draft =
-    paper && (await visit.query(draftDocument, { id, credits: paper.creditsId ?? paper.id })).orderRound?.invoiceDraft;
-  if (!papers || !paper || !draft) return undefined;
+  const { orderRound } = await visit.query(document, { id });
+  const papers = orderRound?.invoices?.filter(({ status }) => status !== 'VOIDED') ?? [];
+  const paper = papers.find((candidate) => candidate.id === corrects);
+  if (!paper) return undefined;
+  // The draft of a credit note has the invoice's lines as they stand, so the form begins with it.
+  const invoiceId = paper.creditsId ?? paper.id;
+  const draft = (await visit.query(draftDocument, { id, credits: invoiceId })).orderRound?.invoiceDraft;
+  if (!draft) return undefined;
   const values = { roundId: id, corrects, credits: paper.creditsId ?? undefined, supplierId: paper.supplier?.id };
-  const billing = linkTo('rounds', id, 'billing');
+  const billingTab = linkTo('rounds', id, 'billing');
   return subpage(
     visit,
     round,
@@ -72,7 +74,7 @@ export const invoiceCorrectionPage: RoundPage = async (visit, round, corrects) =
       note: t(billedAt ? 'round.invoice.correctBilled' : 'purchase.correct.invoice.unbilled'),
     },
     <KeepingTyped>
-      <MutationForm mutation="recordRoundInvoice" values={values} then={billing} done={t('purchase.correct.done')}>
+      <MutationForm mutation="recordRoundInvoice" values={values} then={billingTab} done={t('purchase.correct.done')}>
         <Stack>
           <Card title={t('round.articles')} isFlush>
             <ArticleLines lines={draft.lines} isCorrection />
@@ -92,7 +94,7 @@ export const invoiceCorrectionPage: RoundPage = async (visit, round, corrects) =
               <Row>
                 <button class="primary">{t('round.receipt.save')}</button>
                 {billedAt && (
-                  <FollowUpButton mutation="billRound" values={{ roundId: id }} then={billing}>
+                  <FollowUpButton mutation="billRound" values={{ roundId: id }} then={billingTab}>
                     {t('round.invoice.correctAndBill')}
                   </FollowUpButton>
                 )}

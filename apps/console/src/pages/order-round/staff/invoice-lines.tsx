@@ -17,26 +17,31 @@ interface ArticleLinesProps {
 
 export function ArticleLines({ lines, isCorrection = false, shownCode }: ArticleLinesProps) {
   const { t, format } = useVisit();
-  const column = (name: 'quantity' | 'unitPrice' | 'taxRate', label: string): Column<DraftLine> => ({
+  const inputColumn = (name: 'quantity' | 'unitPrice' | 'taxRate', label: string): Column<DraftLine> => ({
     label,
-    cell: (one) => (
-      <>
-        {name === 'quantity' && <Hidden values={{ [`lines.${lines.indexOf(one)}.article`]: one.article.code }} />}
-        <Input
-          name={`lines.${lines.indexOf(one)}.${name}`}
-          label={`${label}: ${one.article.name}`}
-          value={one[name]}
-          {...(name === 'quantity'
-            ? { unit: one.article.unit, expected: one.received }
-            : { currency: one.unitPrice.currency, ...(isCorrection && { expected: null }) })}
-          isLabelHidden
-          size={6}
-          required
-        />
-      </>
-    ),
+    cell: (line) => {
+      const path = `lines.${lines.indexOf(line)}`;
+      const isQuantity = name === 'quantity';
+      const figureProps = isQuantity
+        ? { unit: line.article.unit, expected: line.received }
+        : { currency: line.unitPrice.currency, ...(isCorrection && { expected: null }) };
+      return (
+        <>
+          {isQuantity && <Hidden values={{ [`${path}.article`]: line.article.code }} />}
+          <Input
+            name={`${path}.${name}`}
+            label={`${label}: ${line.article.name}`}
+            value={line[name]}
+            {...figureProps}
+            isLabelHidden
+            size={6}
+            required
+          />
+        </>
+      );
+    },
   });
-  const agreed = ({ received, article: { unit }, unitPrice }: DraftLine) =>
+  const describeAgreed = ({ received, article: { unit }, unitPrice }: DraftLine) =>
     t('round.invoice.agreed', {
       quantity: format.quantity({ value: received, unit }),
       price: format.exact(priced(unitPrice)),
@@ -47,10 +52,10 @@ export function ArticleLines({ lines, isCorrection = false, shownCode }: Article
       lines={lines}
       isKept={({ article }) => isCorrection || article.code === shownCode}
       columns={{
-        article: articleColumn({ t }, isCorrection ? undefined : agreed),
-        quantity: column('quantity', t('common.quantity')),
-        price: column('unitPrice', t('common.price')),
-        tax: column('taxRate', t('round.sum.tax')),
+        article: articleColumn({ t }, isCorrection ? undefined : describeAgreed),
+        quantity: inputColumn('quantity', t('common.quantity')),
+        price: inputColumn('unitPrice', t('common.price')),
+        tax: inputColumn('taxRate', t('round.sum.tax')),
       }}
     />
   );
@@ -67,33 +72,37 @@ interface FreeLinesProps {
   }[];
 }
 
+/** The form has at least this many rows for free lines. All but the first two are folded away. */
+const freeLineRows = 10;
+
+/** The inputs for free lines. A free line is an amount without an article, such as packaging or a discount. */
 export function FreeLines({ currency, lines = [] }: FreeLinesProps) {
   const { t, refused } = useVisit();
   const bearers = t.labels('code.borneBy', ['MEMBERS', 'ASSOCIATION']);
-  const row = (at: number) => (
-    <FieldGroup label={`${at + 1}.`}>
-      <Input name={`freeLines.${at}.name`} label={t('invoices.description')} size={16} value={lines[at]?.name} />
+  const renderRow = (index: number) => (
+    <FieldGroup label={`${index + 1}.`}>
+      <Input name={`freeLines.${index}.name`} label={t('invoices.description')} size={16} value={lines[index]?.name} />
       {/* The keypad for decimals has no minus on some phones. */}
       <Input
-        name={`freeLines.${at}.amount`}
+        name={`freeLines.${index}.amount`}
         type={undefined}
         currency={currency}
         size={8}
-        value={lines[at]?.amount}
+        value={lines[index]?.amount}
         expected={null}
       />
-      <Hidden values={{ [`freeLines.${at}.amount.isSigned`]: 'true' }} />
-      <Input name={`freeLines.${at}.taxRate`} label={t('round.sum.tax')} size={4} value={lines[at]?.taxRate} />
-      <Input name={`freeLines.${at}.borneBy`} options={bearers} value={lines[at]?.borneBy} />
+      <Hidden values={{ [`freeLines.${index}.amount.isSigned`]: 'true' }} />
+      <Input name={`freeLines.${index}.taxRate`} label={t('round.sum.tax')} size={4} value={lines[index]?.taxRate} />
+      <Input name={`freeLines.${index}.borneBy`} options={bearers} value={lines[index]?.borneBy} />
     </FieldGroup>
   );
   return (
     <Card title={t('round.freeLines.title')} note={t('round.freeLines.about')}>
       <div class="form">
-        {[0, 1].map(row)}
+        {[0, 1].map(renderRow)}
         <details open={lines.length > 2 || Boolean(refused?.form.get('freeLines.2.name'))}>
           <summary>{t('round.freeLines.more')}</summary>
-          {range(2, Math.max(10, lines.length)).map(row)}
+          {range(2, Math.max(freeLineRows, lines.length)).map(renderRow)}
         </details>
       </div>
     </Card>

@@ -1,3 +1,4 @@
+// Queries the supplier's invoices of a round. A draft has the lines with which the form of a new invoice begins.
 import { graphql, type ResultField } from '../../../api/graphql';
 
 export const draftDocument = graphql(`

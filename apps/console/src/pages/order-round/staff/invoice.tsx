@@ -9,22 +9,32 @@ import { draftDocument } from './invoice.query';
 import type { StaffProps } from './query';
 import { useVisit, useMemberVisit } from '../../../visit';
 
-/** `kind` is INVOICE for an invoice of the round's supplier, and OTHER for one of somebody else. */
-type PaperProps = StaffProps & { readonly kind: 'INVOICE' | 'CREDIT_NOTE' | 'OTHER' };
+/** INVOICE is an invoice of the round's supplier, and OTHER is one of somebody else. */
+type PaperKind = 'INVOICE' | 'CREDIT_NOTE' | 'OTHER';
+type PaperProps = StaffProps & { readonly kind: PaperKind };
 
-/** A total that is not the sum of the lines is refused, so a difference from the order is noticed. */
+const titles = {
+  INVOICE: 'step.recordRoundInvoice.title',
+  OTHER: 'round.invoice.other',
+  CREDIT_NOTE: 'round.credit.title',
+} as const;
+
+/**
+ * The number, total, file and dates of the paper. The API refuses a total that is not the sum of the lines, so a
+ * difference from the order is noticed.
+ */
 function DocumentFields({ round, kind, total }: PaperProps & { readonly total?: { readonly amount: string } }) {
   const { t, format } = useVisit();
   const isCredit = kind === 'CREDIT_NOTE';
-  const others = round.otherUninvoicedRounds.map(({ id, title, invoiceDraft }) => ({
+  const otherRounds = round.otherUninvoicedRounds.map(({ id, title, invoiceDraft }) => ({
     id,
     name: invoiceDraft ? `${title} (${format.money(invoiceDraft.total)})` : title,
   }));
   return (
     <>
       <Input name="number" label={t(isCredit ? 'round.credit.number' : 'common.invoiceNumber')} size={16} />
-      {kind === 'INVOICE' && others.length > 0 && (
-        <CheckboxList name="otherRoundIds" label={t('round.invoice.otherRounds')} options={others} />
+      {kind === 'INVOICE' && otherRounds.length > 0 && (
+        <CheckboxList name="otherRoundIds" label={t('round.invoice.otherRounds')} options={otherRounds} />
       )}
       <Input
         name="total"
@@ -74,26 +84,28 @@ export function InvoiceForm({ round }: StaffProps) {
   );
 }
 
-/** For an invoice that differs. `paper` is "other" for another supplier's invoice, or the id of the one to credit. */
+/** `paper` is the last part of the path: nothing, "other", or the id of the invoice to credit. */
+function readPaperKind(paper: string | undefined): PaperKind {
+  if (paper === undefined) return 'INVOICE';
+  return paper === 'other' ? 'OTHER' : 'CREDIT_NOTE';
+}
+
+/** The long form, with all lines, for an invoice that differs from the order, another's invoice or a credit note. */
 export const invoicePage: RoundPage = async (visit, round, paper) => {
   const { t, linkTo } = visit;
   const { id, currency } = round;
-  const kind = paper === undefined ? 'INVOICE' : paper === 'other' ? 'OTHER' : 'CREDIT_NOTE';
+  const kind = readPaperKind(paper);
   const credits = kind === 'CREDIT_NOTE' ? paper : undefined;
   const draft = (await visit.query(draftDocument, { id, credits: credits ?? null })).orderRound?.invoiceDraft;
   if (!draft) return undefined;
   const suppliers = kind === 'OTHER' && (await loadActiveSuppliers(visit));
   const lines = suppliers ? draft.lines.map((line) => ({ ...line, quantity: '0' })) : draft.lines;
-  const corrected = visit.address.searchParams.get('article');
-  const titles = {
-    INVOICE: 'step.recordRoundInvoice.title',
-    OTHER: 'round.invoice.other',
-    CREDIT_NOTE: 'round.credit.title',
-  } as const;
+  // The address names an article if the person came to correct a price that no invoice has yet.
+  const correctedCode = visit.address.searchParams.get('article');
   return subpage(
     visit,
     round,
-    { title: t(titles[kind]), note: corrected && t('round.price.notInvoiced') },
+    { title: t(titles[kind]), note: correctedCode && t('round.price.notInvoiced') },
     <KeepingTyped>
       <MutationForm
         mutation="recordRoundInvoice"
@@ -108,7 +120,7 @@ export const invoicePage: RoundPage = async (visit, round, paper) => {
             </Card>
           )}
           <Card title={t('round.articles')} note={t(credits ? 'round.credit.lines' : 'round.invoice.lines')} isFlush>
-            <ArticleLines lines={lines} shownCode={corrected} />
+            <ArticleLines lines={lines} shownCode={correctedCode} />
           </Card>
           {kind === 'INVOICE' && (
             <p>

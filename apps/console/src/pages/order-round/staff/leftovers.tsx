@@ -1,4 +1,5 @@
 // What arrived and no member takes, and the form that gives it to any member.
+import { orThrow } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
 import { EmptyState, Input, Row, Stack, Table } from '../../../components';
 import { priced } from '../../../parts/money/amounts';
@@ -14,9 +15,9 @@ export const leftoversPage: RoundPage = async (visit, round) => {
   const rows = leftoversOf(round);
   const mayGive = maySend(round, 'recordRoundHandOut');
   const members = mayGive ? await loadMembers(visit) : [];
-  const field = (line: OrderLine) => (
+  const takenInput = (line: OrderLine) => (
     <LineInput
-      at={`members.0.lines.${rows.indexOf(line)}`}
+      path={`members.0.lines.${rows.indexOf(line)}`}
       code={line.article.code}
       label={`${t('round.taken')}: ${line.article.name}`}
       required={false}
@@ -46,9 +47,13 @@ export const leftoversPage: RoundPage = async (visit, round) => {
       {...(mayGive && { form, buttons })}
       columns={{
         article: articleColumn(visit),
-        price: { label: t('common.price'), value: (one) => priced(one.membersPrice!), place: 'brief' },
+        price: {
+          label: t('common.price'),
+          value: (line) => priced(orThrow(line.membersPrice, 'the price of received goods')),
+          place: 'brief',
+        },
         left: quantityColumn(t('round.leftovers.left'), 'left'),
-        taken: mayGive && { label: t('round.taken'), cell: field, place: 'full' },
+        taken: mayGive && { label: t('round.taken'), cell: takenInput, place: 'full' },
         lower: mayGive && {
           label: t('round.extras.lower'),
           cell: ({ article: { code, name } }) => (

@@ -1,5 +1,6 @@
-// Baskets from a meeting, as a table of members and articles. A basket replaces the one before it, and the table has
-// only some articles. So it lists only the members that have not answered.
+// An officer enters the baskets from a meeting in a table of members and articles. The table has only some articles,
+// and a basket replaces the one before it. So the table lists only the members that have not answered.
+import { orThrow } from '@jointly/kernel';
 import { uniq } from 'es-toolkit';
 import { graphql } from '../../../api/graphql';
 import {
@@ -51,34 +52,38 @@ const document = graphql(
 const mostColumns = 8;
 
 /**
- * This page with other articles as columns. Their codes share one parameter, since a table's search keeps only one
- * value of each.
+ * Builds the address of this page with these articles as columns. Their codes share one parameter, since a table's
+ * search keeps only one value of each parameter.
  */
-const linkWith = (visit: MemberVisit, codes: readonly string[]) => withParameter(visit, 'columns', codes.join('\n'));
+const linkWithColumns = (visit: MemberVisit, codes: readonly string[]) =>
+  withParameter(visit, 'columns', codes.join('\n'));
 
+/** Reads the codes that `linkWithColumns` has put into the address. */
+function readColumnCodes({ address }: MemberVisit): string[] {
+  const codes = address.searchParams.get('columns')?.split(/\r?\n/) ?? [];
+  return uniq(codes.filter(Boolean)).slice(0, mostColumns);
+}
+
+/** Returns the table in which the officer chooses the articles that become columns. `codes` are those chosen so far. */
 async function articleChooser(visit: MemberVisit, { id }: StaffRound, codes: readonly string[]) {
   const { t, query } = visit;
   const rows = await loadPage(
     visit,
-    async (asked) => (await query(document, { id, chosen: [], ...asked })).orderRound?.articles,
+    async (page) => (await query(document, { id, chosen: [], ...page })).orderRound?.articles,
     'articles',
   );
-  const button = ({ code }: Article) =>
-    codes.includes(code) ? (
-      <LinkButton
-        href={linkWith(
-          visit,
-          codes.filter((one) => one !== code),
-        )}
-        look="quiet"
-      >
-        {t('common.remove')}
-      </LinkButton>
-    ) : (
-      codes.length < mostColumns && (
-        <LinkButton href={linkWith(visit, [...codes, code])}>{t('round.meeting.add')}</LinkButton>
-      )
-    );
+  const button = ({ code }: Article) => {
+    if (codes.includes(code)) {
+      const remainingCodes = codes.filter((chosenCode) => chosenCode !== code);
+      return (
+        <LinkButton href={linkWithColumns(visit, remainingCodes)} look="quiet">
+          {t('common.remove')}
+        </LinkButton>
+      );
+    }
+    if (codes.length >= mostColumns) return false;
+    return <LinkButton href={linkWithColumns(visit, [...codes, code])}>{t('round.meeting.add')}</LinkButton>;
+  };
   return (
     <Table
       id="articles"
@@ -88,7 +93,7 @@ async function articleChooser(visit: MemberVisit, { id }: StaffRound, codes: rea
       rows={rows}
       hasSearch
       columns={{
-        article: { label: t('round.article'), value: 'name', note: (one) => describePack(visit, one) },
+        article: { label: t('round.article'), value: 'name', note: (article) => describePack(visit, article) },
         price: { label: t('common.price'), value: getListPrice, place: 'key' },
         choose: { label: t('round.meeting.add'), cell: button, place: 'end' },
       }}
@@ -102,18 +107,18 @@ type GridProps = StaffProps & { readonly members: readonly Member[]; readonly ar
 function Grid({ round: { id, version }, members, articles }: GridProps) {
   const { t, linkTo, address } = useMemberVisit();
   const isLong = members.length > rowsPerForm;
-  const column = ({ code, name, unit }: Article, place: number): Column<Member> => ({
+  const column = ({ code, name, unit }: Article, index: number): Column<Member> => ({
     label: `${name} (${unit})`,
     cell: (member) => (
       <>
         <Hidden
           values={{
-            [`baskets.${member.row}.lines.${place}.article`]: code,
-            [`baskets.${member.row}.enterpriseId`]: place === 0 ? member.id : undefined,
+            [`baskets.${member.row}.lines.${index}.article`]: code,
+            [`baskets.${member.row}.enterpriseId`]: index === 0 ? member.id : undefined,
           }}
         />
         <Input
-          name={`baskets.${member.row}.lines.${place}.quantity`}
+          name={`baskets.${member.row}.lines.${index}.quantity`}
           label={`${member.name}: ${name}`}
           isLabelHidden
           size={3}
@@ -134,7 +139,7 @@ function Grid({ round: { id, version }, members, articles }: GridProps) {
       }}
       columns={{
         member: { label: t('common.member'), value: 'name' },
-        ...Object.fromEntries(articles.map((article, place) => [`article${place}`, column(article, place)])),
+        ...Object.fromEntries(articles.map((article, index) => [`article${index}`, column(article, index)])),
       }}
       buttons={
         <>
@@ -154,7 +159,7 @@ function ListToSign({ round, members, articles }: GridProps) {
     ...articles.map((article) => `${article.name}, ${format.exact(getListPrice(article))} / ${article.unit}`),
     t('round.signature'),
   ];
-  const blanks = Object.fromEntries(headings.map((label, place) => [`blank${place}`, { label }]));
+  const blanks = Object.fromEntries(headings.map((label, index) => [`blank${index}`, { label }]));
   return (
     <PrintSheet
       from={nameOfBook(visit)}
@@ -174,22 +179,24 @@ function ListToSign({ round, members, articles }: GridProps) {
 
 export async function meetingPage(visit: MemberVisit, round: StaffRound): Promise<PageContent | undefined> {
   const { t, format, address, query } = visit;
+  // A refused form is shown again with what was typed, even if the round has closed meanwhile.
   if (round.phase !== 'OPEN' && !visit.refused) return undefined;
-  const isShort = round.articles.nodes.length <= mostColumns;
-  const askedCodes = uniq(address.searchParams.get('columns')?.split(/\r?\n/).filter(Boolean) ?? []).slice(
-    0,
-    mostColumns,
-  );
+  const showsAllArticles = round.articles.nodes.length <= mostColumns;
+  const codes = showsAllArticles ? round.articles.nodes.map(({ code }) => code) : readColumnCodes(visit);
   // A quote for zero quantities looks up the articles by their codes.
-  const chosen = (isShort ? round.articles.nodes.map(({ code }) => code) : askedCodes).map((article) => ({
-    article,
-    quantity: '0',
-  }));
-  const articles = (await query(document, { id: round.id, first: 1, chosen })).orderRound!.basketQuote.lines.map(
-    ({ article }) => article,
-  );
-  const unanswered = (await loadAnswers(visit, round, 'NO_ANSWER', 'NAME')).filter(({ paperWaits }) => !paperWaits);
-  const members = unanswered.map(({ enterprise }, row) => ({ id: enterprise!.id, name: format.name(enterprise), row }));
+  const chosen = codes.map((article) => ({ article, quantity: '0' }));
+  const { orderRound } = await query(document, { id: round.id, first: 1, chosen });
+  const articles = orThrow(orderRound, 'the round').basketQuote.lines.map(({ article }) => article);
+  const shownCodes = articles.map(({ code }) => code);
+
+  const unanswered = await loadAnswers(visit, round, { status: 'NO_ANSWER', orderBy: 'NAME' });
+  const members = unanswered
+    .filter(({ paperWaits }) => !paperWaits)
+    .map(({ enterprise }, row) => ({
+      id: orThrow(enterprise, 'the enterprise of a basket').id,
+      name: format.name(enterprise),
+      row,
+    }));
   const grid = { round, members, articles };
   const title = t('round.meeting.title');
   if (address.searchParams.has('paper')) return subpage(visit, round, { title }, <ListToSign {...grid} />);
@@ -204,12 +211,7 @@ export async function meetingPage(visit: MemberVisit, round: StaffRound): Promis
     { title, note: t('round.meeting.about'), actions },
     <>
       {articles.length > 0 && <Grid {...grid} />}
-      {!isShort &&
-        (await articleChooser(
-          visit,
-          round,
-          articles.map(({ code }) => code),
-        ))}
+      {!showsAllArticles && (await articleChooser(visit, round, shownCodes))}
     </>,
   );
 }

@@ -35,7 +35,7 @@ const basketDocument = graphql(
 function HandOutForm({ round, basket: { lines, enterprise } }: StaffProps & { readonly basket: Basket }) {
   const { t, linkTo } = useMemberVisit();
   const arrived = round.order?.lines.filter(({ received }) => isPositive(received)).map(({ article }) => article);
-  const others = arrived?.filter(({ code }) => !lines.some(({ article }) => article.code === code));
+  const notInBasket = arrived?.filter(({ code }) => !lines.some(({ article }) => article.code === code));
   const values = { roundId: round.id, 'members.0.enterpriseId': enterprise?.id };
   return (
     <Card title={t('round.handOut.title')} note={t('round.handOut.about')}>
@@ -47,7 +47,7 @@ function HandOutForm({ round, basket: { lines, enterprise } }: StaffProps & { re
       >
         {lines.map(({ article: { code, name, unit }, planned, taken }, row) => (
           <LineInput
-            at={`members.0.lines.${row}`}
+            path={`members.0.lines.${row}`}
             code={code}
             label={`${name} (${unit})`}
             value={taken ?? '0'}
@@ -57,7 +57,12 @@ function HandOutForm({ round, basket: { lines, enterprise } }: StaffProps & { re
             required
           />
         ))}
-        <OtherArticles title={t('round.handOut.other')} list="members.0.lines" start={lines.length} articles={others} />
+        <OtherArticles
+          title={t('round.handOut.other')}
+          list="members.0.lines"
+          start={lines.length}
+          articles={notInBasket}
+        />
         <SlipInput />
         <TreasurerWarning />
       </Form>

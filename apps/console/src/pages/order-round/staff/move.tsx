@@ -50,16 +50,16 @@ export const movePage: RoundPage = async (visit, round, fromEnterpriseId = '') =
   const buyers = await loadAll(
     async (after) => (await query(buyersDocument, { id: round.id, after })).orderRound?.baskets,
   );
-  const wrong = buyers.find(({ enterprise }) => enterprise?.id === fromEnterpriseId)?.enterprise;
-  if (!wrong) return undefined;
-  const excluded = new Set(buyers.map(({ enterprise }) => enterprise?.id));
-  const receivers = (await membersByName(visit)).filter(({ id }) => !excluded.has(id));
-  const baskets = linkTo('rounds', round.id, 'baskets');
-  const title = t('purchase.move.title', { name: format.name(wrong) });
+  const wrongMember = buyers.find(({ enterprise }) => enterprise?.id === fromEnterpriseId)?.enterprise;
+  if (!wrongMember) return undefined;
+  const idsWithBasket = new Set(buyers.map(({ enterprise }) => enterprise?.id));
+  const receivers = (await membersByName(visit)).filter(({ id }) => !idsWithBasket.has(id));
+  const basketsTab = linkTo('rounds', round.id, 'baskets');
+  const title = t('purchase.move.title', { name: format.name(wrongMember) });
   return subpage(
     visit,
     round,
-    { title, note: t('round.move.note'), back: [baskets, round.title], isNarrow: true },
+    { title, note: t('round.move.note'), back: [basketsTab, round.title], isNarrow: true },
     <Card>
       {receivers.length === 0 ? (
         <p>{t('purchase.move.nobodyElse')}</p>
@@ -68,8 +68,8 @@ export const movePage: RoundPage = async (visit, round, fromEnterpriseId = '') =
           mutation="moveRoundBasket"
           values={{ roundId: round.id, fromEnterpriseId }}
           submit={t('purchase.move.submit')}
-          then={baskets}
-          cancel={baskets}
+          then={basketsTab}
+          cancel={basketsTab}
         >
           <Input name="enterpriseId" label={t('purchase.move.rightMember')} options={receivers} blank="–" required />
           <SignedPaperInput />

@@ -63,7 +63,7 @@ const document = graphql(
 export type NewerPrices = NonNullable<ResultField<typeof document, 'orderRound'>['newerPrices']>;
 export type RoundPrices = Awaited<ReturnType<typeof loadRoundPrices>>;
 
-/** Undefined once the prices of the round are final. */
+/** Loads the newer prices that a round could take. Returns undefined once the round's prices are final. */
 export async function loadRoundPrices({ query }: MemberVisit, { id, phase }: StaffRound) {
   if (phase !== 'OPEN' && phase !== 'CLOSED') return undefined;
   const round = (await query(document, { id })).orderRound;

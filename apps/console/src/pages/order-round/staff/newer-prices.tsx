@@ -11,7 +11,7 @@ import type { StaffProps, StaffRound } from './query';
 export const takesPrices = ({ viewerActions, phase }: StaffRound): boolean =>
   (phase === 'OPEN' || phase === 'CLOSED') && viewerActions.some(({ command }) => command === 'takeNewerPrices');
 
-/** The page that changes one article of the agreement, and then leads back to the round. */
+/** Builds the address of the page that changes one article of the agreement, and then leads back to the round. */
 export function linkToArticle({ linkTo, address }: MemberVisit, { id, agreement }: StaffRound, code?: string): string {
   const page = new URL(linkTo('rounds', agreement?.id ?? '', 'article'), address);
   page.searchParams.set('round', id);

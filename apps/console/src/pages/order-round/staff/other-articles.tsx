@@ -4,10 +4,11 @@ import { useVisit } from '../../../visit';
 
 interface OtherArticlesProps {
   readonly title: string;
-  /** The path of the list in the mutation's input, and the number of its rows so far. */
+  /** The path of the list in the mutation's input. */
   readonly list: string;
+  /** The number of rows that the list has before these. */
   readonly start: number;
-  /** Without them, the person types the code. */
+  /** The articles to choose from. Without them, the person types the code. */
   readonly articles: readonly { readonly code: string; readonly name: string }[] | undefined;
 }
 
@@ -20,8 +21,8 @@ export function OtherArticles({ title, list, start, articles }: OtherArticlesPro
   return (
     <details open={rows.some((row) => refused?.form.get(`${row}.article`))}>
       <summary>{title}</summary>
-      {rows.map((row, place) => (
-        <FieldGroup label={`${place + 1}.`}>
+      {rows.map((row, index) => (
+        <FieldGroup label={`${index + 1}.`}>
           {options ? (
             <Input name={`${row}.article`} options={options} blank="" />
           ) : (

@@ -28,7 +28,7 @@ import { InvoiceForm } from './invoice';
 import { linkToArticle, PricesOfRound, takesPrices } from './newer-prices';
 import { loadRoundPrices } from './newer-prices.query';
 import { PlaceOrder, SkipOrder } from './place-order';
-import type { OrderLine, StaffProps } from './query';
+import type { OrderLine, StaffProps, StaffRound } from './query';
 import { ReceiptForm } from './receipt';
 import { articleColumn, quantityColumn } from '../article-lines';
 import { CorrectLink } from './correct-link';
@@ -68,11 +68,22 @@ function Corrections({ round, line: { article } }: StaffProps & { readonly line:
   );
 }
 
+/** The columns differ by phase, and so does the name of the download. */
+function chooseDownload({ receivedAt, orderedAt }: StaffRound) {
+  if (receivedAt) return 'round.received';
+  return orderedAt ? 'round' : 'round.open';
+}
+
 function Articles({ round }: StaffProps) {
   const { order, receivedAt, orderedAt, reference } = round;
   const visit = useMemberVisit();
   const { t, format } = visit;
   if (!order) return null;
+  // An invoiced line shows the invoice's price. If that differs from the agreed price, a note has the agreed one.
+  const describeAgreedPrice = ({ invoiced, unitPrice }: OrderLine) => {
+    if (!invoiced || Number(invoiced.unitPrice.amount) === Number(unitPrice.amount)) return false;
+    return t('round.price.agreed', { price: format.exact(priced(unitPrice)) });
+  };
   return (
     <Table
       name={reference}
@@ -80,24 +91,26 @@ function Articles({ round }: StaffProps) {
       note={orderedAt ? `${t('round.withoutTax')} ${t('round.price.follows')}` : t('round.cases.about')}
       rows={order.lines}
       hasSearch={order.lines.length > 12}
-      download={receivedAt ? 'round.received' : orderedAt ? 'round' : 'round.open'}
+      download={chooseDownload(round)}
       columns={{
-        article: articleColumn(visit, (one: OrderLine) => describePack(visit, one.article)),
+        article: articleColumn(visit, (line: OrderLine) => describePack(visit, line.article)),
         price: {
           label: t('common.price'),
-          value: (one) => priced((one.invoiced ?? one).unitPrice),
-          note: ({ invoiced, unitPrice }) =>
-            invoiced &&
-            Number(invoiced.unitPrice.amount) !== Number(unitPrice.amount) &&
-            t('round.price.agreed', { price: format.exact(priced(unitPrice)) }),
+          value: (line) => priced((line.invoiced ?? line).unitPrice),
+          note: describeAgreedPrice,
           place: receivedAt ? 'brief' : 'wide-only',
         },
         wanted: quantityColumn(t('round.wanted'), 'wanted'),
         ordered: quantityColumn(t(orderedAt ? 'round.ordered' : 'round.toOrder'), 'quantity'),
-        cases: !orderedAt && { label: t('round.cases.title'), cell: (one) => <Cases line={one} />, place: 'brief' },
+        cases: !orderedAt && { label: t('round.cases.title'), cell: (line) => <Cases line={line} />, place: 'brief' },
         received: receivedAt !== null && quantityColumn(t('round.received'), 'received'),
         taken: receivedAt !== null && quantityColumn(t('round.taken'), 'taken'),
-        amount: { label: t('common.amount'), value: (one) => (one.invoiced ?? one).amount, total: true, place: 'key' },
+        amount: {
+          label: t('common.amount'),
+          value: (line) => (line.invoiced ?? line).amount,
+          total: true,
+          place: 'key',
+        },
         change: takesPrices(round) && {
           label: t('mend.correct'),
           cell: ({ article }) => <CorrectLink href={linkToArticle(visit, round, article.code)} name={article.name} />,
@@ -106,7 +119,7 @@ function Articles({ round }: StaffProps) {
         correct: receivedAt !== null &&
           (maySend(round, 'recordRoundReceipt') || isTreasurer(round)) && {
             label: t('mend.correct'),
-            cell: (one) => <Corrections round={round} line={one} />,
+            cell: (line) => <Corrections round={round} line={line} />,
             place: 'end',
           },
       }}
@@ -115,19 +128,21 @@ function Articles({ round }: StaffProps) {
   );
 }
 
-const forms = {
+const stepForms = {
   placeRoundOrder: PlaceOrder,
   recordRoundReceipt: ReceiptForm,
   recordRoundInvoice: InvoiceForm,
   billRound: BillingCard,
 };
 
-/** The form of the next step for those who take it. Others read whose step it is. */
+const stepCommands = Object.keys(stepForms) as (keyof typeof stepForms)[];
+
+/** Shows the form of the next step to those who take it. Others read whose step it is. */
 function NextStep({ round }: StaffProps) {
   const { t } = useVisit();
   const { nextStep } = round;
   if (nextStep?.command === null) return <Notice tone="wait">{t('round.busy')}</Notice>;
-  const command = (Object.keys(forms) as (keyof typeof forms)[]).find((one) => one === nextStep?.command);
+  const command = stepCommands.find((stepCommand) => stepCommand === nextStep?.command);
   if (!command) return null;
   if (command === 'billRound' && (round.handOutsToConfirm?.length || waitsForAcceptance(round)))
     return (
@@ -136,7 +151,7 @@ function NextStep({ round }: StaffProps) {
         <FiguresToAccept round={round} />
       </>
     );
-  const StepForm = forms[command];
+  const StepForm = stepForms[command];
   return isViewersStep(round, command) ? (
     <StepForm round={round} />
   ) : (
@@ -193,6 +208,7 @@ function ChangeRound({ round }: StaffProps) {
 }
 
 export const overviewPage: RoundPage = async (visit, round) => {
+  // The form of the receipt lists the articles itself.
   const isCounting = round.nextStep?.command === 'recordRoundReceipt' && isViewersStep(round, 'recordRoundReceipt');
   const rejected = round.rejectedPapers.map(({ enterprise, reason, proposedAt }) => ({
     text: visit.format.name(enterprise),
@@ -203,7 +219,7 @@ export const overviewPage: RoundPage = async (visit, round) => {
     visit,
     round,
     <>
-      <RoundDecisions all={round.proposals} />
+      <RoundDecisions proposals={round.proposals} />
       <OwnTakings round={round} />
       <PricesOfRound round={round} prices={await loadRoundPrices(visit, round)} />
       <NextStep round={round} />

@@ -1,3 +1,4 @@
+// The card with which a coordinator places a round's order with the supplier, or goes on without an order.
 import { Card, Facts, Field, Form, Hidden, LinkButton, Notice, Row } from '../../../components';
 import { useVisit, useMemberVisit, withParameter } from '../../../visit';
 import { describeSums } from '../words';
@@ -10,14 +11,18 @@ export function OrderSums({ order }: { readonly order: NonNullable<StaffProps['r
   return <Facts of={parts} total={[t('round.sum.total'), order.total]} />;
 }
 
-/** An article that fills no case, with what the rest of a full one costs. The choice is kept in the address. */
+/**
+ * Offers to round an article up to a full case, or to take that back, and says what the rest of the case costs. The
+ * address keeps the choice. Once a line is rounded up, its `fullCase` is null.
+ */
 function FullCase({ line, mayChange }: { readonly line: OrderLine; readonly mayChange: boolean }) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const { code, name, unit } = line.article;
   const { quantity, rest, restCost } = line.fullCase ?? line;
-  const others = readRoundUp(visit).filter((one) => one && one !== code);
-  const link = withParameter(visit, 'roundUp', [...others, ...(line.fullCase ? [code] : [])].join('\n'));
+  const otherCodes = readRoundUp(visit).filter((roundedCode) => roundedCode && roundedCode !== code);
+  const codesAfterClick = line.fullCase ? [...otherCodes, code] : otherCodes;
+  const link = withParameter(visit, 'roundUp', codesAfterClick.join('\n'));
   const values = {
     name,
     quantity: format.quantity({ value: quantity, unit }),
@@ -61,17 +66,19 @@ export function PlaceOrder({ round: { id, order, terms }, leftOut = [] }: StaffP
   if (!order) return null;
   const isRoundedUp = ({ article }: OrderLine) => readRoundUp(visit).includes(article.code);
   const names = format.list(leftOut.map(({ name }) => name));
+  // The preview of an order without some baskets shows what is rounded up, but offers no change.
+  const isPreview = names !== '';
   return (
     <Card
       title={t('step.placeRoundOrder.title')}
       note={t(terms.paidAhead ? 'round.place.paidAhead' : 'round.place.about')}
       action={
         <a href={linkTo('rounds', id, 'baskets') + address.search}>
-          {t(names ? 'common.cancel' : 'round.place.leaveOut')}
+          {t(isPreview ? 'common.cancel' : 'round.place.leaveOut')}
         </a>
       }
     >
-      {names && <Notice>{t('round.place.without', { names })}</Notice>}
+      {isPreview && <Notice>{t('round.place.without', { names })}</Notice>}
       <OrderSums order={order} />
       {order.refusal ? (
         <>
@@ -85,6 +92,7 @@ export function PlaceOrder({ round: { id, order, terms }, leftOut = [] }: StaffP
           submit={t('round.place.submit', { amount: format.money(order.total) })}
           then={linkTo('rounds', id, 'order')}
         >
+          {/* With `same.`, each member that is left out gets the text of the field `reason`. */}
           {leftOut.map(({ id: without }, row) => (
             <Hidden
               values={{ without, [`leftOut.${row}.enterpriseId`]: without, [`same.leftOut.${row}.reason`]: 'reason' }}
@@ -93,13 +101,13 @@ export function PlaceOrder({ round: { id, order, terms }, leftOut = [] }: StaffP
           {order.lines.filter(isRoundedUp).map(({ article }) => (
             <Hidden values={{ roundUp: article.code }} />
           ))}
-          {names && <Field name="reason" label={t('common.reason')} size={32} required />}
+          {isPreview && <Field name="reason" label={t('common.reason')} size={32} required />}
         </Form>
       )}
       {order.lines
-        .filter((line) => isRoundedUp(line) || (line.fullCase && !names))
+        .filter((line) => isRoundedUp(line) || (line.fullCase && !isPreview))
         .map((line) => (
-          <FullCase line={line} mayChange={!names} />
+          <FullCase line={line} mayChange={!isPreview} />
         ))}
     </Card>
   );

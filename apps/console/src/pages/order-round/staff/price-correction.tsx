@@ -49,44 +49,60 @@ const document = graphql(
 type Paper = NonNullable<ResultField<typeof document, 'orderRound'>['invoices']>[number];
 type Draft = NonNullable<ResultField<typeof draftDocument, 'orderRound'>['invoiceDraft']>;
 
-/** Changes the invoice's total by what the typed price changes in its line. The API checks it against all lines. */
+/** Whether a field was read as a decimal without a sign, such as "12.50". */
+const isPlainDecimal = (figure: unknown): figure is string =>
+  typeof figure === 'string' && /^\d+(\.\d+)?$/.test(figure);
+
+/**
+ * Changes the invoice's total by what the typed price changes in its line. If 10 sacks cost 9.00 in place of 10.00, and
+ * the tax is 10 %, the total falls by 11.00. The API checks the total against all lines.
+ */
 export const followCorrectedPrice: Check = (form, { format }) => {
+  // Only the form on this page has the fields `was.…`, with the figures before the correction.
   if (!form.has('was.total')) return form;
   const currency = readText(form, 'total.currency');
-  const read = (name: string) => format.read(readText(form, name), {});
-  const typed = format.read(readText(form, 'lines.0.unitPrice.amount'), { currency, isPrice: true });
-  const figures = [typed, ...['was.price', 'was.total', 'lines.0.quantity', 'lines.0.taxRate'].map(read)];
+  const readFigure = (name: string) => format.read(readText(form, name), {});
+  const newPrice = format.read(readText(form, 'lines.0.unitPrice.amount'), { currency, isPrice: true });
+  const oldPrice = readFigure('was.price');
+  const oldTotal = readFigure('was.total');
+  const quantity = readFigure('lines.0.quantity');
+  const taxRate = readFigure('lines.0.taxRate');
   // The API says what is wrong with an unclear figure.
-  if (!figures.every((figure) => typeof figure === 'string' && /^\d+(\.\d+)?$/.test(figure))) return form;
-  const [price = '', oldPrice = '', total = '', quantity = '', taxRate = ''] = figures as string[];
-  const round = (amount: Decimal) => amount.toDecimalPlaces(Number(readText(form, 'was.decimals')) || 0);
-  const net = round(Decimal.mul(price, quantity)).minus(round(Decimal.mul(oldPrice, quantity)));
-  form.set('total.amount', format.typed(round(net.times(Decimal.add(1, taxRate)).plus(total)).toFixed()));
+  if (!isPlainDecimal(newPrice) || !isPlainDecimal(oldPrice) || !isPlainDecimal(oldTotal)) return form;
+  if (!isPlainDecimal(quantity) || !isPlainDecimal(taxRate)) return form;
+
+  const decimals = Number(readText(form, 'was.decimals')) || 0;
+  const newAmount = Decimal.mul(newPrice, quantity).toDecimalPlaces(decimals);
+  const oldAmount = Decimal.mul(oldPrice, quantity).toDecimalPlaces(decimals);
+  const changeWithTax = newAmount.minus(oldAmount).times(Decimal.add(1, taxRate));
+  const newTotal = changeWithTax.plus(oldTotal).toDecimalPlaces(decimals);
+  form.set('total.amount', format.typed(newTotal.toFixed()));
   return form;
 };
 
-/** All of the invoice but the price of its first line, as the fields of a form. */
+/** Writes the whole invoice as the fields of a form, except for the price of its first line. */
 function unchangedFields({ format }: MemberVisit, { number, supplier, freeLines }: Paper, draft: Draft) {
-  const { currency } = draft.freight;
-  const money = (name: string, { amount }: { readonly amount: string }) => [
-    [`${name}.amount`, format.typed(amount)],
-    [`${name}.currency`, currency],
-  ];
-  const articles = draft.lines.flatMap(({ article, quantity, taxRate, unitPrice }, row) => [
-    [`lines.${row}.article`, article.code],
-    [`lines.${row}.quantity`, format.typed(quantity)],
-    [`lines.${row}.taxRate`, format.typed(taxRate)],
-    ...(row > 0 ? money(`lines.${row}.unitPrice`, unitPrice) : []),
-  ]);
-  const others = freeLines.flatMap(({ name, amount, taxRate, borneBy }, row) => [
-    [`freeLines.${row}.name`, name],
-    [`freeLines.${row}.borneBy`, borneBy],
-    [`freeLines.${row}.taxRate`, format.typed(taxRate ?? '0')],
-    [`freeLines.${row}.amount.isSigned`, 'true'],
-    ...money(`freeLines.${row}.amount`, amount),
-  ]);
-  const fields = [...articles, ...others, ...money('freight', draft.freight), ...money('total', draft.total)];
-  return { number, supplierId: supplier?.id, ...(Object.fromEntries(fields) as Record<string, string>) };
+  const fields: Record<string, string | undefined> = { number, supplierId: supplier?.id };
+  const setMoney = (name: string, { amount }: { readonly amount: string }) => {
+    fields[`${name}.amount`] = format.typed(amount);
+    fields[`${name}.currency`] = draft.freight.currency;
+  };
+  for (const [row, { article, quantity, taxRate, unitPrice }] of draft.lines.entries()) {
+    fields[`lines.${row}.article`] = article.code;
+    fields[`lines.${row}.quantity`] = format.typed(quantity);
+    fields[`lines.${row}.taxRate`] = format.typed(taxRate);
+    if (row > 0) setMoney(`lines.${row}.unitPrice`, unitPrice);
+  }
+  for (const [row, { name, amount, taxRate, borneBy }] of freeLines.entries()) {
+    fields[`freeLines.${row}.name`] = name;
+    fields[`freeLines.${row}.borneBy`] = borneBy;
+    fields[`freeLines.${row}.taxRate`] = format.typed(taxRate ?? '0');
+    fields[`freeLines.${row}.amount.isSigned`] = 'true';
+    setMoney(`freeLines.${row}.amount`, amount);
+  }
+  setMoney('freight', draft.freight);
+  setMoney('total', draft.total);
+  return fields;
 }
 
 interface PriceFormProps extends StaffProps {
@@ -98,8 +114,9 @@ interface PriceFormProps extends StaffProps {
 function PriceForm({ round: { id, currency, billedAt }, paper, draft, line }: PriceFormProps) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
-  const lines = [line, ...draft.lines.filter((other) => other !== line)];
-  const was = {
+  // The line to correct comes first, so that its fields are always `lines.0.…`.
+  const lines = [line, ...draft.lines.filter((draftLine) => draftLine !== line)];
+  const valuesBefore = {
     'was.price': format.typed(line.unitPrice.amount),
     'was.total': format.typed(draft.total.amount),
     'was.decimals': draft.total.amount.split('.')[1]?.length ?? 0,
@@ -111,9 +128,10 @@ function PriceForm({ round: { id, currency, billedAt }, paper, draft, line }: Pr
       mutation="recordRoundInvoice"
       values={{ roundId: id, corrects: paper.id }}
       class="form"
-      {...{ then, done }}
+      then={then}
+      done={done}
     >
-      <Hidden values={{ ...unchangedFields(visit, paper, { ...draft, lines }), ...was }} />
+      <Hidden values={{ ...unchangedFields(visit, paper, { ...draft, lines }), ...valuesBefore }} />
       <CorrectedInput
         name="lines.0.unitPrice"
         label={t('common.currencyPerUnit', { currency, unit: line.article.unit })}
@@ -140,16 +158,17 @@ function PriceForm({ round: { id, currency, billedAt }, paper, draft, line }: Pr
   );
 }
 
-/** Each invoice takes a query of its own. */
+/** Only this many of the latest invoices are searched, since each takes a query of its own. */
 const mostSearched = 10;
 
-/** The latest paper that states the article, with its invoice as it stands. */
+/** Finds the latest invoice with this article. Returns its latest paper, its lines as they stand, and the line. */
 async function findInvoiced({ query }: MemberVisit, id: string, code: string) {
   const papers = (await query(document, { id })).orderRound?.invoices ?? [];
   const valid = papers.filter(({ status }) => status !== 'VOIDED');
-  const standing = new Map(valid.map((paper) => [paper.creditsId ?? paper.id, paper]));
-  for (const [credits, paper] of [...standing].slice(-mostSearched).reverse()) {
-    const draft = (await query(draftDocument, { id, credits })).orderRound?.invoiceDraft;
+  const latestByInvoice = new Map(valid.map((paper) => [paper.creditsId ?? paper.id, paper]));
+  const newestFirst = [...latestByInvoice].slice(-mostSearched).reverse();
+  for (const [invoiceId, paper] of newestFirst) {
+    const draft = (await query(draftDocument, { id, credits: invoiceId })).orderRound?.invoiceDraft;
     const line = draft?.lines.find(({ article }) => article.code === code);
     if (draft && line) return { paper, draft, line };
   }

@@ -29,11 +29,11 @@ function orderPage(lineCount: number, caseSize = '1'): Promise<string> {
 const messageIn = (page: string): string => decodeURIComponent(/wa\.me\/\?text=([^"]*)/.exec(page)?.[1] ?? '');
 
 describe('The purchase order', () => {
-  it('has up to 300 articles in its message', async () => {
+  it('lists up to 300 articles in the message to the supplier', async () => {
     expect(messageIn(await orderPage(300))).toContain('A299 Flour');
   });
 
-  it('refers to its file if it has more, and still prints them all', async () => {
+  it('refers to the file in the message if it has more than 300 articles, and still prints them all', async () => {
     const page = await orderPage(301);
     expect(messageIn(page)).toContain('The attached file lists 301 articles.');
     expect(messageIn(page)).not.toContain('Flour');

@@ -2,7 +2,7 @@
 import { graphql } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
 import { DownloadMenu, Facts, Notice, PrintSheet, Table } from '../../../components';
-import { nameOfBook, type MemberVisit } from '../../../visit';
+import { nameOfBook, useMemberVisit, type MemberVisit } from '../../../visit';
 import { Party } from '../../../parts/print/party';
 import { Send } from '../../../parts/members/send';
 import { isCalledOff } from '../progress';
@@ -26,30 +26,61 @@ const sellerDocument = graphql(`
 /** A message is sent as a link, and a link can't hold a long order. */
 const isLong = (lines: readonly OrderLine[]): boolean => lines.length > 300;
 
+type Order = NonNullable<StaffRound['order']>;
+
+/** Writes the order as a message to the supplier. */
 function orderAsText(
   visit: MemberVisit,
-  { reference, order, deliveryAt }: StaffRound,
-  lines: readonly OrderLine[],
-  place: string | null,
+  { reference, deliveryAt }: StaffRound,
+  order: Order,
+  deliveryAddress: string | null,
 ) {
   const { t, format } = visit;
+  const { lines } = order;
   const subject = t('round.purchaseOrder.subject', { reference, association: nameOfBook(visit) });
   const writeLine = ({ article: { code, name, unit }, quantity, unitPrice }: OrderLine) =>
     `${code} ${name}: ${format.quantity({ value: quantity, unit })} @ ${format.exact(priced(unitPrice))}`;
   const rows = isLong(lines) ? [t('round.purchaseOrder.linesInFile', { count: lines.length })] : lines.map(writeLine);
-  const sums = describeSums({ t, format }, order!, ['deposits', 'freight', 'tax', 'total']).map((sum) =>
-    sum.join(': '),
-  );
+  const sums = describeSums({ t, format }, order, ['deposits', 'freight', 'tax', 'total']).map((sum) => sum.join(': '));
   const delivery = deliveryAt ? [`${t('round.delivery')}: ${format.dayAndYear(deliveryAt)}`] : [];
-  const address = place ? [`${t('round.deliveryAddress')}: ${place}`] : [];
+  const address = deliveryAddress ? [`${t('round.deliveryAddress')}: ${deliveryAddress}`] : [];
   return { subject, text: [subject, ...rows, ...sums, ...delivery, ...address].join('\n') };
 }
 
-/** It goes to the supplier, so it has no members, shop prices or savings. */
+function OrderedLines({ name, lines }: { readonly name: string; readonly lines: readonly OrderLine[] }) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  return (
+    <Table
+      name={name}
+      rows={lines}
+      pageSize={Infinity}
+      isBare
+      download="purchaseOrder"
+      // The file has the number and the unit apart, since a supplier's program can't calculate with "8 bags".
+      fileCells={{ unit: (line) => line.article.unit, number: (line) => Number(line.quantity) }}
+      columns={{
+        article: articleColumn(visit),
+        code: { label: t('round.code'), value: (line) => line.article.code, place: 'brief', isSelfExplanatory: true },
+        quantity: { ...quantityColumn(t('common.quantity'), 'quantity'), isSelfExplanatory: true },
+        cases: lines.some(({ article }) => comesInCases(article)) && {
+          label: t('round.cases.title'),
+          value: (line) => (comesInCases(line.article) ? Number(line.cases) : null),
+          place: 'brief',
+        },
+        price: { label: t('common.price'), value: (line) => priced(line.unitPrice), place: 'brief' },
+        amount: { label: t('common.amount'), value: 'amount', place: 'key' },
+      }}
+    />
+  );
+}
+
+/** The purchase order goes to the supplier, so it shows no members, shop prices or savings. */
 export const purchaseOrderPage: RoundPage = async (visit, round) => {
   const { t, format } = visit;
   const { order, orderedAt, deliveryAt, reference, supplier, terms } = round;
   if (!order || !orderedAt || isCalledOff(round)) return undefined;
+  // The details with which the association sells to its members also name it as the buyer.
   const answer = await visit.query(sellerDocument, { book: visit.book?.id ?? null });
   const buyer = unlessWithheld(() => answer.sellerDetails) ?? {
     name: nameOfBook(visit),
@@ -59,11 +90,11 @@ export const purchaseOrderPage: RoundPage = async (visit, round) => {
   const title = t('round.purchaseOrder.title');
   const lines = order.lines.filter(({ quantity }) => isPositive(quantity));
   const contact = unlessWithheld(() => supplier && { phone: supplier.phone, email: supplier.email }) ?? null;
-  const place = round.deliveryAddress ?? round.pickUp ?? buyer.address;
+  const deliveryAddress = round.deliveryAddress ?? round.pickUp ?? buyer.address;
   const facts = [
     [t('common.supplier'), format.name(supplier)],
     [t('round.delivery'), deliveryAt && format.dayAndYear(deliveryAt)],
-    [t('round.deliveryAddress'), place],
+    [t('round.deliveryAddress'), deliveryAddress],
     [t('common.paymentTerms'), t(`round.terms.pay.${terms.payment}`)],
   ] as const;
   return subpage(
@@ -75,12 +106,12 @@ export const purchaseOrderPage: RoundPage = async (visit, round) => {
       actions: (
         <>
           {isLong(lines) && <DownloadMenu />}
-          <Send to={contact} {...orderAsText(visit, round, lines, place)} />
+          <Send to={contact} {...orderAsText(visit, round, { ...order, lines }, deliveryAddress)} />
         </>
       ),
     },
     <>
-      {!place && (
+      {!deliveryAddress && (
         <div class="no-print">
           <Notice tone="wait">{t('round.purchaseOrder.noAddress', { form: t('round.edit.collection') })}</Notice>
         </div>
@@ -92,27 +123,7 @@ export const purchaseOrderPage: RoundPage = async (visit, round) => {
         signatures={[t('round.signature')]}
       >
         <Facts of={facts} />
-        <Table
-          name={`${title} ${reference}`}
-          rows={lines}
-          pageSize={Infinity}
-          isBare
-          download="purchaseOrder"
-          // A supplier's program can't calculate with "8 bags".
-          fileCells={{ unit: (one) => one.article.unit, number: (one) => Number(one.quantity) }}
-          columns={{
-            article: articleColumn(visit),
-            code: { label: t('round.code'), value: (one) => one.article.code, place: 'brief', isSelfExplanatory: true },
-            quantity: { ...quantityColumn(t('common.quantity'), 'quantity'), isSelfExplanatory: true },
-            cases: lines.some(({ article }) => comesInCases(article)) && {
-              label: t('round.cases.title'),
-              value: (one) => (comesInCases(one.article) ? Number(one.cases) : null),
-              place: 'brief',
-            },
-            price: { label: t('common.price'), value: (one) => priced(one.unitPrice), place: 'brief' },
-            amount: { label: t('common.amount'), value: 'amount', place: 'key' },
-          }}
-        />
+        <OrderedLines name={`${title} ${reference}`} lines={lines} />
         <OrderSums order={order} />
       </PrintSheet>
     </>,

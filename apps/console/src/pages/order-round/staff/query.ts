@@ -1,3 +1,4 @@
+// Loads a round with all that the officers' pages share.
 import { graphql, type ResultField } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
 import type { MemberVisit } from '../../../visit';
@@ -219,25 +220,33 @@ type Answer = ResultField<typeof document, 'orderRound'>;
 export type OrderLine = NonNullable<Answer['order']>['lines'][number];
 export type StaffRound = NonNullable<Awaited<ReturnType<typeof loadRound>>>;
 
-/** The codes of the articles that the order is to round up. They share one parameter, as a table's search needs. */
-export const readRoundUp = ({ address }: MemberVisit): string[] =>
-  address.searchParams.get('roundUp')?.split(/\r?\n/, 200) ?? [];
+const mostRoundedUp = 200;
 
 /**
- * Loads a round for officers. Fields that the viewer may not see become null instead of throwing `Withheld`. `without`
- * are members whose baskets the order leaves out. `mostLines` cuts the order short, for a page that does not show it.
+ * Reads the codes of the articles that the order is to round up to full cases. They share one parameter of the address,
+ * a line for each, since a table's search keeps only one value of each parameter.
  */
+export const readRoundUp = ({ address }: MemberVisit): string[] =>
+  address.searchParams.get('roundUp')?.split(/\r?\n/, mostRoundedUp) ?? [];
+
+interface RoundOptions {
+  /** The ids of the members whose baskets the order leaves out. */
+  readonly without?: string[] | null;
+  /** Cuts the order's lines short, for a page that does not show them. */
+  readonly mostLines?: number | null;
+}
+
+/** Loads a round for officers. Fields that the viewer may not see become null instead of throwing `Withheld`. */
 export async function loadRound(
   visit: MemberVisit,
   id: string,
-  without: string[] | null = null,
-  mostLines: number | null = null,
+  { without = null, mostLines = null }: RoundOptions = {},
 ) {
   const round = (await visit.query(document, { id, without, roundUp: readRoundUp(visit), mostLines })).orderRound;
   if (!round) return undefined;
-  return Object.fromEntries(
-    Object.keys(round).map((name) => [name, unlessWithheld(() => round[name as keyof Answer]) ?? null]),
-  ) as Answer;
+  const fieldNames = Object.keys(round) as (keyof Answer)[];
+  const visibleFields = fieldNames.map((name) => [name, unlessWithheld(() => round[name]) ?? null]);
+  return Object.fromEntries(visibleFields) as Answer;
 }
 
 export interface StaffProps {

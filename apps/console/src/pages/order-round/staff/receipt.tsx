@@ -12,7 +12,10 @@ import type { OrderLine, StaffProps } from './query';
 import { useMemberVisit } from '../../../visit';
 import { articleColumn, LineInput, quantityColumn } from '../article-lines';
 
-/** Whoever began with the first count corrects nothing, even if somebody else has saved theirs meanwhile. */
+/**
+ * Shows a corrected count before it is saved. A form that began as the first count is no correction, even if somebody
+ * else has saved a count meanwhile.
+ */
 export const showCorrectedCount: Ask = (form, visit) => (form.has('isFirstCount') ? [] : showCorrection(form, visit));
 
 export function ReceiptForm({ round: { id, order, articles, receivedAt } }: StaffProps) {
@@ -20,10 +23,10 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
   const { t, linkTo } = visit;
   if (!order) return null;
   const lines = order.lines.filter(({ quantity, received }) => isPositive(quantity) || isPositive(received));
-  const others = articles.nodes.filter(({ code }) => !lines.some(({ article }) => article.code === code));
-  const field = (line: OrderLine) => (
+  const notOrdered = articles.nodes.filter(({ code }) => !lines.some(({ article }) => article.code === code));
+  const receivedInput = (line: OrderLine) => (
     <LineInput
-      at={`lines.${lines.indexOf(line)}`}
+      path={`lines.${lines.indexOf(line)}`}
       code={line.article.code}
       label={`${t('round.received')}: ${line.article.name}`}
       value={line.received ?? line.quantity}
@@ -41,7 +44,7 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
         title={t('round.receipt.replacement')}
         list="lines"
         start={lines.length}
-        articles={articles.pageInfo.hasNextPage ? undefined : others}
+        articles={articles.pageInfo.hasNextPage ? undefined : notOrdered}
       />
       {(!receivedAt || visit.form?.has('isFirstCount')) && <input type="hidden" name="isFirstCount" value="true" />}
       {!receivedAt && <Input name="occurredAt" label={t('common.arrivedAt')} hint={t('common.arrivedAtHint')} />}
@@ -67,11 +70,12 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
           <LinesTable
             name={t('round.delivery')}
             lines={lines}
+            // A line whose recorded count differs from the order has to be sent again.
             isKept={({ quantity, received }) => (received ?? quantity) !== quantity}
             columns={{
-              article: articleColumn(visit, (one: OrderLine) => describePack(visit, one.article)),
+              article: articleColumn(visit, (line: OrderLine) => describePack(visit, line.article)),
               ordered: quantityColumn(t('round.ordered'), 'quantity'),
-              received: { label: t('round.received'), cell: field, place: 'key' },
+              received: { label: t('round.received'), cell: receivedInput, place: 'key' },
             }}
           />
         </Card>

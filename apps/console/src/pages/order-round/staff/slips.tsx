@@ -1,4 +1,5 @@
 // The slips that are printed for a round, one for each member.
+import { orThrow } from '@jointly/kernel';
 import { EmptyState, LinkButton, PrintSheet, Table } from '../../../components';
 import { nameOfBook, useMemberVisit, type MemberVisit } from '../../../visit';
 import { basketFields, type Basket } from '../fields.query';
@@ -66,6 +67,7 @@ function Slip({ round, basket }: StaffProps & { readonly basket: Basket }) {
           article: articleColumn(visit),
           wanted: quantityColumn(t('round.wanted'), 'quantity'),
           planned: quantityColumn(t('round.toCollect'), 'taken', 'key'),
+          // This column stays blank, to be filled in by hand.
           taken: { label: t('round.slips.taken') },
         }}
       />
@@ -75,20 +77,21 @@ function Slip({ round, basket }: StaffProps & { readonly basket: Basket }) {
 
 /** With several places, the slips of each place follow a sheet with its totals. */
 async function listSlips(visit: MemberVisit, round: StaffRound, baskets: readonly Basket[]) {
-  const slipOf = (basket: Basket) => <Slip round={round} basket={basket} />;
-  if (round.places.length === 0) return baskets.map(slipOf);
+  const renderSlip = (basket: Basket) => <Slip round={round} basket={basket} />;
+  if (round.places.length === 0) return baskets.map(renderSlip);
   if (baskets.length === 0) return <EmptyState icon="basket" title={visit.t('round.places.noGoods')} />;
   return (await loadGoodsByPlace(visit, round.id)).map((goods) => {
-    const here = baskets.filter(isAt(goods.place));
-    return here.length > 0 && [<PackingList round={round} goods={goods} />, here.map(slipOf)];
+    const basketsOfPlace = baskets.filter(isAt(goods.place));
+    return basketsOfPlace.length > 0 && [<PackingList round={round} goods={goods} />, basketsOfPlace.map(renderSlip)];
   });
 }
 
 export const slipsPage: RoundPage = async (visit, round) => {
   const { t, linkTo, address } = visit;
   if (!round.orderedAt || isCalledOff(round)) return undefined;
-  const asked = { id: round.id, after: address.searchParams.get('after'), ...readAskedPlace(visit, round) };
-  const page = (await visit.query(slipsDocument, asked)).orderRound!.baskets;
+  const variables = { id: round.id, after: address.searchParams.get('after'), ...readAskedPlace(visit, round) };
+  const { orderRound } = await visit.query(slipsDocument, variables);
+  const page = orThrow(orderRound, 'the round').baskets;
   const next = linkToNextPage(visit, page);
   const actions = (
     <>

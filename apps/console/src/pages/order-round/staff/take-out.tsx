@@ -11,6 +11,7 @@ export function TakeOutBasket({ round, basket }: StaffProps & { readonly basket:
   const { t, linkTo, who } = visit;
   const { enterprise, status, lines } = basket;
   const isDelivered = round.phase === 'RECEIVED' || round.phase === 'BILLED';
+  // After the delivery, a hand-out of nothing has to be recorded first.
   const hasNoGoods = round.phase === 'ORDERED' || (isDelivered && !lines.some(({ taken }) => isPositive(taken ?? '0')));
   const isOwn = who.me?.enterprises.some(({ id }) => id === enterprise?.id);
   if (status !== 'FILLED' || !hasNoGoods || !isCoordinator(visit) || isOwn) return null;
