@@ -10,15 +10,17 @@ type Dated = readonly [on: number, ...facts: Fact[]];
 function resultsOf(story: readonly Dated[], from: number, until: number) {
   const period = { from: day(from), until: day(until) };
   const monthEnds = Array.from({ length: (until - from) / 30 }, (_, month) => day(from + 30 * (month + 1)));
-  const dated = story.flatMap(([on, ...facts]) => (on < until ? facts.map((one) => ({ on, one })) : []));
-  const facts = dated.map(({ one }) => one);
+  const dated = story.flatMap(([on, ...facts]) => (on < until ? facts.map((fact) => ({ on, fact })) : []));
+  const facts = dated.map(({ fact }) => fact);
   let saved = folds.savings.initial;
   const changes = dated
-    .flatMap(({ on, one }) => savingChanges(saved, (saved = folds.savings.evolve(saved, one)), day(on)))
+    .flatMap(({ on, fact }) => savingChanges(saved, (saved = folds.savings.evolve(saved, fact)), day(on)))
     .filter(({ recordedAt }) => recordedAt >= period.from);
   const isActive = (enterprise: string) =>
-    dated.some(({ on, one }) => on >= from && 'enterprise' in one && one.enterprise === enterprise);
-  const involvements = Object.values(foldFacts(folds.participation, facts)).filter((one) => isActive(one.enterprise));
+    dated.some(({ on, fact }) => on >= from && 'enterprise' in fact && fact.enterprise === enterprise);
+  const involvements = Object.values(foldFacts(folds.participation, facts)).filter((involvement) =>
+    isActive(involvement.enterprise),
+  );
   const obligations = Object.values(foldFacts(folds.reliability, facts)).flatMap((own) => Object.values(own));
   const results = actionResults(involvements, obligations, period, day(100));
   return {
@@ -44,11 +46,11 @@ describe('The savings of a period', () => {
     const { saving, rate, members, byMonth, byAction, byMember } = savingsIn(0, 90);
     expect([formatMoney(saving), rate, members]).toEqual(['480.00', '0.137143', 2]);
     expect(byMonth.map(formatMoney)).toEqual(['400.00', '50.00', '30.00']);
-    expect(byAction.map((one) => [one.actionId, formatMoney(one.saving)])).toEqual([
+    expect(byAction.map((row) => [row.actionId, formatMoney(row.saving)])).toEqual([
       ['bp1', '430.00'],
       ['bp2', '50.00'],
     ]);
-    expect(byMember.map((one) => [one.enterpriseId, formatMoney(one.saving)])).toEqual([
+    expect(byMember.map((row) => [row.enterpriseId, formatMoney(row.saving)])).toEqual([
       ['chala', '300.00'],
       ['abebe', '180.00'],
     ]);
@@ -59,7 +61,7 @@ describe('The savings of a period', () => {
   });
 
   test('keep soft savings apart, and say what share of the spending has a hard baseline', () => {
-    const soft = (one: Fact) => ({ ...one, basis: 'BENCHMARK', class: 'SOFT' }) as Fact;
+    const soft = (fact: Fact) => ({ ...fact, basis: 'BENCHMARK', class: 'SOFT' }) as Fact;
     const hard = saves('REALISED', 'abebe', 10, 1_000, 900);
     const { savings, hardShare } = resultsOf(
       [[1, hard, soft(hard), soft(saves('REALISED', 'chala', 3, 400, 300))]],

@@ -8,10 +8,11 @@ import type { Involvement } from './participation/involvement';
 import type { Period } from './participation/membership';
 import type { Obligation } from './reliability/obligations';
 import {
+  buildFunnel,
+  buildMemberFigures,
   declineCountShape,
   declinesOf,
   funnelShape,
-  participationFigure,
   reasonOf,
   stepsOfParts,
   sumByMember,
@@ -78,7 +79,7 @@ export type ActionResults = ReturnType<typeof actionResults>;
 
 /**
  * What one joint action adds to the results of a period, apart from savings.
- * @param involvements of the parts in which something happened within the period
+ * @param involvements only those in which something happened within the period
  * @param obligations at least those that count in the period, and their bills
  * @param now the time of the association's last event. What is due later has no result yet.
  * @param asOf the time at which obligations are judged
@@ -92,7 +93,7 @@ export function actionResults(
 ) {
   // A commitment counts in the period of its due date. One that is due in the future counts now, if it was met.
   const commitments = countedResults(withoutUnearned(obligations, asOf), asOf)
-    .map((one) => ({ ...one, at: earliest(one.dueAt, now) }))
+    .map((commitment) => ({ ...commitment, at: earliest(commitment.dueAt, now) }))
     .filter(({ at }) => at >= period.from && at < period.until);
   return {
     steps: stepsOfParts(involvements, asOf),
@@ -102,35 +103,47 @@ export function actionResults(
   };
 }
 
-/** @param monthEnds the first moment after each month. The last one ends the period. */
+/**
+ * Lists for each month how many enterprises have taken part since the start of the period, and which of the month's
+ * commitments were kept. It also returns the participants and the commitments of the whole period.
+ */
+function summariseMonths(actions: readonly ActionResults[], monthEnds: readonly Instant[]) {
+  // What lies after the last month is in no month's row.
+  const findMonthEnd = (at: Instant) => monthEnds.find((end) => at < end) ?? '';
+  const fulfilments = actions.flatMap((action) => action.takingPart);
+  const fulfilmentsByMonth = groupBy(fulfilments, ({ metAt }) => findMonthEnd(metAt));
+  const commitments = actions.flatMap((action) => action.commitments);
+  const commitmentsByMonth = groupBy(commitments, ({ at }) => findMonthEnd(at));
+
+  const participants = new Set<EnterpriseId>();
+  const months: PeriodResults['months'] = [];
+  for (const endsAt of monthEnds) {
+    for (const { enterprise } of fulfilmentsByMonth.get(endsAt) ?? []) participants.add(enterprise);
+    months.push({ endsAt, tookPart: participants.size, kept: keptOf(commitmentsByMonth.get(endsAt) ?? []) });
+  }
+  return { months, participants, commitments };
+}
+
+/**
+ * Adds up the results of all joint actions in a period, apart from savings.
+ * @param monthEnds the first moment after each month. The last one ends the period.
+ */
 export function periodParticipation(
   actions: readonly ActionResults[],
   monthEnds: readonly Instant[],
   membersAtEnd: readonly EnterpriseId[],
 ): Omit<PeriodResults, 'savings' | 'hardShare'> {
-  const members = sumByMember(actions.flatMap(({ steps }) => steps));
+  const memberFigures = buildMemberFigures(sumByMember(actions.flatMap(({ steps }) => steps)));
   const declined = declinesOf(actions.flatMap(({ declines }) => declines));
-  const figure = participationFigure({ actions: actions.length, declined, members }, monthEnds.at(-1)!);
-  const stepsByMember = indexBy(figure.members, 'enterpriseId');
-  const monthOf = (at: Instant) => monthEnds.find((end) => at < end)!;
-  const takingPart = groupBy(
-    actions.flatMap((action) => action.takingPart),
-    ({ metAt }) => monthOf(metAt),
-  );
-  const commitments = actions.flatMap((action) => action.commitments);
-  const byMonth = groupBy(commitments, ({ at }) => monthOf(at));
-  const participants = new Set<EnterpriseId>();
-  const months = monthEnds.map((endsAt) => {
-    for (const { enterprise } of takingPart.get(endsAt) ?? []) participants.add(enterprise);
-    return { endsAt, tookPart: participants.size, kept: keptOf(byMonth.get(endsAt) ?? []) };
-  });
+  const stepsByMember = indexBy(memberFigures, 'enterpriseId');
+  const { months, participants, commitments } = summariseMonths(actions, monthEnds);
   return {
     months,
     tookPart: ratio(participants.size, new Set([...membersAtEnd, ...participants]).size),
     inactive: membersAtEnd
       .filter((id) => !participants.has(id))
       .map((enterpriseId) => stepsByMember.get(enterpriseId) ?? { enterpriseId, invited: 0, responded: 0 }),
-    funnel: figure.funnel,
+    funnel: buildFunnel(memberFigures),
     declined: orderBy(declined, ['count'], ['desc']),
     kept: keptOf(commitments),
     keptByKind: keptByKind(commitments),

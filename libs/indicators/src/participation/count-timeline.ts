@@ -1,4 +1,4 @@
-import type { Instant } from '@jointly/kernel';
+import { orThrow, type Instant } from '@jointly/kernel';
 
 /** Numbers by name. A missing one is 0. */
 export type Counts = Readonly<Record<string, number>>;
@@ -9,29 +9,44 @@ export type Counts = Readonly<Record<string, number>>;
  */
 export type CountTimeline = Readonly<Record<Instant, Counts>>;
 
-/** Without a prototype, V8 keeps an object as a table. Otherwise it would make a hidden class for each set of moments. */
+const noCounts: Counts = {};
+
+/**
+ * Without a prototype, V8 keeps an object as a table. Otherwise it would make a hidden class for each set of moments.
+ */
 const emptyTimeline = () => Object.create(null) as Record<Instant, Counts>;
 
-/** The timeline of counts that change only at these moments, which must be in order. */
-export function timelineOf(moments: Iterable<Instant>, countsAt: (asOf: Instant) => Counts): CountTimeline {
+/**
+ * Builds the timeline of counts that change only at these moments, which must be in order. The first moment holds the
+ * whole counts, and each later one the difference from the moment before.
+ */
+export function timelineOf(moments: Iterable<Instant>, calculateCounts: (asOf: Instant) => Counts): CountTimeline {
   const timeline = emptyTimeline();
   let previous: Counts | undefined;
   for (const moment of moments) {
-    const next = countsAt(moment);
-    timeline[moment] = previous ? addCounts(next, previous, -1) : next;
-    previous = next;
+    const current = calculateCounts(moment);
+    timeline[moment] = previous ? addCounts(current, previous, -1) : current;
+    previous = current;
   }
   return timeline;
 }
 
 /**
- * The counts at a moment. A total that `updatedTotal` made has no counts for the time before its `asOf`, since it keeps
- * all earlier changes as one.
+ * Adds up all changes until a moment. A total that `updatedTotal` made has no counts for the time before its `asOf`,
+ * since it keeps all earlier changes as one.
  */
-export const countsAt = (timeline: CountTimeline, asOf: Instant): Counts =>
-  momentsOf(timeline).reduce((sum, moment) => (moment <= asOf ? addCounts(sum, timeline[moment]!) : sum), noCounts);
+export function countsAt(timeline: CountTimeline, asOf: Instant): Counts {
+  let counts = noCounts;
+  for (const moment of momentsOf(timeline)) {
+    if (moment <= asOf) counts = addCounts(counts, getChange(timeline, moment));
+  }
+  return counts;
+}
 
-/** The total after one part of it has changed at `asOf`. What changed earlier is kept as one change. */
+/**
+ * Returns the total after one of its parts has changed at `asOf`: total − before + after. All changes up to `asOf` are
+ * merged into one, and moments at which nothing changes are dropped.
+ */
 export function updatedTotal(
   total: CountTimeline,
   before: CountTimeline,
@@ -41,27 +56,36 @@ export function updatedTotal(
   const sums = emptyTimeline();
   const add = (timeline: CountTimeline, sign: 1 | -1): void => {
     for (const moment of momentsOf(timeline)) {
-      const at = moment < asOf ? asOf : moment;
-      sums[at] = addCounts(sums[at] ?? noCounts, timeline[moment]!, sign);
+      const effectiveAt = moment < asOf ? asOf : moment;
+      sums[effectiveAt] = addCounts(sums[effectiveAt] ?? noCounts, getChange(timeline, moment), sign);
     }
   };
   add(total, 1);
   add(before, -1);
   add(after, 1);
-  const changing = emptyTimeline();
-  for (const at of momentsOf(sums).sort())
-    if (Object.values(sums[at]!).some((count) => count !== 0)) changing[at] = sums[at]!;
-  return changing;
+  return dropEmptyChanges(sums);
+}
+
+/** Leaves out the moments at which no count changes, and sorts the others. */
+function dropEmptyChanges(timeline: CountTimeline): CountTimeline {
+  const remaining = emptyTimeline();
+  for (const moment of momentsOf(timeline).sort()) {
+    const change = getChange(timeline, moment);
+    if (Object.values(change).some((count) => count !== 0)) remaining[moment] = change;
+  }
+  return remaining;
 }
 
 export const momentsOf = (timeline: CountTimeline): Instant[] => Object.keys(timeline) as Instant[];
 
-const noCounts: Counts = {};
+/** Returns the change at one of the timeline's own moments. */
+export const getChange = (timeline: CountTimeline, moment: Instant): Counts =>
+  orThrow(timeline[moment], 'the change at a moment of the timeline');
 
-/** Adds `b` to `a`, or subtracts it if `sign` is -1. */
-export function addCounts(a: Counts, b: Counts, sign: 1 | -1 = 1): Counts {
-  if (a === noCounts && sign === 1) return b;
-  const sum: Record<string, number> = { ...a };
-  for (const name in b) sum[name] = (sum[name] ?? 0) + sign * b[name]!;
+/** Adds `change` to `counts`, or subtracts it if `sign` is -1. Neither object is modified. */
+export function addCounts(counts: Counts, change: Counts, sign: 1 | -1 = 1): Counts {
+  if (counts === noCounts && sign === 1) return change;
+  const sum: Record<string, number> = { ...counts };
+  for (const name in change) sum[name] = (sum[name] ?? 0) + sign * orThrow(change[name], 'a count');
   return sum;
 }

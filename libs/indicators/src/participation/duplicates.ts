@@ -1,8 +1,12 @@
-// Joining a duplicate is one event, and takes back its invitations to all joint actions.
+// An enterprise that was registered twice can be joined to its other entry. That is one event, but it takes back the
+// duplicate's invitations to all joint actions. So the invitations of each enterprise are remembered here.
 import type { ActionRef, EnterpriseId, Fact } from '@jointly/kernel';
 
 export interface Invitations {
-  /** Null once the enterprise has answered one. It has a history then, and can't be joined to another entry. */
+  /**
+   * The joint actions that the enterprise was invited to. It is null once the enterprise has answered an invitation,
+   * since it then has a history and can't be joined to another entry.
+   */
   readonly actions: readonly ActionRef[] | null;
 }
 
@@ -11,13 +15,18 @@ interface InvitationsByEnterprise {
   put(enterprise: EnterpriseId, invitations: Invitations): unknown;
 }
 
-/** Notes invitations, and repeats the fact about a duplicate for each action that it was invited to. Others stay as they are. */
+/**
+ * Returns the facts to fold in place of this one. A fact about a duplicate is repeated for each joint action that the
+ * duplicate was invited to. Every other fact is returned alone. Invitations and answers are noted in `invitations`.
+ */
 export function spreadOverInvitations(fact: Fact, invitations: InvitationsByEnterprise): Fact[] {
   if (fact.fact !== 'invited' && fact.fact !== 'responded' && fact.fact !== 'duplicate') return [fact];
   const { actions } = invitations.get(fact.enterprise) ?? { actions: [] };
   if (actions === null) return [fact];
-  if (fact.fact === 'duplicate')
-    return [fact, ...actions.map((action) => ({ ...fact, id: `${fact.id}/${action.id}`, action }))];
+  if (fact.fact === 'duplicate') {
+    const copies = actions.map((action) => ({ ...fact, id: `${fact.id}/${action.id}`, action }));
+    return [fact, ...copies];
+  }
   invitations.put(fact.enterprise, { actions: fact.fact === 'invited' ? [...actions, fact.action] : null });
   return [fact];
 }

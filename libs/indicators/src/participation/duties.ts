@@ -1,4 +1,6 @@
-// What the participation figures know about obligations.
+// A duty is an obligation as the participation figures keep it: they need to know only whether and when it was met.
+// A discharge reports how an obligation, or a share of it, ended. Its outcome runs from 0 (missed) to 1 (kept), or is
+// `neutral` if that share was excused.
 import { neutral, type Instant } from '@jointly/kernel';
 import {
   addDischarge,
@@ -24,38 +26,41 @@ export interface Duty {
 /** Obligations by their id. */
 export type Duties = Readonly<Record<string, Duty>>;
 
-/** Notes a fact about an obligation. */
+/** Returns the duties after a fact. A discharge of an unknown obligation is ignored. */
 export function noteDuty(
   duties: Duties,
   fact: Exclude<ObligationFact, { fact: 'otherDebt' | 'obligationInvoiced' }>,
 ): Duties {
   if (fact.fact === 'obligationSetAside') return withMarks(duties, fact.obligation, { aside: fact.aside });
-  const known = duties[fact.obligation];
-  // If an obligation is stated again, earlier discharges no longer count, but it stays excused.
-  const restarted = { metAt: null, discharges: [], ...(known?.aside && { aside: true }) };
-  const updatedDuty =
-    fact.fact === 'obligationDue'
-      ? { ...restarted, of: fact.of, dueAt: fact.dueAt }
-      : known && withDischarge(known, fact);
-  return updatedDuty ? { ...duties, [fact.obligation]: updatedDuty } : duties;
+  const existing = duties[fact.obligation];
+  if (fact.fact === 'obligationDue') {
+    // If an obligation is stated again, earlier discharges no longer count, but it stays excused.
+    const excuse = existing?.aside ? { aside: true } : {};
+    const duty = { metAt: null, discharges: [], ...excuse, of: fact.of, dueAt: fact.dueAt };
+    return { ...duties, [fact.obligation]: duty };
+  }
+  if (!existing) return duties;
+  return { ...duties, [fact.obligation]: withDischarge(existing, fact) };
 }
 
 function withDischarge(duty: Duty, fact: Extract<ObligationFact, { fact: 'obligationDischarged' }>): Duty {
   if (duty.metAt !== null) return duty;
   const discharges = addDischarge(duty.discharges, fact);
-  const at = metAt(discharges);
-  return { ...duty, metAt: at, discharges: at === null ? discharges : [] };
+  const completedAt = metAt(discharges);
+  return { ...duty, metAt: completedAt, discharges: completedAt === null ? discharges : [] };
 }
 
-export const isMet = ({ metAt: at }: Duty, asOf: Instant): boolean => at !== null && at <= asOf;
+export const isMet = (duty: Duty, asOf: Instant): boolean => duty.metAt !== null && duty.metAt <= asOf;
 
 /** Whether a part of it is known to be missed, even before its due date: a guarantor paid it, or it was written off. */
 export const isMissed = ({ discharges }: Duty): boolean =>
   discharges.some(({ outcome }) => outcome !== neutral && Number(outcome) === 0);
 
 /** Whether it was met by its due date. */
-export const isOnTime = (duty: Duty, asOf: Instant): boolean => isMet(duty, asOf) && duty.metAt! <= duty.dueAt;
+export const isOnTime = (duty: Duty, asOf: Instant): boolean => isMet(duty, asOf) && isMet(duty, duty.dueAt);
 
-/** Whether it counts neither for nor against the enterprise. `isExcused` finds what was excused without a dispute. */
-export const isLeftOut = ({ discharges, metAt: at, aside = false }: Duty, asOf: Instant): boolean =>
-  (aside && at === null) || isExcused(discharges, asOf);
+/** Whether it counts neither for nor against the enterprise, because it was excused in a dispute or without one. */
+export function isLeftOut(duty: Duty, asOf: Instant): boolean {
+  const isExcusedInDispute = duty.aside === true && duty.metAt === null;
+  return isExcusedInDispute || isExcused(duty.discharges, asOf);
+}

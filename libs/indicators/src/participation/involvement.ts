@@ -1,4 +1,4 @@
-// How far each enterprise got in each joint action.
+// Folds facts into the state of the participation indicator: how far each enterprise got in each joint action.
 import type { ActionRef, EnterpriseId, Fact } from '@jointly/kernel';
 import { noteDuty, type Duties, isMissed, type Duty } from './duties';
 import { actionKey, type ByParty } from '../scope';
@@ -32,8 +32,10 @@ export function noteInvolvement(state: ParticipationState, fact: Fact): Particip
   if (!('enterprise' in fact)) return state;
   const { action, enterprise } = fact;
   const key = `${actionKey(action)}/${enterprise}`;
-  const changes = changesBy(fact, state[key]);
-  return changes ? { ...state, [key]: { ...(state[key] ?? { action, enterprise, ...noSteps }), ...changes } } : state;
+  const changes = deriveChanges(fact, state[key]);
+  if (!changes) return state;
+  const before = state[key] ?? { action, enterprise, ...noSteps };
+  return { ...state, [key]: { ...before, ...changes } };
 }
 
 const noSteps = {
@@ -45,14 +47,15 @@ const noSteps = {
   obligations: {},
 };
 
-/** Undefined if the fact says nothing about taking part. */
-function changesBy(fact: Fact, known: Involvement | undefined): Partial<Involvement> | undefined {
+/** Returns the fields that a fact changes, or undefined if the fact says nothing about taking part. */
+function deriveChanges(fact: Fact, involvement: Involvement | undefined): Partial<Involvement> | undefined {
   switch (fact.fact) {
     case 'invited':
       return { wasInvited: true };
     case 'duplicate':
-      return known && { isDuplicate: fact.isJoined };
+      return involvement && { isDuplicate: fact.isJoined };
     case 'responded': {
+      // NONE takes back an answer that was entered for the wrong enterprise.
       if (fact.response === 'NONE') return { response: null, declineReason: null, intended: false, isMoved: true };
       const declineReason = fact.response === 'DECLINED' ? (fact.reason ?? '') : null;
       return { response: fact.response, declineReason, isMoved: false };
@@ -64,14 +67,14 @@ function changesBy(fact: Fact, known: Involvement | undefined): Partial<Involvem
       return {
         committed: fact.binding,
         withdrawn: !fact.binding,
-        ...(fact.binding && known?.isMoved && { isMoved: false }),
+        ...(fact.binding && involvement?.isMoved && { isMoved: false }),
       };
     case 'obligationDue':
     case 'obligationDischarged':
-      return { obligations: noteDuty(known?.obligations ?? {}, fact) };
+      return { obligations: noteDuty(involvement?.obligations ?? {}, fact) };
     case 'obligationSetAside':
       // A dispute about dues involves nobody in a joint action.
-      return known && { obligations: noteDuty(known.obligations, fact) };
+      return involvement && { obligations: noteDuty(involvement.obligations, fact) };
     default:
       return undefined;
   }
@@ -82,11 +85,13 @@ export const isMistaken = ({ isDuplicate = false, isMoved = false, wasInvited }:
   isDuplicate || (isMoved && !wasInvited);
 
 /**
- * The obligations by which an enterprise takes part once it has met them. There are none if it withdrew. A payment is
- * none if the enterprise met nothing else that it owed, such as a booking: it then pays a fee for staying away.
+ * Lists the obligations that make an enterprise a participant once it has met one of them. There are none if it
+ * withdrew. Nor are there any if it stayed away, such as from a booking: what it pays then is a fee for not coming.
  */
 export function dutiesOfTakingPart({ withdrawn, obligations }: Involvement): Duty[] {
-  const duties = withdrawn ? [] : Object.values(obligations);
-  const deeds = duties.filter(({ of }) => of !== 'PAYMENT');
-  return deeds.some(isMissed) && deeds.every(({ metAt }) => metAt === null) ? [] : duties;
+  if (withdrawn) return [];
+  const duties = Object.values(obligations);
+  const nonPayments = duties.filter((duty) => duty.of !== 'PAYMENT');
+  const hasStayedAway = nonPayments.some(isMissed) && nonPayments.every((duty) => duty.metAt === null);
+  return hasStayedAway ? [] : duties;
 }

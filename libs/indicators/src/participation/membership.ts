@@ -17,7 +17,7 @@ interface MembershipSpan {
 
 export type MembershipState = Readonly<Record<EnterpriseId, readonly MembershipSpan[]>>;
 
-/** From `from` until before `until`. */
+/** A period includes `from` and excludes `until`. */
 export interface Period {
   readonly from: Instant;
   readonly until: Instant;
@@ -39,20 +39,31 @@ export function noteMembership(state: MembershipState, fact: Fact): MembershipSt
   return { ...state, [fact.enterprise]: next };
 }
 
-/** The enterprises that were members just before a moment. */
-export const membersBefore = (state: MembershipState, end: Instant): EnterpriseId[] =>
-  Object.entries(state).flatMap(([enterprise, spans]) =>
-    spans.some(({ from, until }) => from < end && (until === null || until >= end)) ? (enterprise as EnterpriseId) : [],
-  );
+/** Lists the enterprises that were members just before a moment. */
+export function membersBefore(state: MembershipState, end: Instant): EnterpriseId[] {
+  const reachesEnd = ({ from, until }: MembershipSpan) => from < end && (until === null || until >= end);
+  return Object.entries(state)
+    .filter(([, spans]) => spans.some(reachesEnd))
+    .map(([enterprise]) => enterprise as EnterpriseId);
+}
 
-/** The enterprises that were members for at least `minimumShare` (a decimal, 0 to 1) of a period. */
-export const eligibleIn = (state: MembershipState, period: Period, minimumShare: string): EnterpriseId[] =>
-  (Object.keys(state) as EnterpriseId[]).filter((enterprise) => {
-    const memberTime = sumBy(state[enterprise]!, (span) => overlapMs(span, period));
-    return memberTime > 0 && new Decimal(memberTime).gte(new Decimal(minimumShare).times(durationMs(period)));
-  });
+/** Lists the enterprises that were members for at least `minimumShare` (a decimal, 0 to 1) of a period. */
+export function eligibleIn(state: MembershipState, period: Period, minimumShare: string): EnterpriseId[] {
+  const eligible: EnterpriseId[] = [];
+  for (const [enterprise, spans] of Object.entries(state)) {
+    const memberMs = sumBy(spans, (span) => overlapMs(span, period));
+    if (memberMs === 0) continue;
+    const requiredMs = new Decimal(minimumShare).times(durationMs(period));
+    if (new Decimal(memberMs).gte(requiredMs)) eligible.push(enterprise as EnterpriseId);
+  }
+  return eligible;
+}
 
 const durationMs = ({ from, until }: Period): number => millisecondsBetween(from, until);
 
-const overlapMs = (span: MembershipSpan, { from, until }: Period): number =>
-  Math.max(0, durationMs({ from: latest(span.from, from), until: earliest(span.until ?? until, until) }));
+/** For how many milliseconds of the period the membership lasted. */
+function overlapMs(span: MembershipSpan, period: Period): number {
+  const from = latest(span.from, period.from);
+  const until = earliest(span.until ?? period.until, period.until);
+  return Math.max(0, durationMs({ from, until }));
+}

@@ -1,17 +1,25 @@
-import type { EnterpriseId } from '@jointly/kernel';
+import type { EnterpriseId, Instant } from '@jointly/kernel';
 import { ratio, type Ratio } from '../figure';
 import { eligibleIn, type MembershipState, type Period } from './membership';
 import { type Involvement, type ParticipationState, dutiesOfTakingPart } from './involvement';
 
-/**
- * Who fulfilled an obligation within a period, and when. An invitation, a promise, a withdrawal or a fee does not count.
- */
-export const takingPartIn = (involvements: readonly Involvement[], { from, until }: Period) =>
-  involvements.flatMap((involvement) =>
-    dutiesOfTakingPart(involvement).flatMap(({ metAt }) =>
-      metAt !== null && metAt >= from && metAt < until ? { enterprise: involvement.enterprise, metAt } : [],
-    ),
-  );
+/** An enterprise met one of its obligations at this time. */
+interface Fulfilment {
+  readonly enterprise: EnterpriseId;
+  readonly metAt: Instant;
+}
+
+/** Lists who met an obligation within a period, and when. An invitation, a promise or a fee does not count. */
+export function takingPartIn(involvements: readonly Involvement[], { from, until }: Period): Fulfilment[] {
+  const fulfilments: Fulfilment[] = [];
+  for (const involvement of involvements) {
+    for (const { metAt } of dutiesOfTakingPart(involvement)) {
+      const isMetInPeriod = metAt !== null && metAt >= from && metAt < until;
+      if (isMetInPeriod) fulfilments.push({ enterprise: involvement.enterprise, metAt });
+    }
+  }
+  return fulfilments;
+}
 
 export const participantsIn = (state: ParticipationState, period: Period): ReadonlySet<EnterpriseId> =>
   new Set(takingPartIn(Object.values(state), period).map(({ enterprise }) => enterprise));
@@ -20,7 +28,7 @@ export const participantsIn = (state: ParticipationState, period: Period): Reado
  * The share of participants among the enterprises that were members for at least `minimumMembershipShare` of the period
  * (half, unless the association sets another share). The rate is measured against members, not against invited
  * enterprises, so that more invitations do not lower it.
- * @param participants those of the same period
+ * @param participants the enterprises that met an obligation in the same period
  */
 export function participationRate(
   participants: ReadonlySet<EnterpriseId>,
@@ -29,5 +37,5 @@ export function participationRate(
   rules: { readonly minimumMembershipShare: string },
 ): Ratio {
   const eligible = eligibleIn(memberships, period, rules.minimumMembershipShare);
-  return ratio(eligible.filter((one) => participants.has(one)).length, eligible.length);
+  return ratio(eligible.filter((enterprise) => participants.has(enterprise)).length, eligible.length);
 }

@@ -33,7 +33,7 @@ describe('The participation funnel', () => {
     fact({ fact: 'responded', enterprise: firm(who), response: 'NONE' }),
   ];
 
-  test('is the same as without an order that was moved to the right member', () => {
+  test('ignores an order that was entered for the wrong member and then moved', () => {
     expect(view([...moved('abebe'), commits('bekele')])).toEqual(view([commits('bekele')]));
     expect(view([invited('abebe'), ...moved('abebe')])).toEqual(view([invited('abebe')]));
     expect(view([...moved('abebe'), commits('abebe')])).toEqual(view([commits('abebe')]));
@@ -83,27 +83,39 @@ describe('The participation funnel', () => {
   });
 });
 
-describe('An obligation is fulfilled', () => {
+describe('An obligation', () => {
   const fulfilled = (facts: readonly Fact[], on = 100) =>
     view([commits('abebe'), ...facts], on).funnel.fulfilled.k === 1;
 
   test.each<[string, Fact[], boolean]>([
-    ['when all of it was paid', [owes('abebe', 'o'), shows('abebe', 'o')], true],
-    ['when it was paid late within grace', [owes('abebe', 'o'), shows('abebe', 'o', { outcome: '0.1' })], true],
-    ['not when it came to nothing', [owes('abebe', 'o'), shows('abebe', 'o', { outcome: '0' })], false],
-    ['not while a part is open', [owes('abebe', 'o'), shows('abebe', 'o', { share: '0.999999' })], false],
+    ['counts as fulfilled when all of it was paid', [owes('abebe', 'o'), shows('abebe', 'o')], true],
     [
-      'when its parts make up the whole',
+      'counts as fulfilled when it was paid late within grace',
+      [owes('abebe', 'o'), shows('abebe', 'o', { outcome: '0.1' })],
+      true,
+    ],
+    [
+      'does not count as fulfilled when it came to nothing',
+      [owes('abebe', 'o'), shows('abebe', 'o', { outcome: '0' })],
+      false,
+    ],
+    [
+      'does not count as fulfilled while a part is open',
+      [owes('abebe', 'o'), shows('abebe', 'o', { share: '0.999999' })],
+      false,
+    ],
+    [
+      'counts as fulfilled when its parts make up the whole',
       [owes('abebe', 'o'), shows('abebe', 'o', { share: '0.4' }), shows('abebe', 'o', { share: '0.6' })],
       true,
     ],
     [
-      'when it was paid in thirds, which rounding cut',
+      'counts as fulfilled when it was paid in thirds, which rounding cut',
       [owes('abebe', 'o'), ...['o', 'o', 'o'].map((id) => shows('abebe', id, { share: '0.333333' }))],
       true,
     ],
     [
-      'when what was not paid was excused',
+      'counts as fulfilled when what was not paid was excused',
       [
         owes('abebe', 'o'),
         shows('abebe', 'o', { share: '0.4' }),
@@ -111,13 +123,21 @@ describe('An obligation is fulfilled', () => {
       ],
       true,
     ],
-    ['not when all of it was excused', [owes('abebe', 'o'), shows('abebe', 'o', { outcome: neutral })], false],
-    ['not when another one is open', [owes('abebe', 'o'), shows('abebe', 'o'), owes('abebe', 'p')], false],
+    [
+      'does not count as fulfilled when all of it was excused',
+      [owes('abebe', 'o'), shows('abebe', 'o', { outcome: neutral })],
+      false,
+    ],
+    [
+      'does not count as fulfilled when another one is open',
+      [owes('abebe', 'o'), shows('abebe', 'o'), owes('abebe', 'p')],
+      false,
+    ],
   ])('%s', (_, facts, expected) => {
     expect(fulfilled(facts)).toBe(expected);
   });
 
-  test('when its last part is paid, and not before', () => {
+  test('counts as fulfilled when its last part is paid, and not before', () => {
     const facts = [
       owes('abebe', 'o'),
       shows('abebe', 'o', { share: '0.5', on: 3 }),
@@ -172,7 +192,7 @@ test('merging the participation states of all members gives the state of the ass
   const of = (who: string) =>
     fold(
       participation,
-      purchaseOfFive.filter((one) => 'enterprise' in one && one.enterprise === who),
+      purchaseOfFive.filter((candidate) => 'enterprise' in candidate && candidate.enterprise === who),
     );
   const merged = mergeStates(['abebe', 'bekele', 'chala', 'dawit', 'eleni'].map(of));
   expect(merged).toEqual(fold(participation, purchaseOfFive));

@@ -1,6 +1,6 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { sortBy, sumBy } from 'es-toolkit';
-import { groupBy, named, described, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { described, groupBy, named, orThrow, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { computed, count, enterpriseId, ratio, ratioShape, type FigureOf } from '../figure';
 import type { Indicator } from '../indicator';
 import { addCounts, type Counts } from './count-timeline';
@@ -92,46 +92,74 @@ export const participation: Indicator<ParticipationState, void, Participation> =
   },
 };
 
-type PartSteps = readonly [EnterpriseId, Counts];
+/** How far one enterprise got in one joint action. */
+interface StepsInAction {
+  readonly enterprise: EnterpriseId;
+  readonly steps: Counts;
+}
 
-/** A shared asset has one involvement, or piece, for each booking. Together they count as one part in one action. */
-export const stepsOfParts = (involvements: readonly Involvement[], asOf: Instant): PartSteps[] =>
-  [...groupBy(involvements, ({ action, enterprise }) => `${action.id}/${enterprise}`).values()].map((pieces) => [
-    pieces[0]!.enterprise,
-    stepsOf(pieces.map((piece) => countsOf(piece, asOf)).reduce((sum, one) => addCounts(sum, one))),
-  ]);
+/**
+ * Counts the steps of each enterprise in each joint action. A shared asset has one involvement, or piece, for each
+ * booking. All pieces of an enterprise count together, so ten bookings of one machine are one participation.
+ */
+export function stepsOfParts(involvements: readonly Involvement[], asOf: Instant): StepsInAction[] {
+  const piecesByParty = groupBy(involvements, ({ action, enterprise }) => `${action.id}/${enterprise}`);
+  return [...piecesByParty.values()].map((pieces) => {
+    const { enterprise } = orThrow(pieces[0], 'the first piece of a group');
+    const sums = pieces.map((piece) => countsOf(piece, asOf)).reduce((sum, counts) => addCounts(sum, counts));
+    return { enterprise, steps: stepsOf(sums) };
+  });
+}
 
-export function sumByMember(parts: readonly PartSteps[]): Map<EnterpriseId, Counts> {
+/** Adds up the steps of each enterprise over all joint actions. */
+export function sumByMember(stepsInActions: readonly StepsInAction[]): Map<EnterpriseId, Counts> {
   const members = new Map<EnterpriseId, Counts>();
-  for (const [enterprise, steps] of parts) members.set(enterprise, addCounts(members.get(enterprise) ?? {}, steps));
+  for (const { enterprise, steps } of stepsInActions) {
+    members.set(enterprise, addCounts(members.get(enterprise) ?? {}, steps));
+  }
   return members;
 }
 
-/** How often invitations were declined for each reason, in the order of the involvements. */
-export const declinesOf = (involvements: Iterable<Involvement>): Participation['declined'] => {
-  const reasons = groupBy(involvements, (involvement) => reasonOf(involvement) ?? '');
-  return [...reasons].filter(([reason]) => reason !== '').map(([reason, { length: count }]) => ({ reason, count }));
-};
+/** Counts how often invitations were declined for each reason. The reasons are in the order of their first use. */
+export function declinesOf(involvements: Iterable<Involvement>): Participation['declined'] {
+  const notDeclined = '';
+  const byReason = groupBy(involvements, (involvement) => reasonOf(involvement) ?? notDeclined);
+  return [...byReason]
+    .filter(([reason]) => reason !== notDeclined)
+    .map(([reason, declines]) => ({ reason, count: declines.length }));
+}
 
 /** Why the invitation was declined; null if it was not. An empty reason means that none was given. */
 export const reasonOf = ({ declineReason }: Involvement): string | null =>
-  declineReason === null ? null : declineReason || 'NONE_GIVEN';
+  declineReason === '' ? 'NONE_GIVEN' : declineReason;
 
-/** What the figure is computed from: for each enterprise, the counts of its parts in actions. */
+/** What the figure is computed from. `members` has the steps of each enterprise, added up over its joint actions. */
 export interface ParticipationTotals extends Pick<Participation, 'actions' | 'declined'> {
   readonly members: ReadonlyMap<EnterpriseId, Counts>;
 }
 
 export function participationFigure({ members, ...totals }: ParticipationTotals, asOf: Instant): Participation {
-  const involved = [...members].filter(([, { invited = 0 }]) => invited > 0);
-  const byEnterprise = sortBy(involved, [([key]) => key]).map(([id, counts]) => memberFigure(id, counts));
-  const { formulaVersion } = participation;
-  const sum = (part: 'k' | 'n') => sumBy(byEnterprise, ({ obligations }) => obligations[part]);
-  const obligations = ratio(sum('k'), sum('n'));
-  return { ...totals, funnel: funnel(byEnterprise), obligations, members: byEnterprise, asOf, formulaVersion };
+  const memberFigures = buildMemberFigures(members);
+  const met = sumBy(memberFigures, ({ obligations }) => obligations.k);
+  const due = sumBy(memberFigures, ({ obligations }) => obligations.n);
+  return {
+    ...totals,
+    funnel: buildFunnel(memberFigures),
+    obligations: ratio(met, due),
+    members: memberFigures,
+    asOf,
+    formulaVersion: participation.formulaVersion,
+  };
 }
 
-function funnel(members: readonly MemberParticipation[]): Funnel {
+/** Lists the enterprises that are involved in any joint action, in the order of their ids. */
+export function buildMemberFigures(members: ReadonlyMap<EnterpriseId, Counts>): MemberParticipation[] {
+  const involved = [...members].filter(([, { invited = 0 }]) => invited > 0);
+  return sortBy(involved, [([id]) => id]).map(([id, counts]) => toMemberParticipation(id, counts));
+}
+
+/** Counts the enterprises that reached each step in at least one joint action. */
+export function buildFunnel(members: readonly MemberParticipation[]): Funnel {
   const reached = (step: 'invited' | 'responded' | 'committed' | 'fulfilled') =>
     members.filter((member) => member[step] > 0).length;
   return {
@@ -142,7 +170,7 @@ function funnel(members: readonly MemberParticipation[]): Funnel {
   };
 }
 
-function memberFigure(id: EnterpriseId, counts: Counts): MemberParticipation {
+function toMemberParticipation(id: EnterpriseId, counts: Counts): MemberParticipation {
   const { invited = 0, responded = 0, committed = 0, tookPart = 0, fulfilled = 0 } = counts;
   const { due = 0, met = 0, payments = 0, onTime = 0 } = counts;
   const obligations = ratio(met, due);

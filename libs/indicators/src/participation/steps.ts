@@ -1,33 +1,36 @@
 // Counts how far an enterprise got in a joint action: responded, committed, fulfilled its obligations.
 import { uniq } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
-import { addCounts, timelineOf, momentsOf, type Counts, type CountTimeline } from './count-timeline';
+import { addCounts, getChange, momentsOf, timelineOf, type Counts, type CountTimeline } from './count-timeline';
 import { isLeftOut, isMet, isMissed, isOnTime, type Duty } from './duties';
 import { type Involvement, dutiesOfTakingPart, isMistaken } from './involvement';
 
 /**
- * The counts of one involvement at a moment. A shared asset has one involvement, or piece, for each booking, and their
- * counts are added up. `fulfilled` counts the obligations that were met, and `kept` those of them by which the
- * enterprise took part.
+ * Counts what one involvement contributes at a moment. A shared asset has one involvement, or piece, for each booking,
+ * and their counts are added up.
  */
 export function countsOf(involvement: Involvement, asOf: Instant): Counts {
   const { response, intended, committed } = involvement;
-  const countedDuties = Object.values(involvement.obligations).filter(
-    (duty) => !isLeftOut(duty, asOf) && (isMet(duty, asOf) || isMissed(duty) || duty.dueAt <= asOf),
-  );
-  const payments = countedDuties.filter(({ of }) => of === 'PAYMENT');
-  const count = (duties: readonly Duty[], condition: typeof isMet) =>
-    duties.filter((duty) => condition(duty, asOf)).length;
+  const countedDuties = Object.values(involvement.obligations).filter((duty) => isCounted(duty, asOf));
+  const payments = countedDuties.filter((duty) => duty.of === 'PAYMENT');
+  const hasResponded = response !== null || intended;
   return {
     pieces: isMistaken(involvement) ? 0 : 1,
-    responded: (response ?? intended) ? 1 : 0,
+    responded: hasResponded ? 1 : 0,
     committed: committed ? 1 : 0,
     due: countedDuties.length,
-    fulfilled: count(countedDuties, isMet),
-    kept: count(dutiesOfTakingPart(involvement), isMet),
+    fulfilled: countedDuties.filter((duty) => isMet(duty, asOf)).length,
+    // These are the met obligations that make the enterprise a participant. A fee for staying away is not one of them.
+    kept: dutiesOfTakingPart(involvement).filter((duty) => isMet(duty, asOf)).length,
     payments: payments.length,
-    onTime: count(payments, isOnTime),
+    onTime: payments.filter((payment) => isOnTime(payment, asOf)).length,
   };
+}
+
+/** An obligation counts once it is met, missed or due, unless it was excused. */
+function isCounted(duty: Duty, asOf: Instant): boolean {
+  if (isLeftOut(duty, asOf)) return false;
+  return isMet(duty, asOf) || isMissed(duty) || duty.dueAt <= asOf;
 }
 
 /**
@@ -54,19 +57,19 @@ export function stepsOf(sums: Counts): Counts {
 
 /** The counts of an involvement from `asOf` on, if no further fact is recorded. */
 export const timelineOfPiece = (involvement: Involvement, asOf: Instant): CountTimeline =>
-  timelineOf([asOf, ...changesAfter(involvement, asOf)], (moment) => countsOf(involvement, moment));
+  timelineOf([asOf, ...listMomentsOfChange(involvement, asOf)], (moment) => countsOf(involvement, moment));
 
 /** The steps of an enterprise in an action over time, from the counts of all pieces. */
 export function timelineOfSteps(sums: CountTimeline): CountTimeline {
   let counts: Counts = {};
   return timelineOf(momentsOf(sums).sort(), (moment) => {
-    counts = addCounts(counts, sums[moment]!);
+    counts = addCounts(counts, getChange(sums, moment));
     return stepsOf(counts);
   });
 }
 
-/** When obligations come due, are met or are excused later than `asOf`. */
-function changesAfter({ obligations }: Involvement, asOf: Instant): Instant[] {
+/** Lists the moments after `asOf` at which obligations come due, are met or are excused, the earliest first. */
+function listMomentsOfChange({ obligations }: Involvement, asOf: Instant): Instant[] {
   const moments = Object.values(obligations).flatMap(({ dueAt, metAt, discharges }) => [
     dueAt,
     ...(metAt === null ? [] : [metAt]),
