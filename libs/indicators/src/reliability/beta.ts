@@ -1,35 +1,42 @@
-// The Beta distribution in floating point. It is accurate to about 12 digits for parameters up to about ten thousand; 6
-// digits are shown.
+// Computes the Beta distribution, which gives the 90 % interval around a reliability. It uses floating point, and is
+// accurate to about 12 digits for parameters up to about ten thousand. Only 6 digits are shown.
 
 /**
- * The integral of the density from 0 to x, divided by x^a·(1 − x)^b and before it is scaled to a total of 1. All terms of
- * this hypergeometric series are positive.
+ * The integral of the density from 0 to x, divided by x^a·(1 − x)^b and before it is scaled to a total of 1. All terms
+ * of this hypergeometric series are positive.
  */
-function series(x: number, a: number, b: number): number {
+function sumSeries(x: number, a: number, b: number): number {
   let sum = 0;
-  for (let n = 0, term = 1 / a; sum + term > sum; n++) {
+  let term = 1 / a;
+  // The loop ends when a term is too small to change the sum.
+  for (let n = 0; sum + term > sum; n++) {
     sum += term;
     term *= (x * (a + b + n)) / (a + 1 + n);
   }
   return sum;
 }
 
-/** The function that gives the probability that a Beta(a, b) variable is at most x. For a, b > 0. */
+/** Returns the function that gives the probability that a Beta(a, b) variable is at most x. a and b must be above 0. */
 export function betaCdf(a: number, b: number): (x: number) => number {
   // The series converges quickly below this point. Above it, the mirrored distribution is used.
   const pivot = (a + 1) / (a + b + 2);
   // Both sides of it add up to 1, which gives the scale without the gamma function.
-  const whole = series(pivot, a, b) + series(1 - pivot, b, a);
+  const whole = sumSeries(pivot, a, b) + sumSeries(1 - pivot, b, a);
   return (x) => {
     const scale = Math.exp(a * Math.log(x / pivot) + b * Math.log((1 - x) / (1 - pivot))) / whole;
-    return x < pivot ? scale * series(x, a, b) : 1 - scale * series(1 - x, b, a);
+    return x < pivot ? scale * sumSeries(x, a, b) : 1 - scale * sumSeries(1 - x, b, a);
   };
 }
 
-/** The value that a Beta(a, b) variable stays below with probability p. Bisection always finds it. */
+/** The bisection ends at steps of this size. */
+const quantilePrecision = 1e-15;
+
+/** Finds by bisection the value that a Beta(a, b) variable stays below with probability p. */
 export function betaQuantile(p: number, a: number, b: number): number {
   const cdf = betaCdf(a, b);
   let below = 0;
-  for (let step = 0.5; step > 1e-15; step /= 2) if (cdf(below + step) < p) below += step;
+  for (let step = 0.5; step > quantilePrecision; step /= 2) {
+    if (cdf(below + step) < p) below += step;
+  }
   return below;
 }

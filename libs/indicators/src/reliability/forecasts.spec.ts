@@ -4,9 +4,10 @@ import type { DatedObligationFact } from './obligations-over-time';
 import { bill, fifteenth, figureOf, firstOfMay, rules, type Bill } from '../testing/bills';
 
 /** Each bill is recorded with its outcome on its due date. */
-const recorded = (...all: readonly Bill[]) =>
-  all.flatMap((one) => bill(one).map((fact) => ({ ...fact, recordedAt: fifteenth(one.month) }))) as (Fact &
-    DatedObligationFact)[];
+const recorded = (...monthlyBills: readonly Bill[]) =>
+  monthlyBills.flatMap((monthlyBill) =>
+    bill(monthlyBill).map((fact) => ({ ...fact, recordedAt: fifteenth(monthlyBill.month) })),
+  ) as (Fact & DatedObligationFact)[];
 
 const punctual = [-1, 0, 1].map((month) => ({ month, minor: 100_00 }));
 
@@ -22,7 +23,10 @@ describe('The forecasts of a member’s reliability', () => {
   });
 
   test('do not use what was recorded later about earlier months', () => {
-    const facts = recorded(...punctual.map((one) => ({ ...one, id: `of${one.month}` })), { month: 2, minor: 100_00 });
+    const facts = recorded(...punctual.map((monthlyBill) => ({ ...monthlyBill, id: `of${monthlyBill.month}` })), {
+      month: 2,
+      minor: 100_00,
+    });
     const bounced = recorded({ month: 1, minor: 100_00, late: 'never', id: 'of1' }).map((fact) => ({
       ...fact,
       recordedAt: fifteenth(3),

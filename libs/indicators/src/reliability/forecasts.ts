@@ -1,7 +1,8 @@
-// Compares the reliability that members had at the start of each month with how they then kept that month's obligations.
+// Compares the reliability that members had at the start of each month with how they then kept that month's
+// obligations.
 import { Type } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
-import { described, instant, named, nullable, type Instant } from '@jointly/kernel';
+import { described, instant, named, nullable, orThrow, type Instant } from '@jointly/kernel';
 import { computed, count, decimal, ratio, ratioShape, sixDigits, type FigureOf } from '../figure';
 import { hasWeight, type Obligation } from './obligations';
 import { obligationsAt, type DatedObligationFact } from './obligations-over-time';
@@ -14,7 +15,9 @@ export interface Forecast {
   readonly outcome: number;
 }
 
-/** Fewer forecasts say nothing, and those of fewer members would show what single members did. */
+/**
+ * A result is shown only from these numbers on. Fewer forecasts prove nothing, and fewer members could be told apart.
+ */
 export const enoughForecasts = { inAll: 30, inBand: 10, members: 3 } as const;
 
 /** The lowest reliability of each band, the highest band first. */
@@ -62,12 +65,18 @@ export const forecastCheckShape = named(
 export type ForecastCheck = FigureOf<typeof forecastCheckShape>;
 
 /** A bill within its grace period may still be paid. To count its month now would count only the punctual part. */
-const isUndecided = (one: Obligation): boolean =>
-  hasWeight(one) &&
-  !one.aside &&
-  (one.discharges.length === 0 || (one.unpaid > 0 && !one.discharges.some(({ unpaid }) => unpaid)));
+function isUndecided(obligation: Obligation): boolean {
+  if (!hasWeight(obligation) || obligation.aside) return false;
+  const { discharges, unpaid } = obligation;
+  if (discharges.length === 0) return true;
+  // Once the grace period has ended, a discharge reports the rest as unpaid.
+  return unpaid > 0 && !discharges.some((discharge) => discharge.unpaid);
+}
 
-/** @param facts those of one enterprise, in the order of their recording */
+/**
+ * Returns a forecast for each finished month whose outcome is known and which began with a published figure.
+ * @param facts the facts of one enterprise, in the order of their recording
+ */
 export function forecastsOf(facts: readonly DatedObligationFact[], asOf: Instant, rules: ReliabilityRules): Forecast[] {
   const [knownNow = {}] = obligationsAt(facts, [asOf]);
   const obligations = Object.values(knownNow);
@@ -76,12 +85,17 @@ export function forecastsOf(facts: readonly DatedObligationFact[], asOf: Instant
     ({ month }) => month < monthNumber(asOf) && !undecided.has(month),
   );
   // A forecast uses only what was recorded up to the last millisecond before its month.
-  const cutOffs = decided.map(({ month }) => instant(startOfMonth(month) - 1));
-  return [...obligationsAt(facts, cutOffs)].flatMap((known, index) => {
-    const { month, kept, value } = decided[index]!;
-    const expected = publishedFigure(observe(Object.values(known), cutOffs[index]!), startOfMonth(month), rules);
-    return expected ? { expected: Number(expected), outcome: kept / value } : [];
-  });
+  const cutOffBefore = (month: number) => instant(startOfMonth(month) - 1);
+  const cutOffs = decided.map(({ month }) => cutOffBefore(month));
+  const knownAtCutOffs = [...obligationsAt(facts, cutOffs)];
+  const forecasts: Forecast[] = [];
+  for (const [index, { month, kept, value }] of decided.entries()) {
+    const knownThen = orThrow(knownAtCutOffs[index], 'the obligations before a month');
+    const observed = observe(Object.values(knownThen), cutOffBefore(month));
+    const expected = publishedFigure(observed, startOfMonth(month), rules);
+    if (expected) forecasts.push({ expected: Number(expected), outcome: kept / value });
+  }
+  return forecasts;
 }
 
 const mean = (forecasts: readonly Forecast[], valueOf: (forecast: Forecast) => number): number =>
@@ -90,35 +104,41 @@ const mean = (forecasts: readonly Forecast[], valueOf: (forecast: Forecast) => n
 const countMembers = (byMember: readonly (readonly Forecast[])[]): number =>
   byMember.filter(({ length }) => length > 0).length;
 
-function summariseBand(from: number, byMember: readonly (readonly Forecast[])[], saysEnough: boolean) {
-  const inBand = byMember.map((all) =>
-    all.filter(({ expected }) => lowerBounds.find((bound) => expected >= bound) === from),
-  );
-  const all = inBand.flat();
-  const isShown = saysEnough && all.length >= enoughForecasts.inBand && countMembers(inBand) >= enoughForecasts.members;
+/** Returns the lower bound of the band that a forecast falls into. */
+const findBand = ({ expected }: Forecast) => lowerBounds.find((bound) => expected >= bound);
+
+function summariseBand(from: number, byMember: readonly (readonly Forecast[])[], hasEnoughData: boolean) {
+  const inBandByMember = byMember.map((forecasts) => forecasts.filter((forecast) => findBand(forecast) === from));
+  const inBand = inBandByMember.flat();
+  const band = { from: sixDigits(from), n: inBand.length };
+  const isShown =
+    hasEnoughData && inBand.length >= enoughForecasts.inBand && countMembers(inBandByMember) >= enoughForecasts.members;
+  if (!isShown) return { ...band, expected: null, outcome: null, keptInFull: null };
   return {
-    from: sixDigits(from),
-    n: all.length,
-    expected: isShown ? sixDigits(mean(all, ({ expected }) => expected)) : null,
-    outcome: isShown ? sixDigits(mean(all, ({ outcome }) => outcome)) : null,
-    keptInFull: isShown ? ratio(all.filter(({ outcome }) => outcome === 1).length, all.length) : null,
+    ...band,
+    expected: sixDigits(mean(inBand, ({ expected }) => expected)),
+    outcome: sixDigits(mean(inBand, ({ outcome }) => outcome)),
+    keptInFull: ratio(inBand.filter(({ outcome }) => outcome === 1).length, inBand.length),
   };
 }
 
-/** @param byMember what `forecastsOf` gives for each member */
+/**
+ * Measures how close the forecasts came to the outcomes, in all and for each band of reliability.
+ * @param byMember what `replayForecasts` gives for each member
+ */
 export function forecastCheck(byMember: readonly (readonly Forecast[])[], asOf: Instant): ForecastCheck {
-  const all = byMember.flat();
+  const forecasts = byMember.flat();
   const members = countMembers(byMember);
-  const saysEnough = all.length >= enoughForecasts.inAll && members >= enoughForecasts.members;
-  const meanSquaredError = (forecast: (one: Forecast) => number) =>
-    saysEnough ? sixDigits(mean(all, (one) => (forecast(one) - one.outcome) ** 2)) : null;
-  const meanOutcome = mean(all, ({ outcome }) => outcome);
+  const hasEnoughData = forecasts.length >= enoughForecasts.inAll && members >= enoughForecasts.members;
+  const meanSquaredError = (predict: (forecast: Forecast) => number) =>
+    hasEnoughData ? sixDigits(mean(forecasts, (forecast) => (predict(forecast) - forecast.outcome) ** 2)) : null;
+  const meanOutcome = mean(forecasts, ({ outcome }) => outcome);
   return {
-    n: all.length,
+    n: forecasts.length,
     members,
     squaredError: meanSquaredError(({ expected }) => expected),
     squaredErrorOfMean: meanSquaredError(() => meanOutcome),
-    bands: lowerBounds.map((from) => summariseBand(from, byMember, saysEnough)),
+    bands: lowerBounds.map((from) => summariseBand(from, byMember, hasEnoughData)),
     asOf,
     formulaVersion: reliability.formulaVersion,
   };

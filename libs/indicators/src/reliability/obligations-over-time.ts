@@ -6,20 +6,25 @@ import { mergeStates, actionKey } from '../scope';
 export type DatedObligationFact = ObligationFact & { readonly recordedAt: Instant };
 
 /**
- * The obligations of one enterprise as they were known at each moment.
+ * Yields the obligations of one enterprise as they were known at each moment.
  * @param facts its facts, in the order of their recording
- * @param moments in order
+ * @param moments the moments to look at, the earliest first
  */
 export function* obligationsAt(
   facts: readonly DatedObligationFact[],
   moments: Iterable<Instant>,
 ): Generator<Obligations> {
-  // Kept by joint action, or by part of one, so that a fact copies only a few obligations.
+  // The obligations are kept by joint action, or by part of one, so that a fact copies only a few obligations.
   const byAction = new Map<string, Obligations>();
-  let next = 0;
+  let nextIndex = 0;
   for (const moment of moments) {
-    for (let fact = facts[next]; fact && fact.recordedAt <= moment; fact = facts[++next])
-      byAction.set(actionKey(fact.action), noteObligation(byAction.get(actionKey(fact.action)) ?? {}, fact));
+    let fact = facts[nextIndex];
+    while (fact && fact.recordedAt <= moment) {
+      const key = actionKey(fact.action);
+      byAction.set(key, noteObligation(byAction.get(key) ?? {}, fact));
+      nextIndex++;
+      fact = facts[nextIndex];
+    }
     yield mergeStates(byAction.values());
   }
 }

@@ -1,4 +1,6 @@
-// What the reliability figure knows about obligations.
+// Folds facts into the obligations from which reliability is computed. A discharge reports how a share of an obligation
+// ended. Its outcome runs from '0' (missed) to '1' (kept), or is `neutral` if that share was excused. A bill of which
+// half was paid on time and half never has two discharges with a share of 0.5: one with outcome '1' and one with '0'.
 import { mapValues, omit, pick, sumBy } from 'es-toolkit';
 import {
   ifSet,
@@ -53,40 +55,62 @@ export type Obligations = Readonly<Record<string, Obligation>>;
 export type ObligationFact = Extract<NewFact, { readonly obligation: string }>;
 
 /**
- * Marks an obligation, such as disputed or excused. This includes obligations whose ids begin with
- * its id, such as the return of what was booked.
+ * Marks an obligation, such as disputed or excused. Obligations whose ids continue its id after an underscore are
+ * marked too: marking `booking_1` also marks `booking_1_return`.
  */
-export const withMarks = <Its extends Marks>(
-  obligations: Readonly<Record<string, Its>>,
-  obligation: string,
+export function withMarks<Marked extends Marks>(
+  obligations: Readonly<Record<string, Marked>>,
+  markedId: string,
   marks: Marks,
-): Readonly<Record<string, Its>> =>
-  mapValues(obligations, (marked, id) => (`${id}_`.startsWith(`${obligation}_`) ? { ...marked, ...marks } : marked));
+): Readonly<Record<string, Marked>> {
+  const isAffected = (id: string) => id === markedId || id.startsWith(`${markedId}_`);
+  return mapValues(obligations, (obligation, id) => (isAffected(id) ? { ...obligation, ...marks } : obligation));
+}
 
 /**
  * Notes a fact about an obligation. If an obligation is stated again, earlier discharges no longer count, but it stays
- * disputed or excused. A discharge replaces the one that it supersedes. A discharge of an unknown obligation is ignored.
+ * disputed or excused. A discharge replaces the one that it supersedes. A discharge of an unknown obligation is
+ * ignored.
  */
 export function noteObligation(obligations: Obligations, fact: ObligationFact): Obligations {
   if (fact.fact === 'obligationSetAside')
     return withMarks(obligations, fact.obligation, { aside: fact.aside, disputed: fact.disputed === true });
   if (fact.fact === 'obligationInvoiced')
     return withMarks(obligations, fact.obligation, pick(fact, ['invoice', 'billed']));
-  const known = obligations[fact.obligation];
-  if (fact.fact === 'obligationDischarged')
-    return known
-      ? { ...obligations, [fact.obligation]: { ...known, discharges: addDischarge(known.discharges, fact) } }
-      : obligations;
+  const existing = obligations[fact.obligation];
+  if (fact.fact === 'obligationDischarged') {
+    if (!existing) return obligations;
+    const discharges = addDischarge(existing.discharges, fact);
+    return { ...obligations, [fact.obligation]: { ...existing, discharges } };
+  }
+  return { ...obligations, [fact.obligation]: stateObligation(fact, existing) };
+}
+
+/** Builds the obligation that a fact states. Of an earlier statement, only the marks remain. */
+function stateObligation(
+  fact: Extract<ObligationFact, { fact: 'obligationDue' | 'otherDebt' }>,
+  existing: Obligation | undefined,
+): Obligation {
   const { enterprise, action, dueAt, value, unpaid = 0, writtenOff } = fact;
-  const kept = known && omit(known, ['writtenOff']);
-  const owed = { value, unpaid, ...ifSet({ writtenOff }) };
+  // The fact `otherDebt` has none of these three fields.
   const { of = 'OTHER_DEBT', graceDays = 0, unbilled = false }: Partial<Obligation> = fact;
+  const earlierFields = existing && omit(existing, ['writtenOff']);
   return {
-    ...obligations,
-    [fact.obligation]: { ...kept, of, enterprise, action, dueAt, graceDays, ...owed, unbilled, discharges: [] },
+    ...earlierFields,
+    of,
+    enterprise,
+    action,
+    dueAt,
+    graceDays,
+    value,
+    unpaid,
+    ...ifSet({ writtenOff }),
+    unbilled,
+    discharges: [],
   };
 }
 
+/** Appends the fact's discharge, and removes the one that it supersedes. */
 export function addDischarge(
   discharges: readonly Discharge[],
   fact: Extract<ObligationFact, { fact: 'obligationDischarged' }>,
@@ -112,8 +136,12 @@ export const isUnpaid = ({ unpaid, dueAt }: Obligation, asOf: Instant): boolean 
 export const overdueOf = ({ unpaid, writtenOff = 0, dueAt }: Obligation, asOf: Instant): number =>
   dueAt < asOf ? unpaid - writtenOff : 0;
 
-/** Whether it can enter the figure. What is worth nothing proves nothing. */
-export const hasWeight = ({ of, value }: Obligation): boolean => of !== 'OTHER_DEBT' && (value?.minor ?? 0) > 0;
+/** An obligation that can enter the reliability figure, and so has a value. */
+export type WeightedObligation = Obligation & { readonly value: Money };
+
+/** Whether it can enter the figure. Dues, other debts and obligations without a value can't. */
+export const hasWeight = (obligation: Obligation): obligation is WeightedObligation =>
+  obligation.of !== 'OTHER_DEBT' && (obligation.value?.minor ?? 0) > 0;
 
 /**
  * When an obligation was met: what was paid and what was excused add up to the whole. Null if a part is open or was not
@@ -121,23 +149,22 @@ export const hasWeight = ({ of, value }: Obligation): boolean => of !== 'OTHER_D
  */
 export function metAt(discharges: readonly Discharge[]): Instant | null {
   const met = discharges.filter(({ outcome }) => Number(outcome) > 0);
-  const isMet = isWhole([...met, ...discharges.filter(({ outcome }) => outcome === neutral)]);
-  return (
-    (isMet &&
-      met
-        .map(({ observedAt }) => observedAt)
-        .sort()
-        .at(-1)) ||
-    null
-  );
+  const excused = discharges.filter(({ outcome }) => outcome === neutral);
+  if (!isWhole([...met, ...excused])) return null;
+  const times = met.map(({ observedAt }) => observedAt).sort();
+  return times.at(-1) ?? null;
 }
 
 /** Whether all of it was excused, so that it counts neither for nor against the enterprise. */
 export const isExcused = (discharges: readonly Discharge[], asOf: Instant): boolean =>
   isWhole(discharges.filter(({ outcome, observedAt }) => outcome === neutral && observedAt <= asOf));
 
-/** Rounding may have taken half of the last digit from each share. Three thirds still count as a whole. */
-const isWhole = (parts: readonly Discharge[]): boolean =>
-  sumBy(parts, ({ share }) => Math.round(Number(share) * unit) + 0.5) >= unit;
+/** A share of 1, counted in units of a share's last decimal digit. */
+const wholeShare = 10 ** shareDecimals;
 
-const unit = 10 ** shareDecimals;
+/**
+ * Whether the shares add up to 1. Rounding may have taken half a unit of the last digit from each share, so that half
+ * is added back: three thirds still count as a whole.
+ */
+const isWhole = (parts: readonly Discharge[]): boolean =>
+  sumBy(parts, ({ share }) => Math.round(Number(share) * wholeShare) + 0.5) >= wholeShare;

@@ -1,12 +1,13 @@
 // What would raise an enterprise's reliability: paying what is overdue, and keeping its commitments from now on.
 import { Type, type Static } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
-import { Decimal, money, moneySchema, named, nullable, paymentOutcome, type Instant } from '@jointly/kernel';
+import { Decimal, money, moneySchema, named, nullable, orThrow, paymentOutcome, type Instant } from '@jointly/kernel';
 import { count, decimal } from '../figure';
 import { isUnpaid, overdueOf, type Obligation } from './obligations';
 import { isHighEnough, publishedFigure, type ReliabilityRules } from './reliability';
 import { monthNumber, observe, startOfMonth, usualAmount, type Observed } from './reliability-months';
 
+/** The outlook looks at most this many months into the future. */
 const monthsAhead = 36;
 
 export const outlookShape = named(
@@ -33,27 +34,31 @@ export const outlookShape = named(
 );
 export type Outlook = Static<typeof outlookShape>;
 
+/** Only a payment can be overdue, and every payment has a value. */
+const requireValue = ({ value }: Obligation) => orThrow(value, 'the value of an overdue obligation');
+
 /** The obligation as it would be if the enterprise paid the rest now. */
 function asIfPaid(asOf: Instant, obligation: Obligation): Obligation {
-  const { dueAt, graceDays, value, unpaid, discharges } = obligation;
-  const share = new Decimal(unpaid).div(value!.minor).toFixed(6);
+  const { dueAt, graceDays, unpaid, discharges } = obligation;
+  const share = new Decimal(unpaid).div(requireValue(obligation).minor).toFixed(6);
   const rest = { factId: '', outcome: paymentOutcome(dueAt, asOf, graceDays), share, observedAt: asOf, paidAt: asOf };
   return { ...obligation, unpaid: 0, discharges: [...discharges.filter((part) => !part.unpaid), rest] };
 }
 
-/** The figure now, and after each further month in which everything is kept. Null while it is not published. */
-function figuresAhead(known: Observed, asOf: Instant, rules: ReliabilityRules): (string | null)[] {
-  const months = [...known.months];
-  // Each further month has one obligation.
-  const figureAt = (now: number) =>
-    publishedFigure({ months, n: known.n + months.length - known.months.length }, now, rules);
-  const figures = [figureAt(Date.parse(asOf))];
-  // The next month is always computed, for `afterNextMonth`. Later ones only until the figure is high enough.
-  for (let ahead = 1; ahead <= monthsAhead && (ahead === 1 || !figures.some(isHighEnough)); ahead++) {
+/**
+ * Projects the figure: first as it is now, and then after each further month in which the enterprise keeps one
+ * obligation of its usual amount. A figure is null while it would not be published.
+ */
+function projectFigures(observed: Observed, asOf: Instant, rules: ReliabilityRules): (string | null)[] {
+  const months = [...observed.months];
+  const figures = [publishedFigure(observed, Date.parse(asOf), rules)];
+  for (let ahead = 1; ahead <= monthsAhead; ahead++) {
     const month = monthNumber(asOf) + ahead;
     const value = usualAmount(months, month) ?? 1;
     months.push({ month, value, kept: value, missed: 0, unpaid: 0 });
-    figures.push(figureAt(startOfMonth(month + 1)));
+    figures.push(publishedFigure({ months, n: observed.n + ahead }, startOfMonth(month + 1), rules));
+    // This is checked last, since `afterNextMonth` needs one further month even if the figure is high enough now.
+    if (figures.some(isHighEnough)) break;
   }
   return figures;
 }
@@ -63,14 +68,16 @@ export function outlookOf(obligations: readonly Obligation[], asOf: Instant, rul
   const settled = obligations.map((obligation) =>
     overdueOf(obligation, asOf) > 0 ? asIfPaid(asOf, obligation) : obligation,
   );
-  const figures = figuresAhead(observe(settled, asOf), asOf, rules);
-  const needed = figures.findIndex(isHighEnough);
-  const minor = sumBy(overdue, (one) => overdueOf(one, asOf));
+  const figures = projectFigures(observe(settled, asOf), asOf, rules);
+  const [ifPaidNow = null, afterNextMonth = null] = figures;
+  const [firstOverdue] = overdue;
+  const monthsNeeded = figures.findIndex(isHighEnough);
+  const minor = sumBy(overdue, (obligation) => overdueOf(obligation, asOf));
   const hasWriteOff = obligations.some((obligation) => obligation.writtenOff && isUnpaid(obligation, asOf));
   return {
-    overdueAmount: overdue[0] ? money(minor, overdue[0].value!.currency) : null,
-    ifPaidNow: overdue[0] ? figures[0]! : null,
-    afterNextMonth: figures[1]!,
-    monthsToGoodRecord: needed < 0 || hasWriteOff ? null : needed,
+    overdueAmount: firstOverdue ? money(minor, requireValue(firstOverdue).currency) : null,
+    ifPaidNow: firstOverdue ? ifPaidNow : null,
+    afterNextMonth,
+    monthsToGoodRecord: monthsNeeded < 0 || hasWriteOff ? null : monthsNeeded,
   };
 }

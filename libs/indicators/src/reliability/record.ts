@@ -11,6 +11,7 @@ import {
   moneySchema,
   named,
   nullable,
+  orThrow,
   type Instant,
 } from '@jointly/kernel';
 import { count, id, ratioShape } from '../figure';
@@ -59,7 +60,7 @@ export const kindCountShape = named(
   }),
 );
 
-const mostEntries = 200;
+const maxEntries = 200;
 
 export const recordShape = named(
   'MemberRecord',
@@ -70,11 +71,11 @@ export const recordShape = named(
     byKind: described(Type.Array(kindCountShape), 'The same counts for each kind of commitment that the member had.'),
     entries: described(
       Type.Array(entryShape),
-      `The latest ${mostEntries} commitments with a result, by due date, the latest first.`,
+      `The latest ${maxEntries} commitments with a result, by due date, the latest first.`,
     ),
     notKept: described(
       Type.Array(entryShape),
-      `The latest ${mostEntries} of those that were late, short, missed or are unpaid.`,
+      `The latest ${maxEntries} of those that were late, short, missed or are unpaid.`,
     ),
     outlook: described(outlookShape, 'What would raise the figure.'),
   }),
@@ -82,13 +83,15 @@ export const recordShape = named(
 export type MemberRecord = Static<typeof recordShape>;
 
 /** The days from the due date to the last payment, or to `asOf` if it is overdue. A day that has begun counts. */
-function daysLate(obligation: Obligation, asOf: Instant): number | null {
-  const payments = obligation.discharges.flatMap(({ paidAt }) => paidAt ?? []);
-  const until = overdueOf(obligation, asOf) > 0 ? asOf : payments.sort().at(-1);
-  return (until && countDaysLate(obligation.dueAt, until)) || null;
+function calculateDaysLate(obligation: Obligation, asOf: Instant): number | null {
+  const paymentTimes = obligation.discharges.flatMap(({ paidAt }) => paidAt ?? []);
+  const until = overdueOf(obligation, asOf) > 0 ? asOf : paymentTimes.sort().at(-1);
+  if (!until) return null;
+  const daysLate = countDaysLate(obligation.dueAt, until);
+  return daysLate === 0 ? null : daysLate;
 }
 
-function entryOf(lineId: string, obligation: Obligation, result: Result, asOf: Instant): RecordEntry {
+function buildEntry(lineId: string, obligation: Obligation, result: Result, asOf: Instant): RecordEntry {
   const { of: kind, action, dueAt, value, unpaid, disputed = false } = obligation;
   return {
     lineId,
@@ -97,18 +100,20 @@ function entryOf(lineId: string, obligation: Obligation, result: Result, asOf: I
     dueAt,
     result,
     value,
-    unpaid: isUnpaid(obligation, asOf) ? money(unpaid, value!.currency) : null,
-    daysLate: daysLate(obligation, asOf),
+    unpaid: isUnpaid(obligation, asOf)
+      ? money(unpaid, orThrow(value, 'the value of an unpaid obligation').currency)
+      : null,
+    daysLate: calculateDaysLate(obligation, asOf),
     isDisputed: disputed,
     isInFigure: hasWeight(obligation),
   };
 }
 
-/** Kinds without a result are left out. */
+/** Counts the kept commitments of each kind. Kinds without a result are left out. */
 export function keptByKind(counted: readonly Counted[]): MemberRecord['byKind'] {
-  const ofKind = groupBy(counted, ({ kind }) => kind);
+  const resultsByKind = groupBy(counted, ({ kind }) => kind);
   const kinds = Object.keys(kindSchema.words) as RecordEntry['kind'][];
-  return kinds.map((kind) => ({ kind, kept: keptOf(ofKind.get(kind) ?? []) })).filter(({ kept }) => kept.n > 0);
+  return kinds.map((kind) => ({ kind, kept: keptOf(resultsByKind.get(kind) ?? []) })).filter(({ kept }) => kept.n > 0);
 }
 
 /** The commitments with a result, the latest first. */
@@ -118,13 +123,17 @@ function listEntries(obligations: Obligations, asOf: Instant): RecordEntry[] {
     latestFirst.map(([, obligation]) => obligation),
     asOf,
   );
-  return earned.flatMap((obligation, index) => {
+  const entries: RecordEntry[] = [];
+  for (const [index, [lineId]] of latestFirst.entries()) {
+    // `withoutUnearned` returns one obligation for each that it gets, in the same order.
+    const obligation = orThrow(earned[index], 'an obligation of the record');
     const result = resultOf(obligation, asOf);
-    return result ? [entryOf(latestFirst[index]![0], obligation, result, asOf)] : [];
-  });
+    if (result) entries.push(buildEntry(lineId, obligation, result, asOf));
+  }
+  return entries;
 }
 
-/** A list of members asks only for the counts, so the rest is computed when it is read. */
+/** Builds a member's record. A list of members asks only for `kept`, so the other fields are computed when read. */
 export function recordOf(obligations: Obligations, asOf: Instant, rules: ReliabilityRules): MemberRecord {
   const results = countedResults(withoutUnearned(Object.values(obligations), asOf), asOf);
   const entries = once(() => listEntries(obligations, asOf));
@@ -138,12 +147,12 @@ export function recordOf(obligations: Obligations, asOf: Instant, rules: Reliabi
       return keptByKind(results);
     },
     get entries() {
-      return entries().slice(0, mostEntries);
+      return entries().slice(0, maxEntries);
     },
     get notKept() {
       return entries()
         .filter(({ result }) => result !== 'KEPT' && result !== 'EXCUSED')
-        .slice(0, mostEntries);
+        .slice(0, maxEntries);
     },
     get outlook() {
       return outlookOf(Object.values(obligations), asOf, rules);

@@ -1,7 +1,9 @@
-// The formula of reliability. It counts months, since nobody can multiply them as they can bills and purchases.
+// The formula of reliability. It has three steps: `observe` adds up an enterprise's obligations by the month in which
+// they came due, `weighEvidence` weighs these months, and `calculateExpectation` turns the weights into a figure from 0
+// to 1. Months are the observations because an enterprise could split one bill into many, but can't make more months.
 import { sortBy, sum } from 'es-toolkit';
 import { days, type Instant } from '@jointly/kernel';
-import { hasWeight, observedParts, type Obligation } from './obligations';
+import { hasWeight, observedParts, type Obligation, type WeightedObligation } from './obligations';
 import { isMissedPayment, withoutUnearned } from './unearned';
 
 /** What came due in one month, in minor units. The letters are those of docs/reference/indicators.md. */
@@ -33,13 +35,16 @@ export const monthsLookedBack = 24;
 /** A missed payment weighs as much as so many usual months, at most. */
 const heaviestMiss = 12;
 
-/** The month of a moment, in UTC. */
+/** Numbers the month of a moment in UTC, from January of the year 0: March 2026 is 2026 × 12 + 2. */
 export const monthNumber = (at: Instant): number => Number(at.slice(0, 4)) * 12 + Number(at.slice(5, 7)) - 1;
 
-/** In milliseconds since 1970. */
+/** The first moment of a numbered month, in milliseconds since 1970. */
 export const startOfMonth = (month: number): number => Date.UTC(Math.floor(month / 12), month % 12);
 
-/** The second-largest withstands many tiny amounts and one huge one. Undefined for fewer than two. */
+/**
+ * Returns the second-largest amount, or undefined for fewer than two. Unlike a mean, it is moved neither by many tiny
+ * amounts nor by a single huge one.
+ */
 export function secondLargest(amounts: readonly number[]): number | undefined {
   let largest = -Infinity;
   let second = -Infinity;
@@ -50,9 +55,10 @@ export function secondLargest(amounts: readonly number[]): number | undefined {
   return amounts.length < 2 ? undefined : second;
 }
 
-function partsOf(obligation: Obligation, asOf: Instant): Month[] {
+/** Returns what each observed share of an obligation adds to the month of its due date. */
+function measureParts(obligation: WeightedObligation, asOf: Instant): Month[] {
   return observedParts(obligation, asOf).map((part) => {
-    const value = obligation.value!.minor * Number(part.share);
+    const value = obligation.value.minor * Number(part.share);
     const missed = isMissedPayment(obligation, part) ? value : 0;
     const kept = value * Number(part.outcome);
     return { month: monthNumber(obligation.dueAt), value, kept, missed, unpaid: part.unpaid ? missed : 0 };
@@ -79,21 +85,27 @@ export interface Observed {
   readonly n: number;
 }
 
+/** Adds up the obligations by the month of their due dates. Months after that of `asOf` are left out. */
 export function observe(obligations: readonly Obligation[], asOf: Instant): Observed {
-  const partsOfEach = withoutUnearned(obligations, asOf)
+  const partsByObligation = withoutUnearned(obligations, asOf)
     .filter(hasWeight)
-    .map((obligation) => partsOf(obligation, asOf));
+    .map((obligation) => measureParts(obligation, asOf));
   const lastMonth = monthNumber(asOf);
   const byMonth = new Map<number, Month>();
-  for (const parts of partsOfEach)
-    for (const part of parts)
+  for (const parts of partsByObligation) {
+    for (const part of parts) {
       if (part.value > 0 && part.month <= lastMonth) byMonth.set(part.month, addParts(part, byMonth.get(part.month)));
-  return { months: sortBy([...byMonth.values()], ['month']), n: partsOfEach.filter(({ length }) => length > 0).length };
+    }
+  }
+  const observedCount = partsByObligation.filter((parts) => parts.length > 0).length;
+  return { months: sortBy([...byMonth.values()], ['month']), n: observedCount };
 }
 
 /** R: what the enterprise usually owed before this month. Undefined if it owed nothing for two years. */
 export function usualAmount(earlier: readonly Month[], month: number): number | undefined {
-  const values = earlier.filter((one) => one.month >= month - monthsLookedBack).map(({ value }) => value);
+  const values = earlier
+    .filter((earlierMonth) => earlierMonth.month >= month - monthsLookedBack)
+    .map(({ value }) => value);
   return secondLargest(values) ?? values[0];
 }
 
@@ -102,24 +114,48 @@ export function usualAmount(earlier: readonly Month[], month: number): number | 
  * @param now in milliseconds since 1970
  */
 export function evidenceOf(months: readonly Month[], now: number, halfLifeDays: number): Evidence {
-  let unpaidSoFar = 0;
-  const weighed = months.map(({ month, value, kept, missed, unpaid }, index) => {
-    const usual = usualAmount(months.slice(Math.max(0, index - monthsLookedBack), index), month) ?? value;
-    const arrears = unpaidSoFar;
-    unpaidSoFar += unpaid;
-    const decay = 2 ** (-(now - startOfMonth(month)) / days(halfLifeDays));
-    const counted = Math.min(missed, heaviestMiss * usual);
-    // What is missed beyond the limit does not dilute what was late. Otherwise missing more would raise the figure.
-    const late = Math.max(0, value - kept - missed) / Math.max(value - missed + counted, usual);
-    return {
-      kept: (decay * kept) / Math.max(value, usual, arrears),
-      // A missed payment does not fade with age while some of it is unpaid.
-      broken: decay * late + ((unpaid > 0 ? 1 : decay) * counted) / usual,
-    };
-  });
-  return { kept: sum(weighed.map(({ kept }) => kept)), broken: sum(weighed.map(({ broken }) => broken)) };
+  const weights: Evidence[] = [];
+  let arrears = 0;
+  for (const [index, current] of months.entries()) {
+    const earlierMonths = months.slice(Math.max(0, index - monthsLookedBack), index);
+    const usual = usualAmount(earlierMonths, current.month) ?? current.value;
+    const ageMs = now - startOfMonth(current.month);
+    const decay = 2 ** (-ageMs / days(halfLifeDays));
+    weights.push(weighMonth(current, { usual, arrears, decay }));
+    arrears += current.unpaid;
+  }
+  return { kept: sum(weights.map(({ kept }) => kept)), broken: sum(weights.map(({ broken }) => broken)) };
 }
 
-/** E: the share of its obligations that the enterprise is expected to meet on time. */
+/** What a month is weighed against. */
+interface MonthContext {
+  /** The enterprise's usual amount before the month, in minor units. */
+  readonly usual: number;
+  /** What is still unpaid of all earlier months, in minor units. */
+  readonly arrears: number;
+  /** The factor for the month's age: 1 for a month that begins now, and 0.5 after one half-life. */
+  readonly decay: number;
+}
+
+/**
+ * Weighs one month. Take a usual amount of 1,000, no arrears and no decay. Keeping all of 1,000 or more then adds 1 to
+ * `kept`, and keeping all of 100 adds only 0.1. Missing a payment of 3,000 adds 3 to `broken`.
+ */
+function weighMonth({ value, kept, missed, unpaid }: Month, { usual, arrears, decay }: MonthContext): Evidence {
+  const cappedMiss = Math.min(missed, heaviestMiss * usual);
+  // What is missed beyond the cap does not dilute what was late. Otherwise missing more would raise the figure.
+  const lateShare = Math.max(0, value - kept - missed) / Math.max(value - missed + cappedMiss, usual);
+  // A missed payment does not fade with age while some of it is unpaid.
+  const decayOfMiss = unpaid > 0 ? 1 : decay;
+  return {
+    kept: (decay * kept) / Math.max(value, usual, arrears),
+    broken: decay * lateShare + (decayOfMiss * cappedMiss) / usual,
+  };
+}
+
+/**
+ * E: the share of its obligations that the enterprise is expected to meet on time. With weights of 8 kept and 0 broken,
+ * it is (8 + 1.7) / (8 + 0 + 1.7 + 0.3) = 0.97.
+ */
 export const expectationOf = ({ kept, broken }: Evidence): number =>
   (kept + prior.kept) / (kept + broken + prior.kept + prior.broken);

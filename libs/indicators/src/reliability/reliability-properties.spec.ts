@@ -19,7 +19,7 @@ describe('The reliability figure, for any history of bills:', () => {
   test('multiplying all amounts by one factor changes nothing', () => {
     holds(
       fc.property(history, fc.integer({ min: 2, max: 100_000 }), (past, factor) => {
-        const scaled = past.map((one) => ({ ...one, minor: one.minor * factor }));
+        const scaled = past.map((pastBill) => ({ ...pastBill, minor: pastBill.minor * factor }));
         expect(figure(bills(...scaled))).toEqual(figure(bills(...past)));
       }),
     );
@@ -28,9 +28,9 @@ describe('The reliability figure, for any history of bills:', () => {
   test('splitting bills within their months changes nothing but the counts', () => {
     holds(
       fc.property(history, fc.double({ min: 0, max: 1, noNaN: true }), (past, share) => {
-        const split = past.flatMap((one) => {
-          const part = Math.floor(one.minor * share);
-          return [part, one.minor - part].map((minor) => ({ ...one, minor }));
+        const split = past.flatMap((pastBill) => {
+          const part = Math.floor(pastBill.minor * share);
+          return [part, pastBill.minor - part].map((minor) => ({ ...pastBill, minor }));
         });
         const { expected, low, high, evidence, months, goodRecord } = figure(bills(...past));
         expect(figure(bills(...split))).toMatchObject({ expected, low, high, evidence, months, goodRecord });
@@ -76,7 +76,7 @@ describe('The reliability figure, for any history of bills:', () => {
   test('the records of other members never enter the figure', () => {
     holds(
       fc.property(history, history, (own, others) => {
-        const theirs = bills(...others.map((one) => ({ ...one, of: 'chala' })));
+        const theirs = bills(...others.map((pastBill) => ({ ...pastBill, of: 'chala' })));
         expect(figure([...theirs, ...bills(...own)])).toEqual(figure(bills(...own)));
       }),
     );

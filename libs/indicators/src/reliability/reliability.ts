@@ -29,8 +29,11 @@ export const reliabilityRules = (rules: {
  */
 export type ReliabilityState = Readonly<Record<EnterpriseId, Obligations>>;
 
+const goodRecordThreshold = 0.9;
+
 /** Whether a figure, as it is shown, is high enough for a good record. */
-export const isHighEnough = (expected: string | null): boolean => expected !== null && Number(expected) >= 0.9;
+export const isHighEnough = (expected: string | null): boolean =>
+  expected !== null && Number(expected) >= goodRecordThreshold;
 
 const reliabilityStatus = enumSchema('ReliabilityStatus', 'Whether a reliability is published.', {
   PUBLISHED: 'Enough was observed.',
@@ -79,8 +82,8 @@ export interface Reliability extends FigureOf<typeof reliabilityShape> {
 
 /**
  * How well an enterprise keeps its obligations. This is the Beta reputation of Jøsang and Ismail, "The Beta Reputation
- * System" (Bled, 2002), with months as observations; `reliability-months.ts` weighs them. Neutral outcomes (excused, the
- * supplier's fault) are not counted.
+ * System" (Bled, 2002), with months as observations; `reliability-months.ts` weighs them. Neutral outcomes (excused,
+ * the supplier's fault) are not counted.
  */
 export const reliability: Indicator<ReliabilityState, ReliabilityRules, readonly Reliability[]> = {
   name: 'reliability',
@@ -109,15 +112,20 @@ export function reliabilityOf(
   const { months, n } = observe(obligations, asOf);
   const { kept, broken } = evidenceOf(months, Date.parse(asOf), rules.halfLifeDays);
   const expected = publishedFigure({ months, n }, Date.parse(asOf), rules);
-  const quantile = (p: number) => expected && sixDigits(betaQuantile(p, kept + prior.kept, broken + prior.broken));
+  // The 90 % interval runs from the 5 % quantile to the 95 % quantile. It is published only with the figure.
+  const calculateBound = (probability: number): string | null => {
+    if (expected === null) return null;
+    return sixDigits(betaQuantile(probability, kept + prior.kept, broken + prior.broken));
+  };
+  // An unpaid debt is either still owed, and so overdue, or written off.
   const unpaid = obligations.filter((obligation) => isUnpaid(obligation, asOf));
-  const overdue = unpaid.filter((one) => overdueOf(one, asOf) > 0).length;
+  const overdue = unpaid.filter((obligation) => overdueOf(obligation, asOf) > 0).length;
   return {
     enterpriseId: enterprise,
     status: expected ? 'PUBLISHED' : 'INSUFFICIENT_EVIDENCE',
     expected,
-    low: quantile(0.05),
-    high: quantile(0.95),
+    low: calculateBound(0.05),
+    high: calculateBound(0.95),
     n,
     months: months.length,
     commitments: keptOf(countedResults(withoutUnearned(obligations, asOf), asOf)),
@@ -134,12 +142,12 @@ export function reliabilityOf(
   };
 }
 
-/** `expected` of the same figure, for lists of all members. */
+/** Calculates only the field `expected` of an enterprise's reliability, which is enough for lists of all members. */
 export const expectedOf = (obligations: Obligations, asOf: Instant, rules: ReliabilityRules): string | null =>
   publishedFigure(observe(Object.values(obligations), asOf), Date.parse(asOf), rules);
 
 /**
- * E, or null while too little was observed.
+ * Returns the expected share of kept obligations with 6 digits, or null while too little was observed.
  * @param now in milliseconds since 1970
  */
 export function publishedFigure({ months, n }: Observed, now: number, rules: ReliabilityRules): string | null {

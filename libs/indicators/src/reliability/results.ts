@@ -15,18 +15,26 @@ export const resultSchema = enumSchema('CommitmentResult', 'What came of a commi
 });
 export type Result = Static<typeof resultSchema>;
 
-/** Undefined while it is open, if it was cancelled without the member's fault, and for dues that are not overdue. */
+/**
+ * Says what came of an obligation. There is no result while it is open, if it was cancelled without the member's fault,
+ * and for dues that are not overdue.
+ */
 export function resultOf(obligation: Obligation, asOf: Instant): Result | undefined {
-  const { of, aside, unpaid, discharges } = obligation;
+  const { of: kind, aside: isExcused, unpaid, discharges } = obligation;
   // The excuse is ignored here, since only an obligation with a broken part is shown as EXCUSED.
   const parts = observedParts({ discharges }, asOf);
+  // A part is broken if its outcome is less than '1', which stands for kept in full and on time.
   const broken = parts.filter(({ outcome }) => outcome !== '1');
   const isLeftUnpaid = isUnpaid(obligation, asOf);
-  if (!isLeftUnpaid && broken.length === 0) return parts.length > 0 && unpaid === 0 ? 'KEPT' : undefined;
-  if (aside) return 'EXCUSED';
+  if (!isLeftUnpaid && broken.length === 0) {
+    const isComplete = parts.length > 0 && unpaid === 0;
+    return isComplete ? 'KEPT' : undefined;
+  }
+  if (isExcused) return 'EXCUSED';
   if (isLeftUnpaid) return 'UNPAID';
-  if (of === 'RETURN' || broken.every(({ paidAt }) => paidAt)) return 'LATE';
-  return of === 'QUANTITY' && broken.some(({ outcome }) => Number(outcome) > 0) ? 'SHORT' : 'MISSED';
+  if (kind === 'RETURN' || broken.every(({ paidAt }) => paidAt)) return 'LATE';
+  const isPartlyDelivered = kind === 'QUANTITY' && broken.some(({ outcome }) => Number(outcome) > 0);
+  return isPartlyDelivered ? 'SHORT' : 'MISSED';
 }
 
 /** The result of a commitment in a joint action that counts for or against the enterprise. */
@@ -36,10 +44,12 @@ export interface Counted {
   readonly result: Result;
 }
 
-/** Undefined if it counts neither way. */
+/** Returns undefined if the obligation counts neither way: it has no result, was excused, or is another debt. */
 export function countedResultOf(obligation: Obligation, asOf: Instant): Counted | undefined {
-  const result = obligation.of !== 'OTHER_DEBT' && resultOf(obligation, asOf);
-  return result && result !== 'EXCUSED' ? { kind: obligation.of, dueAt: obligation.dueAt, result } : undefined;
+  if (obligation.of === 'OTHER_DEBT') return undefined;
+  const result = resultOf(obligation, asOf);
+  if (result === undefined || result === 'EXCUSED') return undefined;
+  return { kind: obligation.of, dueAt: obligation.dueAt, result };
 }
 
 export const countedResults = (obligations: readonly Obligation[], asOf: Instant): Counted[] =>

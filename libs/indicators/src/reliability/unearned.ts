@@ -2,26 +2,55 @@
 import { days, later, neutral, type Instant } from '@jointly/kernel';
 import { isUnpaid, observedParts, type Discharge, type Obligation } from './obligations';
 
-/** A payment that comes this late at most is late, but not missed. */
-const lateButPaid = days(90);
+/** A payment that comes within this time after its due date is late, but not missed. */
+const longestDelay = days(90);
 
-export const isMissedPayment = ({ of, dueAt }: Obligation, { outcome, paidAt }: Discharge): boolean =>
-  of === 'PAYMENT' && Number(outcome) === 0 && !(paidAt && paidAt <= later(dueAt, lateButPaid));
+/** Whether a share of a payment has the outcome 0, and the enterprise did not pay it within `longestDelay`. */
+export function isMissedPayment({ of: kind, dueAt }: Obligation, { outcome, paidAt }: Discharge): boolean {
+  if (kind !== 'PAYMENT' || Number(outcome) !== 0) return false;
+  return !paidAt || paidAt > later(dueAt, longestDelay);
+}
 
-/** What a booking or a run has in common with its bill. */
+/** Returns a key that a booking or a joint run has in common with its bill. */
 const billKey = ({ enterprise, action, invoice = action.part }: Obligation): string =>
   `${enterprise}/${action.id}/${invoice}`;
 
-/** A booking is valued before it is used. It earns no more than twice its bill, so a long one that costs little earns little. */
-const billedShare = ({ value, billed = Infinity }: Obligation): number =>
-  value?.minor ? Math.min(1, (2 * billed) / value.minor) : 1;
+/**
+ * Returns the share of an obligation's value that can earn trust. A booking is valued before it is used, and earns no
+ * more than twice its bill: one that was valued at 1,000 and billed at 100 earns a share of 0.2.
+ */
+function calculateEarnedShare({ value, billed = Infinity }: Obligation): number {
+  if (!value?.minor) return 1;
+  return Math.min(1, (2 * billed) / value.minor);
+}
 
-/** Leaves this share of what was kept. All that was broken remains, so that not paying never hides a late return. */
-function withEarnedShare(part: Discharge, earned: number): Discharge[] {
+/**
+ * Shrinks what was kept of a discharge to the earned share. All that was broken remains, so that not paying never hides
+ * a late return. An outcome of 0.8 with an earned share of 0.5 leaves 0.4 kept and 0.2 broken: the share shrinks to 0.6
+ * of what it was, with an outcome of 0.4 / 0.6. The list is empty if nothing remains.
+ */
+function withEarnedShare(part: Discharge, earnedShare: number): Discharge[] {
   if (part.outcome === neutral) return [part];
-  const kept = Number(part.outcome) * earned;
-  const counted = 1 - Number(part.outcome) + kept;
-  return counted > 0 ? [{ ...part, outcome: String(kept / counted), share: String(Number(part.share) * counted) }] : [];
+  const kept = Number(part.outcome) * earnedShare;
+  const broken = 1 - Number(part.outcome);
+  const remaining = broken + kept;
+  if (remaining > 0)
+    return [{ ...part, outcome: String(kept / remaining), share: String(Number(part.share) * remaining) }];
+  return [];
+}
+
+const isOverdueOrMissed = (obligation: Obligation, asOf: Instant): boolean =>
+  isUnpaid(obligation, asOf) || observedParts(obligation, asOf).some((part) => isMissedPayment(obligation, part));
+
+/** @param unpaidBills the `billKey` of each bill that is overdue or was missed */
+function reduceToEarned(obligation: Obligation, unpaidBills: ReadonlySet<string>): Obligation {
+  const { discharges } = obligation;
+  const isAwaitingBill = obligation.unbilled && !obligation.billed;
+  if (isAwaitingBill) return { ...obligation, discharges: discharges.filter(({ paidAt }) => !paidAt) };
+  if (obligation.of === 'PAYMENT') return obligation;
+  const earnedShare = unpaidBills.has(billKey(obligation)) ? 0 : calculateEarnedShare(obligation);
+  if (earnedShare === 1) return obligation;
+  return { ...obligation, discharges: discharges.flatMap((part) => withEarnedShare(part, earnedShare)) };
 }
 
 /**
@@ -29,17 +58,7 @@ function withEarnedShare(part: Discharge, earned: number): Discharge[] {
  * while their bill is overdue or missed. A prepayment earns nothing until its purchase is billed.
  */
 export function withoutUnearned(obligations: readonly Obligation[], asOf: Instant): Obligation[] {
-  const isNotPaid = (one: Obligation) =>
-    isUnpaid(one, asOf) || observedParts(one, asOf).some((part) => isMissedPayment(one, part));
-  const unpaidBills = new Set(
-    obligations.filter((obligation) => obligation.action.part && isNotPaid(obligation)).map(billKey),
-  );
-  return obligations.map((obligation) => {
-    if (obligation.unbilled && !obligation.billed)
-      return { ...obligation, discharges: obligation.discharges.filter(({ paidAt }) => !paidAt) };
-    if (obligation.of === 'PAYMENT') return obligation;
-    const earned = unpaidBills.has(billKey(obligation)) ? 0 : billedShare(obligation);
-    if (earned === 1) return obligation;
-    return { ...obligation, discharges: obligation.discharges.flatMap((part) => withEarnedShare(part, earned)) };
-  });
+  const unpaid = obligations.filter((obligation) => obligation.action.part && isOverdueOrMissed(obligation, asOf));
+  const unpaidBills = new Set(unpaid.map(billKey));
+  return obligations.map((obligation) => reduceToEarned(obligation, unpaidBills));
 }
