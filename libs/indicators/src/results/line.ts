@@ -1,6 +1,10 @@
 import type { AccountHeading, ActionRef, AmountAlone, EnterpriseId, Instant } from '@jointly/kernel';
 
-/** Amounts of money are in minor units. `deeds`, `due` and `kept` are counts. */
+/**
+ * The amounts that a line can have; `row-shape.ts` describes those of money, which are in minor units. Three are
+ * counts: `deeds` counts the times that a member did something, such as receiving goods or voting, `due` its
+ * commitments with a result, and `kept` those of them that it kept.
+ */
 export type ResultAmounts = Record<
   | AccountHeading
   | 'unpaid'

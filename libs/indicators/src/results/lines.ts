@@ -1,6 +1,7 @@
-// Turns facts into dated lines.
+// Turns facts into result lines. A line says what counts for one member in one joint action at one time, such as a
+// saving or a kept commitment. Every figure of a period is a sum of such lines.
 import { sortBy, sumBy } from 'es-toolkit';
-import { earliest, groupBy, latest, type Instant, type ResultFact } from '@jointly/kernel';
+import { earliest, groupBy, latest, orThrow, type Instant, type ResultFact } from '@jointly/kernel';
 import type { ReliabilityState } from '../reliability/reliability';
 import { countedResultOf } from '../reliability/results';
 import { withoutUnearned } from '../reliability/unearned';
@@ -26,49 +27,60 @@ export const resultLines = (
 
 /** The lines that don't change as time passes. */
 export function linesOfFacts(facts: readonly ResultFact[]): ResultLine[] {
-  const ofActions = [...groupBy(facts, ({ action }) => action.id).values()].flatMap((recorded) => {
-    const standing = new StandingFacts(recorded);
-    return [deedLines, contributionLines, savingLines, accountLines, burdenLines].flatMap((linesOf) =>
-      linesOf(standing),
-    );
-  });
-  return ofActions.filter(saysSomething);
+  const factsByAction = groupBy(facts, ({ action }) => action.id);
+  return [...factsByAction.values()].flatMap(buildActionLines).filter(hasAnyAmount);
 }
 
-const saysSomething = ({ amounts }: ResultLine): boolean => Object.values(amounts).some((amount) => amount !== 0);
+function buildActionLines(factsOfAction: readonly ResultFact[]): ResultLine[] {
+  const facts = new StandingFacts(factsOfAction);
+  return [
+    ...buildDeedLines(facts),
+    ...buildContributionLines(facts),
+    ...savingLines(facts),
+    ...buildAccountLines(facts),
+    ...buildBurdenLines(facts),
+  ];
+}
 
-const deedLines = (facts: StandingFacts): ResultLine[] =>
+const hasAnyAmount = ({ amounts }: ResultLine): boolean => Object.values(amounts).some((amount) => amount !== 0);
+
+/** Each time that a member did something, such as receiving goods or using a machine, is one deed. */
+const buildDeedLines = (facts: StandingFacts): ResultLine[] =>
   facts
     .named('tookPart')
     .flatMap(({ action, enterprise, times }) => times.map((at) => ({ action, enterprise, at, amounts: { deeds: 1 } })));
 
 /** A contribution counts on the day on which it was called, unless all of it was returned or written off. */
-function contributionLines(facts: StandingFacts): ResultLine[] {
+function buildContributionLines(facts: StandingFacts): ResultLine[] {
   const contributions = facts.named('item').filter(({ isContribution }) => isContribution);
   // A funding is a part of its joint action, and its later items correct the first. Each issue of shares is one item.
   const calls = groupBy(contributions, (item) => (item.action.part ? placeKey(item) : item.id));
-  return [...calls.values()].flatMap((items) => {
+  return [...calls.values()].map((items) => {
     const deeds = sumBy(items, ({ minor, lost }) => minor - lost) > 0 ? 1 : 0;
-    return items.slice(0, 1).map(({ action, enterprise, at }) => ({ action, enterprise, at, amounts: { deeds } }));
+    const { action, enterprise, at } = orThrow(items[0], 'the first item of a call');
+    return { action, enterprise, at, amounts: { deeds } };
   });
 }
 
-function accountLines(facts: StandingFacts): ResultLine[] {
+/** Each item on a member's account counts under its heading. Income is negative there, and `lost` was written off. */
+function buildAccountLines(facts: StandingFacts): ResultLine[] {
   return facts.named('item').map((item) => {
     const { action, enterprise, heading, minor, open, lost } = item;
     const isIncome = heading === 'earned' || heading === 'dividends';
+    // Dues that were written off cost the member nothing.
     const counted = heading === 'dues' ? minor - lost : minor;
     const amounts = {
       [heading]: isIncome ? -counted : counted,
       unpaid: Math.max(0, open),
       writtenOff: Math.max(0, lost),
     };
-    return { action, enterprise, at: heading === 'dividends' ? item.at : facts.dateOf(item), amounts };
+    const at = heading === 'dividends' ? item.at : facts.dateOf(item);
+    return { action, enterprise, at, amounts };
   });
 }
 
 /** The fee for a use counts on the day of that use, as the member's cost does. A monthly invoice takes its last use. */
-function lastUseByBill(facts: StandingFacts): Map<string | undefined, Instant> {
+function findLastUseByBill(facts: StandingFacts): Map<string | undefined, Instant> {
   const lastUses = new Map<string | undefined, Instant>();
   for (const use of facts.named('compared')) {
     const bill = facts.about(use, 'invoiced')[0]?.invoice ?? use.action.part;
@@ -79,20 +91,22 @@ function lastUseByBill(facts: StandingFacts): Map<string | undefined, Instant> {
 }
 
 /**
- * The association bears what a joint action has cost it so far beyond its fees. Each line is a change of that amount, so
- * a machine's later fees make up for an earlier repair.
+ * The association bears what a joint action has cost it so far beyond its fees. Each line is a change of that amount,
+ * so a machine's later fees make up for an earlier repair. A repair of 500 and later fees of 200 and 400 give the lines
+ * +500, −200 and −300: the amount never falls below zero.
  */
-function burdenLines(facts: StandingFacts): ResultLine[] {
-  const lastUses = lastUseByBill(facts);
-  const entries = sortBy(
-    facts.named('borne').map((entry) => ({ ...entry, at: lastUses.get(entry.action.part) ?? facts.dateOf(entry) })),
-    ['at'],
-  );
+function buildBurdenLines(facts: StandingFacts): ResultLine[] {
+  const lastUses = findLastUseByBill(facts);
+  const datedEntries = facts
+    .named('borne')
+    .map((entry) => ({ ...entry, at: lastUses.get(entry.action.part) ?? facts.dateOf(entry) }));
+  const entries = sortBy(datedEntries, ['at']);
   const lines: ResultLine[] = [];
   let balance = -sumBy(facts.named('prepaid'), (prepaid) => facts.unbilledReduction(prepaid));
   let borne = 0;
   for (const [index, { action, at, minor }] of entries.entries()) {
     balance += minor;
+    // Entries of the same moment make one line.
     if (entries[index + 1]?.at === at) continue;
     lines.push({ action, enterprise: null, at, amounts: { borneByAssociation: Math.max(0, balance) - borne } });
     borne = Math.max(0, balance);

@@ -1,4 +1,4 @@
-// Adds lines up: in all, and by month, kind, joint action or member.
+// Adds result lines up to the rows that the API shows: in all, and by month, kind, joint action or member.
 import { camelCase, orderBy, uniq } from 'es-toolkit';
 import { addTo, groupBy, money, type ActionRef, type Currency, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { Period } from '../participation/membership';
@@ -9,7 +9,7 @@ import { ResultSums } from './sums';
 
 const kinds = Object.keys(jointActionKindSchema.words) as JointActionKind[];
 
-/** Null for dues, which belong to no joint action. */
+/** Returns the API's name for the kind of a joint action. It is null for dues, which belong to no joint action. */
 export const kindOfAction = ({ kind }: Pick<ActionRef, 'kind'>): JointActionKind | null =>
   kindsByCategory.get(kind) ?? null;
 
@@ -25,7 +25,7 @@ export const addUpResults = (
   members?: readonly string[],
 ): ResultRow => new ResultSums().add(lines).row(currency, members);
 
-/** The lines by the first of these moments that is after them. The moments must be in order. */
+/** Groups each line under the first of these moments that is after it, or under ''. The moments must be in order. */
 export function linesByEnd(lines: readonly ResultLine[], ends: readonly Instant[]) {
   return groupBy(lines, ({ at }) => ends.find((end) => at < end) ?? '');
 }
@@ -47,16 +47,16 @@ export const totalRow = (sheet: ResultSheet, lines = sheet.lines): ResultRow =>
 export function rowsByMonth(sheet: ResultSheet): ResultRow[] {
   const { lines, currency, period, monthEnds } = sheet;
   const byEnd = linesByEnd(lines, monthEnds);
-  return monthEnds.map((endsAt, month) => ({
+  return monthEnds.map((endsAt, index) => ({
     ...addUpResults(byEnd.get(endsAt) ?? [], currency, sheet.membersBefore(endsAt)),
-    startsAt: monthEnds[month - 1] ?? period.from,
+    startsAt: monthEnds[index - 1] ?? period.from,
     endsAt,
   }));
 }
 
 function linesByKind({ lines }: ResultSheet) {
   const byKind = groupBy(lines, ({ action }) => kindOfAction(action) ?? '');
-  return kinds.map((kind) => ({ kind, lines: byKind.get(kind) ?? [] })).filter((ofKind) => ofKind.lines.length > 0);
+  return kinds.map((kind) => ({ kind, lines: byKind.get(kind) ?? [] })).filter((group) => group.lines.length > 0);
 }
 
 export const rowsByKind = (sheet: ResultSheet): ResultRow[] =>
@@ -64,8 +64,8 @@ export const rowsByKind = (sheet: ResultSheet): ResultRow[] =>
 
 export function rowsByAction(sheet: ResultSheet): ResultRow[] {
   const rows = linesByKind(sheet).flatMap(({ kind, lines }) =>
-    [...groupBy(lines, ({ action }) => action.id)].map(([actionId, ofAction]) => ({
-      ...totalRow(sheet, ofAction),
+    [...groupBy(lines, ({ action }) => action.id)].map(([actionId, actionLines]) => ({
+      ...totalRow(sheet, actionLines),
       kind,
       actionId,
     })),
@@ -75,6 +75,7 @@ export function rowsByAction(sheet: ResultSheet): ResultRow[] {
 
 export function rowsByMember(sheet: ResultSheet): ResultRow[] {
   const byMember = groupBy(sheet.lines, ({ enterprise }) => enterprise ?? '');
+  // The association's own lines have the empty key, which is left out.
   const members = uniq([...sheet.membersBefore(sheet.period.until), ...byMember.keys()]).filter(Boolean);
   return largestFirst(
     members.map((enterpriseId) => ({
@@ -92,14 +93,16 @@ export const savingsByBaseline = (lines: readonly ResultLine[], currency: Curren
   lines.flatMap(({ action, enterprise, at, comparison }) => {
     if (!comparison || !enterprise) return [];
     const part = { action, enterprise, recordedAt: at, jointCost: money(comparison.together, currency) };
-    return comparison.baselines.map(({ minor, ...against }) => ({
+    return comparison.baselines.map(({ minor, ...baseline }) => ({
       ...part,
-      ...against,
+      ...baseline,
       baselineCost: money(minor, currency),
     }));
   });
 
-/** The figures of each member in each joint action at each moment, in a fixed order. An auditor's replay compares them. */
+/**
+ * The figures of each member in each joint action at each moment, in a fixed order. An auditor's replay compares them.
+ */
 export function listResults(lines: readonly ResultLine[]): string[] {
   const sums = new Map<string, number>();
   for (const { action, enterprise, at, amounts } of lines)

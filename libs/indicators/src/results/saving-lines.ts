@@ -1,4 +1,6 @@
-// The one rule for savings: the lowest hard baseline, less what the member's own bill asks for the compared things.
+// Calculates what each member saved: the lowest hard baseline, less what its own bill asks for the compared things.
+// A baseline is what these things would have cost alone, and it is hard if it has independent proof. With hard
+// baselines of 1,200 and 1,100 and a bill of 1,000, the saving is 100. All amounts are in minor units.
 import { clamp, maxBy, minBy, sumBy, uniq } from 'es-toolkit';
 import { campaignSales, Decimal, gatePrice, groupBy, sumMinor } from '@jointly/kernel';
 import type { ActionRef, AmountAlone, EnterpriseId, Instant } from '@jointly/kernel';
@@ -11,7 +13,8 @@ interface Bill {
   readonly items: readonly FactNamed<'item'>[];
 }
 
-interface Part {
+/** What one member got in a joint action or a part of it, with its baselines and its bill. */
+interface Comparison {
   readonly action: ActionRef;
   readonly enterprise: EnterpriseId;
   readonly at: Instant;
@@ -22,44 +25,77 @@ interface Part {
   readonly bill: Bill;
 }
 
-export const savingLines = (facts: StandingFacts): ResultLine[] =>
-  [...billedParts(facts), ...pooledParts(facts)].filter(({ baselines }) => baselines.length > 0).map(savingLine);
+/** A place in a joint action that has a member's bill. */
+interface BillPlace {
+  readonly enterprise: EnterpriseId;
+  readonly action: { readonly part: string | undefined };
+}
 
-/** minor × part / whole, rounded. */
+export function savingLines(facts: StandingFacts): ResultLine[] {
+  const comparisons = [...listBilledComparisons(facts), ...listPooledComparisons(facts)];
+  return comparisons.filter(({ baselines }) => baselines.length > 0).map(toResultLine);
+}
+
+/** Returns minor × part / whole, rounded. If the whole is zero, the amount stays as it is. */
 const scale = (minor: number, part: number, whole: number): number =>
   part === whole || whole === 0 ? minor : new Decimal(minor).times(part).div(whole).round().toNumber();
 
-/** Several uses can be on one monthly invoice. What a dispute takes off it is shared among them. */
-function billedParts(facts: StandingFacts): Part[] {
-  const billOf = (part: FactNamed<'compared'>) => ({
-    enterprise: part.enterprise,
-    action: { part: facts.about(part, 'invoiced')[0]?.invoice ?? part.action.part },
-  });
-  const byBill = groupBy(facts.named('compared'), (part) => placeKey(billOf(part)));
-  const counted = new Set(byBill.keys());
-  return [...byBill.values()].flatMap((parts) => {
-    const billed = sumBy(parts, ({ bill }) => bill);
-    const corrections = takeCorrections(facts, parts, counted);
-    return parts.map((part) => {
-      const place = billOf(part);
-      const places = [place, ...corrections];
-      const disputed = sumMinor(places.flatMap((one) => facts.about(one, 'disputed')));
-      const total = billed + disputed + facts.unbilledReduction(place);
-      const bill = { total, items: places.flatMap((one) => facts.about(one, 'item')) };
-      const isUnproven = facts.about(part, 'tookPart')[0]?.isUnconfirmed && !isPaid(bill);
-      const baselines = isUnproven ? part.baselines.map(asSoft) : part.baselines;
-      const compared = scale(part.compared, bill.total, billed);
-      return { ...part, at: facts.dateOf(part), baselines, compared, subsidy: 0, bill };
-    });
+/** A use that was put on a monthly invoice has its bill there. Anything else has it in its own place. */
+function locateBill(facts: StandingFacts, use: FactNamed<'compared'>): BillPlace {
+  const invoiceId = facts.about(use, 'invoiced')[0]?.invoice;
+  return { enterprise: use.enterprise, action: { part: invoiceId ?? use.action.part } };
+}
+
+/** Lists the purchases, sales and uses that members have bills for. Several uses can be on one monthly invoice. */
+function listBilledComparisons(facts: StandingFacts): Comparison[] {
+  const usesByBill = groupBy(facts.named('compared'), (use) => placeKey(locateBill(facts, use)));
+  const claimedBills = new Set(usesByBill.keys());
+  return [...usesByBill.values()].flatMap((uses) => {
+    const billed = sumBy(uses, ({ bill }) => bill);
+    const corrections = claimCorrections(facts, uses, claimedBills);
+    return uses.map((use) => compareUse(facts, use, billed, corrections));
   });
 }
 
-/** The monthly invoices that have only corrections. Each counts once, with the first bill that it corrects. */
-function takeCorrections(facts: StandingFacts, parts: readonly FactNamed<'compared'>[], counted: Set<string>) {
-  return parts
-    .flatMap((part) => facts.about(part, 'invoicedAgain'))
-    .map(({ enterprise, id }) => ({ enterprise, action: { part: id } }))
-    .filter((place) => !counted.has(placeKey(place)) && counted.add(placeKey(place)));
+/**
+ * Compares one use with its share of the bill. What a dispute takes off a bill is shared among all uses on it.
+ * @param billed what all uses on the same bill were billed, before any dispute
+ */
+function compareUse(
+  facts: StandingFacts,
+  use: FactNamed<'compared'>,
+  billed: number,
+  corrections: readonly BillPlace[],
+): Comparison {
+  const billPlace = locateBill(facts, use);
+  const places = [billPlace, ...corrections];
+  const disputed = sumMinor(places.flatMap((place) => facts.about(place, 'disputed')));
+  const total = billed + disputed + facts.unbilledReduction(billPlace);
+  const bill = { total, items: places.flatMap((place) => facts.about(place, 'item')) };
+  // A use that nobody confirmed and nobody paid for may not have happened, so its saving is soft.
+  const isUnproven = facts.about(use, 'tookPart')[0]?.isUnconfirmed && !isPaid(bill);
+  const baselines = isUnproven ? use.baselines.map(asSoft) : use.baselines;
+  const compared = scale(use.compared, bill.total, billed);
+  return { ...use, at: facts.dateOf(use), baselines, compared, subsidy: 0, bill };
+}
+
+/**
+ * Returns the monthly invoices that have only corrections of these uses, and adds them to `claimedBills`. So each such
+ * invoice counts once, with the first bill that it corrects.
+ */
+function claimCorrections(
+  facts: StandingFacts,
+  uses: readonly FactNamed<'compared'>[],
+  claimedBills: Set<string>,
+): BillPlace[] {
+  const corrections: BillPlace[] = [];
+  for (const { enterprise, id } of uses.flatMap((use) => facts.about(use, 'invoicedAgain'))) {
+    const place = { enterprise, action: { part: id } };
+    if (claimedBills.has(placeKey(place))) continue;
+    claimedBills.add(placeKey(place));
+    corrections.push(place);
+  }
+  return corrections;
 }
 
 const isPaid = ({ items }: Bill): boolean =>
@@ -67,8 +103,11 @@ const isPaid = ({ items }: Bill): boolean =>
 
 const asSoft = (baseline: AmountAlone): AmountAlone => ({ ...baseline, class: 'SOFT' });
 
-/** A contributor that had no stand pays for the others' stands, and so has a loss. Grants count for the users alike. */
-function pooledParts(facts: StandingFacts): Part[] {
+/**
+ * Lists the comparisons of a campaign, whose members pay into a pool, such as for stands at a fair. A contributor that
+ * had no stand pays for the others' stands, and so has a loss. Grants are shared equally among those that had a stand.
+ */
+function listPooledComparisons(facts: StandingFacts): Comparison[] {
   const [pool] = facts.named('pooled');
   const [happened] = facts.named('happened');
   if (!pool || !happened) return [];
@@ -94,15 +133,18 @@ function pooledParts(facts: StandingFacts): Part[] {
 }
 
 /** The share of a bill that was written off is no saving, so it is left out of every amount. */
-function savingLine({ action, enterprise, at, bill, ...part }: Part): ResultLine {
+function toResultLine({ action, enterprise, at, bill, ...part }: Comparison): ResultLine {
   const whole = Math.abs(bill.total);
   const lost = clamp(Math.sign(bill.total) * sumBy(bill.items, (item) => item.lost), 0, whole);
-  const remainder = (minor: number) => scale(minor, whole - lost, whole);
-  const baselines = part.baselines.map((baseline) => ({ ...baseline, minor: remainder(baseline.minor) }));
-  const compared = remainder(part.compared);
-  const subsidy = remainder(part.subsidy);
+  const withoutWriteOff = (minor: number) => scale(minor, whole - lost, whole);
+  const baselines = part.baselines.map((baseline) => ({ ...baseline, minor: withoutWriteOff(baseline.minor) }));
+  const compared = withoutWriteOff(part.compared);
+  const subsidy = withoutWriteOff(part.subsidy);
+  // For a sale or a campaign's sales, the member is credited, so its bill is negative.
   const isIncome = baselines.some(({ basis }) => basis === gatePrice || basis === campaignSales);
-  const amounts = isIncome ? incomeAmounts(baselines, -compared) : costAmounts(baselines, compared, subsidy);
+  const amounts = isIncome
+    ? calculateIncomeAmounts(baselines, -compared)
+    : calculateCostAmounts(baselines, compared, subsidy);
   const deeds = part.baselines.some(({ minor }) => minor > 0) ? 1 : 0;
   const comparison = { baselines, together: isIncome ? -compared : compared + subsidy };
   return { action, enterprise, at, amounts: { ...amounts, deeds }, comparison };
@@ -110,13 +152,17 @@ function savingLine({ action, enterprise, at, bill, ...part }: Part): ResultLine
 
 const isHard = (baseline: AmountAlone): boolean => baseline.class === 'HARD';
 
-function costAmounts(baselines: readonly AmountAlone[], costTogether: number, subsidy: number): ResultLine['amounts'] {
+function calculateCostAmounts(
+  baselines: readonly AmountAlone[],
+  costTogether: number,
+  subsidy: number,
+): ResultLine['amounts'] {
   const lowestHard = minBy(baselines.filter(isHard), ({ minor }) => minor);
   if (lowestHard) return { costAlone: lowestHard.minor, costTogether, subsidy };
   return { softSaved: Math.min(...baselines.map(({ minor }) => minor)) - costTogether - subsidy };
 }
 
-function incomeAmounts(baselines: readonly AmountAlone[], incomeTogether: number): ResultLine['amounts'] {
+function calculateIncomeAmounts(baselines: readonly AmountAlone[], incomeTogether: number): ResultLine['amounts'] {
   const highestHard = maxBy(baselines.filter(isHard), ({ minor }) => minor);
   return highestHard ? { incomeAlone: highestHard.minor, incomeTogether } : { reportedSales: incomeTogether };
 }

@@ -1,10 +1,11 @@
-// Adds lines up to one row.
+// Adds result lines up to one row of savings, participation and kept commitments.
 import { money, oncePerState, type Currency, type EnterpriseId, type Money } from '@jointly/kernel';
 import { ratio } from '../figure';
 import type { ResultAmounts, ResultLine } from './line';
 import type { ResultRow } from './row-shape';
 
-const aboutAll = { startsAt: null, endsAt: null, kind: null, actionId: null, enterpriseId: null };
+/** These fields say which month, kind, joint action or member a row is about. A caller that groups lines sets them. */
+const ungroupedFields = { startsAt: null, endsAt: null, kind: null, actionId: null, enterpriseId: null };
 
 /** A running total, which looks at each line once. */
 export class ResultSums {
@@ -15,6 +16,7 @@ export class ResultSums {
   add(lines: readonly ResultLine[]): this {
     for (const { action, enterprise, amounts } of lines) {
       this.addAmounts(amounts);
+      // Only a line in which a member did something makes it a participant.
       if (!amounts.deeds) continue;
       this.actions.add(action.id);
       if (enterprise) this.participants.add(enterprise);
@@ -37,28 +39,42 @@ export class ResultSums {
   /** @param members those that could have taken part */
   row(currency: Currency, members: readonly string[] = []): ResultRow {
     const sum = (name: keyof ResultAmounts): number => this.sums[name] ?? 0;
-    const amount = (name: keyof ResultAmounts): Money => money(sum(name), currency);
     const gained = sum('incomeTogether') - sum('incomeAlone');
     const membersSaved = sum('costAlone') - sum('costTogether') - sum('subsidy') + gained;
-    const amounts = <Name extends keyof ResultAmounts>(...names: Name[]) =>
-      Object.fromEntries(names.map((name) => [name, amount(name)])) as Record<Name, Money>;
+    const amount = (name: keyof ResultAmounts): Money => money(sum(name), currency);
     return {
-      ...aboutAll,
+      ...ungroupedFields,
       saved: money(membersSaved - sum('borneByAssociation'), currency),
       membersSaved: money(membersSaved, currency),
       gained: money(gained, currency),
-      ...amounts('borneByAssociation', 'costAlone', 'costTogether', 'subsidy', 'incomeAlone', 'incomeTogether'),
-      ...amounts('softSaved', 'reportedSales'),
+      borneByAssociation: amount('borneByAssociation'),
+      costAlone: amount('costAlone'),
+      costTogether: amount('costTogether'),
+      subsidy: amount('subsidy'),
+      incomeAlone: amount('incomeAlone'),
+      incomeTogether: amount('incomeTogether'),
+      softSaved: amount('softSaved'),
+      reportedSales: amount('reportedSales'),
       participants: ratio(this.participants.size, new Set([...members, ...this.participants]).size),
       actions: this.actions.size,
       kept: ratio(sum('kept'), sum('due')),
-      account: amounts('billed', 'earned', 'invested', 'dividends', 'dues', 'unpaid', 'writtenOff'),
+      account: {
+        billed: amount('billed'),
+        earned: amount('earned'),
+        invested: amount('invested'),
+        dividends: amount('dividends'),
+        dues: amount('dues'),
+        unpaid: amount('unpaid'),
+        writtenOff: amount('writtenOff'),
+      },
     };
   }
 }
 
 const sumsOfList = oncePerState((lines: readonly ResultLine[]) => new ResultSums().add(lines));
 
-/** Adds up lists that don't change, such as the lines of joint actions that are over. Each is gone through only once. */
+/**
+ * Adds up lists that don't change, such as the lines of joint actions that are over. Each is gone through only once.
+ */
 export const addUpLists = (lists: readonly (readonly ResultLine[])[], currency: Currency): ResultRow =>
   lists.reduce((total, lines) => total.include(sumsOfList(lines)), new ResultSums()).row(currency);

@@ -11,6 +11,7 @@ import {
   moneySchema,
   named,
   nullable,
+  orThrow,
 } from '@jointly/kernel';
 import type { Currency, Instant } from '@jointly/kernel';
 import { count, decimal, id, quotient } from '../figure';
@@ -28,13 +29,13 @@ const amounts = {
 };
 const members = described(count, 'The number of members whose savings it adds up.');
 
-const ofActionShape = named(
+const actionSavingsShape = named(
   'ActionSavings',
   'What one joint action saved in a period.',
   Type.Object({ actionId: described(id, 'The joint action that made the saving.'), members, ...amounts }),
 );
 
-const ofMemberShape = named(
+const memberSavingsShape = named(
   'MemberSavings',
   'What one member saved in a period.',
   Type.Object({ enterpriseId: described(id, 'The member that made the saving.'), ...amounts }),
@@ -49,8 +50,8 @@ export const periodSavingsShape = named(
     members,
     ...amounts,
     byMonth: described(Type.Array(moneySchema), 'What each of the period’s `months` added.'),
-    byAction: described(Type.Array(ofActionShape), 'The joint actions, the largest saving first.'),
-    byMember: described(Type.Array(ofMemberShape), 'The members, the largest saving first.'),
+    byAction: described(Type.Array(actionSavingsShape), 'The joint actions, the largest saving first.'),
+    byMember: described(Type.Array(memberSavingsShape), 'The members, the largest saving first.'),
   }),
 );
 type PeriodSavings = Static<typeof periodSavingsShape>;
@@ -61,13 +62,17 @@ export interface SavingChange extends Omit<SavingLine, 'factId' | 'stage' | 'bas
 }
 
 /**
- * Facts state whole savings. This is what one of them changed. `evolve` keeps the objects of the lines that it does not
- * change, so comparing by identity finds the lines that the fact removed, and those that it added.
+ * Lists what one fact changed, given the states before and after it. A fact states a whole saving, so a correction from
+ * 100 to 80 gives two changes: −100 and +80. `evolve` keeps the objects of the lines that it does not change, so
+ * comparing by identity finds the removed and the added lines.
  */
 export function savingChanges(before: SavingsState, after: SavingsState, recordedAt: Instant): SavingChange[] {
   if (before === after) return [];
-  const onlyIn = (one: SavingsState, other: SavingsState) => difference(Object.values(one), Object.values(other));
-  return [...onlyIn(before, after).map(negated), ...onlyIn(after, before)]
+  const linesBefore = Object.values(before);
+  const linesAfter = Object.values(after);
+  const removed = difference(linesBefore, linesAfter);
+  const added = difference(linesAfter, linesBefore);
+  return [...removed.map(negated), ...added]
     .filter(({ stage }) => stage === 'REALISED')
     .map((line) => ({ ...omit(line, ['factId', 'stage', 'baseline', 'quantity']), recordedAt }));
 }
@@ -88,7 +93,7 @@ const sumJointCost = (lines: readonly SavingChange[]): number => addUp(lines, ({
 
 /** @param lines at least one, all in the same currency */
 function sumAmounts(lines: readonly SavingChange[]) {
-  const { currency } = lines[0]!.baselineCost;
+  const { currency } = orThrow(lines[0], 'the first change of a group').baselineCost;
   const alone = addUp(lines, ({ baselineCost }) => baselineCost.minor);
   const saved = addUpSavings(lines);
   return {
@@ -100,27 +105,45 @@ function sumAmounts(lines: readonly SavingChange[]) {
   };
 }
 
-/** The amounts of each group, the largest saving first. Groups that were taken back completely are left out. */
-const totalsBy = (lines: readonly SavingChange[], keyOf: (line: SavingChange) => string) => {
-  const groups = [...groupBy(lines, keyOf)]
-    .map(([key, group]) => ({ key, group, sums: sumAmounts(group) }))
-    .filter(({ sums }) => sums.baselineCost.minor !== 0 || sums.jointCost.minor !== 0);
-  return orderBy(groups, [(one) => one.sums.saving.minor], ['desc']);
-};
+/** Changes that have the same key, with their sums. */
+interface ChangeGroup {
+  readonly key: string;
+  readonly changes: readonly SavingChange[];
+  readonly sums: ReturnType<typeof sumAmounts>;
+}
 
-/** @param monthEnds the first moment after each month of the period, which all changes lie within */
-export const periodSavings = (changes: readonly SavingChange[], monthEnds: readonly Instant[]): PeriodSavings[] =>
-  totalsBy(changes, (line) => `${line.basis} ${line.class} ${line.baselineCost.currency}`).map(({ group, sums }) => {
-    const byMonth = groupBy(group, ({ recordedAt }) => monthEnds.find((end) => recordedAt < end) ?? '');
-    return {
-      basis: group[0]!.basis,
-      class: group[0]!.class,
-      ...sums,
-      byMonth: monthEnds.map((end) => money(addUpSavings(byMonth.get(end) ?? []), sums.saving.currency)),
-      byAction: totalsBy(group, ({ action }) => action.id).map((one) => ({ actionId: one.key, ...one.sums })),
-      byMember: totalsBy(group, ({ enterprise }) => enterprise).map((one) => ({ enterpriseId: one.key, ...one.sums })),
-    };
-  });
+/** Groups changes and adds each group up, the largest saving first. Groups that cancel out are left out. */
+function sumByKey(lines: readonly SavingChange[], keyOf: (line: SavingChange) => string): ChangeGroup[] {
+  const groups = [...groupBy(lines, keyOf)]
+    .map(([key, changes]) => ({ key, changes, sums: sumAmounts(changes) }))
+    .filter(({ sums }) => sums.baselineCost.minor !== 0 || sums.jointCost.minor !== 0);
+  return orderBy(groups, [({ sums }) => sums.saving.minor], ['desc']);
+}
+
+/**
+ * Returns the savings of a period, with one entry for each basis, class and currency.
+ * @param monthEnds the first moment after each month of the period, which all changes lie within
+ */
+export function periodSavings(changes: readonly SavingChange[], monthEnds: readonly Instant[]): PeriodSavings[] {
+  const groups = sumByKey(changes, (line) => `${line.basis} ${line.class} ${line.baselineCost.currency}`);
+  return groups.map((group) => breakDown(group, monthEnds));
+}
+
+/** Breaks the savings of one basis, class and currency down by month, by joint action and by member. */
+function breakDown({ changes, sums }: ChangeGroup, monthEnds: readonly Instant[]): PeriodSavings {
+  const firstChange = orThrow(changes[0], 'the first change of a group');
+  const changesByMonth = groupBy(changes, ({ recordedAt }) => monthEnds.find((end) => recordedAt < end) ?? '');
+  const actionGroups = sumByKey(changes, ({ action }) => action.id);
+  const memberGroups = sumByKey(changes, ({ enterprise }) => enterprise);
+  return {
+    basis: firstChange.basis,
+    class: firstChange.class,
+    ...sums,
+    byMonth: monthEnds.map((end) => money(addUpSavings(changesByMonth.get(end) ?? []), sums.saving.currency)),
+    byAction: actionGroups.map((group) => ({ actionId: group.key, ...group.sums })),
+    byMember: memberGroups.map((group) => ({ enterpriseId: group.key, ...group.sums })),
+  };
+}
 
 /** Of the spending that is compared with any baseline, the share that is compared with a hard one. */
 export function hardShare(changes: readonly SavingChange[], currency: Currency): string | null {
@@ -132,11 +155,12 @@ export function hardShare(changes: readonly SavingChange[], currency: Currency):
   // the largest total of one basis, and not the sum of all lines.
   const costCountedOnce = (lines: readonly SavingChange[]): number =>
     Math.max(0, ...[...groupBy(lines, ({ basis }) => basis).values()].map(sumJointCost));
-  let hard = 0;
-  let all = 0;
-  for (const part of groupBy(costs, ({ action, enterprise }) => `${actionKey(action)}/${enterprise}`).values()) {
-    hard += costCountedOnce(part.filter((line) => line.class === 'HARD'));
-    all += costCountedOnce(part);
+  const costsByPurchase = groupBy(costs, ({ action, enterprise }) => `${actionKey(action)}/${enterprise}`);
+  let hardCost = 0;
+  let comparedCost = 0;
+  for (const lines of costsByPurchase.values()) {
+    hardCost += costCountedOnce(lines.filter((line) => line.class === 'HARD'));
+    comparedCost += costCountedOnce(lines);
   }
-  return quotient(new Decimal(hard), new Decimal(all));
+  return quotient(new Decimal(hardCost), new Decimal(comparedCost));
 }

@@ -12,6 +12,7 @@ import {
   type Money,
   type SavingStage,
 } from '@jointly/kernel';
+import { sortBy } from 'es-toolkit';
 import { computed, count, decimal, quotient, ratio, type Ratio } from '../figure';
 import { savedMinor, type SavingsSums } from './savings-sums';
 import type { SavingLine } from './saving-line';
@@ -34,6 +35,7 @@ const stageShape = named(
 type StageFigure = Static<typeof stageShape>;
 
 /**
+ * Leakage is the part of a contracted saving that was not realised. For a purchase, it splits into volume and price:
  * C − R = (b − l_award)·(q_c − q_a) + (l_actual − l_award)·q_a. C and R are the contracted and the realised saving, b
  * is the price of buying alone, l is the joint price with all costs, and q_c and q_a are the committed and the accepted
  * quantity. The volume term is rounded and the price term is the remainder, so that the shown figures add up exactly.
@@ -86,48 +88,51 @@ export interface SavingsFigure extends Omit<Static<typeof savingsShape>, keyof t
   readonly verification: Ratio;
 }
 
-/** The figures of these sums, one for each basis, class and currency. */
-export const savingsFigures = (sums: SavingsSums): readonly SavingsFigure[] =>
-  Object.keys(sums)
-    .sort()
-    .map((group) => groupFigure(group, sums[group]!));
+/** Turns stored sums into the figures that the API shows, one for each basis, class and currency. */
+export function savingsFigures(sums: SavingsSums): readonly SavingsFigure[] {
+  const groups = sortBy(Object.entries(sums), [([group]) => group]);
+  return groups.map(([group, groupSums]) => buildGroupFigure(group, groupSums));
+}
 
 type GroupSums = SavingsSums[string];
 
 /** The figure for one group of `SavingsSums`, whose key consists of basis, class and currency. */
-function groupFigure(group: string, sums: GroupSums): SavingsFigure {
-  const [basis, kind, currency] = group.split(' ') as [string, SavingLine['class'], Currency];
+function buildGroupFigure(group: string, sums: GroupSums): SavingsFigure {
+  const [basis, baselineClass, currency] = group.split(' ') as [string, SavingLine['class'], Currency];
   const stages = {
-    estimated: stageFigure(sums, 'ESTIMATED', currency),
-    contracted: stageFigure(sums, 'CONTRACTED', currency),
-    realised: stageFigure(sums, 'REALISED', currency),
-    verified: stageFigure(sums, 'VERIFIED', currency),
+    estimated: buildStageFigure(sums, 'ESTIMATED', currency),
+    contracted: buildStageFigure(sums, 'CONTRACTED', currency),
+    realised: buildStageFigure(sums, 'REALISED', currency),
+    verified: buildStageFigure(sums, 'VERIFIED', currency),
   };
   // BOTH counts the savings that are realised and verified.
   const verification = ratio(Number(sums['BOTH']?.['n'] ?? 0), stages.realised?.n ?? 0);
-  return { basis, class: kind, currency, ...stages, leakage: leakage(sums, currency), verification };
+  return { basis, class: baselineClass, currency, ...stages, leakage: buildLeakage(sums, currency), verification };
 }
 
-function stageFigure(sums: GroupSums, stage: SavingStage, currency: Currency): StageFigure | null {
-  const found = sums[stage];
-  if (!found) return null;
-  const amount = (field: string) => money(Number(found[field]), currency);
+function buildStageFigure(sums: GroupSums, stage: SavingStage, currency: Currency): StageFigure | null {
+  const amounts = sums[stage];
+  if (!amounts) return null;
+  const amount = (field: string) => money(Number(amounts[field]), currency);
   const baselineCost = amount('baselineCost');
   const saving = amount('saving');
   const rate = quotient(moneyToDecimal(saving), moneyToDecimal(baselineCost));
-  const n = Number(found['n']);
+  const n = Number(amounts['n']);
   return { n, baselineCost, jointCost: amount('jointCost'), saving, subsidy: amount('subsidy'), rate };
 }
 
-function leakage({ LEAKAGE: found }: GroupSums, currency: Currency): Leakage | null {
-  if (!found) return null;
-  const amount = (field: string) => money(Number(found[field]), currency);
+function buildLeakage(sums: GroupSums, currency: Currency): Leakage | null {
+  const amounts = sums['LEAKAGE'];
+  if (!amounts) return null;
+  const amount = (field: string) => money(Number(amounts[field]), currency);
   const contracted = amount('contracted');
   const realised = amount('realised');
   const volume = amount('volume');
   const market = amount('market');
-  const price = subtractMoney(subtractMoney(subtractMoney(contracted, realised), volume), market);
-  return { n: Number(found['n']), contracted, realised, volume, price, market };
+  const leaked = subtractMoney(contracted, realised);
+  // The price accounts for all that volume and market don't explain.
+  const price = subtractMoney(subtractMoney(leaked, volume), market);
+  return { n: Number(amounts['n']), contracted, realised, volume, price, market };
 }
 
 /** The saving. For a sale, it is the income above that of selling alone. */

@@ -1,4 +1,13 @@
-import { campaignSales, Decimal, gatePrice, groupBy, quantityToDecimal, type SavingStage } from '@jointly/kernel';
+import {
+  campaignSales,
+  Decimal,
+  gatePrice,
+  groupBy,
+  orThrow,
+  quantityToDecimal,
+  type SavingStage,
+} from '@jointly/kernel';
+import { sortBy } from 'es-toolkit';
 import type { SavingLine } from './saving-line';
 import { actionKey } from '../scope';
 
@@ -16,6 +25,7 @@ type Amounts = Readonly<Record<string, Whole>>;
  */
 export type SavingsSums = Readonly<Record<string, Readonly<Record<string, Amounts>>>>;
 
+/** Adds exactly. It uses BigInt only where a number would lose digits. */
 function plus(a: Whole, b: Whole): Whole {
   if (typeof a === 'number' && typeof b === 'number' && Number.isSafeInteger(a + b)) return a + b;
   return toWhole(BigInt(a) + BigInt(b));
@@ -23,61 +33,74 @@ function plus(a: Whole, b: Whole): Whole {
 
 const toWhole = (exact: bigint | string): Whole => (Number.isSafeInteger(Number(exact)) ? Number(exact) : `${exact}`);
 
-const groupKey = ({ basis, class: kind, baselineCost }: SavingLine): string =>
-  `${basis} ${kind} ${baselineCost.currency}`;
+const groupKey = ({ basis, class: baselineClass, baselineCost }: SavingLine): string =>
+  `${basis} ${baselineClass} ${baselineCost.currency}`;
 
 /** The same for all stages of what one enterprise saves in one joint action, or in a part of it. */
 const partKey = ({ action, enterprise }: SavingLine): string => `${actionKey(action)}/${enterprise}`;
 
+/** The sums of one group, by stage, LEAKAGE and BOTH. */
+type GroupSums = SavingsSums[string];
+
+/** Adds up savings for each basis, class and currency. */
 export function sumsOf(lines: readonly SavingLine[]): SavingsSums {
-  const sums: Record<string, Record<string, Amounts>> = {};
-  for (const [group, groupLines] of groupBy(lines, groupKey)) {
-    const stages: Record<string, Amounts> = (sums[group] = {});
-    const add = (stage: string, amounts: Amounts) => (stages[stage] = addAmounts(stages[stage], amounts));
-    for (const line of groupLines) add(line.stage, amountsOf(line));
-    for (const part of groupBy(groupLines, partKey).values()) {
-      const lineAt = (stage: SavingStage) => part.find((line) => line.stage === stage);
-      const contracted = lineAt('CONTRACTED');
-      const realised = lineAt('REALISED');
-      if (contracted && realised) add('LEAKAGE', leakageOf(contracted, realised));
-      if (realised && lineAt('VERIFIED')) add('BOTH', { n: 1 });
-    }
-  }
+  const sums: Record<string, GroupSums> = {};
+  for (const [group, groupLines] of groupBy(lines, groupKey)) sums[group] = sumGroup(groupLines);
   return sums;
 }
 
-/** The total after one part of it has changed. */
+function sumGroup(lines: readonly SavingLine[]): GroupSums {
+  const stages: Record<string, Amounts> = {};
+  const add = (stage: string, amounts: Amounts): void => {
+    stages[stage] = addAmounts(stages[stage], amounts);
+  };
+  for (const line of lines) add(line.stage, toAmounts(line));
+  for (const linesOfPart of groupBy(lines, partKey).values()) {
+    const findStage = (stage: SavingStage) => linesOfPart.find((line) => line.stage === stage);
+    const contracted = findStage('CONTRACTED');
+    const realised = findStage('REALISED');
+    if (contracted && realised) add('LEAKAGE', calculateLeakage(contracted, realised));
+    if (realised && findStage('VERIFIED')) add('BOTH', { n: 1 });
+  }
+  return stages;
+}
+
+/** Returns the total after one of its parts has changed: total + after − before. */
 export const changedSums = (total: SavingsSums, before: SavingsSums, after: SavingsSums): SavingsSums =>
   addSums(addSums(total, after), before, -1);
 
-function addSums(total: SavingsSums, more: SavingsSums, sign: 1 | -1 = 1): SavingsSums {
+/** Adds `change` to the total, or subtracts it if `sign` is -1. */
+function addSums(total: SavingsSums, change: SavingsSums, sign: 1 | -1 = 1): SavingsSums {
   const sums = { ...total };
-  for (const group in more) {
+  for (const [group, changedStages] of Object.entries(change)) {
     const stages = { ...sums[group] };
-    for (const stage in more[group]) stages[stage] = addAmounts(stages[stage], more[group][stage]!, sign);
+    for (const [stage, amounts] of Object.entries(changedStages)) {
+      stages[stage] = addAmounts(stages[stage], amounts, sign);
+    }
     sums[group] = filterAndSort(stages, ({ n }) => n !== 0);
   }
   return filterAndSort(sums, (stages) => Object.keys(stages).length > 0);
 }
 
 /** Leaves out empty sums, and sorts the others, so that the result does not depend on the order of the changes. */
-const filterAndSort = <Value>(values: Readonly<Record<string, Value>>, isKept: (value: Value) => boolean) =>
-  Object.fromEntries(
-    Object.keys(values)
-      .sort()
-      .filter((name) => isKept(values[name]!))
-      .map((name) => [name, values[name]!]),
-  );
+function filterAndSort<Value>(values: Readonly<Record<string, Value>>, hasContent: (value: Value) => boolean) {
+  const entries = Object.entries(values).filter(([, value]) => hasContent(value));
+  return Object.fromEntries(sortBy(entries, [([name]) => name]));
+}
 
-function addAmounts(total: Amounts | undefined, more: Amounts, sign: 1 | -1 = 1): Amounts {
-  if (!total && sign === 1) return more;
+function addAmounts(total: Amounts | undefined, change: Amounts, sign: 1 | -1 = 1): Amounts {
+  if (!total && sign === 1) return change;
   const sum: Record<string, Whole> = { ...total };
-  for (const name in more) sum[name] = plus(sum[name] ?? 0, sign === 1 ? more[name]! : negated(more[name]!));
+  for (const name in change) {
+    const amount = orThrow(change[name], 'an amount of a saving');
+    sum[name] = plus(sum[name] ?? 0, sign === 1 ? amount : negated(amount));
+  }
   return sum;
 }
 
 const negated = (value: Whole): Whole => (typeof value === 'number' ? -value : toWhole(-BigInt(value)));
 
+/** Savings on these bases compare what members earned, and not what they spent. */
 const incomeBases: readonly string[] = [gatePrice, campaignSales];
 
 /** The saving in minor units. For a sale, it is the income above that of selling alone. */
@@ -88,7 +111,7 @@ export const savedMinor = ({
 }: Pick<SavingLine, 'basis' | 'baselineCost' | 'jointCost'>): number =>
   incomeBases.includes(basis) ? jointCost.minor - baselineCost.minor : baselineCost.minor - jointCost.minor;
 
-const amountsOf = (line: SavingLine): Amounts => ({
+const toAmounts = (line: SavingLine): Amounts => ({
   n: 1,
   baselineCost: line.baselineCost.minor,
   jointCost: line.jointCost.minor,
@@ -96,21 +119,24 @@ const amountsOf = (line: SavingLine): Amounts => ({
   subsidy: line.subsidy?.minor ?? 0,
 });
 
-/** The part of the contracted saving that was not realised; see `leakageShape` for the formula. */
-function leakageOf(contractedLine: SavingLine, realisedLine: SavingLine): Amounts {
-  const keptShare = quantityToDecimal(realisedLine.quantity).div(contractedLine.quantity.value);
+/**
+ * Splits up the part of the contracted saving that was not realised; see `leakageShape` for the formula. If a saving of
+ * 1,000 was contracted for 100 bags and only 90 were accepted, `volume` is 100.
+ */
+function calculateLeakage(contractedLine: SavingLine, realisedLine: SavingLine): Amounts {
+  const realisedShare = quantityToDecimal(realisedLine.quantity).div(contractedLine.quantity.value);
   const contracted = savedMinor(contractedLine);
   // The price of buying alone is fixed when a member commits. That of selling alone changes until goods are handed
   // over: `market` is what this change costs.
   const costAloneAtContract =
     contractedLine.basis === gatePrice
-      ? rounded(keptShare.times(contractedLine.baselineCost.minor))
+      ? rounded(realisedShare.times(contractedLine.baselineCost.minor))
       : realisedLine.baselineCost.minor;
   return {
     n: 1,
     contracted,
     realised: savedMinor(realisedLine),
-    volume: rounded(new Decimal(1).minus(keptShare).times(contracted)),
+    volume: rounded(new Decimal(1).minus(realisedShare).times(contracted)),
     market: plus(realisedLine.baselineCost.minor, negated(costAloneAtContract)),
   };
 }

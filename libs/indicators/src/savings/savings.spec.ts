@@ -16,7 +16,7 @@ const journey = [
 ];
 
 describe('Savings', () => {
-  test('are given for each stage, with rate and n', () => {
+  test('are given for each stage, with their rate and their number', () => {
     const figure = only(journey);
     const stages = [figure.estimated, figure.contracted, figure.realised].map(
       (stage) => stage && [formatMoney(stage.saving), stage.rate, stage.n],
@@ -41,7 +41,7 @@ describe('Savings', () => {
     expect(n).toBe(1);
   });
 
-  test('of a sale are the gain over the traders’ price, with leakage by volume, price and market', () => {
+  test('measure a sale by its gain over the traders’ price, with leakage by volume, price and market', () => {
     const sold = (alone: number) =>
       only([
         saves('CONTRACTED', 'abebe', 20_000, 32_000, 52_000, { basis: gatePrice }),
@@ -73,8 +73,8 @@ describe('Savings', () => {
 
   test('have no leakage before they are realised', () => {
     expect(only(journey.slice(0, 2)).leakage).toBeNull();
-    const other = saves('CONTRACTED', 'chala', 500, 50_000, 45_000);
-    expect(only([...journey, other]).leakage).toMatchObject({ n: 1, contracted: { minor: 1_200_000 } });
+    const savingOfChala = saves('CONTRACTED', 'chala', 500, 50_000, 45_000);
+    expect(only([...journey, savingOfChala]).leakage).toMatchObject({ n: 1, contracted: { minor: 1_200_000 } });
   });
 
   test('the savings rate of several members is weighted by their baseline costs, not a mean of their rates', () => {
@@ -144,9 +144,9 @@ describe('Savings', () => {
 
   test('merging the savings states of actions and members gives the state of the association', () => {
     const elsewhere = saves('REALISED', 'abebe', 10, 1_000, 900, { action: purchase('bp2') });
-    const other = saves('REALISED', 'chala', 10, 1_000, 900);
-    const merged = mergeStates([journey, [elsewhere], [other]].map((facts) => fold(savings, facts)));
-    expect(merged).toEqual(fold(savings, [...journey, elsewhere, other]));
+    const savingOfChala = saves('REALISED', 'chala', 10, 1_000, 900);
+    const merged = mergeStates([journey, [elsewhere], [savingOfChala]].map((facts) => fold(savings, facts)));
+    expect(merged).toEqual(fold(savings, [...journey, elsewhere, savingOfChala]));
     expect(savings.view(merged, day(0))[0]?.realised).toMatchObject({ n: 3, saving: { minor: 920_000 } });
   });
 
@@ -155,9 +155,9 @@ describe('Savings', () => {
       sumsOf(Object.values(fold(savings, [saves('REALISED', 'abebe', 1, baselineCost, 0)])));
     const small = sums(7);
     const large = [0.25, 0.5].map((birr) => sums(9e13 - birr));
-    const all = large.reduce((total, one) => changedSums(total, {}, one), small);
-    expect(all['STANDALONE HARD ETB']!['REALISED']!['saving']).toBe(String(18n * 10n ** 15n + 700n - 75n));
-    expect(large.reduce((total, one) => changedSums(total, one, {}), all)).toEqual(small);
+    const grandTotal = large.reduce((total, part) => changedSums(total, {}, part), small);
+    expect(grandTotal['STANDALONE HARD ETB']!['REALISED']!['saving']).toBe(String(18n * 10n ** 15n + 700n - 75n));
+    expect(large.reduce((total, part) => changedSums(total, part, {}), grandTotal)).toEqual(small);
   });
 
   test('the savings view is empty without saving facts', () => {

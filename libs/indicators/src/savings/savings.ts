@@ -6,6 +6,7 @@ import { savingsFigures, type SavingsFigure } from './savings-figures';
 import { sumsOf } from './savings-sums';
 import { actionKey, type ByParty } from '../scope';
 
+/** The latest savings, by joint action (or part of it), enterprise, stage and basis. */
 export type SavingsState = ByParty<SavingLine>;
 
 /**
@@ -22,15 +23,24 @@ export const savings: Indicator<SavingsState, void, readonly SavingsFigure[]> = 
   evolve(state: SavingsState, fact: Fact): SavingsState {
     if (fact.fact !== 'saving') return state;
     const { id: factId, action, enterprise, stage, baseline, basis, quantity, baselineCost, jointCost, subsidy } = fact;
-    const line = { factId, action, enterprise, stage, baseline, basis, class: fact.class, quantity };
     const key = `${actionKey(action)}/${enterprise}/${stage}/${basis}`;
-    const others = omitBy(
-      state,
-      (other, otherKey) => otherKey === key || other.factId === fact.supersedes,
-    ) as SavingsState;
-    return isTakenBack(fact)
-      ? others
-      : { ...others, [key]: { ...line, baselineCost, jointCost, ...ifSet({ subsidy }) } };
+    const isReplaced = (line: SavingLine, lineKey: string) => lineKey === key || line.factId === fact.supersedes;
+    const remainingLines = omitBy(state, isReplaced) as SavingsState;
+    if (isTakenBack(fact)) return remainingLines;
+    const newLine: SavingLine = {
+      factId,
+      action,
+      enterprise,
+      stage,
+      baseline,
+      basis,
+      class: fact.class,
+      quantity,
+      baselineCost,
+      jointCost,
+      ...ifSet({ subsidy }),
+    };
+    return { ...remainingLines, [key]: newLine };
   },
 
   view: (state) => savingsFigures(sumsOf(Object.values(state))),
