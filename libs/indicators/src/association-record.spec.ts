@@ -22,8 +22,8 @@ describe('the association’s record', () => {
 
   it('counts returning members, and those of them who committed more than in the year before', () => {
     const years = [period('2025-01-01', '2026-01-01'), period('2026-01-01', '2027-01-01')] as const;
-    const stakes = (year: 0 | 1, ...all: [string, number][]) =>
-      all.map(([member, minor]) => ({ member, minor, at: years[year].from }));
+    const stakes = (year: 0 | 1, ...stakes: [string, number][]) =>
+      stakes.map(([member, minor]) => ({ member, minor, at: years[year].from }));
     const before = stakes(0, ['a', 100], ['b', 100], ['c', 100], ['gone', 100]);
     const after = stakes(1, ['a', 60], ['a', 60], ['b', 100], ['c', 10], ['new', 900]);
     expect(yearRecord(new Set(['a', 'b', 'c', 'gone']), [...before, ...after], years)).toMatchObject({

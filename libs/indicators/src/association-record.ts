@@ -54,10 +54,12 @@ export type AssociationRecord = Static<typeof associationRecordShape>;
 
 /** One case that a ratio counts, such as one invoice that fell due. */
 export interface Observed {
+  /** The ratio that the case belongs to. */
   readonly of: Measure;
   readonly at: Instant;
   /** Whether it is among the k of the ratio k / n, such as an invoice that was paid in time. */
   readonly counts: boolean;
+  /** The members that the case involves. */
   readonly members: Iterable<string>;
 }
 
@@ -68,16 +70,19 @@ export interface Stake {
   readonly minor: number;
 }
 
-const isIn = (at: Instant, { from, until }: Period): boolean => at >= from && at < until;
+const isInPeriod = (at: Instant, { from, until }: Period): boolean => at >= from && at < until;
 
-function ratioOf(cases: readonly Pick<Observed, 'counts' | 'members'>[]): Ratio | null {
+function calculateRatio(cases: readonly Pick<Observed, 'counts' | 'members'>[]): Ratio | null {
   const involved = new Set(cases.flatMap(({ members }) => [...members]));
   return involved.size < leastMembers ? null : ratio(cases.filter(({ counts }) => counts).length, cases.length);
 }
 
 export function quarterRecord(observed: readonly Observed[], quarter: Period): AssociationRecord['quarters'][number] {
-  const inQuarter = observed.filter(({ at }) => isIn(at, quarter));
-  const ratios = Object.keys(quarterMeasures).map((name) => [name, ratioOf(inQuarter.filter(({ of }) => of === name))]);
+  const inQuarter = observed.filter(({ at }) => isInPeriod(at, quarter));
+  const ratios = Object.keys(quarterMeasures).map((name) => {
+    const cases = inQuarter.filter((observation) => observation.of === name);
+    return [name, calculateRatio(cases)];
+  });
   return {
     startsAt: quarter.from,
     endsAt: quarter.until,
@@ -93,16 +98,15 @@ export function yearRecord(
 ): Pick<AssociationRecord, 'returning' | 'growingStakes'> {
   const earlier = sumStakesByMember(stakes, before);
   const later = sumStakesByMember(stakes, year);
-  const returning = [...fulfilled].filter((member) => later.has(member));
-  const hasGrown = (member: string): boolean => later.get(member)! > (earlier.get(member) ?? 0);
-  return {
-    returning: ratioOf([...fulfilled].map((member) => ({ counts: later.has(member), members: [member] }))),
-    growingStakes: ratioOf(returning.map((member) => ({ counts: hasGrown(member), members: [member] }))),
-  };
+  const returnCases = [...fulfilled].map((member) => ({ counts: later.has(member), members: [member] }));
+  const growthCases = [...later]
+    .filter(([member]) => fulfilled.has(member))
+    .map(([member, stake]) => ({ counts: stake > (earlier.get(member) ?? 0), members: [member] }));
+  return { returning: calculateRatio(returnCases), growingStakes: calculateRatio(growthCases) };
 }
 
 function sumStakesByMember(stakes: readonly Stake[], period: Period): Map<string, number> {
   const sums = new Map<string, number>();
-  for (const { member, at, minor } of stakes) if (isIn(at, period)) addTo(sums, member, minor);
+  for (const { member, at, minor } of stakes) if (isInPeriod(at, period)) addTo(sums, member, minor);
   return sums;
 }

@@ -1,5 +1,5 @@
-// Computes all figures from facts.
-import type { Fact } from '@jointly/kernel';
+// Lists the folds that turn facts into the states of the indicators, and runs them in memory.
+import { orThrow, type Fact } from '@jointly/kernel';
 import { noteMembership, type MembershipState } from './participation/membership';
 import { participation } from './participation/participation';
 import type { ParticipationState } from './participation/involvement';
@@ -63,12 +63,17 @@ export class FoldInParts<State> {
   }
 
   get state(): State {
-    return this.fold.merge([...this.parts.keys()].sort().map((key) => this.parts.get(key)!));
+    const sortedKeys = [...this.parts.keys()].sort();
+    return this.fold.merge(sortedKeys.map((key) => orThrow(this.parts.get(key), 'the state of a part')));
   }
 }
 
-export const idOfPart = ({ enterprise, action: { kind, id, part } }: Fact & { readonly enterprise: string }): string =>
-  [kind, id, enterprise, ...(part === undefined ? [] : [part])].join('/');
+/** Returns the id under which a fact's state is kept: "<kind>/<action>/<enterprise>", and "/<part>" if it has one. */
+export function idOfPart({ enterprise, action }: Fact & { readonly enterprise: string }): string {
+  const segments = [action.kind, action.id, enterprise];
+  if (action.part !== undefined) segments.push(action.part);
+  return segments.join('/');
+}
 
 export function foldFacts<State>(fold: Fold<State>, facts: Iterable<Fact>): State {
   const folded = new FoldInParts(fold);

@@ -31,7 +31,7 @@ describe('The figures of several joint actions together', () => {
     expect(asText(targetsByResults([lines], 'ETB'))).toEqual({ TAKING_PART: '2', SAVED: '70', KEPT: '50' });
   });
 
-  test('are the same in several lists as in one, and at each moment as for the lines before it', () => {
+  test('do not depend on how the lines are split into lists, and count only earlier lines at each moment', () => {
     const lines = ['abebe', 'chala', 'abebe', 'bekele'].map((member, index) => ({
       ...line(member, { deeds: 1, costAlone: 100 * index, due: 1, kept: index % 2 }),
       at: day(7 - 2 * index),

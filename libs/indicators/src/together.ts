@@ -1,4 +1,5 @@
-// The figures of some joint actions, such as those of one cluster, in the form of a plan's targets.
+// A plan sets targets, such as how many members take part. These functions give the actual figures to compare them
+// with, for a set of joint actions such as those of one cluster. KEPT is a percentage.
 import { Decimal, moneyToDecimal, type Currency, type Instant } from '@jointly/kernel';
 import type { Ratio } from './figure';
 import type { Participation } from './participation/participation';
@@ -17,7 +18,7 @@ export const targetsByObligations = ({ members, actions, obligations }: Particip
   KEPT: inPercent(obligations),
 });
 
-const targetsOf = ({ participants, saved, kept }: ResultRow) => ({
+const toTargetFigures = ({ participants, saved, kept }: ResultRow) => ({
   TAKING_PART: new Decimal(participants.k),
   SAVED: moneyToDecimal(saved),
   KEPT: inPercent(kept),
@@ -25,11 +26,11 @@ const targetsOf = ({ participants, saved, kept }: ResultRow) => ({
 
 /** A member takes part by doing something, and only what is met on time counts as kept. */
 export const targetsByResults = (linesByAction: readonly (readonly ResultLine[])[], currency: Currency) =>
-  targetsOf(addUpLists(linesByAction, currency));
+  toTargetFigures(addUpLists(linesByAction, currency));
 
-/** The same for the lines before each of these moments, which must be in order. */
+/** Gives the figures of `targetsByResults` for the lines before each of these moments, which must be in order. */
 export function targetsByResultsBefore(ends: readonly Instant[], lines: readonly ResultLine[], currency: Currency) {
   const byEnd = linesByEnd(lines, ends);
   const sums = new ResultSums();
-  return ends.map((end) => targetsOf(sums.add(byEnd.get(end) ?? []).row(currency)));
+  return ends.map((end) => toTargetFigures(sums.add(byEnd.get(end) ?? []).row(currency)));
 }

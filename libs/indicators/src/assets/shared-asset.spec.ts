@@ -109,7 +109,7 @@ describe('The savings of a shared asset', () => {
     expect(figure!.realised).toMatchObject({ n: 2, saving: { minor: 550_00 } });
   });
 
-  test('against hiring and against owning are never added up', () => {
+  test('keep the comparison with hiring apart from the comparison with owning', () => {
     const owning = { basis: 'OWN_OWNERSHIP', class: 'SOFT' as const, ...booking('a') };
     const hiring = { basis: 'HIRE_RATE', ...booking('a') };
     const figures = view([

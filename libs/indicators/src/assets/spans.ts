@@ -19,32 +19,41 @@ export function mergePeriods(periods: readonly Period[]): Spans {
 }
 
 /** The time that both contain. */
-export function intersection(a: Spans, b: Spans): Spans {
-  const found: Period[] = [];
-  for (let i = 0, j = 0; i < a.length && j < b.length;) {
-    const one = a[i]!;
-    const other = b[j]!;
-    const both = { from: latest(one.from, other.from), until: earliest(one.until, other.until) };
-    if (both.from < both.until) found.push(both);
-    if (one.until < other.until) i++;
-    else j++;
+export function intersection(left: Spans, right: Spans): Spans {
+  const overlaps: Period[] = [];
+  let leftIndex = 0;
+  let rightIndex = 0;
+  for (;;) {
+    const leftSpan = left[leftIndex];
+    const rightSpan = right[rightIndex];
+    if (!leftSpan || !rightSpan) return overlaps;
+    const overlap = { from: latest(leftSpan.from, rightSpan.from), until: earliest(leftSpan.until, rightSpan.until) };
+    if (overlap.from < overlap.until) overlaps.push(overlap);
+    // The span that ends first can overlap with nothing further.
+    if (leftSpan.until < rightSpan.until) leftIndex++;
+    else rightIndex++;
   }
-  return found;
 }
 
 /** The time that the first contains and the second does not. */
-export const difference = (a: Spans, b: Spans): Spans => intersection(a, gapsIn(b));
+export const difference = (spans: Spans, removed: Spans): Spans => intersection(spans, findGaps(removed));
 
-function gapsIn(spans: Spans): Spans {
-  // A gap runs from the end of one span to the start of the next.
-  const ends = [firstInstant, ...spans.map(({ until }) => until)];
-  const starts = [...spans.map(({ from }) => from), lastInstant];
-  return ends.map((from, i) => ({ from, until: starts[i]! }));
+/** Returns all time before, between and after the spans. */
+function findGaps(spans: Spans): Spans {
+  const gaps: Period[] = [];
+  let gapStart = firstInstant;
+  for (const span of spans) {
+    gaps.push({ from: gapStart, until: span.from });
+    gapStart = span.until;
+  }
+  gaps.push({ from: gapStart, until: lastInstant });
+  return gaps;
 }
 
+const millisecondsPerHour = 3_600_000;
 const firstInstant = '0000-01-01T00:00:00.000Z' as Instant;
 const lastInstant = '9999-12-31T23:59:59.999Z' as Instant;
 
 /** The exact number of hours. */
 export const hoursOf = (spans: Spans): Decimal =>
-  new Decimal(sumBy(spans, ({ from, until }) => millisecondsBetween(from, until))).div(3_600_000);
+  new Decimal(sumBy(spans, ({ from, until }) => millisecondsBetween(from, until))).div(millisecondsPerHour);

@@ -63,9 +63,9 @@ export function utilisation(time: TimeOfAsset, period: Period): Utilisation {
   const scheduledHours = hoursOf(scheduledTimes);
   const downtimeHours = hoursOf(intersection(scheduledTimes, mergePeriods(time.downtime)));
   const availableHours = scheduledHours.minus(downtimeHours);
-  const [byMembers, byOthers] = [true, false].map((member) =>
-    hoursOf(difference(within(time.uses.filter((use) => use.member === member)), mergePeriods(time.downtime))),
-  ) as [Hours, Hours];
+  const countUsedHours = (uses: readonly Period[]) => hoursOf(difference(within(uses), mergePeriods(time.downtime)));
+  const byMembers = countUsedHours(time.uses.filter((use) => use.member));
+  const byOthers = countUsedHours(time.uses.filter((use) => !use.member));
   const byRuns = hoursOf(within(time.runs));
   const usedHours = byMembers.plus(byOthers).plus(byRuns);
   return {
@@ -84,5 +84,3 @@ export function utilisation(time: TimeOfAsset, period: Period): Utilisation {
     formulaVersion: 2,
   };
 }
-
-type Hours = ReturnType<typeof hoursOf>;

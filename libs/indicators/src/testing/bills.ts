@@ -34,7 +34,7 @@ export function bill({ month, minor, late = 0, id: obligation = `bill${++count}`
   return [due, fact({ fact: 'obligationDischarged', ...about, ...seen, ...paid })];
 }
 
-export const bills = (...all: readonly Bill[]): Fact[] => all.flatMap(bill);
+export const bills = (...billList: readonly Bill[]): Fact[] => billList.flatMap(bill);
 
 export const disputes = (obligation: string): Fact =>
   fact({ fact: 'obligationSetAside', obligation, enterprise: abebe, aside: false, disputed: true });
