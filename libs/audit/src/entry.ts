@@ -17,7 +17,7 @@ export interface Entry {
   /** `[place, rest]` in canonical JSON, or `[place, hash of rest]` if the event is hidden. */
   readonly body: string;
   /** The parsed body. */
-  readonly read: Read;
+  readonly read: ParsedBody;
   /** The hash of the event in its association's hash tree. */
   readonly leaf: Buffer;
   readonly place: EventPlace;
@@ -25,10 +25,15 @@ export interface Entry {
   readonly event?: StoredEvent;
 }
 
-type Read = readonly [place: EventPlace & { readonly v: number }, rest: EventContent | string];
+type ParsedBody = readonly [place: EventPlace & { readonly v: number }, rest: EventContent | string];
 
-/** @param read the parsed body, if the caller has it @throws UnknownEventFormat, SyntaxError */
-export function entryOf(sequence: number, body: string, read = JSON.parse(body) as Read): Entry {
+/**
+ * Parses the stored text of an event and hashes it. The text has two parts: the event's place (stream, revision and
+ * time) and the rest. A hidden event has a hash in place of the rest, and yet the same leaf.
+ * @param read the parsed body, if the caller has it
+ * @throws UnknownEventFormat, SyntaxError
+ */
+export function entryOf(sequence: number, body: string, read = JSON.parse(body) as ParsedBody): Entry {
   const [place, rest] = read;
   if (place.v !== formatVersion) throw new UnknownEventFormat(place, place.v);
   if (typeof rest !== 'string')

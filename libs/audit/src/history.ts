@@ -2,28 +2,32 @@
 import { allAggregates, allEvents, type Asset } from '@jointly/domain';
 import {
   EventRegistry,
+  indexBy,
   LogRestored,
   NamedError,
-  indexBy,
+  orThrow,
   type AnyAggregate,
   type RecordedEvent,
-  type StreamState,
   type StoredEvent,
   type StreamId,
+  type StreamState,
 } from '@jointly/kernel';
 import type { Entry } from './entry';
 
 const aggregates = indexBy(allAggregates, 'category');
-const aggregateOf = (stream: StreamId): AnyAggregate | undefined =>
+const findAggregate = (stream: StreamId): AnyAggregate | undefined =>
   aggregates.get(stream.slice(0, stream.indexOf('-')));
 
 /**
- * Earlier releases displaced a booking during any downtime, also if only its own people had reported it. Nor did a use
- * go on into the enterprise's next booking.
+ * Whether an earlier release recorded this type of event at a deadline that gives another one today. Those releases
+ * displaced a booking during any downtime, also if only its own people had reported it. Nor did they extend a use into
+ * the enterprise's next booking.
  */
-const wasDueFormerly = (type: string, dueNow: string, state: unknown): boolean =>
-  (type === 'BookingDisplaced' && dueNow === 'BookingMissed' && (state as Asset).downtime !== undefined) ||
-  (dueNow === 'BookingExtended' && (type === 'BookingDisplaced' || type === 'ReturnOverdue'));
+function wasDueFormerly(recordedType: string, typeDueNow: string, state: unknown): boolean {
+  if (typeDueNow === 'BookingMissed')
+    return recordedType === 'BookingDisplaced' && (state as Asset).downtime !== undefined;
+  return typeDueNow === 'BookingExtended' && (recordedType === 'BookingDisplaced' || recordedType === 'ReturnOverdue');
+}
 
 /** An event of the stream is hidden, so its state is unknown. */
 class HiddenStream extends NamedError {
@@ -37,7 +41,8 @@ export class History {
   private readonly registry = new EventRegistry(allEvents);
   private readonly known = new Map<StreamId, StreamState>();
   private readonly hidden = new Set<StreamId>();
-  private readonly given = new Map<StreamId, StreamState>();
+  /** The states from which streams go on after hidden events; see `carryOver`. */
+  private readonly carriedOver = new Map<StreamId, StreamState>();
 
   /** A stored event in its current schema version. @throws UnknownEvent */
   upcast(event: StoredEvent): RecordedEvent {
@@ -47,7 +52,7 @@ export class History {
   /** @throws HiddenStream */
   at(stream: StreamId): StreamState {
     if (this.hidden.has(stream)) throw new HiddenStream(stream);
-    return this.known.get(stream) ?? { stream, revision: -1, state: aggregateOf(stream)?.initial as unknown };
+    return this.known.get(stream) ?? { stream, revision: -1, state: findAggregate(stream)?.initial as unknown };
   }
 
   hide(stream: StreamId): void {
@@ -57,22 +62,25 @@ export class History {
 
   /** Takes the states of streams after their hidden events as given, so that their next events can be added. */
   carryOver(states: readonly StreamState[]): void {
-    for (const one of states) this.given.set(one.stream, one);
+    for (const streamState of states) this.carriedOver.set(streamState.stream, streamState);
   }
 
   isHidden(stream: StreamId): boolean {
     return this.hidden.has(stream);
   }
 
-  /** Whether an entry can be added. If it is hidden, or an earlier one is missing, its stream is hidden from then on. */
+  /**
+   * Whether an entry can be added. If it is hidden, or an earlier one is missing, its stream is hidden from then on.
+   */
   admit(entry: Entry): entry is Required<Entry> {
     const { stream, revision } = entry.place;
-    const given = this.given.get(stream);
-    if (entry.event && given?.revision === revision - 1) {
+    const opening = this.carriedOver.get(stream);
+    if (entry.event && opening?.revision === revision - 1) {
       this.hidden.delete(stream);
-      this.known.set(stream, given);
+      this.known.set(stream, opening);
     }
-    if (!entry.event || (this.known.get(stream)?.revision ?? -1) + 1 !== revision) this.hide(stream);
+    const nextRevision = (this.known.get(stream)?.revision ?? -1) + 1;
+    if (!entry.event || revision !== nextRevision) this.hide(stream);
     return !this.isHidden(stream);
   }
 
@@ -82,9 +90,11 @@ export class History {
    */
   isDue({ type, stream, recordedAt, metadata }: RecordedEvent): boolean {
     const { state } = this.at(stream);
-    const aggregate = aggregateOf(stream);
+    const aggregate = findAggregate(stream);
     const passed = aggregate?.deadlines?.(state).find(({ name }) => name === metadata.deadline);
-    const events = passed ? aggregate!.passDeadline!(state, passed, recordedAt) : [LogRestored];
+    const events = passed
+      ? orThrow(aggregate?.passDeadline?.(state, passed, recordedAt), 'the events of a deadline')
+      : [LogRestored];
     return events.some((event) => event.type === type || wasDueFormerly(type, event.type, state));
   }
 
@@ -96,7 +106,7 @@ export class History {
   add(event: RecordedEvent): { readonly before: unknown; readonly after: unknown } {
     const { stream, revision } = event;
     const { state: before } = this.at(stream);
-    const after = aggregateOf(stream)?.evolve(before, event) as unknown;
+    const after = findAggregate(stream)?.evolve(before, event) as unknown;
     this.known.set(stream, { stream, revision, state: after });
     return { before, after };
   }

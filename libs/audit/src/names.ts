@@ -10,5 +10,6 @@ export class Names {
     this.byId.set((enterpriseId ?? personId ?? supplierId) as string, evidence.name);
   }
 
+  /** Returns the name, or the id itself if the name is unknown. */
   readonly of = (id: string): string => this.byId.get(id) ?? id;
 }

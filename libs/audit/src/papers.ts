@@ -1,7 +1,14 @@
+import { orThrow } from '@jointly/kernel';
 import type { AuditInput } from './input';
 
-/** The SHA-256 of each paper that an event names. A hidden event names none. */
-export const papersNamedIn = (evidence: AuditInput): string[] =>
-  evidence.is === 'event' && evidence.entry.event
-    ? [...evidence.entry.body.matchAll(/"sha256":"([0-9a-f]{64})"/g)].map(([, hash]) => hash!)
-    : [];
+/** Matches each field `sha256` in a JSON text, and captures its 64 hex digits. */
+const paperHashField = /"sha256":"([0-9a-f]{64})"/g;
+
+export const findPaperHashes = (json: string): string[] =>
+  [...json.matchAll(paperHashField)].map(([, hash]) => orThrow(hash, 'the hash of a paper'));
+
+/** Lists the SHA-256 of each paper that an event names. A hidden event names none. */
+export function papersNamedIn(evidence: AuditInput): string[] {
+  if (evidence.is !== 'event' || !evidence.entry.event) return [];
+  return findPaperHashes(evidence.entry.body);
+}

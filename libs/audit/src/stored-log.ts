@@ -3,7 +3,7 @@ import type { KeyObject } from 'node:crypto';
 import { sumBy } from 'es-toolkit';
 import { platformStream } from '@jointly/domain';
 import { listResults, type ResultLine } from '@jointly/indicators';
-import { platform, type AssociationId, type Instant } from '@jointly/kernel';
+import { orThrow, platform, type AssociationId, type Instant } from '@jointly/kernel';
 import { emptyFrontier, rootOf, withLeaf } from '@jointly/merkle';
 import { signCheckpoint, type Checkpoint } from './proofs/checkpoint';
 import { damageMessage, entryOf, hideEntry, type Entry } from './entry';
@@ -47,26 +47,26 @@ const signedEvery = 1_000;
 
 /** All events of one association, followed by a checkpoint. With a signer, also names and checkpoints in between. */
 export function* evidenceInTree(
-  rows: StoredLog,
+  log: StoredLog,
   tree: LogTree,
-  step: () => void,
+  onEvent: () => void,
   signer?: Signer,
 ): Generator<AuditInput> {
   const { association, size } = tree;
   // The Merkle tree of the events so far, from which checkpoints are made.
   let treeSoFar = emptyFrontier;
-  for (const row of rows.rows(association, 1, size)) {
-    const evidence = readRow(rows, association, row);
+  for (const row of log.rows(association, 1, size)) {
+    const evidence = readRow(log, association, row);
     yield evidence;
-    step();
+    onEvent();
     if (!signer || evidence.is !== 'event') continue;
     const name = signer.nameIn?.(evidence.entry);
     if (name) yield name;
     treeSoFar = withLeaf(treeSoFar, row.leaf);
     if (row.sequence % signedEvery === 0 && row.sequence < size)
-      yield signedCheckpoint(rows, { association, size: row.sequence, root: rootOf(treeSoFar) }, signer);
+      yield signedCheckpoint(log, { association, size: row.sequence, root: rootOf(treeSoFar) }, signer);
   }
-  yield signer ? signedCheckpoint(rows, tree, signer) : { is: 'checkpoint', checkpoint: tree };
+  yield signer ? signedCheckpoint(log, tree, signer) : { is: 'checkpoint', checkpoint: tree };
 }
 
 export function signedCheckpoint({ identity }: StoredLog, tree: LogTree, { signingKey }: Signer) {
@@ -74,10 +74,10 @@ export function signedCheckpoint({ identity }: StoredLog, tree: LogTree, { signi
   return { is: 'checkpoint', checkpoint, note: signCheckpoint(checkpoint, signingKey) } as const;
 }
 
-function readRow(rows: StoredLog, association: AssociationId, row: LogRow): AuditInput {
+function readRow(log: StoredLog, association: AssociationId, row: LogRow): AuditInput {
   try {
     const entry = entryOf(row.sequence, row.body);
-    const fault = rows.faultIn(association, row, entry.leaf);
+    const fault = log.faultIn(association, row, entry.leaf);
     // The tree is continued with the recorded leaf, so that it shows whether the other events are unchanged.
     return fault ? { is: 'event', entry: { ...entry, leaf: row.leaf }, fault } : { is: 'event', entry };
   } catch (error) {
@@ -107,16 +107,16 @@ export async function shownFigures({ association, indicators, results, accounts 
       association,
       sequence,
       figure,
-      formula: formulaOf(figure)!,
+      formula: orThrow(formulaOf(figure), 'the version of a figure’s formula'),
       digest: digestOf(toHashedForm(figure, value)),
     };
   };
-  const { figure: all, sequence, asOf } = await indicators.all();
+  const { figure: indicatorFigures, sequence, asOf } = await indicators.all();
   const books = await accounts.books();
   const closings = await accounts.closedBalances();
   const years = closings.map(({ closed }) => closed);
   return [
-    ...Object.entries(all).map(([figure, value]) => shown(figure, value, sequence)),
+    ...Object.entries(indicatorFigures).map(([figure, value]) => shown(figure, value, sequence)),
     shown('results', listResults(await results.lines({}, { asOf, upTo: sequence })), sequence),
     shown('balances', books.balances, books.sequence),
     ...closings.slice(-1).map(({ sequence: last }) => shown('closedYears', years, last)),

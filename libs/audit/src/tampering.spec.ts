@@ -170,7 +170,7 @@ describe('Verifying an export detects and locates tampering:', () => {
     expect(await first(changed)).toEqual([posted + 1, expect.stringContaining('its lines come to'), 1]);
   });
 
-  it('any random change', async () => {
+  it('any single character was changed at random', async () => {
     const whole = lines.join('\n');
     await fc.assert(
       fc.asyncProperty(fc.nat(whole.length - 1), fc.constantFrom(...'0aZ"{'), async (place, character) => {

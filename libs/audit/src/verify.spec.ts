@@ -65,9 +65,9 @@ describe('an export of a whole purchase', () => {
 
   it('is valid with decrypted names beside its events, and invalid if a name was replaced', async () => {
     const at = placeOf('EnterpriseRegistered');
-    const other = entries.findLastIndex(({ event }) => event?.data['name']);
+    const otherNameIndex = entries.findLastIndex(({ event }) => event?.data['name']);
     const named = nameLine(entries[at]!);
-    const elsewhere = nameLine(entries[other]!);
+    const elsewhere = nameLine(entries[otherNameIndex]!);
     const keyIn = (line: string): string => /"\/name":"(.*?)"/.exec(line)![1]!;
     expect((await verified(lines.toSpliced(at + 1, 0, named), kept)).faults).toEqual([]);
     const swapped = lines.toSpliced(at + 1, 0, named.replace(keyIn(named), keyIn(elsewhere)));
@@ -215,22 +215,22 @@ describe('an export under a limited audit permit', () => {
     }
     return entriesOf(world.log);
   };
-  const under = (all: readonly Entry[], scope: object) => all.map((entry) => limitToScope(entry, scope));
-  const withoutBaselines = (all: readonly Entry[]) =>
-    all.map((entry) => (entry.event?.type === 'BaselineDeclared' ? hideEntry(entry) : entry));
-  const faultsIn = async (all: readonly Entry[], auditor?: string) =>
-    (await verified(exported(all), [], auditor)).faults.map(({ says }) => says);
-  const other = { actions: ['purchase_other'] };
+  const under = (logEntries: readonly Entry[], scope: object) => logEntries.map((entry) => limitToScope(entry, scope));
+  const withoutBaselines = (logEntries: readonly Entry[]) =>
+    logEntries.map((entry) => (entry.event?.type === 'BaselineDeclared' ? hideEntry(entry) : entry));
+  const faultsIn = async (logEntries: readonly Entry[], auditor?: string) =>
+    (await verified(exported(logEntries), [], auditor)).faults.map(({ says }) => says);
+  const otherScope = { actions: ['purchase_other'] };
 
   it('is valid, and shows what the permit names, the parties, and only the position of other events', async () => {
     expect(under(entries, { actions: [purchaseId] })).toEqual(entries);
-    const all = logWith({ person_selam: other });
-    const elsewhere = exported(under(all, other));
+    const logEntries = logWith({ person_selam: otherScope });
+    const elsewhere = exported(under(logEntries, otherScope));
     expect(elsewhere.join()).not.toMatch(/"quantity"|"amount"|ItemPosted/);
     expect(elsewhere.join()).toContain('EnterpriseRegistered');
-    const { faults, unmet, associations } = await verified(elsewhere, [readKept(checkpointOf(all), key)]);
+    const { faults, unmet, associations } = await verified(elsewhere, [readKept(checkpointOf(logEntries), key)]);
     expect([faults, unmet]).toEqual([[], []]);
-    expect(associations[0]!.hidden).toBe(under(all, other).filter(({ event }) => !event).length);
+    expect(associations[0]!.hidden).toBe(under(logEntries, otherScope).filter(({ event }) => !event).length);
     expect(exported(under(entries, { end: '2020' })).join()).not.toContain('BulkPurchaseOpened');
   });
 
@@ -246,15 +246,17 @@ describe('an export under a limited audit permit', () => {
     expect(exported(withoutParties).join()).not.toMatch(/EnterpriseRegistered|DelegateAppointed/);
     expect(await faultsIn(withoutParties)).toEqual([]);
     expect(await faultsIn(logWith({ person_selam: period }))).toEqual([]);
-    const tooFew = under(logWith({ person_selam: other }), period);
+    const tooFew = under(logWith({ person_selam: otherScope }), period);
     expect(await faultsIn(tooFew)).toContainEqual(expect.stringContaining('it is about people or their rights'));
   });
 
   it.each([{}, { actions: [purchaseId] }])(
     'is invalid if it hides a baseline that the permit %j covers',
     async (scope) => {
-      const all = under(logWith({ person_selam: scope, person_hirut: other }), scope);
-      expect(await faultsIn(withoutBaselines(all))).toContain('it is hidden, but the permit of person_selam covers it');
+      const logEntries = under(logWith({ person_selam: scope, person_hirut: otherScope }), scope);
+      expect(await faultsIn(withoutBaselines(logEntries))).toContain(
+        'it is hidden, but the permit of person_selam covers it',
+      );
     },
   );
 
@@ -265,7 +267,7 @@ describe('an export under a limited audit permit', () => {
   });
 
   it('is invalid for an auditor who was given the export of a narrower permit', async () => {
-    const narrow = under(logWith({ person_selam: {}, person_hirut: other }), other);
+    const narrow = under(logWith({ person_selam: {}, person_hirut: otherScope }), otherScope);
     expect(await faultsIn(narrow, 'person_hirut')).toEqual([]);
     expect(await faultsIn(narrow, 'person_selam')).toContain('it is hidden, but the permit of person_selam covers it');
   });

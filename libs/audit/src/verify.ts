@@ -79,20 +79,24 @@ export class Verification {
     if (input.is === 'unreadable') return this.addFault(input);
     // The key of a name was checked when the name was read.
     if (input.is === 'opened') return;
-    if (input.is === 'shown') return input.figure === periodFigure ? undefined : this.compareFigure(input);
+    if (input.is === 'shown') {
+      // The figures of a period are compared by `this.period`.
+      if (input.figure !== periodFigure) this.compareFigure(input);
+      return;
+    }
     const { entry, fault } = input;
     this.roots.add(entry);
     this.count(entry);
     const { association, stream } = entry.place;
-    const at = { association, sequence: entry.sequence, stream };
+    const location = { association, sequence: entry.sequence, stream };
     if (fault !== undefined) {
-      this.addRemark(at, { says: fault });
+      this.addRemark(location, { says: fault });
       this.changed.set(association, Math.min(entry.sequence, this.changed.get(association) ?? Infinity));
       for (const check of this.checks) check.changed?.(entry.place);
     }
     // The content of a changed event can't be trusted, so only the checks of its place in the log run.
-    for (const check of fault === undefined ? this.checks : this.checks.filter(({ ofPlace }) => ofPlace))
-      for (const remark of await check(entry)) this.addRemark(at, remark);
+    const checks = fault === undefined ? this.checks : this.checks.filter(({ ofPlace }) => ofPlace);
+    for (const check of checks) for (const remark of await check(entry)) this.addRemark(location, remark);
   }
 
   verdict(): Verdict {
@@ -147,8 +151,8 @@ export class Verification {
         says: `the checkpoint after it can’t be trusted: ${error.message}`,
       });
     }
-    const wrong = this.roots.contradiction(checkpoint);
-    if (wrong) this.addFault({ association, sequence: wrong.from, says: wrong.says });
+    const contradiction = this.roots.contradiction(checkpoint);
+    if (contradiction) this.addFault({ association, sequence: contradiction.from, says: contradiction.says });
   }
 
   /** @throws UntrustedNote */
@@ -163,8 +167,8 @@ export class Verification {
   }
 
   /** Adds a remark of a check, as a fault unless it is harmless. */
-  private addRemark(at: Omit<Finding, 'says'>, { says, harmless }: Remark): void {
-    const finding = { ...pick(at, ['association', 'sequence', 'stream']), says };
+  private addRemark(location: Omit<Finding, 'says'>, { says, harmless }: Remark): void {
+    const finding = { ...pick(location, ['association', 'sequence', 'stream']), says };
     if (!harmless) this.addFault(finding);
     else if (this.remarks.length < maxListed) this.remarks.push(finding);
   }

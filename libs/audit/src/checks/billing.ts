@@ -4,6 +4,7 @@ import type { Invariant } from './check';
 
 /** Checks that no two uses with consumption begin at the same meter reading, since a meter only rises. */
 export function billedOnce(): Invariant<SharedAssetEvent> {
+  // The "begin" of a use is its asset with the meter reading at which it started.
   const usesByBegin = new Map<string, string>();
   const beginsByUse = new Map<string, string>();
   return ({ type, stream, data }) => {

@@ -1,5 +1,5 @@
 // Checks that members are bound only by what they agreed to.
-import { amountRoundedDown, type BulkPurchaseEvent, type Purchase } from '@jointly/domain';
+import { amountRoundedDown, getOrThrow, type BulkPurchaseEvent, type Purchase } from '@jointly/domain';
 import type { Invariant } from './check';
 
 /** Adds up all charges of the member in the purchase and compares them with its maximum price. */
@@ -7,8 +7,8 @@ export const keepsOwnMaximum: Invariant<BulkPurchaseEvent, Purchase> = ({ type, 
   if (type !== 'MemberCostAllocated') return [];
   const { enterpriseId, acceptedQuantity } = data;
   const { commitments, memberCosts } = after;
-  const maximum = amountRoundedDown(commitments.get(enterpriseId)!.maximumLandedUnitPrice, acceptedQuantity);
-  const { minor } = memberCosts.get(enterpriseId)!.charged;
+  const maximum = amountRoundedDown(getOrThrow(commitments, enterpriseId).maximumLandedUnitPrice, acceptedQuantity);
+  const { minor } = getOrThrow(memberCosts, enterpriseId).charged;
   return maximum.gte(minor) ? [] : [`${enterpriseId} is charged ${minor}, and its maximum is ${maximum.toFixed()}`];
 };
 

@@ -1,4 +1,5 @@
 import {
+  getOrThrow,
   isSmallDifference,
   paymentOfDifference,
   type AccountEvent,
@@ -22,12 +23,14 @@ export function differences(): Invariant {
       if ('rules' in state) limits.set(association, state.rules.smallDifferenceLimit?.minor ?? 0);
     }
     const posting = data as Posting;
-    const paymentId = type === 'ItemPosted' && posting.undoes === undefined && paymentOfDifference(posting.itemId);
+    if (type !== 'ItemPosted' || posting.undoes !== undefined) return [];
+    const paymentId = paymentOfDifference(posting.itemId);
     if (!paymentId) return [];
     const account = after as OpenAccount;
     const size = Math.abs(posting.amount.minor);
     if (!isSmallDifference(posting)) return exchangeFaults(account, paymentId, posting.amount.minor);
     if (size > (limits.get(association) ?? 0)) return [`it lets ${size} go, which is above the association’s limit`];
+    // `left` is the amount of a bill, less what was taken back of it.
     const isSmall = billsPaidBy(account, paymentId).some(({ left }) => size * 100 <= left);
     return isSmall ? [] : [`it lets ${size} go, which is above 1 % of every bill that ${paymentId} paid`];
   };
@@ -39,8 +42,12 @@ function exchangeFaults({ entered }: OpenAccount, paymentId: string, minor: numb
   return isEntered ? [] : [`${minor} is not the exchange difference that was entered with ${paymentId}`];
 }
 
-const billsPaidBy = ({ items, matches }: OpenAccount, paymentId: string) =>
-  (items.get(paymentId)?.matchedBy ?? [])
-    .map((key) => matches.get(key)!)
-    .map(({ debit, credit }) => items.get(debit === paymentId ? credit : debit)!)
-    .filter(({ kind }) => kind === 'OBLIGATION');
+/** Lists the debts that a payment is matched with. */
+function billsPaidBy({ items, matches }: OpenAccount, paymentId: string) {
+  const matchKeys = items.get(paymentId)?.matchedBy ?? [];
+  const matchedItems = matchKeys.map((key) => {
+    const { debit, credit } = getOrThrow(matches, key);
+    return getOrThrow(items, debit === paymentId ? credit : debit);
+  });
+  return matchedItems.filter(({ kind }) => kind === 'OBLIGATION');
+}

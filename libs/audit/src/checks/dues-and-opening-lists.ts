@@ -1,4 +1,5 @@
-// Checks runs of dues and opening lists against what was approved.
+// Checks batches against what was approved. A batch is a list of lines that one person proposes and another approves,
+// such as a run of dues or an opening list. Each approved line is then posted to an account.
 import { isEqual } from 'es-toolkit';
 import { canonicalJson, type DataOfType, type RecordedEvent } from '@jointly/kernel';
 import {
@@ -20,8 +21,13 @@ interface Charge {
 }
 
 /** Whether two charges of one kind are for the same time. Joining fees have no period, and always overlap. */
-const overlap = ({ period: one }: Charge, { period: other }: Charge): boolean =>
-  !one || !other || (one.periodStartsAt < other.periodEndsAt && other.periodStartsAt < one.periodEndsAt);
+function overlap({ period: first }: Charge, { period: second }: Charge): boolean {
+  if (!first || !second) return true;
+  return first.periodStartsAt < second.periodEndsAt && second.periodStartsAt < first.periodEndsAt;
+}
+
+/** Matches the id of an item that was entered as such. The ids of items that follow from it have a further ending. */
+const plainEntryId = /^entry_[^_]+$/;
 
 /**
  * An approval repeats what was proposed, each posting is its approved line, and no member is charged dues twice for a
@@ -40,28 +46,31 @@ export function postedAsApproved(): Invariant<BatchEvent | AccountEvent> {
     for (const line of lines) approved.set(line.itemId, line);
     if (!batch) return [];
     if (canonicalJson(batch.lines) !== canonicalJson(lines)) return ['it approves other lines than were proposed'];
-    return 'rates' in batch ? lines.flatMap((line) => chargeFaults(event, line, batch)) : [];
+    // Only a run of dues has rates.
+    return 'rates' in batch ? lines.flatMap((line) => recordCharge(event, line, batch)) : [];
   }
 
   function reversalFaults(event: RecordedEvent, data: DataOf<'BatchReversed'>): string[] {
     const { batchId, reversalId, lines } = data;
     for (const { itemId } of lines) reversed.add(itemId);
-    const right = replacementsByItem(data);
-    if (right.size === 0) return [];
-    for (const line of right.values()) approved.set(line.itemId, line);
-    if (replacements.has(reversalId) && !isEqual(replacements.get(reversalId), right))
+    const replacementLines = replacementsByItem(data);
+    if (replacementLines.size === 0) return [];
+    for (const line of replacementLines.values()) approved.set(line.itemId, line);
+    if (replacements.has(reversalId) && !isEqual(replacements.get(reversalId), replacementLines))
       return ['it approves another correction than was proposed'];
     const batch = proposed.get(batchId);
-    return batch && 'rates' in batch ? [...right.values()].flatMap((line) => chargeFaults(event, line, batch)) : [];
+    return batch && 'rates' in batch
+      ? [...replacementLines.values()].flatMap((line) => recordCharge(event, line, batch))
+      : [];
   }
 
-  function chargeFaults(event: RecordedEvent, line: BatchLine, run: DataOf<'DuesProposed'>): string[] {
+  /** Remembers a charge, and reports if the member was charged for the same time before. */
+  function recordCharge(event: RecordedEvent, line: BatchLine, run: DataOf<'DuesProposed'>): string[] {
     const charge = { itemId: line.itemId, period: line.kind === 'DUES' ? run : undefined };
     const earlier = charges.get(chargeKey(event, line)) ?? [];
     charges.set(chargeKey(event, line), [...earlier, charge]);
-    return earlier.some((one) => !reversed.has(one.itemId) && overlap(one, charge))
-      ? [`${line.party?.id} is charged twice`]
-      : [];
+    const isChargedTwice = earlier.some((previous) => !reversed.has(previous.itemId) && overlap(previous, charge));
+    return isChargedTwice ? [`${line.party?.id} is charged twice`] : [];
   }
 
   function postingFaults({ itemId, kind, undoes, action, party, amount }: DataOf<'ItemPosted'>): string[] {
@@ -70,10 +79,9 @@ export function postedAsApproved(): Invariant<BatchEvent | AccountEvent> {
       const isSame = amount.minor === asDebit(line) && (kind === 'TRANSFER' || party.id === line.party?.id);
       return isSame ? [] : [`${itemId} is not posted as it was approved`];
     }
-    const isNewDebt = kind === 'OBLIGATION' && undoes === undefined && /^entry_[^_]+$/.test(itemId);
-    return isNewDebt && action && !isJointAction(action) && proposed.has(action.id)
-      ? [`${itemId} was not approved`]
-      : [];
+    const isNewDebt = kind === 'OBLIGATION' && undoes === undefined && plainEntryId.test(itemId);
+    const isFromBatch = action && !isJointAction(action) && proposed.has(action.id);
+    return isNewDebt && isFromBatch ? [`${itemId} was not approved`] : [];
   }
 
   return (event) => {

@@ -41,7 +41,7 @@ export function form(): Check {
 interface LastEvent {
   readonly revision: number;
   readonly commandId: string | undefined;
-  /** The event's number within its command. */
+  /** The event's number within its command, or NaN if that is unknown. */
   readonly index: number;
 }
 
@@ -57,10 +57,12 @@ export function ids(): Check {
     // After an event that was changed or removed, the event's number within its command is unknown.
     const isNext = revision === (before?.revision ?? -1) + 1;
     const isSameCommand = before !== undefined && before.commandId === commandId;
-    const index = isNext ? (isSameCommand ? before.index + 1 : 0) : NaN;
+    const indexIfNext = isSameCommand ? before.index + 1 : 0;
+    const index = isNext ? indexIfNext : NaN;
     lastByStream.set(stream, { commandId, index, revision });
     if (!event || Number.isNaN(index)) return [];
-    if (event.eventId === (commandId ? eventId(commandId, index) : idOfDeadline(event))) return [];
+    const expectedId = commandId ? eventId(commandId, index) : idOfDeadline(event);
+    if (event.eventId === expectedId) return [];
     return [fault(`its id does not follow from that of its ${commandId ? 'command' : 'deadline'}`)];
   };
 }

@@ -29,9 +29,11 @@ import { entriesOf, exported, verified } from '../testing/story-log';
 
 /** Verifies a log in which another person wrote the event of this type. Resolves to its faults and notes. */
 async function verifiedWith(log: readonly RecordedEvent[], type: string, actor: PersonId) {
-  const events = log.map((one) => (one.type === type ? { ...one, metadata: { ...one.metadata, actor } } : one));
+  const events = log.map((recorded) =>
+    recorded.type === type ? { ...recorded, metadata: { ...recorded.metadata, actor } } : recorded,
+  );
   const { faults, remarks } = await verified(exported(entriesOf(events)));
-  return [faults, remarks].map((all) => all.map(({ says }) => says));
+  return [faults, remarks].map((findings) => findings.map(({ says }) => says));
 }
 
 const onlyANote = [[], [expect.stringContaining('earlier releases allowed')]];
@@ -89,9 +91,11 @@ describe('The audit of a consortium’s book from an earlier release', () => {
   }
 
   async function verifiedWithLast(log: readonly RecordedEvent[], changes: object) {
-    const events = log.map((one) => (one === log.at(-1) ? { ...one, metadata: { ...one.metadata, ...changes } } : one));
+    const events = log.map((recorded) =>
+      recorded === log.at(-1) ? { ...recorded, metadata: { ...recorded.metadata, ...changes } } : recorded,
+    );
     const { faults, remarks } = await verified(exported(entriesOf(events)));
-    return [faults, remarks].map((all) => all.map(({ says }) => says));
+    return [faults, remarks].map((findings) => findings.map(({ says }) => says));
   }
 
   it('accepts that the association’s treasurer kept the account of the consortium itself, and no other', async () => {

@@ -1,4 +1,5 @@
-// What earlier releases allowed and today's rules refuse. A log does not say which release wrote it, so it must still verify.
+// What earlier releases allowed and today's rules refuse. A log does not say which release wrote it, so it must still
+// verify.
 import {
   associationStream,
   consortiumStream,
@@ -14,15 +15,17 @@ import { parseStreamId, type JsonObject, type RecordedEvent, type Refusal } from
 import type { History } from '../history';
 
 /**
- * People could confirm their own role. The other commands refused only those who acted for the enterprise at that time,
- * or whom the joint action knew as its delegates.
+ * Today's rules refuse these commands with OWN_MATTER to anybody who has an interest in the matter. In earlier
+ * releases, people could confirm their own role. The other commands refused only those who acted for the enterprise at
+ * that time, or whom the joint action knew as its delegates.
  */
-const wasOpenToOwnMatter =
+const commandsOnceOpenToOwnMatter =
   `ConfirmRole ScheduleMaintenance CorrectMeterReading ApproveBooking DeclineBooking ExcuseBooking
   RecordHandOver RecordReturn CorrectUse ConfirmSharedAssetWord RecordSaleDelivery ExcuseSalePromise ConfirmJointSaleWord
   VerifyCampaignSales RecordMarkAudit ApproveMarkDecision TurnDownMarkDecision`.split(/\s+/);
 
-function isRecountOf(state: unknown, actor: string): boolean {
+/** Whether this person corrected the receipt of a round that has an approved invoice. */
+function wasRecountedBy(state: unknown, actor: string): boolean {
   const { receipt, invoices } = state as Round;
   return (
     receipt?.isRecounted === true &&
@@ -32,7 +35,7 @@ function isRecountOf(state: unknown, actor: string): boolean {
 }
 
 /** Whether the event says that a member's delegate stood in, and its actor was the delegate of that member. */
-function isByStandIn({ association, recordedAt: now, metadata }: RecordedEvent, history: History): boolean {
+function wasDoneByDelegate({ association, recordedAt: now, metadata }: RecordedEvent, history: History): boolean {
   const { withoutThirdOfficer, input } = metadata.lookups ?? {};
   const { memberId } = (input ?? {}) as { readonly memberId?: string };
   if (withoutThirdOfficer !== 'DELEGATE' || memberId === undefined) return false;
@@ -41,7 +44,7 @@ function isByStandIn({ association, recordedAt: now, metadata }: RecordedEvent, 
 }
 
 /** Whether the event is about the account of a consortium's enterprise in the consortium's own book. */
-function isOfBookOwner({ association, data, metadata }: RecordedEvent, history: History): boolean {
+function isAboutConsortiumItself({ association, data, metadata }: RecordedEvent, history: History): boolean {
   const input = (metadata.lookups?.['input'] ?? data) as JsonObject;
   const { book, party, partyId = party?.id } = input as { book?: string; party?: { id: string }; partyId?: string };
   if (book === undefined || partyId === undefined) return false;
@@ -49,25 +52,28 @@ function isOfBookOwner({ association, data, metadata }: RecordedEvent, history: 
 }
 
 /**
- * Others helped where a consortium's officers could not yet act: its officers could not confirm papers or do a checking
- * role's work, and they had an interest in the account of the consortium itself. Only the role is waived, and no other rule.
+ * Whether somebody outside a consortium acted for its officers, as earlier releases required. In those releases, its
+ * officers could not confirm papers, do a checking role's work, or keep the account of the consortium itself. So a
+ * member's delegate or an officer of the association did it. The caller waives only the role, and no other rule.
  */
 export function helpedConsortiumFormerly(event: RecordedEvent, history: History): boolean {
   const { stream, association, recordedAt, metadata } = event;
-  if (/^(purchase|asset)_\w+_consortium_/.test(parseStreamId(stream).id)) return isByStandIn(event, history);
-  if (!isOfBookOwner(event, history)) return false;
+  const isActionOfConsortium = /^(purchase|asset)_\w+_consortium_/.test(parseStreamId(stream).id);
+  if (isActionOfConsortium) return wasDoneByDelegate(event, history);
+  if (!isAboutConsortiumItself(event, history)) return false;
   const { grants } = history.at(associationStream(association)).state as ActiveAssociation;
   const bookkeepers: Role[] = ['COORDINATOR', 'TREASURER'];
-  return holdsRole(grants, metadata.actor, bookkeepers, recordedAt) || isByStandIn(event, history);
+  return holdsRole(grants, metadata.actor, bookkeepers, recordedAt) || wasDoneByDelegate(event, history);
 }
 
 /** Whether the refusal comes from a right that has been narrowed since. */
 export function wasAllowedFormerly(event: RecordedEvent, { code }: Refusal, history: History): boolean {
   const { stream, association, data, recordedAt, metadata } = event;
-  if (code === 'OWN_MATTER') return wasOpenToOwnMatter.includes(metadata.command!);
+  if (code === 'OWN_MATTER')
+    return metadata.command !== undefined && commandsOnceOpenToOwnMatter.includes(metadata.command);
   // Whoever corrected a round's receipt after an approved invoice could bill it too.
   if (code === 'SAME_PERSON' && metadata.command === 'BillRound')
-    return isRecountOf(history.at(stream).state, metadata.actor);
+    return wasRecountedBy(history.at(stream).state, metadata.actor);
   if (code !== 'NOT_PERMITTED' || parseStreamId(stream).category !== 'enterprise') return false;
   // The coordinator of a cluster had a say about its members.
   const { clusterId = data['clusterId'] as string } = history.at(stream).state as { readonly clusterId?: string };

@@ -8,32 +8,33 @@ import { History } from '../history';
 import { actionsOf, isOfParties, isShownUnder } from '../exports/scope';
 import type { Check, Finding } from './check';
 
-interface Hidden {
+interface HiddenEvent {
   readonly sequence: number;
   readonly stream: StreamId;
   readonly recordedAt: Instant;
 }
 
-const hiddenRights = 'it is about people or their rights, and is hidden: nobody can check who was allowed to act';
+const hiddenRightsMessage =
+  'it is about people or their rights, and is hidden: nobody can check who was allowed to act';
 
 /** @param auditor only this person's permit counts; without it, any permit that covers all that the export shows */
 export function hiding(auditor?: string): Check {
-  const exports = new Map<AssociationId, Exported>();
+  const exports = new Map<AssociationId, ExportedAssociation>();
   const check: Check = (entry) => {
     const { association } = entry.place;
     // Of the installation's own log, every export shows only the operators.
     if (association === platform) return [];
-    getOrAdd(exports, association, () => new Exported(association)).take(entry);
+    getOrAdd(exports, association, () => new ExportedAssociation(association)).take(entry);
     return [];
   };
-  check.atEnd = () => [...exports.values()].flatMap((one) => one.wronglyHidden(auditor));
+  check.atEnd = () => [...exports.values()].flatMap((exported) => exported.findWronglyHidden(auditor));
   return check;
 }
 
 /** What an export shows and hides of one association. */
-class Exported {
+class ExportedAssociation {
   private readonly history = new History();
-  private readonly hidden: Hidden[] = [];
+  private readonly hidden: HiddenEvent[] = [];
   /** For each combination of ids by which a permit can name shown events: the first and the last time. */
   private readonly shown = new Map<string, readonly [first: Instant, last: Instant]>();
   private end = '' as Instant;
@@ -43,31 +44,36 @@ class Exported {
   take({ sequence, event, place: { stream, recordedAt } }: Entry): void {
     this.end = recordedAt;
     if (event && stream === associationStream(this.association)) this.fold(event);
-    if (!event) return void this.hidden.push({ sequence, stream, recordedAt });
+    if (!event) {
+      this.hidden.push({ sequence, stream, recordedAt });
+      return;
+    }
     // Earlier releases showed the parties at all times, so these events say nothing about the permit.
     if (isOfParties(stream)) return;
     const ids = actionsOf(event).join(' ');
     this.shown.set(ids, [this.shown.get(ids)?.[0] ?? recordedAt, recordedAt]);
   }
 
-  /** The hidden events that the permit covers. Of several permits, the one that explains most counts. */
-  wronglyHidden(auditor: string | undefined): Finding[] {
-    const permits = this.permits().filter((one) => (auditor ? one.personId === auditor : this.coversShown(one)));
+  /** The hidden events that the permit covers. Of several permits, the one that covers the fewest of them counts. */
+  findWronglyHidden(auditor: string | undefined): Finding[] {
+    const permits = this.permits().filter((permit) =>
+      auditor ? permit.personId === auditor : this.coversShown(permit),
+    );
     const coverage = permits.map((permit) => ({
       permit,
       // The place of a hidden event in an account does not say which joint action it is about.
       covered: this.hidden.filter((event) => isShownUnder(permit.scope, { ...event, data: {} })),
     }));
-    const [best] = sortBy(coverage, [(one) => one.covered.length]);
-    const says = best
-      ? `it is hidden, but the permit of ${best.permit.personId} covers it`
-      : `it is hidden, but ${auditor ? `${auditor} has no permit in force` : 'no permit in force gives this export'}`;
+    const [best] = sortBy(coverage, [({ covered }) => covered.length]);
+    const noPermit = auditor ? `${auditor} has no permit in force` : 'no permit in force gives this export';
+    const reason = best ? `the permit of ${best.permit.personId} covers it` : noPermit;
+    const says = `it is hidden, but ${reason}`;
     const { association } = this;
     return (best?.covered ?? this.hidden).map(({ sequence, stream }) => ({
       association,
       sequence,
       stream,
-      says: isOfParties(stream) ? hiddenRights : says,
+      says: isOfParties(stream) ? hiddenRightsMessage : says,
     }));
   }
 
@@ -85,11 +91,11 @@ class Exported {
     return grants.filter((grant): grant is Permit => grant.scope !== undefined && isInForce(grant, this.end));
   }
 
+  /** Whether the permit allows every event that the export shows. */
   private coversShown({ scope }: Permit): boolean {
+    const isPermitted = (id: string) => scope.actions?.includes(id) ?? true;
     return [...this.shown].every(
-      ([ids, times]) =>
-        times.every((time) => isWithin(scope, time)) &&
-        ids.split(' ').some((id) => scope.actions?.includes(id) ?? true),
+      ([ids, times]) => times.every((time) => isWithin(scope, time)) && ids.split(' ').some(isPermitted),
     );
   }
 }

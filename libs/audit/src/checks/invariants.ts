@@ -18,7 +18,7 @@ import { yearsInOrder } from './years';
  * What must always be true, whatever people do. docs/auditing.md lists it in the same words. A check that remembers
  * earlier events is created by a call, so that each audit has its own.
  */
-export const invariants = (): readonly (readonly [says: string, holds: Invariant<never, never>])[] => [
+export const invariants = (): readonly (readonly [rule: string, findFaults: Invariant<never, never>])[] => [
   ['an invoice is shared among the members exactly, to the currency’s smallest unit', shares()],
   ['members’ invoices add up, and their numbers have no gaps', numberedInvoices()],
   ['every entry in the books adds up to zero, and nothing is paid twice', balance()],

@@ -18,12 +18,14 @@ export function lenderRecordRemarks(event: RecordedEvent, history: History): Rem
   const stream = accountStream(association, data.enterpriseId);
   if (history.isHidden(stream)) return [];
   const { state: account, revision } = history.at(stream);
-  if (metadata.authority.some((one) => one.stream === stream && one.revision < revision))
+  if (metadata.authority.some((reliedOn) => reliedOn.stream === stream && reliedOn.revision < revision))
     return [harmless('the account changed while this payment record was made, so its figures were not compared')];
   const { rules, currency } = history.at(associationStream(association)).state as ActiveAssociation;
   const { reliability = null, formulaVersion, ...stated } = data.figures;
   const computed = computePaymentReliability(account as AccountState, data.enterpriseId, recordedAt, rules);
-  const totals = computeAccountFigures(account as AccountState, currency, recordedAt, formulaVersion > 3);
+  // Records up to version 3 of the formula listed their bills by less strict rules.
+  const isStrict = formulaVersion > 3;
+  const totals = computeAccountFigures(account as AccountState, currency, recordedAt, isStrict);
   if (canonicalJson(stated) !== canonicalJson(totals))
     return [fault('the payment record states other bills or totals than the member’s account holds')];
   if (formulaVersion !== computed.formulaVersion)

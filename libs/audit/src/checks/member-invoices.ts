@@ -1,4 +1,5 @@
-// Checks members' invoices: their sums, and that their numbers have no gaps.
+// Checks members' invoices: their sums, and that their numbers have no gaps. A billing issues the invoices of several
+// members at once, and a later event gives them a range of numbers.
 import { findMemberInvoice, InvoicesNumbered, invoiceTotal, type InvoicesNumberedEvent } from '@jointly/domain';
 import type { Money, RecordedEvent, StreamId } from '@jointly/kernel';
 import type { Invariant } from './check';
@@ -18,22 +19,26 @@ function sumFaults({ enterpriseId, lines, taxes, total }: Bill, { type, data }: 
 export function numberedInvoices(): Invariant {
   /** The invoices of each billing so far. It lacks billings that an export hides. */
   const billings = new Map<string, { readonly count: number; readonly isComplete: boolean }>();
+  /** The billings that have their numbers. */
   const numbered = new Set<string>();
+  /** The next free number of each book and series. */
   const nextNumbers = new Map<`${StreamId} ${string}`, number>();
 
   const billFaults = (bill: Bill, event: RecordedEvent): string[] => {
     const key = `${event.association} ${bill.billingId}`;
     const { count: countBefore = 0, isComplete = false } = billings.get(key) ?? {};
-    billings.set(key, { count: countBefore + 1, isComplete: bill.lastOf !== undefined });
+    const count = countBefore + 1;
+    billings.set(key, { count, isComplete: bill.lastOf !== undefined });
     // The last invoice of a billing states in `lastOf` how many there are, and none may follow it.
-    const isCountRight = !isComplete && (bill.lastOf ?? countBefore + 1) === countBefore + 1;
+    const isCountRight = !isComplete && (bill.lastOf ?? count) === count;
     return [...sumFaults(bill, event), ...(isCountRight ? [] : ['its billing states another number of invoices'])];
   };
 
   const numberFaults = ({ association, stream, data }: RecordedEvent<InvoicesNumberedEvent>): string[] => {
     const { billingId, series = '', first, count } = data;
     const key = `${association} ${billingId}`;
-    const [billing, next = 1] = [billings.get(key), nextNumbers.get(`${stream} ${series}`)];
+    const billing = billings.get(key);
+    const next = nextNumbers.get(`${stream} ${series}`) ?? 1;
     const faults = [
       first !== next && `it begins with number ${first} instead of ${next}`,
       numbered.has(key) && 'its billing has numbers already',

@@ -23,10 +23,10 @@ export function places(): Check {
   return Object.assign(check, { ofPlace: true as const });
 }
 
-function gapFaults(found: number, expected: number, where: string): Remark[] {
-  if (found === expected) return [];
-  if (found < expected)
-    return [fault(`number ${found} of ${where} is repeated or out of order: ${expected} was expected`)];
-  const missing = found - expected === 1 ? `number ${expected}` : `numbers ${expected} to ${found - 1}`;
-  return [fault(`${missing} of ${where} ${found - expected === 1 ? 'is' : 'are'} missing before it`)];
+function gapFaults(actual: number, expected: number, where: string): Remark[] {
+  if (actual === expected) return [];
+  if (actual < expected)
+    return [fault(`number ${actual} of ${where} is repeated or out of order: ${expected} was expected`)];
+  const missing = actual - expected === 1 ? `number ${expected}` : `numbers ${expected} to ${actual - 1}`;
+  return [fault(`${missing} of ${where} ${actual - expected === 1 ? 'is' : 'are'} missing before it`)];
 }

@@ -1,18 +1,19 @@
 // Checks order rounds against their price lists and baskets.
 import { sumBy } from 'es-toolkit';
 import {
+  getOrThrow,
   heaviestFor,
   listPriceOf,
   minorAt,
   takenBy,
   withExtras,
   type Articles,
-  type SupplierPriceList,
   type Round,
   type RoundData,
   type RoundEvent,
+  type SupplierPriceList,
 } from '@jointly/domain';
-import { addTo, Decimal, parseStreamId, sumDecimalsBy, sumMinor, type RecordedEvent } from '@jointly/kernel';
+import { addTo, Decimal, orThrow, parseStreamId, sumDecimalsBy, sumMinor, type RecordedEvent } from '@jointly/kernel';
 import type { Invariant } from './check';
 
 /**
@@ -22,21 +23,20 @@ import type { Invariant } from './check';
 function allotmentFaults(
   { baskets, order }: Round,
   articles: Articles | undefined,
-  { article, of, shares }: RoundData<'ArticleAllotted'>,
+  { article, of: stage, shares }: RoundData<'ArticleAllotted'>,
 ): string[] {
   // If an export hides the list, any article may be weighed.
-  const unitDecimals = of === 'ORDER' ? 0 : (articles?.get(article)?.unitDecimals ?? 1);
-  const mostFor = (quantity = '0') =>
+  const unitDecimals = stage === 'ORDER' ? 0 : (articles?.get(article)?.unitDecimals ?? 1);
+  const calculateMaximum = (quantity = '0') =>
     heaviestFor({ unitDecimals }, quantity).toDecimalPlaces(unitDecimals, Decimal.ROUND_UP);
-  const above = shares.filter(({ enterpriseId, quantity }) => {
-    const line = baskets.get(enterpriseId)?.lines.find((one) => one.article === article);
-    return mostFor(line?.most ?? line?.quantity).lt(quantity);
+  const excessiveShares = shares.filter(({ enterpriseId, quantity }) => {
+    const line = baskets.get(enterpriseId)?.lines.find((basketLine) => basketLine.article === article);
+    return calculateMaximum(line?.most ?? line?.quantity).lt(quantity);
   });
-  const isAboveOrder = mostFor(order?.lines.get(article)?.quantity).lt(
-    sumDecimalsBy(shares, ({ quantity }) => quantity),
-  );
+  const allotted = sumDecimalsBy(shares, ({ quantity }) => quantity);
+  const isAboveOrder = calculateMaximum(order?.lines.get(article)?.quantity).lt(allotted);
   return [
-    ...above.map(({ enterpriseId }) => `${enterpriseId} is allotted more of ${article} than it accepted`),
+    ...excessiveShares.map(({ enterpriseId }) => `${enterpriseId} is allotted more of ${article} than it accepted`),
     ...(isAboveOrder ? [`more of ${article} is allotted than was ordered`] : []),
   ];
 }
@@ -47,12 +47,14 @@ function billFaults(
   listed: Articles | undefined,
   { enterpriseId, sums }: RoundData<'RoundMemberBilled'>,
 ): string[] {
-  const taken = takenBy(round, round.baskets.get(enterpriseId)!);
-  const goods = round.bills.get(enterpriseId)!.lines.filter(({ kind }) => kind === 'GOODS');
+  const taken = takenBy(round, getOrThrow(round.baskets, enterpriseId));
+  const goods = getOrThrow(round.bills, enterpriseId).lines.filter(({ kind }) => kind === 'GOODS');
   const articles = listed && withExtras(round, listed);
   const wrong = goods.filter(({ code, quantity, minor }) => {
-    const article = articles?.get(code!);
-    return taken.get(code!) !== quantity || (article !== undefined && minor > minorAt(listPriceOf(article), quantity!));
+    if (code === undefined) return quantity !== undefined;
+    if (taken.get(code) !== quantity) return true;
+    const article = articles?.get(code);
+    return article !== undefined && minor > minorAt(listPriceOf(article), orThrow(quantity, 'the billed quantity'));
   });
   return [
     ...wrong.map(({ code }) => `${enterpriseId} is not billed for what it took of ${code}, at the list price or less`),
@@ -62,13 +64,15 @@ function billFaults(
 
 /** What members pay and the association bears is what the supplier gets, with the fee and the tax that is owed. */
 function balanceFaults({ billing, invoices, salesTax }: Round, billed: number): string[] {
-  const { sums, borne, awaited } = billing!;
+  const { sums, borne, awaited } = orThrow(billing, 'the billing of the round');
   const supplier = sumBy(invoices, ({ owed }) => owed.total.minor - owed.recovered.minor) + (awaited?.minor ?? 0);
-  const difference = billed + borne.minor - supplier - sums.fee - (salesTax === undefined ? 0 : sums.tax);
+  const taxOwed = salesTax === undefined ? 0 : sums.tax;
+  const difference = billed + borne.minor - supplier - sums.fee - taxOwed;
   return difference === 0 ? [] : [`the members’ invoices are off by ${difference}`];
 }
 
 export function billedAsOrdered(): Invariant {
+  /** The articles of each price list, by association and id. */
   const lists = new Map<string, Articles>();
   /** The totals of all members' documents, by the stream of their round. */
   const billed = new Map<string, number>();

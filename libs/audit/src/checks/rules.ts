@@ -24,7 +24,7 @@ import {
   type StreamId,
   ifSet,
 } from '@jointly/kernel';
-import { digestOf, toHashedForm, Figures, formulaOf } from '../figures/figures';
+import { digestOf, Figures, formulaOf, toHashedForm, type ShownFigure } from '../figures/figures';
 import { History } from '../history';
 import { fault, harmless, type Check, type Remark } from './check';
 import { helpedConsortiumFormerly, wasAllowedFormerly } from './former-rules';
@@ -49,29 +49,36 @@ export function rules(hasServerFigures: boolean): Check {
   /** What the last event of each stream followed from. */
   const lastCauses = new Map<StreamId, string | undefined>();
   const figures = new Map<AssociationId, Figures>();
+  /** The associations that have a changed event, so that their figures can't be computed. */
   const incomplete = new Set<AssociationId>();
   const check: Check = async (entry) => {
     if (!history.admit(entry)) return [];
     const { event, place } = entry;
     // Only the first event of a command or a deadline is checked for rights. The others are its consequences, such as a
     // promotion from the waiting list.
-    const cause = causeOf(event);
+    const cause = identifyCause(event);
     const isFirst = cause === undefined || lastCauses.get(place.stream) !== cause;
     if (!mayPrecedeEntry(event)) lastCauses.set(place.stream, cause);
     const remarks: Remark[] = [];
     try {
-      const happened = history.upcast(event);
-      remarks.push(...relianceFaults(happened, history), ...(isFirst ? await authorityRemarks(happened, history) : []));
-      remarks.push(...lenderRecordRemarks(happened, history));
-      const { before, after } = history.add(happened);
-      if (hasServerFigures)
-        getOrAdd(figures, place.association, () => new Figures()).take(
-          happened,
-          factsIn(before, happened, after),
-          resultFactsIn(before, happened, after),
+      const currentEvent = history.upcast(event);
+      const orderFaults = relianceFaults(currentEvent, history);
+      const rightsRemarks = isFirst ? await authorityRemarks(currentEvent, history) : [];
+      remarks.push(...orderFaults, ...rightsRemarks);
+      remarks.push(...lenderRecordRemarks(currentEvent, history));
+      const { before, after } = history.add(currentEvent);
+      if (hasServerFigures) {
+        const associationFigures = getOrAdd(figures, place.association, () => new Figures());
+        associationFigures.take(
+          currentEvent,
+          factsIn(before, currentEvent, after),
+          resultFactsIn(before, currentEvent, after),
         );
-      for (const [says, faultsIn] of allInvariants)
-        remarks.push(...faultsIn(happened as never, after as never).map((wrong) => fault(`${wrong}, but ${says}`)));
+      }
+      for (const [says, findFaults] of allInvariants)
+        remarks.push(
+          ...findFaults(currentEvent as never, after as never).map((violation) => fault(`${violation}, but ${says}`)),
+        );
     } catch (error) {
       history.hide(place.stream);
       remarks.push(fault(`it is impossible after the events before it: ${(error as Error).message}`));
@@ -82,24 +89,29 @@ export function rules(hasServerFigures: boolean): Check {
     history.hide(stream);
     incomplete.add(association);
   };
-  check.shown = ({ association, figure, formula, digest }) => {
-    const stream = associationStream(association);
+  check.shown = (shown) => {
+    const { association, figure, formula } = shown;
     if (formula !== formulaOf(figure))
       return [harmless(`version ${formula} of the formula of ${figure} was used, which this build can’t compare`)];
     if (incomplete.has(association))
       return [harmless(`${figure} can’t be compared, since an earlier event was changed`)];
-    if (history.isHidden(stream)) return [];
-    const { rules } = history.at(stream).state as Partial<ActiveAssociation>;
-    const figuresFromLog = rules && figures.get(association)?.all(rules);
-    return digest ===
-      digestOf(toHashedForm(figure, (figuresFromLog as Record<string, unknown> | undefined)?.[figure] ?? null))
-      ? []
-      : [fault(`the server showed ${figure} that do not follow from the log`)];
+    return compareWithLog(shown, figures.get(association), history);
   };
   return check;
 }
 
-/** Checks that everything that an event relied on had been recorded before it. */
+/** Computes a figure from the log, and compares its hash with that of the figure that the server showed. */
+function compareWithLog(shown: ShownFigure, figures: Figures | undefined, history: History): Remark[] {
+  const { association, figure, digest } = shown;
+  const stream = associationStream(association);
+  if (history.isHidden(stream)) return [];
+  const { rules: associationRules } = history.at(stream).state as Partial<ActiveAssociation>;
+  const figuresFromLog: Record<string, unknown> | undefined = associationRules && figures?.all(associationRules);
+  const expectedDigest = digestOf(toHashedForm(figure, figuresFromLog?.[figure] ?? null));
+  return digest === expectedDigest ? [] : [fault(`the server showed ${figure} that do not follow from the log`)];
+}
+
+/** Checks that all that an event relied on was recorded before it. `authority` lists those streams and revisions. */
 function relianceFaults({ metadata, association }: RecordedEvent, history: History): Remark[] {
   return metadata.authority.flatMap(({ stream, revision }) => {
     // Only events of the same association are checked in the order in which they were recorded.
@@ -112,12 +124,13 @@ function relianceFaults({ metadata, association }: RecordedEvent, history: Histo
 /** Applies the rules of the command again to the state of the log at that time. */
 async function authorityRemarks(event: RecordedEvent, history: History): Promise<Remark[]> {
   const { actor, authority: reliedOn } = event.metadata;
-  const why = whyUncheckable(event, history);
-  if (why) return [fault(`nobody can check whether ${actor} was allowed to do this: ${why}`)];
-  const refusal = await refusalOf(event, history);
+  const obstacle = whyUncheckable(event, history);
+  if (obstacle) return [fault(`nobody can check whether ${actor} was allowed to do this: ${obstacle}`)];
+  const refusal = await replayRules(event, history);
   if (!refusal || !refusalsForLackOfRights.has(refusal.code)) return [];
   if (wasAllowedFormerly(event, refusal, history) || (await lackedOnlyRoleOfHelper(event, history)))
     return [harmless(`${actor} did what only earlier releases allowed: ${refusal.message}`)];
+  // The right may have been taken away while the command was being decided.
   const overtaken = reliedOn.find(({ stream, revision }) => history.at(stream).revision > revision);
   if (!overtaken) return [fault(`${actor} was not allowed to do this: ${refusal.message}`)];
   const { stream, revision } = overtaken;
@@ -126,12 +139,14 @@ async function authorityRemarks(event: RecordedEvent, history: History): Promise
   ];
 }
 
+/** Whether somebody helped a consortium as earlier releases allowed, and broke no rule but that about the role. */
 async function lackedOnlyRoleOfHelper(event: RecordedEvent, history: History): Promise<boolean> {
   if (!helpedConsortiumFormerly(event, history)) return false;
-  const refusal = await refusalOf(event, history, withoutRoles);
+  const refusal = await replayRules(event, history, withoutRoles);
   return !refusal || !refusalsForLackOfRights.has(refusal.code);
 }
 
+/** Returns the command with rules that never refuse for lack of a role. */
 const withoutRoles = (definition: AnyCommandDefinition): AnyCommandDefinition => ({
   ...definition,
   policies: definition.policies.map((policy) => (command: Command, state: unknown, known: object) => {
@@ -140,13 +155,19 @@ const withoutRoles = (definition: AnyCommandDefinition): AnyCommandDefinition =>
   }),
 });
 
-/** A member's command first ends the records that it replaces. Only its next event has its signed paper. */
+/**
+ * Whether the event may come before the main event of its command. A member's command first turns down the entries from
+ * paper that it replaces (`WordTurnedDown`). Only the event after these has the command's signed paper.
+ */
 const mayPrecedeEntry = ({ type, metadata }: Pick<RecordedEvent, 'type' | 'metadata'>): boolean =>
   type === 'WordTurnedDown' && commands.get(metadata.command ?? '')?.input.properties['evidence'] !== undefined;
 
 /** The command or the deadline that an event follows from. Undefined if there is neither. */
-const causeOf = ({ metadata: { actor, commandId, deadline } }: StoredEvent): string | undefined =>
-  commandId ?? (actor === systemActor ? deadline?.replace(/#\d+$/, '') : undefined);
+function identifyCause({ metadata: { actor, commandId, deadline } }: StoredEvent): string | undefined {
+  // A number at the end of a deadline's name, such as "#2", is left out.
+  const deadlineName = actor === systemActor ? deadline?.replace(/#\d+$/, '') : undefined;
+  return commandId ?? deadlineName;
+}
 
 /** Why no rule can show that an event was allowed; undefined if one can. */
 function whyUncheckable(event: RecordedEvent, history: History): string | undefined {
@@ -157,10 +178,11 @@ function whyUncheckable(event: RecordedEvent, history: History): string | undefi
   return commands.has(command) ? undefined : `this build does not know the command ${command}`;
 }
 
-async function refusalOf(
+/** Returns the refusal that the event's command gets by today's rules, if any. */
+async function replayRules(
   event: RecordedEvent,
   history: History,
-  rulesOf = (definition: AnyCommandDefinition) => definition,
+  adjustRules = (definition: AnyCommandDefinition) => definition,
 ): Promise<Refusal | undefined> {
   const { metadata, stream, association, recordedAt: now, occurredAt } = event;
   const { command: type, commandId: id, refusal } = metadata;
@@ -178,7 +200,9 @@ async function refusalOf(
   } as Command;
   try {
     const { state } = history.at(stream);
-    return await foreseenRefusal(rulesOf(definition), command, state, async (other) => history.at(other));
+    return await foreseenRefusal(adjustRules(definition), command, state, async (otherStream) =>
+      history.at(otherStream),
+    );
   } catch {
     // The rule needs hidden events, or input that the event does not contain.
     return undefined;

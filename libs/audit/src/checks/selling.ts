@@ -14,9 +14,9 @@ export function soldOnce(): Invariant<JointSaleEvent> {
     const ids = deliveries.map(({ deliveryId }) => deliveryId);
     deliveriesOfLot.set(lotId, ids);
     return ids.flatMap((id) => {
-      const other = lotOfDelivery.get(id);
+      const earlierLotId = lotOfDelivery.get(id);
       lotOfDelivery.set(id, lotId);
-      return other === undefined ? [] : [`${id} is in ${other} already`];
+      return earlierLotId === undefined ? [] : [`${id} is in ${earlierLotId} already`];
     });
   };
 }

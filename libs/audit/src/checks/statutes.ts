@@ -12,13 +12,11 @@ const checkEachVote =
     type === 'VotesCounted' ? faultsIn(data) : [];
 
 /** Checks that as many votes were counted as members were present. */
-export const votesOnce = checkEachVote(({ electorate, present, votesFor, votesAgainst, abstained }) =>
-  votesFor + votesAgainst + abstained === present && present <= electorate
-    ? []
-    : [
-        `${votesFor} + ${votesAgainst} + ${abstained} votes were counted, with ${present} present and ${electorate} in all`,
-      ],
-);
+export const votesOnce = checkEachVote(({ electorate, present, votesFor, votesAgainst, abstained }) => {
+  if (votesFor + votesAgainst + abstained === present && present <= electorate) return [];
+  const votes = `${votesFor} + ${votesAgainst} + ${abstained}`;
+  return [`${votes} votes were counted, with ${present} present and ${electorate} in all`];
+});
 
 /** Checks that enough votes were present for a decision that passed. */
 export const isQuorate = checkEachVote(({ outcome, present, electorate, quorum }) =>

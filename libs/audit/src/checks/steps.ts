@@ -9,6 +9,7 @@ const inThisOrder = [
   ['AwardApproved', 'CommitmentMade', 'purchaseId'],
 ] as const;
 
+/** Pairs of event types. `field` is the field of both events that has the id of what they are about. */
 type Steps = readonly (readonly [first: string, second: string, field: string])[];
 
 /**
@@ -22,10 +23,15 @@ const checkStepPairs = (
   const firstActors = new Map<string, string>();
   return ({ type, data, metadata: { actor } }) => {
     const stepKey = (first: string, field: string): string => `${first} ${data[field] as string}`;
-    const faults = steps
-      .filter(([, second]) => type === second)
-      .flatMap(([first, , field]) => judge(firstActors.get(stepKey(first, field)), actor, first) ?? []);
-    for (const [first, , field] of steps) if (type === first) firstActors.set(stepKey(first, field), actor);
+    const faults: string[] = [];
+    for (const [first, second, field] of steps) {
+      if (type !== second) continue;
+      const fault = judge(firstActors.get(stepKey(first, field)), actor, first);
+      if (fault !== undefined) faults.push(fault);
+    }
+    for (const [first, , field] of steps) {
+      if (type === first) firstActors.set(stepKey(first, field), actor);
+    }
     return faults;
   };
 };
@@ -39,13 +45,14 @@ export const anotherPerson = (): Invariant => {
   );
   const proposals = byAnotherPerson();
   return (event, stateAfter) => {
-    const inSteps = steps(event, stateAfter);
+    const stepFaults = steps(event, stateAfter);
     // Such an event names its approver, who may have taken the first step. Another person proposed it.
     const wasProposed = event.metadata.command === 'ApproveOwnFirmChange';
-    return [...(wasProposed ? [] : inSteps), ...proposals(event, stateAfter)];
+    return [...(wasProposed ? [] : stepFaults), ...proposals(event, stateAfter)];
   };
 };
 
+/** Remembers who opened each proposal until it ends, and reports if the same person approves it. */
 function byAnotherPerson(): Invariant {
   const openers = new Map<string, { readonly type: string; readonly actor: string }>();
   return (event) => {
@@ -56,22 +63,22 @@ function byAnotherPerson(): Invariant {
       .flatMap((opener) => (opener?.actor === actor ? didBoth(actor, opener.type) : []));
     for (const id of endedProposals(event)) openers.delete(`${association} ${id}`);
     const opened = lookUp(allProposals.opened, event);
-    if (opened)
-      openers.set(`${association} ${signedLists(event)?.[0] ?? opened.id}`, {
-        type,
-        actor: opened.proposedById ?? actor,
-      });
+    if (opened) {
+      const proposalId = signedLists(event)?.[0] ?? opened.id;
+      openers.set(`${association} ${proposalId}`, { type, actor: opened.proposedById ?? actor });
+    }
     return faults;
   };
 }
 
 /** What the event approves: the id of a proposal, or `{ partly: id }` if more people have to approve it. */
-const approvals = (event: RecordedEvent) =>
+const listApprovals = (event: RecordedEvent) =>
   [lookUp(allProposals.approved, event) ?? [], confirmedPaperCommandId(event) ?? []].flat();
 
 /** The proposals that this event approves, alone or as one of several people who have to. */
 const approvedProposals = (event: RecordedEvent): readonly string[] =>
-  signedLists(event) ?? approvals(event).map((one) => (typeof one === 'string' ? one : one.partly));
+  signedLists(event) ??
+  listApprovals(event).map((approval) => (typeof approval === 'string' ? approval : approval.partly));
 
 /**
  * The signed lists that an event of a network is about. They are one proposal, but different people may have recorded
@@ -90,9 +97,9 @@ function signedLists(event: RecordedEvent): readonly string[] | undefined {
  * network's new members, which names the election of its leader.
  */
 const endedProposals = (event: RecordedEvent): readonly string[] =>
-  [signedLists(event) ?? approvals(event), lookUp(allProposals.lapsed, event) ?? []]
+  [signedLists(event) ?? listApprovals(event), lookUp(allProposals.lapsed, event) ?? []]
     .flat()
-    .filter((one): one is string => typeof one === 'string');
+    .filter((approval): approval is string => typeof approval === 'string');
 
 /** Checks that the first step of each pair was taken before the second. */
 export const inOrder = (): Invariant =>

@@ -2,7 +2,7 @@
 import { accountStream, bookOf, computeWaiver } from '@jointly/domain';
 import type { AccountState, ActiveAssociation, AssociationRules, Waiver } from '@jointly/domain';
 import { reliability } from '@jointly/indicators';
-import { canonicalJson, parseStreamId, type Money, type RecordedEvent, type StreamId } from '@jointly/kernel';
+import { canonicalJson, orThrow, parseStreamId, type Money, type RecordedEvent, type StreamId } from '@jointly/kernel';
 import type { Invariant } from './check';
 
 /** A waiver may rely on an older revision of the account, if events reached it meanwhile. It is never this far back. */
@@ -21,30 +21,31 @@ interface Waiving {
 
 const noEvents: Revision = { revision: -1, state: { status: 'ABSENT' } };
 
+/**
+ * A waiver spares a member with a good record from paying ahead. This computes each waiver again, from the revision of
+ * the account and the version of the rules that it names.
+ */
 export function waivedByRecord(): Invariant {
   const accounts = new Map<StreamId, readonly Revision[]>();
   const rules = new Map<string, AssociationRules>();
   return (event, after) => {
     const { stream, revision, association } = event;
     const { category, id } = parseStreamId(stream);
-    if (category === 'account')
-      accounts.set(
-        stream,
-        [...(accounts.get(stream) ?? [noEvents]), { revision, state: after as AccountState }].slice(-revisionsKept),
-      );
+    if (category === 'account') {
+      const revisions = [...(accounts.get(stream) ?? [noEvents]), { revision, state: after as AccountState }];
+      accounts.set(stream, revisions.slice(-revisionsKept));
+    }
     if (category === 'association') {
-      const { rules: present } = after as ActiveAssociation;
-      rules.set(`${association} ${present.version}`, present);
+      const { rules: currentRules } = after as ActiveAssociation;
+      rules.set(`${association} ${currentRules.version}`, currentRules);
     }
     const { enterpriseId, waiver } = event.data as unknown as Waiving;
     if (!waiver) return [];
     const recentRevisions = accounts.get(accountStream(association, enterpriseId, bookOf(id))) ?? [noEvents];
-    // The account is hidden in this export, or the waiver was computed by a formula that this build does not have.
-    if (
-      waiver.accountRevision > recentRevisions.at(-1)!.revision ||
-      waiver.formulaVersion !== reliability.formulaVersion
-    )
-      return [];
+    const latestRevision = orThrow(recentRevisions.at(-1), 'the latest revision of the account').revision;
+    const isAccountHidden = waiver.accountRevision > latestRevision;
+    const isOtherFormula = waiver.formulaVersion !== reliability.formulaVersion;
+    if (isAccountHidden || isOtherFormula) return [];
     const account = recentRevisions.find((recentRevision) => recentRevision.revision === waiver.accountRevision);
     const usedRules = rules.get(`${association} ${waiver.rulesVersion}`);
     if (!account || !usedRules) return ['its waiver relies on an account or on rules that were not in force'];
@@ -63,8 +64,8 @@ function waiverFaults(
   const computed = computeWaiver(account, cost, parseStreamId(stream).id, recordedAt, rules);
   return canonicalJson(computed) === canonicalJson(waiver)
     ? []
-    : [`it states ${inWords(waiver)}, and the account gives ${inWords(computed)}`];
+    : [`it states ${describeWaiver(waiver)}, and the account gives ${describeWaiver(computed)}`];
 }
 
-const inWords = ({ amount, allowance, expected = 'none' }: Waiver): string =>
+const describeWaiver = ({ amount, allowance, expected = 'none' }: Waiver): string =>
   `a waiver of ${amount.minor} by an allowance of ${allowance.minor} and a reliability of ${expected}`;

@@ -37,7 +37,7 @@ describe('The audit', () => {
     ]);
   });
 
-  it('accepts a signed paper that replaces one that waits', async () => {
+  it('accepts a signed paper that replaces an earlier, unconfirmed one', async () => {
     const story = new PurchaseStory().commit();
     const commitment = { enterpriseId: memberId(1), maximumLandedUnitPrice: price('99'), termsVersion: 1 };
     for (const kilos of [150, 160]) story.does(MakeCommitment, { ...commitment, quantity: kg(kilos), evidence: paper });

@@ -2,7 +2,7 @@
 import { ifSet, platform, type StoredEvent } from '@jointly/kernel';
 import { InvalidCheckpoint, originName, readCheckpoint, type Checkpoint } from '../proofs/checkpoint';
 import { damageMessage, entryOf, type Entry } from '../entry';
-import { ExportedIds, otherAttributes } from './exported-ids';
+import { ExportedIds, changedAttributesMessage } from './exported-ids';
 import type { ShownFigure } from '../figures/figures';
 import { keyFrom, openName } from '../opened-name';
 import type { Finding } from '../checks/check';
@@ -77,7 +77,7 @@ function eventLine(log: Log, { sequence, body, leaf, place, event }: Entry): str
 
 type Place = Pick<Finding, 'association' | 'sequence'>;
 
-interface Parsed {
+interface ParsedLine {
   readonly id: string;
   readonly source: string;
   readonly sequence: string;
@@ -95,9 +95,8 @@ export async function* readExport(lines: AsyncIterable<string> | Iterable<string
   const ids = new ExportedIds();
   for await (const line of lines) {
     try {
-      const parsed = JSON.parse(line) as Parsed;
-      const [, logId, epoch] = /^jointly\/([^/]+)\/.+\/(\d+)$/.exec(parsed.source)!;
-      const log = { logId: logId!, epoch: Number(epoch) };
+      const parsed = JSON.parse(line) as ParsedLine;
+      const log = parseSource(parsed.source);
       const evidence =
         parsed.type === openedNameType
           ? readName(parsed, previousEvent, lastPlace)
@@ -106,8 +105,10 @@ export async function* readExport(lines: AsyncIterable<string> | Iterable<string
         lastPlace = { association: evidence.entry.place.association, sequence: evidence.entry.sequence };
         previousEvent = evidence.entry.event;
       }
-      const unconfirmed = evidence.is === 'checkpoint' && ids.confirm(log.logId);
-      if (unconfirmed) yield { is: 'unreadable', ...unconfirmed };
+      if (evidence.is === 'checkpoint') {
+        const unconfirmed = ids.noteCheckpoint(log.logId);
+        if (unconfirmed) yield { is: 'unreadable', ...unconfirmed };
+      }
       yield evidence;
     } catch (error) {
       lastPlace = { ...lastPlace, sequence: lastPlace.sequence + 1 };
@@ -116,8 +117,33 @@ export async function* readExport(lines: AsyncIterable<string> | Iterable<string
   }
 }
 
+/**
+ * Parses the source of a line: "jointly/<log>/<association>/<epoch>".
+ * @throws SyntaxError, which is reported as damage
+ */
+function parseSource(source: string): Log {
+  const [, logId, epoch] = /^jointly\/([^/]+)\/.+\/(\d+)$/.exec(source) ?? [];
+  if (logId === undefined) throw new SyntaxError('The line names no log.');
+  return { logId, epoch: Number(epoch) };
+}
+
+/** Reads a line with the hash of a figure. Its id is "<figure>/<number of the last event>". */
+function readShownFigure({ id, data, value, formula: namedFormula }: ParsedLine, { association }: Place): AuditInput {
+  const [figure = '', lastSequence] = id.split('/');
+  const formula = namedFormula === undefined ? (unnamedFormulas[figure] ?? 0) : namedFormula;
+  return {
+    is: 'shown',
+    association,
+    sequence: Number(lastSequence),
+    figure,
+    formula,
+    digest: data,
+    ...ifSet({ value }),
+  };
+}
+
 /** @param event the event of the previous line */
-function readName({ id, data }: Parsed, event: StoredEvent | undefined, place: Place): AuditInput {
+function readName({ id, data }: ParsedLine, event: StoredEvent | undefined, place: Place): AuditInput {
   try {
     return openName(event?.eventId === id ? event : undefined, keyFrom(data['/name']));
   } catch {
@@ -125,25 +151,21 @@ function readName({ id, data }: Parsed, event: StoredEvent | undefined, place: P
   }
 }
 
-function readParsed(line: string, parsed: Parsed, log: Log, place: Place, ids: ExportedIds): AuditInput {
-  const { id, sequence, type, leaf, data } = parsed;
+function readParsed(line: string, parsed: ParsedLine, log: Log, place: Place, ids: ExportedIds): AuditInput {
+  const { sequence, type, leaf, data } = parsed;
   if (type === checkpointType) {
     const evidence = { is: 'checkpoint', note: data, checkpoint: readCheckpoint(data) } as const;
     if (line !== exportLine(evidence.checkpoint, evidence)) throw new InvalidCheckpoint();
     return evidence;
   }
-  if (type === figureType) {
-    const [figure, lastSequence] = id.split('/');
-    const { association } = place;
-    const { formula = unnamedFormulas[figure!] ?? 0 } = parsed;
-    const shown = { figure: figure!, formula, digest: data, ...ifSet({ value: parsed.value }) };
-    return { is: 'shown', association, sequence: Number(lastSequence), ...shown };
-  }
-  // The body is cut out of the line as text, since exactly this text was hashed. 7 is the length of `"data":`.
-  const entry = entryOf(Number(sequence), line.slice(line.indexOf('"data":') + 7, -1), data);
-  const logId = ids.ofEvent(log.logId, { association: entry.place.association, sequence: entry.sequence });
+  if (type === figureType) return readShownFigure(parsed, place);
+  // The body is cut out of the line as text, since exactly this text was hashed.
+  const dataKey = '"data":';
+  const body = line.slice(line.indexOf(dataKey) + dataKey.length, -1);
+  const entry = entryOf(Number(sequence), body, data);
+  const logId = ids.noteEvent(log.logId, { association: entry.place.association, sequence: entry.sequence });
   if (line === eventLine({ ...log, logId }, entry)) return { is: 'event', entry };
-  if (leaf === entry.leaf.toString('base64url')) return { is: 'event', entry, fault: otherAttributes };
+  if (leaf === entry.leaf.toString('base64url')) return { is: 'event', entry, fault: changedAttributesMessage };
   // With the recorded leaf, the checkpoints still show whether the other events are unchanged.
   const entryWithRecordedLeaf = { ...entry, leaf: Buffer.from(leaf, 'base64url') };
   return { is: 'event', entry: entryWithRecordedLeaf, fault: 'its content was changed: it has another hash' };

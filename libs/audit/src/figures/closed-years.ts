@@ -13,18 +13,23 @@ interface ClosedYear {
 export class ClosedYears {
   /** Every closing of every book in the order of the log, also those that were reopened. */
   readonly closed: ClosedYear[] = [];
-  private readonly postings = new Map<string, (readonly [date: Instant, lines: readonly EntryLine[]])[]>();
+  private readonly postings = new Map<string, { readonly date: Instant; readonly lines: readonly EntryLine[] }[]>();
 
   take(recorded: RecordedEvent): void {
     const event = recorded as RecordedEvent<AccountEvent | YearEvent>;
     if (event.type !== 'ItemPosted' && event.type !== 'YearClosed') return;
     const { book = associationBook } = event.data;
     const postings = getOrAdd(this.postings, book, () => []);
-    if (event.type === 'ItemPosted') return void postings.push([getAccountingDate(event), event.data.lines]);
+    if (event.type === 'ItemPosted') {
+      postings.push({ date: getAccountingDate(event), lines: event.data.lines });
+      return;
+    }
     const { yearEndsAt: endsAt } = event.data;
     const sums = new Map<string, number>();
-    for (const [date, lines] of postings)
-      for (const { account, minor } of date < endsAt ? lines : []) addTo(sums, account, minor);
-    this.closed.push({ book, endsAt, balances: Object.fromEntries([...sums].filter(([, minor]) => minor !== 0)) });
+    for (const { lines } of postings.filter(({ date }) => date < endsAt)) {
+      for (const { account, minor } of lines) addTo(sums, account, minor);
+    }
+    const balances = Object.fromEntries([...sums].filter(([, minor]) => minor !== 0));
+    this.closed.push({ book, endsAt, balances });
   }
 }

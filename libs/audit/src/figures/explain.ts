@@ -8,21 +8,23 @@ import {
   type RoundData,
 } from '@jointly/domain';
 import {
+  formatFigure,
   formatMoney,
   getOrAdd,
   instant,
-  formatFigure,
   latest,
   money,
+  orThrow,
   parseStreamId,
   platform,
   systemActor,
-  type EventId,
-  type RecordedEvent,
-  type Instant,
   withUnit,
+  type EventId,
+  type Instant,
+  type RecordedEvent,
 } from '@jointly/kernel';
 import type { Entry } from '../entry';
+import { findPaperHashes } from '../papers';
 import { Figures } from './figures';
 import { History } from '../history';
 import { Names } from '../names';
@@ -49,7 +51,7 @@ export interface ExplainedSaving extends SavingLine {
 /** The figures of an enterprise that can be explained, beside its savings. */
 export type AskedFigure = 'participation' | 'reliability' | 'balance';
 
-const factsOf: Readonly<Record<Exclude<AskedFigure, 'balance'>, readonly string[]>> = {
+const factsByFigure: Readonly<Record<Exclude<AskedFigure, 'balance'>, readonly string[]>> = {
   participation: factsOfFigure.PARTICIPATION,
   reliability: factsOfFigure.RELIABILITY,
 };
@@ -112,9 +114,8 @@ export class Explained {
   }
 
   private *figuresChangedBy({ event, facts, results }: Counted): Generator<AskedFigure> {
-    const own = results.filter(({ enterprise }) => enterprise !== undefined && this.isAsked(enterprise));
-    if (own.some((one) => (one.fact === 'item' ? one.isContribution : ['tookPart', 'compared'].includes(one.fact))))
-      yield 'participation';
+    const ownResults = results.filter(({ enterprise }) => enterprise !== undefined && this.isAsked(enterprise));
+    if (ownResults.some(showsParticipation)) yield 'participation';
     if (facts.some((fact) => 'obligation' in fact && this.isAsked(fact.enterprise))) yield 'reliability';
     if (postedLines(event).some(({ account }) => this.isAskedAccount(account))) yield 'balance';
   }
@@ -125,7 +126,7 @@ export class Explained {
 
   get savings(): ExplainedSaving[] {
     return Object.values(this.state).map((line) => {
-      const lastSequence = this.sequenceByFact.get(line.factId)!;
+      const lastSequence = orThrow(this.sequenceByFact.get(line.factId), 'the event of a saving');
       const steps = (this.eventsByAction.get(line.action.id) ?? []).filter(({ sequence }) => sequence <= lastSequence);
       return { ...line, steps: steps.map((step) => this.describeStep(step)) };
     });
@@ -135,7 +136,7 @@ export class Explained {
   figure(name: AskedFigure): { readonly value: unknown; readonly steps: readonly Step[] } | undefined {
     const steps = this.eventsByFigure.get(name);
     if (!steps) return undefined;
-    const { association } = steps[0]!.event;
+    const { association } = orThrow(steps[0], 'the first event of a figure').event;
     const { rules } = this.history.at(associationStream(association)).state as ActiveAssociation;
     const { participation, reliability, balances } = this.figuresOfAll.all(rules);
     const values = {
@@ -155,27 +156,30 @@ export class Explained {
     // The state of a stream is unknown after a hidden or missing event.
     if (!this.history.admit(entry)) return;
     const { sequence, event, place } = entry;
-    const happened = this.history.upcast(event);
+    const currentEvent = this.history.upcast(event);
     this.asOf = latest(this.asOf, event.recordedAt);
-    const { before, after } = this.history.add(happened);
-    const facts = factsIn(before, happened, after).filter(
+    const { before, after } = this.history.add(currentEvent);
+    const facts = factsIn(before, currentEvent, after).filter(
       (fact) => 'enterprise' in fact && this.isAsked(fact.enterprise),
     );
-    this.figuresOfAll.take(happened, facts);
+    this.figuresOfAll.take(currentEvent, facts);
     for (const name of ['participation', 'reliability'] as const)
-      if (facts.some(({ fact }) => factsOf[name].includes(fact))) this.addToFigure(name, { sequence, event: happened });
-    if (postedLines(happened).some(({ account }) => this.isAskedAccount(account)))
-      this.addToFigure('balance', { sequence, event: happened });
+      if (facts.some(({ fact }) => factsByFigure[name].includes(fact)))
+        this.addToFigure(name, { sequence, event: currentEvent });
+    if (postedLines(currentEvent).some(({ account }) => this.isAskedAccount(account)))
+      this.addToFigure('balance', { sequence, event: currentEvent });
     for (const fact of facts) {
       if (fact.fact !== 'saving') continue;
       this.state = savings.evolve(this.state, fact);
       this.sequenceByFact.set(fact.id, sequence);
     }
-    const { enterpriseId } = happened.data;
+    const { enterpriseId } = currentEvent.data;
     // Of automatic consequences, only those for this enterprise are listed.
-    if (enterpriseId === undefined ? happened.metadata.actor === systemActor : !this.isAsked(enterpriseId)) return;
+    const isListed =
+      enterpriseId === undefined ? currentEvent.metadata.actor !== systemActor : this.isAsked(enterpriseId);
+    if (!isListed) return;
     const { id } = parseStreamId(place.stream);
-    getOrAdd(this.eventsByAction, id, () => []).push({ sequence, event: happened });
+    getOrAdd(this.eventsByAction, id, () => []).push({ sequence, event: currentEvent });
   }
 
   private addToFigure(name: AskedFigure, step: NumberedEvent): void {
@@ -192,9 +196,15 @@ export class Explained {
 
   private describeStep({ sequence, event }: NumberedEvent): Step {
     const { eventId, recordedAt } = event;
-    const evidence = [...JSON.stringify(event.data).matchAll(/"sha256":"([0-9a-f]{64})"/g)].map(([, hash]) => hash!);
+    const evidence = findPaperHashes(JSON.stringify(event.data));
     return { sequence, eventId, recordedAt, says: this.describe(event), shares: explainCharge(event), evidence };
   }
+}
+
+/** A member takes part by doing something, by getting something with a baseline, or by paying a contribution. */
+function showsParticipation(result: Counted['results'][number]): boolean {
+  if (result.fact === 'item') return Boolean(result.isContribution);
+  return result.fact === 'tookPart' || result.fact === 'compared';
 }
 
 function explainCharge({ type, data }: RecordedEvent): string[] {
@@ -211,12 +221,11 @@ function billedLines({ memberInvoice: { lines, total }, sums }: RoundData<'Round
   const amount = (minor: number): string => formatFigure(money(minor, total.currency));
   const { alone, covered, goods, saving } = sums;
   const saved = `SAVING: ${amount(alone)} alone, less ${amount(covered)} of goods for ${amount(goods)}, less their part of freight and fee, ${amount(alone - covered - saving)}, so ${amount(saving)}`;
-  return [
-    ...lines.map(({ kind, code, name, quantity, unit, unitPrice, minor }) =>
-      code === undefined
-        ? `${name ?? kind}: ${amount(minor)}`
-        : `${kind === 'GOODS' ? '' : `${kind} `}${code}: ${withUnit(quantity!, unit!)} at ${unitPrice}, so ${amount(minor)}`,
-    ),
-    ...(covered > 0 ? [saved] : []),
-  ];
+  const invoiceLines = lines.map(({ kind, code, name, quantity, unit, unitPrice, minor }) => {
+    if (code === undefined) return `${name ?? kind}: ${amount(minor)}`;
+    const label = kind === 'GOODS' ? code : `${kind} ${code}`;
+    const billed = withUnit(orThrow(quantity, 'the quantity of an article'), orThrow(unit, 'the unit of an article'));
+    return `${label}: ${billed} at ${unitPrice}, so ${amount(minor)}`;
+  });
+  return covered > 0 ? [...invoiceLines, saved] : invoiceLines;
 }

@@ -4,7 +4,7 @@ import { History } from '../history';
 import { Figures } from './figures';
 
 describe('The auditor’s figures', () => {
-  it('count no joined duplicate as invited', () => {
+  it('do not count a duplicate enterprise as invited once it is joined to its original', () => {
     const story = new PurchaseStory({ wants: ['100', '200'] }).demand();
     const pair = { originalId: memberId(1), duplicateId: memberId(3) };
     const proposed = story.does(JoinEntries, { ...pair, personIds: [delegateOf(pair.duplicateId)], enterpriseIds: [] });

@@ -21,10 +21,11 @@ import {
   canonicalJson,
   latest,
   money,
+  orThrow,
   type AssociationId,
   type Fact,
-  type RecordedEvent,
   type Instant,
+  type RecordedEvent,
   type ResultFact,
 } from '@jointly/kernel';
 import { ClosedYears } from './closed-years';
@@ -55,10 +56,10 @@ export const formulaOf = (figure: string): number | undefined =>
   ]).get(figure);
 
 /** Released exports hash one count for overdue and written-off debts. They still have to verify, so that form stays. */
-export const toHashedForm = (name: string, figure: unknown): unknown =>
-  name === 'reliability' && Array.isArray(figure)
-    ? figure.map(({ writtenOff, ...one }: Reliability) => ({ ...one, overdue: one.overdue + writtenOff }))
-    : figure;
+export function toHashedForm(name: string, figure: unknown): unknown {
+  if (name !== 'reliability' || !Array.isArray(figure)) return figure;
+  return figure.map(({ writtenOff, ...member }: Reliability) => ({ ...member, overdue: member.overdue + writtenOff }));
+}
 
 /** The hash of a figure. A field that is null and one that is absent give different hashes. */
 export const digestOf = (figure: unknown): string => hash('sha256', canonicalJson(figure), 'base64url');
@@ -84,8 +85,8 @@ export class Figures {
       get: (id: string) => this.invitations.get(id),
       put: this.invitations.set.bind(this.invitations),
     };
-    for (const fact of facts.flatMap((one) => spreadOverInvitations(one, invitations)))
-      for (const fold of Object.values(this.folded)) fold.take(fact);
+    const spreadFacts = facts.flatMap((fact) => spreadOverInvitations(fact, invitations));
+    for (const fact of spreadFacts) for (const fold of Object.values(this.folded)) fold.take(fact);
     this.years.take(event);
     const { type, data } = event as RecordedEvent<AccountEvent>;
     // Only the association's own book is among the figures. Items in the books of consortia name their `book`.
@@ -97,10 +98,10 @@ export class Figures {
   /** All figures as they are shown, by name. */
   all(rules: AssociationRules) {
     const { folded } = this;
-    const asOf = this.asOf!;
+    const asOf = orThrow(this.asOf, 'the time of the last event');
     const balances = sortBy([...this.minorByAccount], [([key]) => key]).map(([key, minor]) => {
       const [account, currency] = key.split(' ');
-      return { account: account!, balance: money(minor, currency!) };
+      return { account: orThrow(account, 'the account'), balance: money(minor, orThrow(currency, 'the currency')) };
     });
     return {
       participation: participation.view(folded.participation.state, asOf),

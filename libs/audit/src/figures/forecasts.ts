@@ -3,6 +3,7 @@ import { associationStream, factsIn, type ActiveAssociation } from '@jointly/dom
 import { forecastCheck, forecastsOf, reliabilityRules } from '@jointly/indicators';
 import type { DatedObligationFact, ForecastCheck } from '@jointly/indicators';
 import { getOrAdd, latest, platform, type AssociationId, type Instant } from '@jointly/kernel';
+import { sortBy } from 'es-toolkit';
 import type { Entry } from '../entry';
 import { History } from '../history';
 
@@ -22,15 +23,18 @@ export class ForecastReplay {
 
   take(entry: Entry): void {
     if (entry.place.association === platform) return;
-    if (!this.history.admit(entry)) return void this.hidden++;
+    if (!this.history.admit(entry)) {
+      this.hidden++;
+      return;
+    }
     const { sequence, event, place } = entry;
-    const happened = this.history.upcast(event);
-    const { before, after } = this.history.add(happened);
-    const known = this.associations.get(place.association);
-    const asOf = latest(known?.asOf ?? event.recordedAt, event.recordedAt);
-    const facts = known?.facts ?? new Map<string, DatedObligationFact[]>();
+    const currentEvent = this.history.upcast(event);
+    const { before, after } = this.history.add(currentEvent);
+    const replayed = this.associations.get(place.association);
+    const asOf = latest(replayed?.asOf ?? event.recordedAt, event.recordedAt);
+    const facts = replayed?.facts ?? new Map<string, DatedObligationFact[]>();
     this.associations.set(place.association, { asOf, sequence, facts });
-    for (const fact of factsIn(before, happened, after))
+    for (const fact of factsIn(before, currentEvent, after))
       if ('obligation' in fact) getOrAdd(facts, fact.enterprise, () => []).push({ ...fact, recordedAt: asOf });
   }
 
@@ -39,7 +43,8 @@ export class ForecastReplay {
     return [...this.associations].flatMap(([association, { asOf, sequence, facts }]) => {
       const { rules } = this.history.at(associationStream(association)).state as Partial<ActiveAssociation>;
       if (!rules) return [];
-      const byMember = [...facts.keys()].sort().map((id) => forecastsOf(facts.get(id)!, asOf, reliabilityRules(rules)));
+      const members = sortBy([...facts], [([enterpriseId]) => enterpriseId]);
+      const byMember = members.map(([, memberFacts]) => forecastsOf(memberFacts, asOf, reliabilityRules(rules)));
       return [{ association, sequence, ...forecastCheck(byMember, asOf) }];
     });
   }

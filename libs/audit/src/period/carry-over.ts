@@ -1,4 +1,5 @@
-// Finds the opening values of a period in the whole log. They hold only what the period's figures need.
+// An auditor with a permit for a period sees no earlier events, and gets opening values in their place. This file
+// collects these values from the whole log. They hold only what the period's figures need.
 import { carriedAccount, isWithin, type AccountState } from '@jointly/domain';
 import { FoldInParts, folds, idOfPart, kindOfAction, resultLines, standingKey } from '@jointly/indicators';
 import type { Obligation, ReliabilityState } from '@jointly/indicators';
@@ -13,14 +14,15 @@ import { carriedCategories, postedLines, stateForm, type Opening } from './openi
 type Times = Pick<Opening, 'start' | 'end' | 'asOf'>;
 
 /** A stream before its first event in the period, and the ids that its events in the period name. */
-interface Carried {
+interface CarriedStream {
   readonly revision: number;
   readonly state: unknown;
   readonly named: Set<string>;
 }
 
 /** What is carried over as a whole: a joint action, or else a single debt, such as a part of a loan. */
-const subjectOf = (action: ActionRef, obligation: string): string => (kindOfAction(action) ? action.id : obligation);
+const identifySubject = (action: ActionRef, obligation: string): string =>
+  kindOfAction(action) ? action.id : obligation;
 
 export class CarryOver {
   /** The balances before the period, by the full names of their accounts. */
@@ -28,7 +30,7 @@ export class CarryOver {
   private readonly history = new History();
   private readonly earlierFacts = new Map<string, ResultFact>();
   private readonly earlierObligations = new FoldInParts(folds.reliability);
-  private readonly streams = new Map<StreamId, Carried>();
+  private readonly streams = new Map<StreamId, CarriedStream>();
   /** The joint actions whose results the period's events say something about. */
   private readonly changedResults = new Set<string>();
   /** The subjects and the parts whose commitments they say something about. */
@@ -46,16 +48,15 @@ export class CarryOver {
   values(times: Times): Pick<Opening, 'streams' | 'facts' | 'obligations' | 'lines'> {
     const facts = [...this.earlierFacts.values()];
     const hasChanged = ({ action }: ResultFact) => this.changedResults.has(action.id);
-    const unchanged = folds.reliability.merge(Object.values(this.obligationsThat(false)));
-    const lines = resultLines(
-      facts.filter((fact) => !hasChanged(fact)),
-      unchanged,
-      times.asOf,
-    )
+    const unchangedFacts = facts.filter((fact) => !hasChanged(fact));
+    const unchangedObligations = folds.reliability.merge(Object.values(this.selectObligations({ areCarried: false })));
+    // What no event of the period changes is handed over as finished lines.
+    const lines = resultLines(unchangedFacts, unchangedObligations, times.asOf)
       .filter((line) => isInPeriod(line, times))
       .map(({ action, enterprise, at, amounts }) => ({ action, enterprise, at, amounts }));
     const streams = [...this.streams].filter(([, { revision }]) => revision >= 0).map(openingOfStream);
-    return { streams, facts: facts.filter(hasChanged), obligations: this.obligationsThat(true), lines };
+    const obligations = this.selectObligations({ areCarried: true });
+    return { streams, facts: facts.filter(hasChanged), obligations, lines };
   }
 
   private takeEarlier({ event, facts, results }: Counted): void {
@@ -67,34 +68,37 @@ export class CarryOver {
   private takeOfPeriod({ event, before, facts, results }: Counted): void {
     const obligations = facts.filter((fact) => 'obligation' in fact);
     for (const { action } of results) this.changedResults.add(action.id);
-    for (const fact of obligations) this.changed.add(subjectOf(fact.action, fact.obligation)).add(idOfPart(fact));
+    for (const fact of obligations) this.changed.add(identifySubject(fact.action, fact.obligation)).add(idOfPart(fact));
     if (!carriedCategories.has(parseStreamId(event.stream).category)) return;
-    const first = (): Carried => ({ revision: event.revision - 1, state: before, named: new Set() });
-    const { named } = getOrAdd(this.streams, event.stream, first);
+    const createCarried = (): CarriedStream => ({ revision: event.revision - 1, state: before, named: new Set() });
+    const { named } = getOrAdd(this.streams, event.stream, createCarried);
     if (!event.stream.startsWith('account-')) return;
+    // Every word in the event's data is taken for an id, so that no item that it names is missed.
     for (const id of JSON.stringify(event.data).match(/[\w-]+/g) ?? []) named.add(id);
     for (const { obligation } of obligations) named.add(obligation);
   }
 
-  /** The earlier commitments, by their parts. Those of a part that was over before the period are never carried over. */
-  private obligationsThat(areCarried: boolean): Record<string, ReliabilityState> {
-    const parts = [...this.earlierObligations.parts].flatMap(([part, state]) =>
-      Object.entries(state).map(([enterprise, obligations]) => {
-        const all = Object.entries(obligations);
-        const goesOn = this.changed.has(part) || all.some(([, { dueAt }]) => dueAt >= (this.start ?? ''));
-        const isCarried = ([id, { action }]: [string, Obligation]) => goesOn && this.changed.has(subjectOf(action, id));
-        return { part, enterprise, wanted: all.filter((one) => isCarried(one) === areCarried) };
-      }),
-    );
-    return Object.fromEntries(
-      parts
-        .filter(({ wanted }) => wanted.length > 0)
-        .map(({ part, enterprise, wanted }) => [part, { [enterprise]: Object.fromEntries(wanted) }]),
-    );
+  /**
+   * Selects, by their parts, the earlier commitments that are carried over, or those that are not. A commitment is
+   * carried over if the period's events change its subject, unless its part was over before the period.
+   */
+  private selectObligations({ areCarried }: { readonly areCarried: boolean }): Record<string, ReliabilityState> {
+    const selected: Record<string, ReliabilityState> = {};
+    for (const [part, state] of this.earlierObligations.parts) {
+      for (const [enterprise, obligations] of Object.entries(state)) {
+        const entries = Object.entries(obligations);
+        const goesOn = this.changed.has(part) || entries.some(([, { dueAt }]) => dueAt >= (this.start ?? ''));
+        const isCarried = ([id, { action }]: [string, Obligation]) =>
+          goesOn && this.changed.has(identifySubject(action, id));
+        const wanted = entries.filter((entry) => isCarried(entry) === areCarried);
+        if (wanted.length > 0) selected[part] = { [enterprise]: Object.fromEntries(wanted) };
+      }
+    }
+    return selected;
   }
 }
 
-function openingOfStream([stream, { revision, state, named }]: [StreamId, Carried]): Opening['streams'][number] {
+function openingOfStream([stream, { revision, state, named }]: [StreamId, CarriedStream]): Opening['streams'][number] {
   const account = stream.startsWith('account-') ? (state as AccountState) : undefined;
   const carried = account?.status === 'OPEN' ? carriedAccount(account, named) : state;
   return { stream, revision, state: stateForm.toJson(carried) };

@@ -23,14 +23,14 @@ export interface RecomputedPeriod extends Pick<Opening, 'start' | 'end' | 'asOf'
 export const formatCompared = ({ figure }: ComparedFigure, value: number, currency: Currency): string =>
   ['balance', 'saved', 'membersSaved'].includes(figure) ? formatFigure(money(value, currency)) : String(value);
 
-interface Begun extends ShownPeriod {
+interface OpenedPeriod extends ShownPeriod {
   readonly association: AssociationId;
   readonly replay: PeriodReplay;
 }
 
-/** It does nothing until it meets the line with the opening values. */
+/** Follows an export and recomputes its period. It does nothing until it meets the line with the opening values. */
 export class PeriodCheck {
-  private begun: Begun | undefined;
+  private begun: OpenedPeriod | undefined;
   private readonly remarks: (Finding & Remark)[] = [];
   private lastSequence = 0;
   /** The number of the period's events that came after the server had read its figures. */
@@ -51,13 +51,13 @@ export class PeriodCheck {
   /** `period` is absent without opening values. If the events end early, it has the figures of that moment. */
   result(): { readonly period?: RecomputedPeriod; readonly remarks: readonly (Finding & Remark)[] } {
     if (!this.begun) return { remarks: this.remarks };
-    const at = { association: this.begun.association, sequence: this.lastSequence };
+    const location = { association: this.begun.association, sequence: this.lastSequence };
     try {
       const period = this.compare(this.begun);
-      const remarks = [...this.remarksOnOpening(this.begun), ...differencesIn(period)];
-      return { period, remarks: [...this.remarks, ...remarks.map((remark) => ({ ...at, ...remark }))] };
+      const remarks = [...this.remarksOnOpening(this.begun), ...reportDifferences(period)];
+      return { period, remarks: [...this.remarks, ...remarks.map((remark) => ({ ...location, ...remark }))] };
     } catch (error) {
-      return { remarks: [...this.remarks, { ...at, ...unreadable(error) }] };
+      return { remarks: [...this.remarks, { ...location, ...unreadable(error) }] };
     }
   }
 
@@ -77,15 +77,19 @@ export class PeriodCheck {
     }
   }
 
-  private takeEntry(entry: Entry, { association, opening, replay }: Begun): Counted | undefined {
+  private takeEntry(entry: Entry, { association, opening, replay }: OpenedPeriod): Counted | undefined {
     const { sequence, place } = entry;
     const add = (says: string) => void this.remarks.push({ association, sequence, stream: place.stream, says });
     const isOfPeriod = isWithin(ifSet({ start: opening.start, end: opening.end }), place.recordedAt);
+    // The period limits which events are shown, except for those about people and their rights.
     const isLimited = !isOfParties(place.stream);
     if (isLimited && isOfPeriod !== isShown(entry))
       return add('the opening values are for another period than the export');
-    if (sequence > opening.sequence) this.leftOut += isLimited && isOfPeriod ? 1 : 0;
-    else this.lastSequence = sequence;
+    if (sequence > opening.sequence) {
+      if (isLimited && isOfPeriod) this.leftOut++;
+    } else {
+      this.lastSequence = sequence;
+    }
     try {
       return sequence <= opening.sequence && isShown(entry) ? replay.take(entry) : undefined;
     } catch (error) {
@@ -93,46 +97,46 @@ export class PeriodCheck {
     }
   }
 
-  private compare({ opening, figures: shown, replay }: Begun): RecomputedPeriod {
+  private compare({ opening, figures: shown, replay }: OpenedPeriod): RecomputedPeriod {
     const { start, end, currency } = opening;
     const isComplete = this.lastSequence === opening.sequence;
     const asOf = isComplete ? opening.asOf : replay.now;
     const figures = compareFigures(replay.figures(asOf), isComplete ? shown : null, opening);
-    return { start, end, asOf, sequence: this.lastSequence, currency, figures, given: countGiven(opening) };
+    return { start, end, asOf, sequence: this.lastSequence, currency, figures, given: countOpeningValues(opening) };
   }
 
-  private *remarksOnOpening({ opening: { balances, asOf, end, sequence }, replay }: Begun): Generator<Remark> {
-    if (!addUp(balances)) yield fault('the opening balances don’t add up');
+  private *remarksOnOpening({ opening: { balances, asOf, end, sequence }, replay }: OpenedPeriod): Generator<Remark> {
+    if (!areBalanced(balances)) yield fault('the opening balances don’t add up');
     if (asOf < replay.now || (end !== null && asOf >= end) || sequence > this.lastSequence)
       yield fault('the server’s figures are for a moment that does not fit the events');
     if (this.leftOut > 0) yield harmless(`the figures of the period leave out its ${this.leftOut} later events`);
   }
 }
 
-/** The groups add up to zero, and the parties to their groups. */
-function addUp(balances: Opening['balances']): boolean {
-  const sumOf = (keys: RegExp) => sum(Object.entries(balances).map(([key, minor]) => (keys.test(key) ? minor : 0)));
+/** Whether the groups add up to zero, and the parties to their groups. The names of groups are in capitals. */
+function areBalanced(balances: Opening['balances']): boolean {
+  const sumMatching = (keys: RegExp) =>
+    sum(Object.entries(balances).map(([key, minor]) => (keys.test(key) ? minor : 0)));
   return (
-    sumOf(/^[A-Z]/) === 0 &&
-    sumOf(/^enterprise_/) === sumOf(/^MEMBERS$/) &&
-    sumOf(/^supplier_/) === sumOf(/^SUPPLIERS$/)
+    sumMatching(/^[A-Z]/) === 0 &&
+    sumMatching(/^enterprise_/) === sumMatching(/^MEMBERS$/) &&
+    sumMatching(/^supplier_/) === sumMatching(/^SUPPLIERS$/)
   );
 }
 
 const unreadable = (error: unknown): Remark => fault(`the opening values can’t be read: ${(error as Error).message}`);
 
-function differencesIn({ figures, currency }: RecomputedPeriod): Remark[] {
+function reportDifferences({ figures, currency }: RecomputedPeriod): Remark[] {
   return figures.flatMap((figure) => {
     if (figure.shown === null || figure.shown === figure.recomputed) return [];
-    const [shown, recomputed] = [figure.shown, figure.recomputed].map((value) =>
-      formatCompared(figure, value, currency),
-    );
+    const shown = formatCompared(figure, figure.shown, currency);
+    const recomputed = formatCompared(figure, figure.recomputed, currency);
     const name = figure.of === null ? figure.figure : `${figure.figure} of ${figure.of}`;
     return fault(`the server showed ${shown} for the period’s figure “${name}”, but the events give ${recomputed}`);
   });
 }
 
-function countGiven({ balances, facts, streams, obligations, lines }: Opening): RecomputedPeriod['given'] {
+function countOpeningValues({ balances, facts, streams, obligations, lines }: Opening): RecomputedPeriod['given'] {
   const running = streams
     .filter(({ stream }) => !stream.startsWith('account-'))
     .map(({ stream }) => stream.split('.')[1]);

@@ -1,4 +1,5 @@
-// Folds the streams that the results of a period follow from, and gives the facts of each event.
+// Derives from each event the facts that count for a period's savings, participation and kept commitments. Only the
+// streams that these facts follow from are folded.
 import { duesKind, factsIn, resultFactsIn } from '@jointly/domain';
 import { parseStreamId, type Fact, type RecordedEvent, type ResultFact } from '@jointly/kernel';
 import type { Entry } from '../entry';
@@ -39,4 +40,5 @@ export function countEvent(entry: Required<Entry>, history: History): Counted {
   return { event, before, after, facts: factsIn(before, event, after).filter(isCounted), results };
 }
 
+/** Whether the export shows the event's content, and not only its place. */
 export const isShown = (entry: Entry): entry is Required<Entry> => entry.event !== undefined;

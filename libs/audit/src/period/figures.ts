@@ -2,12 +2,15 @@
 import { sortBy, union } from 'es-toolkit';
 import { accountGroups, groupOfAccount, type AccountGroup, type Balances } from '@jointly/domain';
 import { addUpResults, membersBefore, type MembershipState, type ResultLine } from '@jointly/indicators';
-import { addTo, groupBy, later } from '@jointly/kernel';
+import { addTo, groupBy, later, type Currency } from '@jointly/kernel';
 import type { Opening } from './opening';
 
 type FigureName = 'balance' | 'saved' | 'membersSaved' | 'participants' | 'members' | 'actions' | 'kept' | 'due';
 
-/** Minor units or counts, by a figure's name and, after a blank, the party or the group of accounts that it is of. */
+/**
+ * Amounts in minor units, or counts. A key is a figure's name, such as "saved". If the figure is about one party or one
+ * group of accounts, that follows after a blank, as in "balance MEMBERS".
+ */
 export type PeriodFigures = Readonly<Record<string, number>>;
 
 export interface ComparedFigure {
@@ -48,15 +51,22 @@ type Times = Pick<Opening, 'start' | 'end' | 'asOf'>;
 export const isInPeriod = ({ at }: ResultLine, { start, end }: Times): boolean =>
   (start === null || at >= start) && (end === null || at < end);
 
+/** Lists one member's figures under their keys in `PeriodFigures`. */
+function listMemberFigures(memberId: string, lines: readonly ResultLine[], currency: Currency) {
+  const row = addUpResults(lines, currency);
+  const figures = { saved: row.saved.minor, actions: row.actions, kept: row.kept.k, due: row.kept.n };
+  return Object.entries(figures).map(([name, value]) => [`${name} ${memberId}`, value] as const);
+}
+
 export function periodFigures(sources: Sources, period: Times & Pick<Opening, 'currency'>): PeriodFigures {
   const lines = sources.lines.filter((line) => isInPeriod(line, period));
   const members = membersBefore(sources.memberships, later(period.asOf, 1));
   const { saved, membersSaved, participants, actions, kept } = addUpResults(lines, period.currency, members);
-  const ofMembers = [...groupBy(lines, ({ enterprise }) => enterprise ?? '')].flatMap(([id, ofMember]) => {
-    const row = addUpResults(ofMember, period.currency);
-    const figures = { saved: row.saved.minor, actions: row.actions, kept: row.kept.k, due: row.kept.n };
-    return id === '' ? [] : Object.entries(figures).map(([name, value]) => [`${name} ${id}`, value] as const);
-  });
+  // The association's own lines have no enterprise.
+  const linesByMember = [...groupBy(lines, ({ enterprise }) => enterprise ?? '')].filter(([id]) => id !== '');
+  const memberFigures = linesByMember.flatMap(([id, memberLines]) =>
+    listMemberFigures(id, memberLines, period.currency),
+  );
   const balances = Object.entries(sources.balances).map(([account, minor]) => [`balance ${account}`, minor] as const);
   return {
     saved: saved.minor,
@@ -66,11 +76,13 @@ export function periodFigures(sources: Sources, period: Times & Pick<Opening, 'c
     actions,
     kept: kept.k,
     due: kept.n,
-    ...Object.fromEntries([...balances, ...ofMembers].filter(([, value]) => value !== 0)),
+    ...Object.fromEntries([...balances, ...memberFigures].filter(([, value]) => value !== 0)),
   };
 }
 
-/** The association's figures come first, then the groups of accounts in the order of a statement, and then the parties. */
+/**
+ * The association's figures come first, then the groups of accounts in the order of a statement, and then the parties.
+ */
 export function compareFigures(recomputed: PeriodFigures, shown: PeriodFigures | null, opening: Opening) {
   const opened = Object.keys(opening.balances).map((account) => `balance ${account}`);
   const figures = union(Object.keys({ ...recomputed, ...shown }), opened).map((key): ComparedFigure => {
@@ -83,10 +95,11 @@ export function compareFigures(recomputed: PeriodFigures, shown: PeriodFigures |
       shown: shown && (shown[key] ?? 0),
     };
   });
-  return sortBy(figures, [({ of }) => placeOf(of), ({ of }) => of ?? '']);
+  return sortBy(figures, [({ of }) => rankSubject(of), ({ of }) => of ?? '']);
 }
 
-function placeOf(subject: string | null): number {
-  const place = accountGroups.indexOf(subject as AccountGroup);
-  return subject === null || place >= 0 ? place : accountGroups.length;
+function rankSubject(subject: string | null): number {
+  if (subject === null) return -1;
+  const groupIndex = accountGroups.indexOf(subject as AccountGroup);
+  return groupIndex >= 0 ? groupIndex : accountGroups.length;
 }

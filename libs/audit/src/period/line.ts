@@ -22,16 +22,19 @@ export interface ShownPeriod {
   readonly figures: PeriodFigures;
 }
 
-const hashOf = (value: string): string => hash('sha256', value, 'base64url');
+const hashText = (value: string): string => hash('sha256', value, 'base64url');
 
-/** It follows the first event, so that a reader has the opening values before the events that need them. */
+/**
+ * Builds the line. It follows the first event, so that a reader has the opening values before the events that need
+ * them.
+ */
 export function periodLine(association: AssociationId, shown: ShownPeriod): ShownFigure {
   const value = JSON.stringify(shown);
   const about = { association, sequence: 1, figure: periodFigure, formula: periodFormula };
-  return { is: 'shown', ...about, value, digest: hashOf(value) };
+  return { is: 'shown', ...about, value, digest: hashText(value) };
 }
 
-export const isUnchanged = ({ value = '', digest }: ShownFigure): boolean => hashOf(value) === digest;
+export const isUnchanged = ({ value = '', digest }: ShownFigure): boolean => hashText(value) === digest;
 
 /** Undefined for another figure, or another version of the formula. @throws SyntaxError */
 export const readPeriod = ({ figure, formula, value = '' }: ShownFigure): ShownPeriod | undefined =>

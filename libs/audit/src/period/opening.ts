@@ -1,4 +1,5 @@
-// What a period starts from. The server gives these values, and the reader of an export has to take them as given.
+// An export for a period hides the earlier events. The server sends opening values in their place, from which the
+// period's figures can be recomputed. The reader of the export has to take these values as given.
 import { plainSnapshot, type AccountEvent, type EntryLine } from '@jointly/domain';
 import type { ReliabilityState, ResultLine } from '@jointly/indicators';
 import type { Currency, Instant, JsonValue, RecordedEvent, ResultFact, StreamId, StreamState } from '@jointly/kernel';
@@ -24,6 +25,7 @@ export interface Opening {
   readonly lines: readonly ResultLine[];
 }
 
+/** Writes the state of any stream as JSON, and reads it back. */
 export const stateForm = plainSnapshot<unknown>(1);
 
 export const openedStates = ({ streams }: Opening): StreamState[] =>

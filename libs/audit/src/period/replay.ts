@@ -31,15 +31,18 @@ export class PeriodReplay {
       for (const key of balanceKeys(account)) addTo(this.balances, key, minor);
     const counted = countEvent(entry, this.history);
     this.results.push(...counted.results);
-    for (const fact of counted.facts) (fact.fact === 'membership' ? this.memberships : this.obligations).take(fact);
+    for (const fact of counted.facts) {
+      if (fact.fact === 'membership') this.memberships.take(fact);
+      else this.obligations.take(fact);
+    }
     requireRecordedBills(counted);
     return counted;
   }
 
   /** @param asOf the time at which commitments are judged */
   figures(asOf: Instant): PeriodFigures {
-    const given = this.opening.lines.filter(({ at }) => asOf === this.opening.asOf || at <= asOf);
-    const lines = [...given, ...resultLines(this.results, this.obligations.state, asOf)];
+    const openingLines = this.opening.lines.filter(({ at }) => asOf === this.opening.asOf || at <= asOf);
+    const lines = [...openingLines, ...resultLines(this.results, this.obligations.state, asOf)];
     const sources = { balances: Object.fromEntries(this.balances), lines, memberships: this.memberships.state };
     return periodFigures(sources, { ...this.opening, asOf });
   }

@@ -21,9 +21,9 @@ export interface PeriodSource {
     rows(association: AssociationId, from: number, to: number): Iterable<Pick<Entry, 'sequence' | 'body'>>;
   };
   readonly indicators: { time(): Promise<Dated<object>>; memberships(upTo: number): Promise<MembershipState> };
-  readonly results: { lines(scope: object, known: { asOf: Instant; upTo: number }): Promise<ResultLine[]> };
+  readonly results: { lines(scope: object, indicatorTime: { asOf: Instant; upTo: number }): Promise<ResultLine[]> };
   readonly accounts: {
-    books(known?: {
+    books(indicatorTime?: {
       upTo: number;
     }): Promise<Dated<{ readonly balances: readonly { account: string; balance: Money }[] }>>;
   };
@@ -34,6 +34,7 @@ type Period = Pick<VisibleScope, 'start' | 'end'>;
 /** Lets a server answer other requests. */
 type Pause = () => Promise<unknown>;
 
+/** The number of events that are read between two pauses. */
 const eventsAtOnce = 200;
 
 async function* entriesUpTo(last: number, { association, log }: PeriodSource, pause?: Pause): AsyncGenerator<Entry> {
@@ -45,21 +46,25 @@ async function* entriesUpTo(last: number, { association, log }: PeriodSource, pa
 
 /** Reads the log to the end of the period, or as far as both read models have come. */
 async function readLog(source: PeriodSource, { start, end }: Period, pause?: Pause) {
-  const known = await source.indicators.time();
+  const indicatorTime = await source.indicators.time();
   const books = await source.accounts.books();
   const carryOver = new CarryOver(start ?? null);
   const reached = { sequence: 0, asOf: instant(0), currency: '' as Currency };
-  for await (const entry of entriesUpTo(known.sequence, source, pause)) {
+  for await (const entry of entriesUpTo(indicatorTime.sequence, source, pause)) {
     const { sequence, place } = entry;
     if (end && place.recordedAt >= end) return { carryOver, ...reached, asOf: later(end, -1) };
-    if (!isShown(entry) || (sequence > books.sequence && postedLines(entry.event).length > 0)) break;
+    if (!isShown(entry)) break;
+    const isMissingFromBooks = sequence > books.sequence && postedLines(entry.event).length > 0;
+    if (isMissingFromBooks) break;
     if (entry.event.type === 'AssociationFounded') reached.currency = entry.event.data['currency'] as Currency;
     carryOver.take(entry);
-    Object.assign(reached, { sequence, asOf: latest(reached.asOf, place.recordedAt) });
+    reached.sequence = sequence;
+    reached.asOf = latest(reached.asOf, place.recordedAt);
   }
   return { carryOver, ...reached };
 }
 
+/** Builds the export's line with the opening values, from the log, and the server's figures, from its read models. */
 async function readPeriodLine(source: PeriodSource, period: Period, pause?: Pause) {
   const { carryOver, sequence, asOf, currency } = await readLog(source, period, pause);
   const times = { start: period.start ?? null, end: period.end ?? null, sequence, asOf, currency };

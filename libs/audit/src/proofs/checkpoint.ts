@@ -54,6 +54,7 @@ export function signCheckpoint({ size, root, ...origin }: Checkpoint, privateKey
   return signNote(text, logName(origin.logId), privateKey);
 }
 
+/** Matches three lines: "jointly/<log>/<association>/<epoch>", the number of events, and the root in base64. */
 const checkpointPattern = /^jointly\/([^/\s]+)\/([a-z][a-z0-9_]*)\/(\d+)\n(0|[1-9]\d*)\n([A-Za-z0-9+/]{43}=)\n$/;
 
 /**
@@ -62,14 +63,14 @@ const checkpointPattern = /^jointly\/([^/\s]+)\/([a-z][a-z0-9_]*)\/(\d+)\n(0|[1-
  */
 export function readCheckpoint(note: string, key?: NoteKey): Checkpoint {
   const [, logId, association, epoch, size, root] = checkpointPattern.exec(textOfNote(note)) ?? [];
-  if (!logId) throw new InvalidCheckpoint();
+  if (!logId || !root) throw new InvalidCheckpoint();
   if (key) requireSignature(note, logId, key);
   return {
     logId,
     association: association as AssociationId,
     epoch: Number(epoch),
     size: Number(size),
-    root: Buffer.from(root!, 'base64'),
+    root: Buffer.from(root, 'base64'),
   };
 }
 

@@ -58,7 +58,7 @@ describe('An export whose log id differs from the one in the auditor’s key', (
     expect(JSON.stringify(verdict)).not.toContain('[2J');
   });
 
-  it('from a diverged copy fails against a checkpoint from after the copy was made', async () => {
+  it('fails against a later checkpoint if it comes from a copy that has diverged', async () => {
     const copy = rewritten(30);
     const lines = exportWith(noteOf(copy, 'copy'), copy);
     expect(await verified(lines, kept)).toMatchObject({ unmet: [], otherLogIds: ['copy'] });

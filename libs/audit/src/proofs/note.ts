@@ -1,6 +1,6 @@
 // Signed notes, which contain the checkpoints of a log.
 import { createHash, createPublicKey, sign, verify, type KeyObject } from 'node:crypto';
-import { NamedError } from '@jointly/kernel';
+import { NamedError, orThrow } from '@jointly/kernel';
 
 /** A trusted signer: a name and the public half of an Ed25519 key. */
 export interface NoteKey {
@@ -28,10 +28,14 @@ export class InvalidNoteKey extends NamedError {
 /** The signature type of Ed25519 in https://c2sp.org/signed-note. */
 const ed25519 = Buffer.of(0x01);
 
-const rawKey = (key: KeyObject): Buffer => Buffer.from(key.export({ format: 'jwk' }).x!, 'base64url');
+const rawKey = (key: KeyObject): Buffer =>
+  Buffer.from(orThrow(key.export({ format: 'jwk' }).x, 'the public key'), 'base64url');
+
+/** A signature begins with the id of its key, which has this many bytes. */
+const keyIdBytes = 4;
 
 const keyId = ({ name, publicKey }: NoteKey): Buffer =>
-  createHash('sha256').update(`${name}\n`).update(ed25519).update(rawKey(publicKey)).digest().subarray(0, 4);
+  createHash('sha256').update(`${name}\n`).update(ed25519).update(rawKey(publicKey)).digest().subarray(0, keyIdBytes);
 
 /** Makes a signed note of C2SP: the text, which ends with a line end, followed by the signature. */
 export function signNote(text: string, name: string, privateKey: KeyObject): string {
@@ -46,13 +50,16 @@ export const textOfNote = (note: string): string => note.slice(0, note.lastIndex
 /** Whether the key signed a note. There may be other signatures. */
 export function isSignedBy(note: string, key: NoteKey): boolean {
   const text = textOfNote(note);
-  const signatures = [...note.slice(text.length).matchAll(/^— (\S+) (\S+)$/gm)]
+  // Each signature is a line "— <name of the key> <base64>".
+  for (const [, name, base64] of note.slice(text.length).matchAll(/^— (\S+) (\S+)$/gm)) {
+    if (name !== key.name || base64 === undefined) continue;
+    const signature = Buffer.from(base64, 'base64');
     // A signature in another base64 spelling of the same bytes is refused.
-    .filter(([, name, base64]) => name === key.name && Buffer.from(base64!, 'base64').toString('base64') === base64)
-    .map(([, , base64]) => Buffer.from(base64!, 'base64'))
-    // A signature begins with the 4 bytes of the key's id.
-    .filter((signature) => signature.subarray(0, 4).equals(keyId(key)));
-  return signatures.some((signature) => verify(null, Buffer.from(text), key.publicKey, signature.subarray(4)));
+    if (signature.toString('base64') !== base64) continue;
+    if (!signature.subarray(0, keyIdBytes).equals(keyId(key))) continue;
+    if (verify(null, Buffer.from(text), key.publicKey, signature.subarray(keyIdBytes))) return true;
+  }
+  return false;
 }
 
 /** The text of a note that the key signed. @throws UntrustedNote */
@@ -62,8 +69,8 @@ export function openNote(note: string, key: NoteKey): string {
 }
 
 /** Whether two keys differ in their names at most. */
-export const isSameKey = (one: NoteKey, other: NoteKey): boolean =>
-  rawKey(one.publicKey).equals(rawKey(other.publicKey));
+export const isSameKey = (first: NoteKey, second: NoteKey): boolean =>
+  rawKey(first.publicKey).equals(rawKey(second.publicKey));
 
 /** A key as one word, in the form that verifiers of C2SP accept: `<name>+<id>+<key>`. */
 export const formatNoteKey = (key: NoteKey): string =>

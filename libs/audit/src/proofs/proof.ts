@@ -38,8 +38,10 @@ abstract class Prover {
   }
 
   add({ sequence, leaf }: Pick<Entry, 'sequence' | 'leaf'>): void {
-    const at = this.spans.findIndex(({ from, to }) => from < sequence && sequence <= to);
-    if (at >= 0) this.trees[at] = withLeaf(this.trees[at]!, leaf);
+    const index = this.spans.findIndex(({ from, to }) => from < sequence && sequence <= to);
+    // An event that is in no span has no tree.
+    const tree = this.trees[index];
+    if (tree) this.trees[index] = withLeaf(tree, leaf);
   }
 
   protected text(...head: readonly string[]): string {
@@ -57,7 +59,8 @@ export class EventProver extends Prover {
   private event: Pick<Entry, 'body'> | undefined;
 
   /**
-   * @param note the checkpoint that the proof refers to @throws RangeError if the checkpoint does not cover the event
+   * @param note the checkpoint that the proof refers to
+   * @throws RangeError if the checkpoint does not cover the event
    */
   constructor(
     private readonly sequence: number,
@@ -103,23 +106,24 @@ function splitProof(proof: string, key: NoteKey) {
   return { lines: proof.slice(0, end).split('\n'), checkpoint: readCheckpoint(proof.slice(end + 2), key) };
 }
 
-const bytes = (hash: string): Buffer => Buffer.from(hash, 'base64');
+const fromBase64 = (hash: string): Buffer => Buffer.from(hash, 'base64');
 
 /** Whether it proves an event, and not the growth of the log. */
 export const provesEvent = (proof: string): boolean => proof.startsWith(inclusionHeader);
 
 /**
- * The event that a proof is about, and the checkpoint that covers it. @throws InvalidProof, InvalidCheckpoint,
- * UntrustedNote
+ * The event that a proof is about, and the checkpoint that covers it.
+ * @throws InvalidProof, InvalidCheckpoint, UntrustedNote
  */
 export function checkEvent(proof: string, key: NoteKey): { readonly entry: Entry; readonly checkpoint: Checkpoint } {
   const { lines, checkpoint } = splitProof(proof, key);
+  // The lines are the header, "extra <the event in base64>", "index <its position from 0>" and the hashes.
   const [, extra = '', place = '', ...hashes] = lines;
   const index = /^index (\d+)$/.exec(place)?.[1];
   if (!extra.startsWith('extra ') || index === undefined)
     throw new InvalidProof('it does not have the format of a proof');
-  const entry = entryOf(Number(index) + 1, bytes(extra.slice(6)).toString());
-  const root = provenRoot(entry.leaf, Number(index), checkpoint.size, hashes.map(bytes));
+  const entry = entryOf(Number(index) + 1, fromBase64(extra.slice('extra '.length)).toString());
+  const root = provenRoot(entry.leaf, Number(index), checkpoint.size, hashes.map(fromBase64));
   if (!root || !Buffer.from(root).equals(checkpoint.root))
     throw new InvalidProof('the event is not in the tree that was signed');
   return { entry, checkpoint };
@@ -131,7 +135,7 @@ export function checkGrowth(proof: string, earlier: Checkpoint, key: NoteKey): C
   const [old, ...hashes] = lines;
   if (old !== `old ${earlier.size}`)
     throw new InvalidProof('it is about another checkpoint than the one that was kept');
-  if (!isConsistent(earlier, checkpoint, hashes.map(bytes)))
+  if (!isConsistent(earlier, checkpoint, hashes.map(fromBase64)))
     throw new InvalidProof('the log no longer begins with the same events: its past was changed');
   return checkpoint;
 }

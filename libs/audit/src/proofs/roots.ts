@@ -86,10 +86,12 @@ export class Roots {
 
   /** A restore loses events. It is named if it may be the reason why a checkpoint does not match. */
   private restoreNote(kept: Kept): string {
-    const restore = [...this.restored].find(([association, at]) => isAbout(kept, association) && at <= kept.size);
-    return restore
-      ? ` Event ${restore[1]} of ${restore[0]} says that the log was restored from a backup, which may have lost events of this checkpoint.`
-      : '';
+    const restore = [...this.restored].find(
+      ([association, restoredAt]) => isAbout(kept, association) && restoredAt <= kept.size,
+    );
+    if (!restore) return '';
+    const [association, sequence] = restore;
+    return ` Event ${sequence} of ${association} says that the log was restored from a backup, which may have lost events of this checkpoint.`;
   }
 }
 
