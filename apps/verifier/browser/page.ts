@@ -11,20 +11,32 @@
   const result = byId('result');
   const bar = byId<HTMLProgressElement>('progress');
 
-  const all = JSON.parse(byId('texts').textContent) as Record<string, Record<string, string>>;
-  const language = navigator.languages.flatMap((tag) => [tag, tag.split('-')[0]!]).find((tag) => tag in all) ?? 'en';
-  const texts = { ...all['en'], ...all[language] };
-  document.documentElement.lang = language;
-  for (const one of document.querySelectorAll<HTMLElement>('[data-text]'))
-    one.textContent = texts[one.dataset['text']!]!;
+  const textsByLanguage = JSON.parse(byId('texts').textContent) as Record<string, Record<string, string>>;
+  // A tag such as "pt-BR" is tried as it is, and then without its region.
+  const preferredTags = navigator.languages.flatMap((tag) => [tag, tag.replace(/-.*/, '')]);
+  const language = preferredTags.find((tag) => tag in textsByLanguage) ?? 'en';
+  const texts = { ...textsByLanguage['en'], ...textsByLanguage[language] };
 
-  const element = (name: string, ...children: (Node | string)[]): HTMLElement => {
-    const made = document.createElement(name);
-    made.append(...children);
-    return made;
+  /** The page is built with the English text of every key that it uses. */
+  const requireText = (key: string | undefined): string => {
+    const text = key === undefined ? undefined : texts[key];
+    if (text === undefined) throw new Error(`The page has no text for ${key}.`);
+    return text;
   };
 
-  const source = URL.createObjectURL(new Blob([byId('worker').textContent], { type: 'text/javascript' }));
+  const chosenFiles = (inputId: string): File[] => [...(byId(inputId).files ?? [])];
+
+  document.documentElement.lang = language;
+  for (const label of document.querySelectorAll<HTMLElement>('[data-text]'))
+    label.textContent = requireText(label.dataset['text']);
+
+  const createElement = (name: string, ...children: (Node | string)[]): HTMLElement => {
+    const node = document.createElement(name);
+    node.append(...children);
+    return node;
+  };
+
+  const workerUrl = URL.createObjectURL(new Blob([byId('worker').textContent], { type: 'text/javascript' }));
   let worker: Worker | undefined;
 
   /** A result is never left standing beside other files than those that it is about. */
@@ -38,10 +50,15 @@
   const show = ({ outcome, title, sections }: Report): void => {
     reset();
     result.dataset['outcome'] = outcome;
-    const about = `${byId('log').files![0]!.name} · ${new Date().toLocaleString(language)}`;
-    result.append(element('h2', title), element('small', about));
+    const [log] = chosenFiles('log');
+    if (!log) throw new Error('No log is chosen.');
+    const about = `${log.name} · ${new Date().toLocaleString(language)}`;
+    result.append(createElement('h2', title), createElement('small', about));
     for (const section of sections)
-      result.append(element('h3', section.title), element('ul', ...section.lines.map((line) => element('li', line))));
+      result.append(
+        createElement('h3', section.title),
+        createElement('ul', ...section.lines.map((line) => createElement('li', line))),
+      );
     result.focus();
   };
 
@@ -50,20 +67,19 @@
     event.preventDefault();
     reset();
     Object.assign(bar, { hidden: false, value: 0 });
-    worker = new Worker(source);
+    worker = new Worker(workerUrl);
     worker.addEventListener('message', ({ data }: MessageEvent<number | Report>) => {
+      // The worker sends its progress as a number from 0 to 1, and at last the report.
       if (typeof data === 'number') bar.value = data;
       else show(data);
     });
     worker.addEventListener('error', ({ message }) => {
-      const sections = [{ title: texts['verifier.why']!, lines: [message] }];
-      show({ outcome: 'unchecked', title: texts['verifier.outcome.unchecked']!, sections });
+      const sections = [{ title: requireText('verifier.why'), lines: [message] }];
+      show({ outcome: 'unchecked', title: requireText('verifier.outcome.unchecked'), sections });
     });
-    const [[log], kept, papers] = ['log', 'kept', 'papers'].map((id) => [...byId(id).files!]) as [
-      File[],
-      File[],
-      File[],
-    ];
+    const [log] = chosenFiles('log');
+    const kept = chosenFiles('kept');
+    const papers = chosenFiles('papers');
     worker.postMessage({ language, texts, log, kept, papers, typed: byId('typed').value });
   });
 }

@@ -17,49 +17,61 @@ export interface Chosen {
 }
 
 /** A checkpoint has 200 bytes. A much longer file is something else. */
-const mostKeptBytes = 100_000;
+const maxKeptBytes = 100_000;
+
+/** The kind of a file is recognised by how its JSON begins. */
+const paymentRecordStart = /^\s*\{\s*"(figures|identity)"/;
+const exportStart = /^\s*\{\s*"specversion"/;
+
+/** A ZIP file begins with "PK", and a gzip file with the byte 0x1f. */
+const isCompressed = (beginning: string): boolean => beginning.startsWith('PK') || beginning.startsWith('\x1f');
 
 /** Checks a log, or a member's payment record. @throws Unusable */
 export async function check(chosen: Chosen, t: Translate, onProgress: (share: number) => void): Promise<Report> {
   const { log: file } = chosen;
   const beginning = await beginningOf(file, 4_096);
-  if (/^\s*\{\s*"(figures|identity)"/.test(beginning))
-    return reportOnRecord(await beginningOf(file, file.size), keptIn(await textsOf(chosen)).key, t);
-  if (beginning.startsWith('PK') || beginning.startsWith('\x1f')) throw new Unusable('packed', file.name);
-  if (!/^\s*\{\s*"specversion"/.test(beginning)) throw new Unusable('noExport', file.name);
+  if (paymentRecordStart.test(beginning)) {
+    const record = await beginningOf(file, file.size);
+    const { key } = keptIn(await readKeptTexts(chosen));
+    return reportOnRecord(record, key, t);
+  }
+  if (isCompressed(beginning)) throw new Unusable('packed', file.name);
+  if (!exportStart.test(beginning)) throw new Unusable('noExport', file.name);
   return reportOf(await checkLog(chosen, onProgress), t);
 }
 
 async function checkLog(chosen: Chosen, onProgress: (share: number) => void): Promise<Result> {
-  const { key, kept } = keptIn(await textsOf(chosen));
+  const { key, kept } = keptIn(await readKeptTexts(chosen));
   const verification = new Verification(allChecks(), kept, key);
-  const named = new Set<string>();
+  const namedHashes = new Set<string>();
   for await (const evidence of readExport(linesOf(chosen.log, onProgress))) {
     await verification.take(evidence);
-    for (const hash of papersNamedIn(evidence)) named.add(hash);
+    for (const hash of papersNamedIn(evidence)) namedHashes.add(hash);
   }
   const verdict = verification.verdict();
   if (verdict.faultsInAll === 0 && verdict.associations.every(({ association }) => association === platform))
     throw new Unusable('noEvents', chosen.log.name);
-  return { verdict, kept, hasKey: key !== undefined, papers: await compare(chosen.papers, named) };
+  return { verdict, kept, hasKey: key !== undefined, papers: await comparePapers(chosen.papers, namedHashes) };
 }
 
-async function textsOf({ kept, typed }: Chosen) {
-  const long = kept.find(({ size }) => size > mostKeptBytes);
-  if (long) throw new Unusable('notKept', long.name);
+/** Reads the texts that may hold the key and checkpoints: the chosen files, and what was typed. */
+async function readKeptTexts({ kept, typed }: Chosen) {
+  const tooLong = kept.find(({ size }) => size > maxKeptBytes);
+  if (tooLong) throw new Unusable('notKept', tooLong.name);
   const files = await Promise.all(
     kept.map(async (file) => ({ name: file.name, text: await beginningOf(file, file.size) })),
   );
   return typed.trim() ? [...files, { name: typed.trim().slice(0, 60), text: typed }] : files;
 }
 
-async function compare(files: readonly File[], named: ReadonlySet<string>): Promise<Result['papers']> {
-  const found = new Set<string>();
+/** Compares the hashes of the chosen papers with those that the log's events name. */
+async function comparePapers(files: readonly File[], namedHashes: ReadonlySet<string>): Promise<Result['papers']> {
+  const matched = new Set<string>();
   const unknown = [] as string[];
   for (const file of files) {
     const hash = await sha256Of(file);
-    if (named.has(hash)) found.add(hash);
+    if (namedHashes.has(hash)) matched.add(hash);
     else unknown.push(file.name);
   }
-  return { named: named.size, found: found.size, unknown };
+  return { named: namedHashes.size, found: matched.size, unknown };
 }

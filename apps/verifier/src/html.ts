@@ -1,4 +1,5 @@
-// The one file of the verifier. The build calls this with the joined scripts.
+// Builds the verifier: a single HTML file with which an auditor checks an export in a browser, without a connection.
+// The build passes in the bundled scripts of the page and of its worker.
 import { languageTags, textsOf, translatorFor, type Key } from '@jointly/languages';
 
 const style = `
@@ -20,14 +21,15 @@ progress { margin-block-start: 1rem }
 const policy =
   "default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval'; worker-src blob:; style-src 'unsafe-inline'; form-action 'none'; base-uri 'none'";
 
-const ownTexts = (language: string) =>
-  Object.fromEntries(
-    Object.entries(textsOf(language)).filter(
-      ([key, text]) => /^(verifier|record|recompute|year\.groups|code\.(income|expense)Category)\./.test(key) && text,
-    ),
-  );
+/** Matches the keys of the texts that the verifier can show. */
+const verifierKeys = /^(verifier|record|recompute|year\.groups|code\.(income|expense)Category)\./;
 
-/** In English, until the page's script puts in the reader's language. */
+function selectVerifierTexts(language: string) {
+  const entries = Object.entries(textsOf(language));
+  return Object.fromEntries(entries.filter(([key, text]) => verifierKeys.test(key) && text));
+}
+
+/** Renders an element with an English text. The page's script replaces it with the text in the reader's language. */
 const text = (name: string, key: Key, attributes = ''): string =>
   `<${name} data-text="${key}" ${attributes}>${translatorFor('en')(key)}</${name}>`;
 
@@ -35,7 +37,7 @@ const field = (id: string, label: Key, hint: Key): string =>
   text('label', label, `for="${id}"`) + text('small', hint, `id="${id}-hint"`);
 
 export function verifierHtml(scripts: { readonly page: string; readonly worker: string }, version: string): string {
-  const texts = JSON.stringify(Object.fromEntries(languageTags().map((tag) => [tag, ownTexts(tag)])));
+  const texts = JSON.stringify(Object.fromEntries(languageTags().map((tag) => [tag, selectVerifierTexts(tag)])));
   const t = (key: Key, name = 'p') => text(name, key);
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">

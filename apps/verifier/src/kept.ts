@@ -26,40 +26,51 @@ export class Unusable extends Error {
   }
 }
 
+/** Matches the log's public key: "jointly/<log>+<8 hex digits>+<44 characters of base64>". */
 const keyPattern = /jointly\/[^\s+]+\+[0-9a-f]{8}\+[A-Za-z0-9+/]{44}/g;
 
-/** The dash before a signature is the only character that other encodings change. The signature does not cover it. */
+/**
+ * Matches a signed checkpoint: origin, number of events, root, a dash, signer and signature. The dash may be any one to
+ * three characters, since other encodings change it. The signature does not cover it.
+ */
 const notePattern = /(jointly\/\S+\/\d+)\s+(\d+)\s+(\S{43}=)\s+\S{1,3}\s+(jointly\/\S+)\s+(\S+)/g;
+
+/** Matches the short form of a checkpoint on paper: the number of events and 32 characters of the root. */
 const shortPattern = /(?<!\S)\d+\s+[A-Za-z0-9+/]{32}(?!\S)/g;
 
 /** The checkpoints in a text, each as the log printed it, whatever spaces and line ends it has now. */
-const checkpointsIn = (text: string): string[] => [
+const extractCheckpoints = (text: string): string[] => [
   ...[...text.matchAll(notePattern)].map(([, origin, size, root, signer, signature]) =>
     [origin, size, root, '', `— ${signer} ${signature}`, ''].join('\n'),
   ),
   ...(text.match(shortPattern) ?? []),
 ];
 
-/** A text is refused if anything of a key or a checkpoint is left over, so that none is skipped unnoticed. @throws Unusable */
+/** Refuses a text with no key or checkpoint, or with the remains of one, so that none is skipped unnoticed. */
+function requireFullyReadable({ name, text }: Named): void {
+  const rest = text.replace(keyPattern, '').replace(notePattern, '').replace(shortPattern, '');
+  const hasRemains = /jointly\/|[A-Za-z0-9+/]{20}/.test(rest);
+  if (rest === text || hasRemains) throw new Unusable('notKept', name);
+}
+
+/** Reads the log's key and all checkpoints from the texts. @throws Unusable */
 export function keptIn(texts: readonly Named[]): { readonly key: NoteKey | undefined; readonly kept: Kept[] } {
-  for (const { name, text } of texts) {
-    const rest = [keyPattern, notePattern, shortPattern].reduce((left, pattern) => left.replace(pattern, ''), text);
-    if (rest === text || /jointly\/|[A-Za-z0-9+/]{20}/.test(rest)) throw new Unusable('notKept', name);
-  }
+  for (const text of texts) requireFullyReadable(text);
   const keys = texts.flatMap(({ name, text }) =>
-    (text.match(keyPattern) ?? []).map((one) => ({ name, key: reading(name, () => parseNoteKey(one)) })),
+    (text.match(keyPattern) ?? []).map((keyText) => ({ name, key: readOrRefuse(name, () => parseNoteKey(keyText)) })),
   );
   const key = keys[0]?.key;
   // After a move of the log, an auditor may have its key under two names.
-  const other = key && keys.find((one) => !isSameKey(one.key, key));
-  if (other) throw new Unusable('twoKeys', other.name);
+  const conflicting = key && keys.find((candidate) => !isSameKey(candidate.key, key));
+  if (conflicting) throw new Unusable('twoKeys', conflicting.name);
   const kept = texts.flatMap(({ name, text }) =>
-    checkpointsIn(text).map((one) => reading(name, () => readKept(one, key))),
+    extractCheckpoints(text).map((checkpoint) => readOrRefuse(name, () => readKept(checkpoint, key))),
   );
   return { key, kept };
 }
 
-function reading<Read>(name: string, read: () => Read): Read {
+/** Runs `read`, and turns its errors into a refusal that names the file. */
+function readOrRefuse<Read>(name: string, read: () => Read): Read {
   try {
     return read();
   } catch (error) {

@@ -3,34 +3,36 @@ import { formatCompared, isOfParty, type ComparedFigure, type RecomputedPeriod }
 import type { Key } from '@jointly/languages';
 import type { Translate } from './translate';
 
-function labelOf(one: ComparedFigure, t: Translate): string {
-  const { figure, of } = one;
-  if (of === null || isOfParty(one)) return [t(`recompute.figure.${figure}`), of].filter(Boolean).join(', ');
-  const [, side, category] = /^(INCOME|EXPENSE)_(.+)$/.exec(of) ?? [];
-  const group = t((side ? `code.${side.toLowerCase()}Category.${category}` : `year.groups.${of}`) as Key);
+function formatLabel(comparison: ComparedFigure, t: Translate): string {
+  const { figure, of: subject } = comparison;
+  if (subject === null || isOfParty(comparison))
+    return [t(`recompute.figure.${figure}`), subject].filter(Boolean).join(', ');
+  // Any other figure is the balance of a group of accounts. A group such as INCOME_DUES is named by its category.
+  const [, side, category] = /^(INCOME|EXPENSE)_(.+)$/.exec(subject) ?? [];
+  const group = t((side ? `code.${side.toLowerCase()}Category.${category}` : `year.groups.${subject}`) as Key);
   return `${t('recompute.figure.balance')}, ${group}`;
 }
 
-function lineOf(one: ComparedFigure, { currency }: RecomputedPeriod, t: Translate): string {
-  const format = (value: number) => formatCompared(one, value, currency);
-  const shown = one.shown ?? one.recomputed;
-  const values = { label: labelOf(one, t), recomputed: format(one.recomputed), shown: format(shown) };
-  return shown === one.recomputed
+function formatLine(comparison: ComparedFigure, { currency }: RecomputedPeriod, t: Translate): string {
+  const format = (value: number) => formatCompared(comparison, value, currency);
+  const shown = comparison.shown ?? comparison.recomputed;
+  const values = { label: formatLabel(comparison, t), recomputed: format(comparison.recomputed), shown: format(shown) };
+  return shown === comparison.recomputed
     ? t('verifier.period.agrees', values)
-    : t('verifier.period.differs', { ...values, difference: format(shown - one.recomputed) });
+    : t('verifier.period.differs', { ...values, difference: format(shown - comparison.recomputed) });
 }
 
 /** The figures of single parties are listed only if they differ. */
 export function periodSection(period: RecomputedPeriod, t: Translate) {
   const compared = period.figures.filter(({ shown }) => shown !== null);
-  const listed = compared.filter((one) => !isOfParty(one) || one.shown !== one.recomputed);
+  const listed = compared.filter((comparison) => !isOfParty(comparison) || comparison.shown !== comparison.recomputed);
   const count = compared.length - listed.length;
   return {
     title: t('verifier.period.title'),
     lines: [
       t('verifier.period.until', { moment: `${period.asOf.slice(0, 16).replace('T', ' ')} UTC` }),
       ...(period.start ? [t('recompute.given', period.given)] : []),
-      ...listed.map((one) => lineOf(one, period, t)),
+      ...listed.map((comparison) => formatLine(comparison, period, t)),
       ...(count > 0 ? [t('verifier.period.parties', { count })] : []),
     ],
   };

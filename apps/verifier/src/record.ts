@@ -1,4 +1,5 @@
-// Checks a member's payment record for a lender, and shows the signed figures, which the lender compares with the paper.
+// Checks a member's payment record for a lender, and shows the signed figures, which the lender compares with the
+// paper.
 import { hash } from 'node:crypto';
 import { checkEvent, formatNoteKey, parseNoteKey, type NoteKey } from '@jointly/audit';
 import type { IssuedRecord } from '@jointly/domain';
@@ -30,10 +31,11 @@ const totals = [
 ] as const;
 
 /** The number of the record's event, if the key signed for exactly this name and these figures. */
-function provenEntry({ identity, figures, proof }: RecordFile, key: NoteKey): number | undefined {
+function findProvenEntry({ identity, figures, proof }: RecordFile, key: NoteKey): number | undefined {
   try {
     const { sequence, event } = checkEvent(proof, key).entry;
-    const signed = [event!.type, event!.data['identityHash'], event!.data['figures']];
+    if (!event) return undefined;
+    const signed = [event.type, event.data['identityHash'], event.data['figures']];
     const stated = ['PaymentRecordIssued', hash('sha256', canonicalJson(identity), 'hex'), figures];
     return canonicalJson(signed) === canonicalJson(stated) ? sequence : undefined;
   } catch {
@@ -42,25 +44,31 @@ function provenEntry({ identity, figures, proof }: RecordFile, key: NoteKey): nu
   }
 }
 
+/** A proof under the file's own key is only weak, since anybody can sign a file with a key of their own. */
+function judgeProof(entry: number | undefined, trustedKey: NoteKey | undefined) {
+  if (!entry) return 'bad';
+  return trustedKey ? 'good' : 'weak';
+}
+
 /**
- * @param given the key that the lender got from the association. The one in the file proves nothing by itself.
+ * @param trustedKey the key that the lender got from the association. The one in the file proves nothing by itself.
  * @throws Unusable
  */
-export function reportOnRecord(text: string, given: NoteKey | undefined, t: Translate): Report {
+export function reportOnRecord(text: string, trustedKey: NoteKey | undefined, t: Translate): Report {
   const file = JSON.parse(text) as RecordFile;
-  if (!given && !file.key) throw new Unusable('noKey', '');
-  const key = given ?? parseNoteKey(file.key!);
-  const entry = provenEntry(file, key);
-  const outcome = !entry ? 'bad' : given ? 'good' : 'weak';
+  const key = trustedKey ?? (file.key ? parseNoteKey(file.key) : undefined);
+  if (!key) throw new Unusable('noKey', '');
+  const entry = findProvenEntry(file, key);
+  const outcome = judgeProof(entry, trustedKey);
   const verdict = {
     title: t('verifier.checked'),
     lines: [t(`verifier.record.says.${outcome}`, { key: formatNoteKey(key) })],
   };
-  const sections = entry ? [verdict, ...contentsOf(file, entry, t)] : [verdict];
+  const sections = entry ? [verdict, ...describeContents(file, entry, t)] : [verdict];
   return { outcome, title: t(`verifier.record.outcome.${outcome}`), sections };
 }
 
-function contentsOf({ identity, figures }: RecordFile, entry: number, t: Translate): Report['sections'] {
+function describeContents({ identity, figures }: RecordFile, entry: number, t: Translate): Report['sections'] {
   const { bills, daysLate, reliability = 'none', issuedAt } = figures;
   const { association, member } = identity;
   const number = identity.registrationNumber ?? identity.memberNumber ?? '–';

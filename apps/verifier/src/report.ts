@@ -8,7 +8,9 @@ export interface Result {
   readonly verdict: Verdict;
   readonly kept: readonly Kept[];
   readonly hasKey: boolean;
-  /** The number of papers that events name, and of these, of those that were chosen. */
+  /**
+   * `named` counts the papers that events name, and `found` those of them that were chosen. `unknown` has file names.
+   */
   readonly papers: { readonly named: number; readonly found: number; readonly unknown: readonly string[] };
 }
 
@@ -19,23 +21,29 @@ export interface Report {
   readonly sections: readonly { readonly title: string; readonly lines: readonly string[] }[];
 }
 
-const some = (...lines: readonly (string | false)[]): string[] => lines.filter((line) => line !== false);
+/** Drops the entries whose condition was false. */
+const keepLines = (...lines: readonly (string | false)[]): string[] => lines.filter((line) => line !== false);
 
 /** Every export begins with the log of the installation, which has nothing of the association. */
-const associationsIn = ({ verdict }: Result) =>
+const listAssociations = ({ verdict }: Result) =>
   verdict.associations.filter((association) => association.association !== platform);
 
+function judgeOutcome(result: Result, hasFaults: boolean): Report['outcome'] {
+  if (hasFaults) return 'bad';
+  const isProven = result.hasKey && listAssociations(result).every(({ confirmed }) => confirmed > 0);
+  return isProven ? 'good' : 'weak';
+}
+
 export function reportOf(result: Result, t: Translate): Report {
-  const wrong = wrongIn(result, t);
-  const isProven = result.hasKey && associationsIn(result).every(({ confirmed }) => confirmed > 0);
-  const outcome = wrong.length > 0 ? 'bad' : isProven ? 'good' : 'weak';
+  const faultLines = describeFaults(result, t);
+  const outcome = judgeOutcome(result, faultLines.length > 0);
   const sections = [
-    { title: t('verifier.wrong'), lines: wrong },
-    { title: t('verifier.contents'), lines: [...otherIdsIn(result, t), ...contentsOf(result, t)] },
+    { title: t('verifier.wrong'), lines: faultLines },
+    { title: t('verifier.contents'), lines: [...describeOtherLogIds(result, t), ...describeContents(result, t)] },
     ...(result.verdict.period ? [periodSection(result.verdict.period, t)] : []),
-    { title: t('verifier.checked'), lines: wrong.length > 0 ? [] : checkedIn(result, t) },
-    { title: t('verifier.remarks'), lines: result.verdict.remarks.map((remark) => sentenceOf(remark, t)) },
-    { title: t('verifier.notChecked'), lines: notCheckedIn(result, t) },
+    { title: t('verifier.checked'), lines: faultLines.length > 0 ? [] : describeChecked(result, t) },
+    { title: t('verifier.remarks'), lines: result.verdict.remarks.map((remark) => formatFinding(remark, t)) },
+    { title: t('verifier.notChecked'), lines: describeUnchecked(result, t) },
   ];
   return {
     outcome,
@@ -44,14 +52,14 @@ export function reportOf(result: Result, t: Translate): Report {
   };
 }
 
-const sentenceOf = ({ sequence, association, says }: Finding, t: Translate): string =>
+const formatFinding = ({ sequence, association, says }: Finding, t: Translate): string =>
   t('verifier.entry', { sequence, association, says: says.replace(/\.$/, '') });
 
-function wrongIn(result: Result, t: Translate): string[] {
+function describeFaults(result: Result, t: Translate): string[] {
   const { faults, faultsInAll, unmet } = result.verdict;
-  const longest = Math.max(0, ...associationsIn(result).map(({ events }) => events));
-  return some(
-    ...faults.map((fault) => sentenceOf(fault, t)),
+  const longest = Math.max(0, ...listAssociations(result).map(({ events }) => events));
+  return keepLines(
+    ...faults.map((fault) => formatFinding(fault, t)),
     faultsInAll > faults.length && t('verifier.moreFaults', { count: faultsInAll - faults.length }),
     ...unmet,
     result.kept.some(({ size }) => size > longest) && t('verifier.newerCheckpoint'),
@@ -59,31 +67,31 @@ function wrongIn(result: Result, t: Translate): string[] {
   );
 }
 
-const otherIdsIn = ({ verdict: { otherLogIds = [] } }: Result, t: Translate): string[] =>
+const describeOtherLogIds = ({ verdict: { otherLogIds = [] } }: Result, t: Translate): string[] =>
   otherLogIds.map((id) => t('verifier.otherId', { id }));
 
-const contentsOf = (result: Result, t: Translate): string[] =>
-  associationsIn(result).flatMap(({ association, events, first, last, root }) => [
+const describeContents = (result: Result, t: Translate): string[] =>
+  listAssociations(result).flatMap(({ association, events, first, last, root }) => [
     t('verifier.events', { association, events, first: first.slice(0, 10), last: last.slice(0, 10) }),
     t('verifier.root', { checkpoint: `${events} ${root.slice(0, 32)}` }),
   ]);
 
-const checkedIn = (result: Result, t: Translate): string[] =>
-  some(
+const describeChecked = (result: Result, t: Translate): string[] =>
+  keepLines(
     t('verifier.did.hashes'),
     result.hasKey && t('verifier.did.signatures'),
-    ...associationsIn(result).map(({ confirmed }) => confirmed > 0 && t('verifier.did.checkpoint', { confirmed })),
+    ...listAssociations(result).map(({ confirmed }) => confirmed > 0 && t('verifier.did.checkpoint', { confirmed })),
     t('verifier.did.rules'),
     result.verdict.figures > 0 && t('verifier.did.figures'),
     result.papers.found > 0 && t('verifier.did.papers', { count: result.papers.found }),
   );
 
-function notCheckedIn(result: Result, t: Translate): string[] {
+function describeUnchecked(result: Result, t: Translate): string[] {
   const { hasKey, kept, papers, verdict } = result;
-  return some(
+  return keepLines(
     !hasKey && t('verifier.not.signatures'),
     kept.length === 0 && t('verifier.not.checkpoint'),
-    ...associationsIn(result).flatMap(({ confirmed, events, hidden }) => [
+    ...listAssociations(result).flatMap(({ confirmed, events, hidden }) => [
       confirmed > 0 && confirmed < events && t('verifier.not.later', { count: events - confirmed }),
       hidden > 0 && t('verifier.not.hidden', { count: hidden }),
     ]),

@@ -17,18 +17,22 @@ declare const self: {
 };
 
 async function answer({ language, texts, ...chosen }: Request): Promise<Report> {
-  const t: Translate = (key, values) => new IntlMessageFormat(texts[key]!, language).format(values) as string;
+  const t: Translate = (key, values) => {
+    const text = texts[key];
+    if (text === undefined) throw new TypeError(`The page has no text for ${key}.`);
+    return new IntlMessageFormat(text, language).format(values) as string;
+  };
   try {
     return await check(chosen, t, (share) => self.postMessage(share));
   } catch (error) {
-    const says =
+    const explanation =
       error instanceof Unusable
         ? t(`verifier.unusable.${error.reason}`, { file: error.file })
         : t('verifier.failed', { error: String(error) });
     return {
       outcome: 'unchecked',
       title: t('verifier.outcome.unchecked'),
-      sections: [{ title: t('verifier.why'), lines: [says] }],
+      sections: [{ title: t('verifier.why'), lines: [explanation] }],
     };
   }
 }

@@ -1,8 +1,8 @@
 // Node's `Buffer` for a browser. The package lacks the encoding base64url, but reads it as base64.
 import { Buffer } from 'buffer';
 
-const from = Buffer.from.bind(Buffer) as (...given: unknown[]) => Buffer;
-const { toString } = Buffer.prototype as { toString: (this: Buffer, ...given: unknown[]) => string };
+const from = Buffer.from.bind(Buffer) as (...args: unknown[]) => Buffer;
+const { toString } = Buffer.prototype as { toString: (this: Buffer, ...args: unknown[]) => string };
 
 Object.assign(Buffer, {
   from: (value: unknown, encoding: unknown, length: unknown) =>
@@ -10,8 +10,8 @@ Object.assign(Buffer, {
 });
 
 Object.assign(Buffer.prototype, {
-  toString(this: Buffer, ...given: unknown[]): string {
-    if (given[0] !== 'base64url') return toString.apply(this, given);
+  toString(this: Buffer, ...args: unknown[]): string {
+    if (args[0] !== 'base64url') return toString.apply(this, args);
     return toString.call(this, 'base64').replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
   },
 });

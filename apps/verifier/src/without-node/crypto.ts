@@ -7,13 +7,13 @@ import { sha256 } from '@noble/hashes/sha2.js';
 type Data = string | Uint8Array;
 
 const encoder = new TextEncoder();
-const bytesOf = (data: Data): Uint8Array => (typeof data === 'string' ? encoder.encode(data) : data);
+const toBytes = (data: Data): Uint8Array => (typeof data === 'string' ? encoder.encode(data) : data);
 
 export function createHash(_algorithm: 'sha256') {
   const state = sha256.create();
   return {
     update(data: Data) {
-      state.update(bytesOf(data));
+      state.update(toBytes(data));
       return this;
     },
     digest(encoding?: BufferEncoding) {
@@ -36,15 +36,19 @@ export const createSecretKey = (bytes: Buffer) => ({ export: () => bytes });
 
 /** Opens the names in an export that has their keys. Nothing is returned before its tag was checked. */
 export function createDecipheriv(_algorithm: 'aes-256-gcm', key: ReturnType<typeof createSecretKey>, nonce: Buffer) {
-  const given: Partial<Record<'additional' | 'tag' | 'ciphertext', Buffer>> = {};
+  const inputs: Partial<Record<'additional' | 'tag' | 'ciphertext', Buffer>> = {};
   return {
-    setAAD: (additional: Buffer) => Object.assign(given, { additional }),
-    setAuthTag: (tag: Buffer) => Object.assign(given, { tag }),
+    setAAD: (additional: Buffer) => Object.assign(inputs, { additional }),
+    setAuthTag: (tag: Buffer) => Object.assign(inputs, { tag }),
     update(ciphertext: Buffer): Buffer {
-      given.ciphertext = ciphertext;
+      inputs.ciphertext = ciphertext;
       return Buffer.alloc(0);
     },
-    final: () => gcm(key.export(), nonce, given.additional).decrypt(Buffer.concat([given.ciphertext!, given.tag!])),
+    final() {
+      const { additional, ciphertext, tag } = inputs;
+      if (!ciphertext || !tag) throw new TypeError('The ciphertext and its tag must be set first.');
+      return gcm(key.export(), nonce, additional).decrypt(Buffer.concat([ciphertext, tag]));
+    },
   };
 }
 
