@@ -8,6 +8,7 @@ import {
   millisecondsBetween,
   money,
   moneySchema,
+  orThrow,
   type Instant,
 } from '@jointly/kernel';
 import { defineDocument, type DocumentOf } from '../document';
@@ -35,16 +36,20 @@ const ages = ['notDue', 'upTo30Days', 'upTo60Days', 'upTo90Days', 'over90Days'] 
 
 function classifyAge(item: ItemDocument, at: Instant): (typeof ages)[number] {
   if (standingAt(item, at) !== 'OVERDUE') return 'notDue';
+  const overdueMs = millisecondsBetween(orThrow(item.dueAt, 'the due date of an overdue item'), at);
   // The number of begun periods of 30 days is the index in `ages`: 1 for the first 30 days.
-  return ages[Math.ceil(millisecondsBetween(item.dueAt!, at) / days(30))] ?? 'over90Days';
+  return ages[Math.ceil(overdueMs / days(30))] ?? 'over90Days';
 }
 
 /** Adds up these open items of each party, by their age at a time. */
 export function agedDebts(open: readonly ItemDocument[], at: Instant): AgedDebt[] {
   return [...groupBy(open, ({ partyId }) => partyId)].map(([partyId, items]) => {
-    const zero = money(0, items[0]!.open.currency);
+    const zero = money(0, orThrow(items[0], 'the first item of a party').open.currency);
     const sums = { notDue: zero, upTo30Days: zero, upTo60Days: zero, upTo90Days: zero, over90Days: zero };
-    for (const item of items) sums[classifyAge(item, at)] = addMoney(sums[classifyAge(item, at)], item.open);
+    for (const item of items) {
+      const age = classifyAge(item, at);
+      sums[age] = addMoney(sums[age], item.open);
+    }
     const since = items.reduce((first, item) => Math.min(first, item.since), Infinity);
     return { partyId, ...sums, total: Object.values(sums).reduce(addMoney), since };
   });

@@ -1,4 +1,5 @@
-// The cases from which the association's own record is counted, as far as they come from its accounts.
+// The association's own record shows how often it kept its word, such as by paying suppliers on time. This file lists
+// the cases that come from its accounts. A case names its ratio in `of`, and says in `counts` whether it went well.
 import type { Observed, Period } from '@jointly/indicators';
 import { daysAfter, daysBefore, type Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
@@ -16,15 +17,16 @@ const daysToRecord = 7;
 /** A year has thousands of payments, so only these of their fields are read. */
 const fields = ['id', 'kind', 'partyId', 'actionId', 'settlesId', 'disputeId', 'isReserved'] as const;
 const times = ['datedAt', 'dueAt', 'openedAt', 'paidAt', 'recordedAt', 'settledAt'] as const;
-const names = [...fields, ...times];
-type Item = Pick<ItemDocument, (typeof names)[number]>;
+const selectedFields = [...fields, ...times];
+type Item = Pick<ItemDocument, (typeof selectedFields)[number]>;
 
 const isReceived = ({ kind }: Item): boolean => kind === 'PAYMENT_IN' || kind === 'DEPOSIT';
 
 /** Since when the association owes an item to a member. A payment becomes a refund when its bill is taken back. */
 function owedSince(item: Item): Instant | undefined {
   if (item.kind === 'CREDIT') return item.dueAt ?? item.datedAt;
-  return isReceived(item) && !item.isReserved && item.openedAt > item.datedAt ? item.openedAt : undefined;
+  const isRefund = isReceived(item) && !item.isReserved && item.openedAt > item.datedAt;
+  return isRefund ? item.openedAt : undefined;
 }
 
 function* listCases(item: Item, isWrittenOff: boolean): Generator<Omit<Observed, 'members'>> {
@@ -42,20 +44,20 @@ export class PromptnessQueries {
   constructor(private readonly reader: Reader<typeof accounts>) {}
 
   async cases({ from, until }: Period): Promise<ObservedItem[]> {
-    const found = await this.reader
+    const rows = await this.reader
       .from('items', { book: null })
-      .select(selectFields(names).as('fields'))
+      .select(selectFields(selectedFields).as('fields'))
       .where('kind', 'in', ['CREDIT', 'INVOICE', 'PAYMENT_IN', 'DEPOSIT', 'WRITE_OFF'])
       .where('minor', '>', 0)
       // An item can be a case of the period only if its latest time is at most 30 days before the period begins.
       .where('lastAt', '>=', daysBefore(from, daysToPay))
       .where(unindexed(sql`status = 'POSTED' AND ("datedAt" < ${until} OR kind = 'WRITE_OFF')`))
       .execute();
-    const items = found.map((row) => parseFields<Item>(names, row.fields));
+    const items = rows.map((row) => parseFields<Item>(selectedFields, row.fields));
     const writtenOff = new Set(items.filter(({ kind }) => kind === 'WRITE_OFF').map(({ settlesId }) => settlesId));
     return items.flatMap((item) => {
       const { id, partyId, actionId } = item;
-      return [...listCases(item, writtenOff.has(id))].map((one) => ({ ...one, partyId, actionId }));
+      return [...listCases(item, writtenOff.has(id))].map((observation) => ({ ...observation, partyId, actionId }));
     });
   }
 }

@@ -1,7 +1,7 @@
 // Computes an association's balance sheet, and the income and costs of each joint action, from the accounts of its
 // books.
 import { classOfAccount, idSchema } from '@jointly/domain';
-import { groupBy, money, moneySchema, nullable, described, type Currency, type Money } from '@jointly/kernel';
+import { described, groupBy, money, moneySchema, nullable, orThrow, type Currency, type Money } from '@jointly/kernel';
 import { sumBy } from 'es-toolkit';
 import { defineDocument, type DocumentOf } from '../document';
 import type { LedgerDocument } from './documents';
@@ -40,8 +40,8 @@ export function buildBalanceSheet(
   currency: Currency,
   debts: number,
 ): BalanceSheet {
-  const sumAccounts = (name: RegExp): number =>
-    sumBy(accounts, ({ account, balance }) => (name.test(account) ? balance.minor : 0));
+  const sumAccounts = (namePattern: RegExp): number =>
+    sumBy(accounts, ({ account, balance }) => (namePattern.test(account) ? balance.minor : 0));
   const debit = (minor: number): Money => money(minor, currency);
   const credit = (minor: number): Money => money(-minor, currency);
   return {
@@ -72,13 +72,17 @@ export type IncomeAndCosts = DocumentOf<typeof resultShape>;
 /** Returns income and costs for each joint action, from the changes of the accounts within a period. */
 export function sumResultsByAction(accounts: readonly LedgerDocument[]): IncomeAndCosts[] {
   const results = accounts.filter(({ account }) => ['INCOME', 'EXPENSE'].includes(classOfAccount(account)));
-  // An account of a joint action is such as `cost:<kind>:<id>`.
-  return [...groupBy(results, ({ account }) => account.split(':')[2] ?? '')].map(([id, all]) => {
-    const sumOf = (wanted: string, sign: number) =>
-      money(
-        sumBy(all, ({ account, balance }) => (classOfAccount(account) === wanted ? sign * balance.minor : 0)),
-        all[0]!.balance.currency,
+  // The account of a joint action has a name such as `cost:<kind>:<id>`. The book's own accounts have no id.
+  const accountsByAction = groupBy(results, ({ account }) => account.split(':')[2] ?? '');
+  return [...accountsByAction].map(([actionId, actionAccounts]) => {
+    const { currency } = orThrow(actionAccounts[0], 'the first account of a group').balance;
+    const sumClass = (accountClass: string, sign: 1 | -1): number =>
+      sumBy(actionAccounts, ({ account, balance }) =>
+        classOfAccount(account) === accountClass ? sign * balance.minor : 0,
       );
-    return { actionId: id || null, income: sumOf('INCOME', -1), costs: sumOf('EXPENSE', 1) };
+    // Income has a negative balance.
+    const income = money(sumClass('INCOME', -1), currency);
+    const costs = money(sumClass('EXPENSE', 1), currency);
+    return { actionId: actionId || null, income, costs };
   });
 }

@@ -17,6 +17,7 @@ export function enterIntoBooks(event: EventOfType<'ItemPosted'>, tables: Account
   const originalId = undoes === undefined ? null : findOriginalId(undoes, tables);
   const isOfAction = lines.some(({ account }) => account.startsWith('action:'));
   for (const line of lines) {
+    // What a joint action puts into the reserve is its fee.
     const fee = isOfAction && line.account === 'reserve' ? line.minor : 0;
     const row = { ...entry, ...line, originalId, currency: amount.currency, fee };
     tables.entries.append(row);
@@ -24,6 +25,7 @@ export function enterIntoBooks(event: EventOfType<'ItemPosted'>, tables: Account
   }
 }
 
+/** Follows a chain of reversals back to the item that was posted first. */
 function findOriginalId(itemId: string, tables: AccountTables): string {
   const { undoesId } = tables.items.getOrThrow(itemId);
   return undoesId === null ? itemId : findOriginalId(undoesId, tables);

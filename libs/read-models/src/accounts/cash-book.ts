@@ -50,7 +50,10 @@ export const namesOfAccounts = ({ account }: CashBookRequest): string[] =>
 export const selectMoneyEntries = (reader: Reader<typeof accounts>, request: CashBookRequest) =>
   reader.from('entries', { book: request.book ?? null, account: namesOfAccounts(request) });
 
-/** What each account holds after each of these entries: the totals of earlier months, and the entries since. */
+/**
+ * Reads what each account holds after each of these entries: the totals of earlier months, plus the entries since.
+ * It returns a function that looks a balance up.
+ */
 async function readBalances(
   reader: Reader<typeof accounts>,
   request: CashBookRequest,
@@ -68,14 +71,14 @@ async function readBalances(
     .where(sql<boolean>`day BETWEEN ${month} AND ${sortedDays.at(-1) ?? ''}`)
     .select(['account', 'day', 'sequence'])
     .select(sql<number>`sum(minor) over (partition by account order by day, sequence)`.as('minor'));
-  const found = await reader
+  const rows = await reader
     .fromResult(running.as('entries'))
     .leftJoin(earlier.as('earlier'), 'earlier.account', 'entries.account')
     .where(unindexed(sql`sequence IN ${jsonList(entries.map(({ sequence }) => sequence))}`))
     .select(['entries.account', 'entries.sequence'])
     .select(sql<number>`entries.minor + coalesce(earlier.minor, 0)`.as('balance'))
     .execute();
-  const balances = new Map(found.map(({ account, sequence, balance }) => [`${account} ${sequence}`, balance]));
+  const balances = new Map(rows.map(({ account, sequence, balance }) => [`${account} ${sequence}`, balance]));
   return (account: string, sequence: number): number => getOrThrow(balances, `${account} ${sequence}`);
 }
 
@@ -85,13 +88,13 @@ export async function readCashBook(
   page: PageRequest,
   request: CashBookRequest,
 ): Promise<Page<CashBookLine>> {
+  // With a cursor, the search in the index begins there and not at the edge of the period.
+  const startingEdge = page.backward ? 'datedUntil' : 'datedFrom';
+  const searchedPeriod = page.after === undefined ? request : omit(request, [startingEdge]);
   const inPeriod = selectMoneyEntries(reader, request)
     .select(['sequence', 'at', 'datedAt', 'day', 'kind', 'itemId', 'actionId', 'account', 'minor', 'currency'])
     .where(isWithin(request))
-    // With a cursor, the search in the index begins there and not at the edge of the period.
-    .where(
-      isEntryWithin(page.after === undefined ? request : omit(request, [page.backward ? 'datedUntil' : 'datedFrom'])),
-    );
+    .where(isEntryWithin(searchedPeriod));
   // A line has two entries at most. Reading twice as many entries, and one more, shows whether another page follows.
   const rowPage = { ...page, first: 2 * page.first + 1 };
   const sorted = { by: ['day'], rows: reader.from('entries', { book: request.book ?? null }).selectAll() };
@@ -101,7 +104,9 @@ export async function readCashBook(
   for (const { sequence: since, account, minor, currency, ...line } of entries) {
     const amounts = { amount: money(minor, currency), balance: money(balanceAfter(account, since), currency) };
     const movement = { account: account.toUpperCase() as MoneyAccount, ...amounts };
-    const movements = sortBy([...(lines.get(since)?.movements ?? []), movement], [({ amount }) => amount.minor]);
+    // A transfer has two entries, which make one line. The money that went out comes first.
+    const earlierMovements = lines.get(since)?.movements ?? [];
+    const movements = sortBy([...earlierMovements, movement], [({ amount }) => amount.minor]);
     lines.set(since, { ...line, since, movements });
   }
   return firstPage([...lines.values()], page.first);

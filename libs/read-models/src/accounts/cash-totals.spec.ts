@@ -30,7 +30,7 @@ describe('The totals of money in and out', () => {
     expect(await readTotals(story)).toEqual([350, 70, 0, 0]);
   });
 
-  it('count only the right one of a corrected payment', async () => {
+  it('count a corrected payment once, with its corrected amount', async () => {
     const { story, wrongId } = paidWrongly();
     story.pay(member, 90_00, { replaces: wrongId, through: 'CASH' });
     expect(await readTotals(story)).toEqual([0, 90, 0, 0]);
@@ -46,7 +46,7 @@ describe('The totals of money in and out', () => {
     expect(await readTotals(story)).toEqual([0, 900, 0, 0]);
   });
 
-  it('of a closed year stay the same after a reversal', async () => {
+  it('stay the same for a closed year when one of its payments is reversed later', async () => {
     const { story, wrongId } = paidWrongly();
     story.world.now = instant('2027-01-10T08:00:00Z');
     const closing = story.world.ask(CloseYear, { yearEndsAt, cashCounted: etb(0) }, treasurer);

@@ -9,7 +9,9 @@ import { YearQueries } from './years/queries';
 
 /** The number of the event that closed the year in which the period ends. Later reversals don't change its totals. */
 export async function findClosing(reader: Reader<typeof accounts>, { book, datedUntil }: CashBookRequest) {
-  return datedUntil ? cutAt(datedUntil, await new YearQueries(reader, book ?? null).years()).sequence : null;
+  if (!datedUntil) return null;
+  const years = await new YearQueries(reader, book ?? null).years();
+  return cutAt(datedUntil, years).sequence;
 }
 
 /** The items that are reversed and not restored. */
@@ -33,8 +35,9 @@ const selectOpeningTransfers = (reader: Reader<typeof accounts>, request: CashBo
     .select('sequence');
 
 /**
- * The totals in minor units. `received` and `paid` add up all lines. The other four count each line once, so the balances
- * change by `openingBalances + moneyIn - moneyOut + corrections`. A transfer between the accounts asked for is in none.
+ * The totals in minor units. `received` and `paid` add up all lines. The other four count each line once, so the
+ * balances change by `openingBalances + moneyIn - moneyOut + corrections`. A transfer between the accounts asked for is
+ * in none.
  */
 export async function sumCashBook(reader: Reader<typeof accounts>, request: CashBookRequest) {
   const reversed = selectReversed(reader, request, await findClosing(reader, request));

@@ -76,6 +76,7 @@ export function isEntryWithin(period: InBook) {
   ]);
 }
 
+/** The SQL for a field of an item's stored document. A nested field is named by its path, such as `$.open.minor`. */
 export const itemField = <Value>(name: string) => sql<Value>`document ->> ${sql.lit(name)}`;
 
 export const isOverdue = (at: Instant) =>
@@ -83,13 +84,14 @@ export const isOverdue = (at: Instant) =>
 
 /** The condition for items that pass a filter. */
 export function matchesFilter(filter: ItemFilter) {
+  // `allOf` skips the conditions that are false or undefined.
   const { party, book, open, inFavourOf, status, changedBy, kinds, actionId, overdueAt, datedFrom, datedUntil } =
     filter;
   return allOf([
     party && sql`party = ${party}`,
     book !== undefined && sql`book IS ${book}`,
     open !== undefined && sql`"isOpen" = ${open ? 1 : 0}`,
-    // Nearly all items are posted.
+    // Nearly all items are posted, so the index of the status would not help to find them.
     status && (status === 'POSTED' ? unindexed(sql`status = ${status}`) : sql`status = ${status}`),
     changedBy && sql`"changedBy" = ${changedBy}`,
     inFavourOf && sql`${itemField('inFavourOf')} = ${inFavourOf}`,

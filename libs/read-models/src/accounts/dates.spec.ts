@@ -54,10 +54,10 @@ describe('Accounting dates', () => {
     story.pay(member, 500_00, { paidAt: day(3) });
     await read(async (accounts) => {
       const balances = async (request: object): Promise<number[]> => {
-        const one = await accounts.statement(member, { first: 1 }, request);
-        const after = one.entries[0]!.since;
+        const firstPage = await accounts.statement(member, { first: 1 }, request);
+        const after = firstPage.entries[0]!.since;
         const rest = await accounts.statement(member, { first: 9, after }, request);
-        return [...one.entries, ...rest.entries].map(({ balance }) => balance.minor / 100);
+        return [...firstPage.entries, ...rest.entries].map(({ balance }) => balance.minor / 100);
       };
       expect(await balances({})).toEqual([9_500, 8_500, 8_000]);
       expect(await balances({ byDate: true })).toEqual([-500, 9_000, 8_000]);
@@ -85,8 +85,8 @@ describe('Accounting dates', () => {
   it('keep the day of an entry that is confirmed later, or the day that the treasurer gives', async () => {
     const { story, read, day } = billed();
     const transfer = { amount: etb(1), from: 'BANK', to: 'CASH', reason: 'For the market.' } as const;
-    const entries = [transfer, { ...transfer, datedAt: day(2) }].map((one) =>
-      story.does(EnterTransfer, one, treasurer),
+    const entries = [transfer, { ...transfer, datedAt: day(2) }].map((entry) =>
+      story.does(EnterTransfer, entry, treasurer),
     );
     story.wait(5);
     for (const entry of entries) story.confirm(entry);

@@ -9,12 +9,13 @@ import {
 } from '@jointly/domain';
 import {
   Decimal,
+  described,
+  enumSchema,
   money,
   moneySchema,
   nullable,
   optional,
-  described,
-  enumSchema,
+  orThrow,
   type CommandId,
   type Instant,
   type SealedAt,
@@ -285,6 +286,7 @@ export const standingAt = ({ open, dueAt, disputeId }: ItemDocument, asOf: Insta
 /** What is open of a bill in another currency, at the rate at which it was recorded. */
 export function openInForeignCurrency({ kind, foreignAmount, worth, open }: ItemDocument) {
   if (kind !== 'INVOICE' || !foreignAmount) return {};
-  const minor = new Decimal(foreignAmount.minor).times(open.minor).div(worth!).round().toNumber();
+  const recordedWorth = orThrow(worth, 'the worth of a bill in another currency');
+  const minor = new Decimal(foreignAmount.minor).times(open.minor).div(recordedWorth).round().toNumber();
   return { foreignOpen: money(minor, foreignAmount.currency) };
 }

@@ -43,8 +43,8 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: Accou
     lapsedAt: null,
     dueAt: undoes === undefined ? (dueAt ?? null) : null,
     ...(event.data.foreignAmount && { foreignAmount: event.data.foreignAmount, worth: Math.abs(amount.minor) }),
-    // No money moves with a difference.
-    paidAt: (!paymentOfDifference(id) && paidAt) || null,
+    // No money moves with a small difference or an exchange difference.
+    paidAt: paymentOfDifference(id) ? null : (paidAt ?? null),
     datedAt: getAccountingDate(event),
     belongsAt: null,
     openedAt: getAccountingDate(event),
@@ -64,6 +64,8 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: Accou
 export function enterItem(event: EventOfType<'ItemEntered'>, tables: AccountTables): void {
   const { itemId, meantFor = null, alsoFor = [], takesUp, countsFrom, replaces } = event.data;
   const { reference = null, reason = null, evidence, correctedFrom } = dataWithSealPlaces(event);
+  // A correction keeps the paper of the wrong entry, unless that is another party's.
+  const inheritedEvidence = replaces && !event.data.movedFrom ? tables.items.getOrThrow(replaces).evidence : undefined;
   tables.items.put(itemId, {
     ...newItem(event, tables),
     status: 'ENTERED',
@@ -71,8 +73,7 @@ export function enterItem(event: EventOfType<'ItemEntered'>, tables: AccountTabl
     settlesId: meantFor,
     furtherBillIds: alsoFor,
     ...ifSet({ takesUp, countedAt: countsFrom, replacesId: replaces }),
-    // A correction keeps the paper of the wrong entry, unless that is another party's.
-    ...(replaces && !event.data.movedFrom && ifSet({ evidence: tables.items.getOrThrow(replaces).evidence })),
+    ...ifSet({ evidence: inheritedEvidence }),
     reference,
     reason,
     ...ifSet({ evidence, correctedFrom }),
@@ -123,15 +124,16 @@ export function updateOpenAmounts(
 ): void {
   const { data, occurredAt } = event;
   dateOpenAmounts(event, tables);
-  const happenedAt = ('paidAt' in data && data.paidAt) || occurredAt;
+  const paidAt = 'paidAt' in data ? data.paidAt : undefined;
+  const happenedAt = paidAt ?? occurredAt;
   for (const { itemId, open: unmatched, lost = 0, dueAt } of data.standing) {
     const open = isWriteOff(tables.items.getOrThrow(itemId)) ? 0 : unmatched;
-    tables.items.update(itemId, (known) => ({
-      open: money(open, known.open.currency),
-      writtenOff: money(lost, known.open.currency),
+    tables.items.update(itemId, (item) => ({
+      open: money(open, item.open.currency),
+      writtenOff: money(lost, item.open.currency),
       dueAt: dueAt ?? null,
       ...changedBy(event),
-      settledAt: open > 0 ? null : (known.settledAt ?? happenedAt),
+      settledAt: open > 0 ? null : (item.settledAt ?? happenedAt),
     }));
   }
 }

@@ -5,7 +5,7 @@ import type { AccountTables } from './tables';
 /** Stands for the month in the total of all time. It sorts before every month. */
 export const allTime = '';
 
-/** Such as "2026-12". */
+/** Returns the month of a day, such as "2026-12". */
 export const monthOf = (day: string): string => day.slice(0, 7);
 
 /** @param sign -1 takes the entry out again, before it moves to another month */
@@ -13,12 +13,12 @@ export function addToTotals(entry: EntryRow, { monthTotals }: AccountTables, sig
   const { book, account, currency } = entry;
   for (const month of [monthOf(entry.day), allTime]) {
     const id = [book ?? '', account, currency, month];
-    const known: MonthTotal = monthTotals.get(id) ?? { book, account, currency, month, minor: 0, fee: 0, count: 0 };
+    const total: MonthTotal = monthTotals.get(id) ?? { book, account, currency, month, minor: 0, fee: 0, count: 0 };
     monthTotals.put(id, {
-      ...known,
-      minor: known.minor + sign * entry.minor,
-      fee: known.fee + sign * entry.fee,
-      count: known.count + sign,
+      ...total,
+      minor: total.minor + sign * entry.minor,
+      fee: total.fee + sign * entry.fee,
+      count: total.count + sign,
     });
   }
 }

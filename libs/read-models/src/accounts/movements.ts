@@ -1,4 +1,5 @@
-// What an item moves in the bank, in the cash box and on the phone. Unlike the cash book, it is known before approval.
+// Notes how much money an item moves in the bank, in the cash box and in mobile money. The cash book has only posted
+// items, whereas this is known as soon as an item is entered.
 import { getAccountingDate, isMoneyAccount } from '@jointly/domain';
 import { localDay } from './days';
 import type { ItemDocument } from './documents';
@@ -15,12 +16,12 @@ export interface MovingItem extends ItemDocument {
 
 /** Undefined if the item moves no money, and is no bill or claim of the book itself. */
 export function describeMovement(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: AccountTables) {
-  const { kind, amount, action, undoes, against = kind === 'PAYMENT' ? 'bank' : '', to = '' } = event.data;
-  const sides = Object.entries({ [against]: -amount.minor, [to]: amount.minor }).filter(([name]) =>
-    isMoneyAccount(name),
-  );
+  const { kind, amount, action, undoes, against, to: targetAccount = '' } = event.data;
+  // A payment that names no account goes through the bank.
+  const sourceAccount = against ?? (kind === 'PAYMENT' ? 'bank' : '');
+  const changes = { [sourceAccount]: -amount.minor, [targetAccount]: amount.minor };
+  const moneyChanges = Object.entries(changes).filter(([account]) => isMoneyAccount(account));
   const isOwnBill = kind === 'OBLIGATION' && !action && !undoes;
-  return (
-    (sides[0] ?? isOwnBill) && { day: localDay(getAccountingDate(event), tables), moved: Object.fromEntries(sides) }
-  );
+  if (moneyChanges.length === 0 && !isOwnBill) return undefined;
+  return { day: localDay(getAccountingDate(event), tables), moved: Object.fromEntries(moneyChanges) };
 }

@@ -1,6 +1,7 @@
-// Keeps the latest notice of payment with each bill.
+// A member can report that it has paid a bill, before an officer has entered the payment. This file keeps the latest
+// such notice with each bill.
 import type { AccountEvent } from '@jointly/domain';
-import { sealedAt, ifSet } from '@jointly/kernel';
+import { ifSet, orThrow, sealedAt } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { dataWithSealPlaces, type FoldsInto } from '../documents';
 import type { ItemDocument } from './documents';
@@ -11,9 +12,11 @@ import { noteDismissal } from './outflows/fold';
 type Notice = NonNullable<ItemDocument['paymentNotice']>;
 type NoticeEvent = Extract<AccountEvent, { type: 'PaymentReported' | `PaymentNotice${string}` }>;
 
+const requireNotice = (bill: ItemDocument): Notice => orThrow(bill.paymentNotice, 'the notice of payment of a bill');
+
 function changeNotice(event: Recorded<NoticeEvent>, tables: AccountTables, change: Partial<Notice>): void {
   tables.items.update(event.data.itemId, (bill) => ({
-    paymentNotice: { ...bill.paymentNotice!, ...change },
+    paymentNotice: { ...requireNotice(bill), ...change },
     ...changedBy(event),
   }));
 }
@@ -64,5 +67,5 @@ export function updateAnsweredNotices(
   const { takesUp: billIds = [], status } = tables.items.getOrThrow(event.data.itemId);
   const change = noticeByPaymentStatus[status];
   for (const id of billIds)
-    tables.items.update(id, (bill) => ({ paymentNotice: { ...bill.paymentNotice!, ...change } }));
+    tables.items.update(id, (bill) => ({ paymentNotice: { ...requireNotice(bill), ...change } }));
 }

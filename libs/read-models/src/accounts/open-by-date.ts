@@ -3,7 +3,7 @@
 import { getAccountingDate, type AccountEvent } from '@jointly/domain';
 import { earliest, latest, addTo, type Instant } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
-import { isWriteOff } from './documents';
+import { isWriteOff, type ItemDocument } from './documents';
 import type { AccountTables } from './tables';
 import { moveToOpenYear } from './years/closings';
 
@@ -35,16 +35,28 @@ export function dateOpenAmounts(event: MatchingEvent, tables: AccountTables): vo
     if (minor > 0 && openedAt > item.openedAt) tables.items.update(id, { openedAt });
   };
   const matched = new Map<string, number>();
-  for (const { debit, credit, minor } of matches) for (const id of [debit, credit]) addTo(matched, id, minor);
-  // What no match explains is the posting itself: a new item, or a reversal of one.
-  for (const { itemId, open } of standing)
-    addToOpen(itemId, open - tables.items.getOrThrow(itemId).open.minor + (matched.get(itemId) ?? 0), eventDate);
   for (const { debit, credit, minor } of matches) {
-    const pair = [debit, credit].map((id) => tables.items.getOrThrow(id));
-    // Two items settle each other from the date on which both are open. Undoing a match counts from their own dates.
-    const dates = pair.map(({ openedAt, belongsAt, datedAt }) => (minor > 0 ? openedAt : (belongsAt ?? datedAt)));
-    // What is written off, or no longer, is a line of this posting, and so has its date.
-    const date = pair.some(isWriteOff) ? eventDate : dates.reduce(latest, eventDate);
-    for (const id of [debit, credit]) addToOpen(id, -minor, date);
+    addTo(matched, debit, minor);
+    addTo(matched, credit, minor);
   }
+  // What no match explains is the posting itself: a new item, or a reversal of one.
+  for (const { itemId, open } of standing) {
+    const change = open - tables.items.getOrThrow(itemId).open.minor;
+    addToOpen(itemId, change + (matched.get(itemId) ?? 0), eventDate);
+  }
+  for (const { debit, credit, minor } of matches) {
+    const pair = [tables.items.getOrThrow(debit), tables.items.getOrThrow(credit)];
+    const date = findMatchDate(pair, minor, eventDate);
+    addToOpen(debit, -minor, date);
+    addToOpen(credit, -minor, date);
+  }
+}
+
+/** Returns the accounting date from which a match of two items counts. */
+function findMatchDate(pair: readonly ItemDocument[], minor: number, eventDate: Instant): Instant {
+  // What is written off, or no longer, is a line of this posting, and so has its date.
+  if (pair.some(isWriteOff)) return eventDate;
+  // Two items settle each other from the date on which both are open. Undoing a match counts from their own dates.
+  const dates = minor > 0 ? pair.map((item) => item.openedAt) : pair.map((item) => item.belongsAt ?? item.datedAt);
+  return dates.reduce(latest, eventDate);
 }

@@ -17,8 +17,8 @@ export interface OpenItemOptions {
 const otherSide = { ASSOCIATION: 'PARTY', PARTY: 'ASSOCIATION' } as const;
 
 /**
- * An item with the amount that was open at an earlier time. That is below zero between a backdated write-off and the day
- * on which the item was open again, and the other side is then entitled to it.
+ * An item with the amount that was open at an earlier time. That is below zero between a backdated write-off and the
+ * day on which the item was open again, and the other side is then entitled to it.
  */
 function withOpenAmount({ dueAt, ...row }: { document: string; open: number; dueAt: Instant | null }): ItemDocument {
   const item = parseDocument<ItemDocument>(row);
@@ -36,13 +36,14 @@ function selectCandidates(reader: Reader<typeof accounts>, counted: Counted) {
     ...(until ? [changes.where('at', '>=', until)] : []),
     ...(upTo === undefined ? [] : [changes.where('sequence', '>', upTo)]),
   ];
-  return sql<string>`(${sql.join(
-    lists.map((list) => sql`SELECT item FROM ${list}`),
-    sql` UNION ALL `,
-  )})`;
+  const selects = lists.map((list) => sql`SELECT item FROM ${list}`);
+  return sql<string>`(${sql.join(selects, sql` UNION ALL `)})`;
 }
 
-/** The earliest due date comes first. @param counted a period without a start */
+/**
+ * Reads the items that were open at the end of a period, the earliest due date first.
+ * @param counted a period without a start
+ */
 export async function readOpenItems(
   reader: Reader<typeof accounts>,
   counted: Counted,
@@ -58,7 +59,7 @@ export async function readOpenItems(
     .where('item', 'in', selectCandidates(reader, counted))
     .groupBy('item')
     .select(({ fn }) => ['item', 'dueAt', fn.sum<number>('minor').as('open'), fn.max('sequence').as('last')]);
-  const found = await reader
+  const rows = await reader
     .fromResult(openAmounts.as('past'))
     .innerJoin('items', (join) => join.on('items.key', '=', sql`${reader.key('')} || past.item`))
     .where('past.open', '!=', 0)
@@ -67,5 +68,5 @@ export async function readOpenItems(
     .orderBy('past.item')
     .limit(maxItems)
     .execute();
-  return found.map(withOpenAmount);
+  return rows.map(withOpenAmount);
 }

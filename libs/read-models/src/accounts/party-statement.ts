@@ -27,14 +27,15 @@ export async function readStatement(
 ): Promise<Page<StatementLine>> {
   const { book = null, byDate, latestFirst, datedFrom, datedUntil } = request;
   const isByDate = byDate === true || (datedFrom ?? datedUntil) !== undefined;
+  const lineOrder = isByDate ? sql`day, sequence` : sql`sequence`;
   const entries = reader.from('entries', { book, account: `party:${party}` });
   const withBalances = entries
     .select(['sequence', 'at', 'datedAt', 'belongsAt', 'day', 'kind', 'itemId', 'actionId', 'minor', 'currency'])
-    .select(sql<number>`sum(minor) over (order by ${isByDate ? sql`day, sequence` : sql`sequence`})`.as('balance'));
+    .select(sql<number>`sum(minor) over (order by ${lineOrder})`.as('balance'));
   const inPeriod = reader.fromResult(withBalances.as('lines')).selectAll().where(isWithin(request));
   const sorted = { by: isByDate ? ['day'] : [], rows: entries.selectAll() };
-  const found = await readPage(inPeriod, latestFirst ? reversed(page) : page, { by: 'sequence', sorted });
-  return mapPage(found, ({ minor, balance, currency, sequence: since, day: _, ...line }) => ({
+  const rows = await readPage(inPeriod, latestFirst ? reversed(page) : page, { by: 'sequence', sorted });
+  return mapPage(rows, ({ minor, balance, currency, sequence: since, day: _, ...line }) => ({
     ...line,
     amount: money(minor, currency),
     balance: money(balance, currency),

@@ -23,8 +23,8 @@ export interface Owed {
   readonly overdue: number;
 }
 
-/** An entry that waits or, without `since`, one that is not made yet. */
-interface Compared extends Pick<MovingItem, 'partyId' | 'bookId'> {
+/** An entry that is compared with earlier ones. It waits for approval or, without `since`, is not made yet. */
+interface ComparedEntry extends Pick<MovingItem, 'partyId' | 'bookId'> {
   /** Above zero if the money comes in, now or when it is paid. */
   readonly minor: number;
   readonly since?: number;
@@ -32,7 +32,8 @@ interface Compared extends Pick<MovingItem, 'partyId' | 'bookId'> {
 
 const bySince = sql`ORDER BY since`;
 
-const waitsBefore = ({ since = Infinity }: Compared) => sql<boolean>`(status = 'ENTERED' AND since < ${since})`;
+/** The condition for items that were entered before this entry, and still wait for approval. */
+const waitsBefore = ({ since = Infinity }: ComparedEntry) => sql<boolean>`(status = 'ENTERED' AND since < ${since})`;
 
 async function readMovingItems(items: Select<typeof accounts, 'items'>): Promise<MovingItem[]> {
   return (await items.select('document').execute()).map(parseDocument<MovingItem>);
@@ -64,15 +65,15 @@ export class AccountQueries {
   }
 
   /** What left all books in a period. */
-  outflows(period: ReviewPeriod, most = mostOutflows) {
-    const question = ['outflows', period.periodStartsAt, period.periodEndsAt, most];
-    return this.reader.cached(question, () => readOutflows(this.reader, period, most));
+  outflows(period: ReviewPeriod, limit = mostOutflows) {
+    const question = ['outflows', period.periodStartsAt, period.periodEndsAt, limit];
+    return this.reader.cached(question, () => readOutflows(this.reader, period, limit));
   }
 
   /** The members' payments of a period that `find` picks. The answer is kept until the accounts change. */
-  misdirectedPayments(period: ReviewPeriod, find: MisdirectedFinder, most = mostOutflows) {
-    const question = ['misdirected', period.periodStartsAt, period.periodEndsAt, most];
-    return this.reader.cached(question, () => readMisdirected(this.reader, period, find, most));
+  misdirectedPayments(period: ReviewPeriod, find: MisdirectedFinder, limit = mostOutflows) {
+    const question = ['misdirected', period.periodStartsAt, period.periodEndsAt, limit];
+    return this.reader.cached(question, () => readMisdirected(this.reader, period, find, limit));
   }
 
   /** The balance of every account or, with a start time, its change since then. All of them add up to zero. */
@@ -92,23 +93,28 @@ export class AccountQueries {
   }
 
   /** Returns items in the order in which they arose. */
-  async items(page: PageRequest, only: ItemFilter = {}): Promise<Page<ItemDocument>> {
-    const found = await readPage(this.itemsWhere(only).select('document'), page, { by: 'since' });
-    return mapPage(found, parseDocument<ItemDocument>);
+  async items(page: PageRequest, filter: ItemFilter = {}): Promise<Page<ItemDocument>> {
+    const rows = await readPage(this.itemsWhere(filter).select('document'), page, { by: 'since' });
+    return mapPage(rows, parseDocument<ItemDocument>);
   }
 
   /** A party's items in all books, in the order in which they arose: the open ones, or those of one kind. */
-  itemsOfParty(party: string, only: { isOpen: 1 } | { kind: AccountItemKind }): Promise<ItemDocument[]> {
-    return this.reader.find('items', { party, ...only }, bySince);
+  itemsOfParty(party: string, filter: { isOpen: 1 } | { kind: AccountItemKind }): Promise<ItemDocument[]> {
+    return this.reader.find('items', { party, ...filter }, bySince);
   }
 
-  /** The first items by their accounting dates, and the number of all. @param after the date and `since` of an item */
-  async itemsByDate({ first, backward }: PageRequest, only: ItemFilter, after?: readonly unknown[]) {
-    const all = this.itemsWhere(only);
-    const rest = after ? all.where(sql`("datedAt", since)`, backward ? '<' : '>', sql`(${sql.join(after)})`) : all;
+  /**
+   * Returns a page of items by their accounting dates, and the number of all that pass the filter.
+   * @param after the date and `since` of the item after which the page begins
+   */
+  async itemsByDate({ first, backward }: PageRequest, filter: ItemFilter, after?: readonly unknown[]) {
+    const matching = this.itemsWhere(filter);
+    const rest = after
+      ? matching.where(sql`("datedAt", since)`, backward ? '<' : '>', sql`(${sql.join(after)})`)
+      : matching;
     const inOrder = rest.select('document').orderBy('datedAt', backward ? 'desc' : 'asc');
     const { entries } = await readPage(inOrder, { first, ...ifSet({ backward }) }, { by: 'since' });
-    const { total } = await all.select(sql<number>`count(*)`.as('total')).executeTakeFirstOrThrow();
+    const { total } = await matching.select(sql<number>`count(*)`.as('total')).executeTakeFirstOrThrow();
     return { items: entries.map(parseDocument<ItemDocument>), total };
   }
 
@@ -124,11 +130,11 @@ export class AccountQueries {
 
   /** The debts of a party, in all books, that are overdue or of which something was written off. */
   async unpaidBills(party: string, now: Instant): Promise<ItemDocument[]> {
-    const found = await this.itemsWhere({ party, inFavourOf: 'ASSOCIATION' })
+    const rows = await this.itemsWhere({ party, inFavourOf: 'ASSOCIATION' })
       .where(sql<boolean>`(${isOverdue(now)} OR ${itemField('$.writtenOff.minor')} > 0)`)
       .select('document')
       .execute();
-    return found.map(parseDocument<ItemDocument>);
+    return rows.map(parseDocument<ItemDocument>);
   }
 
   /** Who else than members has an item in each of these joint actions, and whether they were charged in it. */
@@ -153,7 +159,7 @@ export class AccountQueries {
   }
 
   /** The latest payments, income and expenses with the party, the amount and the direction of an entry. */
-  paymentsLike(entry: Compared): Promise<MovingItem[]> {
+  paymentsLike(entry: ComparedEntry): Promise<MovingItem[]> {
     const { minor } = entry;
     const items = this.itemsWhere({ party: entry.partyId, inFavourOf: minor > 0 ? 'PARTY' : 'ASSOCIATION' })
       .where('minor', '=', Math.abs(minor))
@@ -165,7 +171,7 @@ export class AccountQueries {
   }
 
   /** The book's own unpaid bills and claims in a category that have the amount and the direction of an entry. */
-  billsLike(entry: Compared, category: string): Promise<MovingItem[]> {
+  billsLike(entry: ComparedEntry, category: string): Promise<MovingItem[]> {
     const items = this.itemsWhere({ book: entry.bookId, inFavourOf: entry.minor < 0 ? 'PARTY' : 'ASSOCIATION' })
       .where('minor', '=', Math.abs(entry.minor))
       .where(itemField('categoryAccount'), '=', category)
@@ -175,7 +181,7 @@ export class AccountQueries {
   }
 
   /** What an account of money holds once all that was entered before an entry is approved. */
-  async heldBefore(entry: Compared, account: string): Promise<number> {
+  async heldBefore(entry: ComparedEntry, account: string): Promise<number> {
     const book = entry.bookId;
     const posted = this.reader
       .from('monthTotals', { book, account, month: allTime })
@@ -201,7 +207,7 @@ export class AccountQueries {
     return this.reader.byIds('items', ids);
   }
 
-  private itemsWhere(only: ItemFilter) {
-    return this.reader.from('items').where(matchesFilter(only));
+  private itemsWhere(filter: ItemFilter) {
+    return this.reader.from('items').where(matchesFilter(filter));
   }
 }

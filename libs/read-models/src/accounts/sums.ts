@@ -43,13 +43,18 @@ export function sumAccounts(reader: AccountReader, counted: Counted): Promise<Ac
 export const isDatedInTime = ({ ownUntil, datedUntil }: Counted) =>
   allOf([ownUntil && sql`${ownDate} < ${ownUntil}`, isWithin(ifSet({ datedUntil }))]);
 
-/** A balance is the total of all time, less the later months, less the other entries that don't count. */
+/**
+ * Lists the SQL queries whose signed sums give each balance. It is the total of all time, less the totals of later
+ * months, less the other entries that don't count. For a balance on 10 March, the totals from April on are subtracted,
+ * and then the single entries of the rest of March.
+ */
 function listPartsOfBalance(reader: AccountReader, counted: Counted) {
   const { ownUntil, datedUntil: end = ownUntil, until, upTo } = counted;
   const lastMonth = end ? monthOf(dayAfter(end)) : '9999-12';
   const lastDay = `${lastMonth}-31`;
   const isInMonths = allOf([sql`day <= ${lastDay}`, isDatedInTime(counted)]);
-  // No entry meets two of these conditions.
+  // The entries up to the last month that don't count are dated too late, were recorded too late, or come too late in
+  // the log. No entry meets two of these conditions, so none is subtracted twice.
   const leftOut = compact([
     end && sql`day BETWEEN ${dayBefore(end)} AND ${lastDay} AND NOT (${isDatedInTime(counted)})`,
     until && sql`at >= ${until} AND ${unindexed(isInMonths)}`,

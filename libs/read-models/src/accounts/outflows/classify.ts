@@ -1,5 +1,6 @@
-// Reads from the double entry of a posting whether something left. The accounts decide that, and not the kind of entry,
-// so a new kind is found too. The kind only chooses the group.
+// An auditor reviews all outflows: money that left a book, and claims or values that it gave up. This file decides
+// whether a posting is an outflow, and in which group of the review it is listed. The accounts of its double entry
+// decide the former, so that a new kind of entry is found too. The kind only chooses the group.
 import { sumBy } from 'es-toolkit';
 import { categoryOfAccount, isMoneyAccount, loanSettlementId, openingKind, type Posting } from '@jointly/domain';
 import { sumMinor } from '@jointly/kernel';
@@ -13,11 +14,11 @@ interface Items {
 }
 
 /** What the posting debits to these accounts, less what it credits to them. */
-const debited = ({ lines }: Posting, accounts: RegExp): number =>
+const sumNetDebit = ({ lines }: Posting, accounts: RegExp): number =>
   sumMinor(lines.filter(({ account }) => accounts.test(account)));
 
 /** How much of the posting's item is matched with items of these kinds. */
-function matchedWith({ itemId, matches }: Posting, kinds: readonly AccountItemKind[], { find }: Items): number {
+function sumMatchedWith({ itemId, matches }: Posting, kinds: readonly AccountItemKind[], { find }: Items): number {
   return sumBy(matches, ({ debit, credit, minor }) => {
     if (debit !== itemId && credit !== itemId) return 0;
     return kinds.includes(find(debit === itemId ? credit : debit).kind) ? minor : 0;
@@ -32,26 +33,31 @@ export function classifyPosting(posting: Posting, items: Items): Leaving | undef
   const moneyLines = posting.lines.filter(({ account }) => isMoneyAccount(account));
   const moneyIn = sumMinor(moneyLines);
   if (moneyIn < 0) return classifyMoneyOut(posting, -moneyIn, items);
-  if (moneyIn === 0 && moneyLines.length > 0) return onlyListed('MOVED');
+  if (moneyIn === 0 && moneyLines.length > 0) return listWithoutAmounts('MOVED');
   if (posting.kind === 'TRANSFER') return moneyIn > 0 ? undefined : classifyTransfer(posting);
-  const givenUp = Math.max(-debited(posting, /^party:/) - moneyIn, debited(posting, /^loss$/));
+  const creditedWithoutPayment = -sumNetDebit(posting, /^party:/) - moneyIn;
+  const givenUp = Math.max(creditedWithoutPayment, sumNetDebit(posting, /^loss$/));
   return givenUp > 0 ? classifyCredit(posting, givenUp, items) : undefined;
 }
 
-const onlyListed = (group: ReviewGroup): Leaving => ({ group, moneyOut: 0, givenUp: 0 });
+/** The posting appears in the review, but adds to none of its totals. */
+const listWithoutAmounts = (group: ReviewGroup): Leaving => ({ group, moneyOut: 0, givenUp: 0 });
 
 /** The cash book counts reversals and opening balances apart from the money that went out. */
 function classifyMoneyOut(posting: Posting, moneyOut: number, items: Items): Leaving {
   const { undoes, action } = posting;
-  if (action?.kind === openingKind) return onlyListed('OPENING');
-  if (undoes) return onlyListed(items.find(undoes).undoesId ? 'REVERSAL' : 'RECEIPT_REVERSED');
+  if (action?.kind === openingKind) return listWithoutAmounts('OPENING');
+  if (undoes) {
+    const undoesReversal = items.find(undoes).undoesId !== null;
+    return listWithoutAmounts(undoesReversal ? 'REVERSAL' : 'RECEIPT_REVERSED');
+  }
   const group = posting.kind === 'PAYMENT' ? groupOfPayment(posting, moneyOut, items) : groupOfSpending(posting);
   return { group, moneyOut, givenUp: 0 };
 }
 
 function groupOfPayment(posting: Posting, moneyOut: number, items: Items): ReviewGroup {
   if (posting.bound) return 'ADVANCE';
-  const forBills = matchedWith(posting, [...supplierBills, 'EXCHANGE_DIFFERENCE'], items);
+  const forBills = sumMatchedWith(posting, [...supplierBills, 'EXCHANGE_DIFFERENCE'], items);
   return forBills >= moneyOut ? 'BILL_PAYMENT' : 'PAY_OUT';
 }
 
@@ -62,16 +68,17 @@ function groupOfSpending({ to = '' }: Posting): ReviewGroup {
   return ['equity', 'loan', 'tax'].includes(to) ? 'TRANSFER_OUT' : 'OTHER';
 }
 
-/** A transfer that moves no money. Those of people are all listed. */
+/** Classifies a transfer that moves no money. One that belongs to no joint action or batch is always listed. */
 function classifyTransfer(posting: Posting): Leaving | undefined {
   const { action, undoes, lines } = posting;
-  if (!action) return onlyListed('MOVED');
-  if (action.kind === openingKind) return undoes ? onlyListed('OPENING') : undefined;
-  const givenUp = debited(posting, /^(loss$|cost:|expense:)/) + Math.max(0, debited(posting, /^reserve/));
+  if (!action) return listWithoutAmounts('MOVED');
+  if (action.kind === openingKind) return undoes ? listWithoutAmounts('OPENING') : undefined;
+  const givenUp = sumNetDebit(posting, /^(loss$|cost:|expense:)/) + Math.max(0, sumNetDebit(posting, /^reserve/));
   const isOfAsset = lines.some(({ account }) => account.startsWith('asset:'));
   if (givenUp !== 0) return { group: isOfAsset ? 'WRITE_DOWN' : 'BORNE', moneyOut: 0, givenUp };
   // The book takes its fee, keeps a part of a surplus, or accounts for tax.
-  return debited(posting, /^(action:|surplus:|tax$)/) > 0 || lines.length === 0 ? undefined : onlyListed('OTHER');
+  const isRoutine = sumNetDebit(posting, /^(action:|surplus:|tax$)/) > 0;
+  return isRoutine || lines.length === 0 ? undefined : listWithoutAmounts('OTHER');
 }
 
 const groupsOfCredits: Partial<Record<AccountItemKind, ReviewGroup>> = {
@@ -88,11 +95,11 @@ const groupsOfCredits: Partial<Record<AccountItemKind, ReviewGroup>> = {
 /** A party owes less, or is owed more, although it paid nothing. */
 function classifyCredit(posting: Posting, givenUp: number, items: Items): Leaving | undefined {
   const { kind } = items.item;
-  if (kind === 'OPENING') return onlyListed('OPENING');
+  if (kind === 'OPENING') return listWithoutAmounts('OPENING');
   // The member owes the instalments in place of the loan.
   if (posting.matches.some(({ debit }) => loanSettlementId(debit) === posting.itemId)) return undefined;
   if (!supplierBills.includes(kind)) return { group: groupsOfCredits[kind] ?? 'OTHER', moneyOut: 0, givenUp };
   // Nothing leaves by a supplier's bill until it is paid, unless it settles a claim on that supplier.
-  const setOff = matchedWith(posting, ['CHARGE', 'OPENING'], items);
+  const setOff = sumMatchedWith(posting, ['CHARGE', 'OPENING'], items);
   return setOff > 0 ? { group: 'SET_OFF', moneyOut: 0, givenUp: setOff } : undefined;
 }

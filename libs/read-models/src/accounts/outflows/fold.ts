@@ -1,4 +1,5 @@
-// Keeps each posting by which something left, with its reversals, and each notice of payment that was dismissed.
+// Stores the outflows for the auditor's review: each posting by which money left or a claim was given up, with its
+// reversals, and each notice of payment that was dismissed.
 import { absoluteAmount } from '@jointly/domain';
 import type { Recorded } from '@jointly/projections';
 import type { ItemDocument } from '../documents';
@@ -18,7 +19,7 @@ export function noteOutflow(event: EventOfType<'ItemPosted'>, tables: AccountTab
   if (!leaving) return;
   tables.outflows.put(item.id, {
     ...leaving,
-    // What it restores counts again in its own line.
+    // A reversal changes the figures of the outflow that it undoes or restores, so it must not count itself too.
     ...(changesOutflow && { givenUp: 0 }),
     id: item.id,
     since: item.since,
@@ -42,7 +43,8 @@ function addReversal(undoneId: string | null, reversal: Reversal, tables: Accoun
   const outflow = tables.outflows.get(undoneId);
   if (outflow) tables.outflows.update(undoneId, { reversals: [...outflow.reversals, reversal] });
   const { undoesId } = tables.items.getOrThrow(undoneId);
-  return addReversal(undoesId, { ...reversal, minor: -reversal.minor }, tables) || outflow !== undefined;
+  const changesEarlierOutflow = addReversal(undoesId, { ...reversal, minor: -reversal.minor }, tables);
+  return changesEarlierOutflow || outflow !== undefined;
 }
 
 /** Call this once the bill's notice is dismissed. */

@@ -1,4 +1,5 @@
-// Reads the payments from and to members whose text may name somebody else.
+// Finds payments that may be on the wrong member's account, since their text on the bank statement names another
+// member.
 import { sql } from 'kysely';
 import { getOrThrow } from '@jointly/domain';
 import { indexBy } from '@jointly/kernel';
@@ -33,8 +34,8 @@ export type MisdirectedFinder = (payments: CheckedPayment[]) => Promise<Readonly
 export async function readMisdirected(
   reader: Reader<typeof accounts>,
   period: ReviewPeriod,
-  find: MisdirectedFinder,
-  most: number,
+  findNamedMembers: MisdirectedFinder,
+  limit: number,
 ) {
   const { start, end } = boundsOf(period);
   const rows = await reader
@@ -45,10 +46,11 @@ export async function readMisdirected(
     .where(sql<boolean>`minor > 0 AND ${itemField('reference')} IS NOT NULL`)
     .orderBy('minor', 'desc')
     .orderBy('since')
-    .limit(most + 1)
+    .limit(limit + 1)
     .execute();
-  const named = await find(rows.slice(0, most).map(({ fields }) => parseFields<CheckedPayment>(checkedFields, fields)));
+  const payments = rows.slice(0, limit).map(({ fields }) => parseFields<CheckedPayment>(checkedFields, fields));
+  const named = await findNamedMembers(payments);
   const items = indexBy(await reader.byIds('items', [...named.keys()]), 'id');
   const misdirected = [...named].map(([id, namedId]): MisdirectedPayment => ({ ...getOrThrow(items, id), namedId }));
-  return { misdirected, areAllNamesChecked: rows.length <= most };
+  return { misdirected, areAllNamesChecked: rows.length <= limit };
 }

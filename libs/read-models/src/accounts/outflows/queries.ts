@@ -1,4 +1,4 @@
-// Reads what left all books in a period.
+// Reads the outflows of all books for the auditor's review of a period: money that left, and claims that were given up.
 import { mapAsync, sumBy } from 'es-toolkit';
 import { sql } from 'kysely';
 import { momentBefore } from '@jointly/domain';
@@ -34,10 +34,10 @@ export interface Outflows {
 }
 
 /** All that is dated or was recorded in the period. Only what is dated in it has figures. */
-export async function readOutflows(reader: AccountReader, period: ReviewPeriod, most: number): Promise<Outflows> {
+export async function readOutflows(reader: AccountReader, period: ReviewPeriod, limit: number): Promise<Outflows> {
   const { start, end } = boundsOf(period);
   const inPeriod = sql`(at >= ${start} AND at < ${end} OR datedAt >= ${start} AND datedAt < ${end})`;
-  const found = await reader.find('outflows', {}, sql`AND ${inPeriod} ORDER BY minor DESC LIMIT ${most + 1}`);
+  const storedOutflows = await reader.find('outflows', {}, sql`AND ${inPeriod} ORDER BY minor DESC LIMIT ${limit + 1}`);
   const bookRows = await reader
     .from('monthTotals', { month: allTime })
     .select(sql<string | null>`book`.as('book'))
@@ -45,24 +45,33 @@ export async function readOutflows(reader: AccountReader, period: ReviewPeriod, 
     .orderBy('book')
     .execute();
   const parts = await mapAsync(bookRows, ({ book }) => {
-    const outflows = found.slice(0, most).filter((outflow) => outflow.book === book);
+    const outflows = storedOutflows.slice(0, limit).filter((outflow) => outflow.book === book);
     return readBook(reader, book, outflows, period);
   });
   return {
     outflows: parts.flatMap(({ outflows }) => outflows),
-    isComplete: found.length <= most,
+    isComplete: storedOutflows.length <= limit,
     books: parts.map(({ book, moneyOut }) => ({ book, moneyOut })),
   };
 }
 
-async function readBook(reader: AccountReader, book: string | null, found: readonly Outflow[], period: ReviewPeriod) {
+async function readBook(
+  reader: AccountReader,
+  book: string | null,
+  storedOutflows: readonly Outflow[],
+  period: ReviewPeriod,
+) {
   const request = ifSet({ book, datedFrom: period.periodStartsAt, datedUntil: period.periodEndsAt });
   const closedBy = (await findClosing(reader, request)) ?? Infinity;
-  const uncovered = await findUncovered(reader, book, found, period);
-  const outflows = [...found, ...(await listShortCounts(reader, book, period))].map((outflow) => ({
-    ...countIn(period, outflow, closedBy),
-    uncovered: uncovered.has(outflow.id) ? money(uncovered.get(outflow.id) ?? 0, outflow.amount.currency) : null,
-  }));
+  const uncovered = await findUncovered(reader, book, storedOutflows, period);
+  const shortCounts = await listShortCounts(reader, book, period);
+  const outflows = [...storedOutflows, ...shortCounts].map((outflow) => {
+    const uncoveredMinor = uncovered.get(outflow.id);
+    return {
+      ...countInPeriod(period, outflow, closedBy),
+      uncovered: uncoveredMinor === undefined ? null : money(uncoveredMinor, outflow.amount.currency),
+    };
+  });
   return { book, outflows, moneyOut: (await sumCashBook(reader, request)).moneyOut };
 }
 
@@ -71,18 +80,21 @@ async function readBook(reader: AccountReader, book: string | null, found: reado
  * counts until the date of its reversal, as in the statement.
  * @param closedBy the number of the event that closed the year in which the period ends
  */
-function countIn(period: ReviewPeriod, outflow: Outflow, closedBy: number) {
+function countInPeriod(period: ReviewPeriod, outflow: Outflow, closedBy: number) {
   const { start, end } = boundsOf(period);
   const { amount, moneyOut, givenUp, datedAt, reversals } = outflow;
   const counted = reversals.filter((reversal) =>
     moneyOut > 0 ? reversal.sequence < closedBy : reversal.datedAt < end,
   );
-  const left = amount.minor - sumBy(counted, ({ minor }) => minor);
-  const count = (figure: number) => (start <= datedAt && datedAt < end ? Math.min(figure, left) : 0);
-  return { ...outflow, moneyOut: count(moneyOut), givenUp: count(givenUp), isReversed: left <= 0 };
+  const unreversed = amount.minor - sumBy(counted, ({ minor }) => minor);
+  const isDatedInPeriod = start <= datedAt && datedAt < end;
+  const count = (figure: number) => (isDatedInPeriod ? Math.min(figure, unreversed) : 0);
+  return { ...outflow, moneyOut: count(moneyOut), givenUp: count(givenUp), isReversed: unreversed <= 0 };
 }
 
-/** By the id of each payment: what was open of it at the end of the period, or was an advance and had been written off. */
+/**
+ * By the id of each payment: what was open of it at the end of the period, or was an advance and had been written off.
+ */
 async function findUncovered(
   reader: AccountReader,
   book: string | null,
@@ -99,7 +111,7 @@ async function findUncovered(
     .groupBy('item')
     .having(sql<boolean>`sum(minor) > 0`)
     .execute();
-  const advanceIds = payments.flatMap(({ id, group }) => (group === 'ADVANCE' ? id : []));
+  const advanceIds = idsOf(payments.filter(({ group }) => group === 'ADVANCE'));
   const advances = await reader.byIds('items', advanceIds);
   const lost = advances.filter(({ writtenOff, settledAt }) => writtenOff.minor > 0 && (settledAt ?? end) < end);
   const uncovered = new Map(open.map(({ item, minor }) => [item, minor]));

@@ -1,6 +1,6 @@
 // Keeps the closings of each book, and moves what is posted late to the first open day.
 import { associationBook, type YearEvent } from '@jointly/domain';
-import { latest, type Instant } from '@jointly/kernel';
+import { latest, orThrow, type Instant } from '@jointly/kernel';
 import { withChange, type Change, type RecordedOfType } from '@jointly/projections';
 import { dataWithSealPlaces, documentsUnchanged, type FoldsInto } from '../../documents';
 import { localDay } from '../days';
@@ -21,13 +21,15 @@ interface BookEvent {
 
 /** A date in a closed year moves to the first open day. `belongsAt` then keeps it, and is otherwise null. */
 export function moveToOpenYear(date: Instant, { data }: BookEvent, { years }: AccountTables) {
-  const openFrom = standingClosings(years.get(data.book ?? associationBook) ?? noYears).at(-1)?.endsAt ?? date;
+  const lastClosing = standingClosings(years.get(data.book ?? associationBook) ?? noYears).at(-1);
+  const openFrom = lastClosing?.endsAt ?? date;
   return { datedAt: latest(date, openFrom), belongsAt: date < openFrom ? date : null };
 }
 
 /** What was moved out of a reopened year returns to its own date, or to the first day that is open now. */
 function returnLatePostings(event: RecordedOfType<YearEvent, 'YearReopened'>, tables: AccountTables): void {
   const { data } = event;
+  // Late postings were moved to the first moment after the year, so only rows with that date are looked at.
   const onFirstDay = { book: data.book ?? null, datedAt: data.yearEndsAt };
   const moveBack = <Row extends { readonly belongsAt: Instant | null }>(row: Row): Row =>
     row.belongsAt ? { ...row, ...moveToOpenYear(row.belongsAt, event, tables) } : row;
@@ -45,8 +47,8 @@ function returnLatePostings(event: RecordedOfType<YearEvent, 'YearReopened'>, ta
 
 function changeYears({ data }: BookEvent, { years }: AccountTables, update: Change<BookYears>): void {
   const id = data.book ?? associationBook;
-  const known = years.get(id) ?? { ...noYears, book: data.book ?? null };
-  years.put(id, withChange(known, update));
+  const bookYears = years.get(id) ?? { ...noYears, book: data.book ?? null };
+  years.put(id, withChange(bookYears, update));
 }
 
 export const yearFolds: FoldsInto<AccountTables, YearEvent> = {
@@ -58,20 +60,21 @@ export const yearFolds: FoldsInto<AccountTables, YearEvent> = {
     changeYears(event, tables, { proposed, waiting: { yearChangeId, endsAt } });
   },
   YearClosed: (event, tables) =>
-    changeYears(event, tables, (known) => {
+    changeYears(event, tables, (bookYears) => {
       const { sequence, recordedAt: closedAt, metadata, data } = event;
-      const previousSequence = standingClosings(known).at(-1)?.sequence ?? null;
+      const previousSequence = standingClosings(bookYears).at(-1)?.sequence ?? null;
       const approval = { sequence, previousSequence, closedAt, approvedById: metadata.actor, reopenedAt: null };
       const layout = { isGross: data.isGross === true, showsResults: data.showsResults === true };
-      const closing = { ...known.proposed!, ...approval, number: data.statementNumber, ...layout };
-      return { closings: [...known.closings, closing], proposed: null, waiting: null };
+      const proposal = orThrow(bookYears.proposed, 'the proposal to close the year');
+      const closing = { ...proposal, ...approval, number: data.statementNumber, ...layout };
+      return { closings: [...bookYears.closings, closing], proposed: null, waiting: null };
     }),
   YearReopeningProposed: (event, tables) =>
     changeYears(event, tables, { waiting: { yearChangeId: event.data.yearChangeId, endsAt: event.data.yearEndsAt } }),
   YearReopened: (event, tables) => {
-    changeYears(event, tables, (known) => {
-      const last = standingClosings(known).at(-1);
-      const closings = known.closings.map((closing) =>
+    changeYears(event, tables, (bookYears) => {
+      const last = standingClosings(bookYears).at(-1);
+      const closings = bookYears.closings.map((closing) =>
         closing === last ? { ...closing, reopenedAt: event.recordedAt } : closing,
       );
       return { closings, waiting: null };
@@ -81,7 +84,7 @@ export const yearFolds: FoldsInto<AccountTables, YearEvent> = {
   YearChangeRejected: (event, tables) => changeYears(event, tables, { proposed: null, waiting: null }),
   CategorySet: documentsUnchanged,
   AccountNumbersSet: (event, tables) => {
-    const given = Object.fromEntries(event.data.numbers.map(({ group, number }) => [group, number]));
-    changeYears(event, tables, ({ numbers }) => ({ numbers: { ...numbers, ...given } }));
+    const newNumbers = Object.fromEntries(event.data.numbers.map(({ group, number }) => [group, number]));
+    changeYears(event, tables, ({ numbers }) => ({ numbers: { ...numbers, ...newNumbers } }));
   },
 };

@@ -4,7 +4,10 @@ import type { Instant } from '@jointly/kernel';
 import { standingClosings } from './closings';
 import type { BookYears, Closing } from './documents';
 
-/** The postings whose own date is before `until`, and that were recorded before the event with this number, if any. */
+/**
+ * A cut selects the postings whose own date is before `until`. For a closed year, `sequence` is the number of the
+ * closing event, and only postings that were recorded before it count. For an open year, it is null.
+ */
 export interface Cut {
   readonly until: Instant;
   readonly sequence: number | null;
@@ -17,7 +20,8 @@ export interface YearCuts {
 
 /** The cut at the boundary of a year, as the book stands now. */
 export function cutAt(until: Instant, years: BookYears): Cut {
-  return { until, sequence: standingClosings(years).find(({ endsAt }) => until <= endsAt)?.sequence ?? null };
+  const coveringClosing = standingClosings(years).find(({ endsAt }) => until <= endsAt);
+  return { until, sequence: coveringClosing?.sequence ?? null };
 }
 
 export const cutsOfYear = ({ startsAt, endsAt }: FinancialYear, years: BookYears): YearCuts => ({

@@ -16,7 +16,7 @@ export interface Closing extends ProposedClosing {
   readonly number: number;
   /** The number of the closing event. The year contains only postings before it. */
   readonly sequence: number;
-  /** The same of the year before. Null for the first closed year. */
+  /** The number of the event that closed the year before. Null for the first closed year. */
   readonly previousSequence: number | null;
   /** Whether its statement shows a party's debts and its credit apart. Earlier statements set them off. */
   readonly isGross: boolean;
@@ -30,10 +30,12 @@ export interface Closing extends ProposedClosing {
 export interface BookYears {
   /** Null for the association's own book. */
   readonly book: string | null;
-  /** All that ever took effect, the earliest first. */
+  /** All closings that ever took effect, including reopened ones, the earliest first. */
   readonly closings: readonly Closing[];
-  /** The latest proposal to close a year, and the id of the proposal that waits. */
+  /** The proposal to close a year, while it waits for approval. */
   readonly proposed: ProposedClosing | null;
+  /** The proposal that waits for approval, whether it closes a year or reopens one. */
   readonly waiting: { readonly yearChangeId: string; readonly endsAt: Instant } | null;
+  /** The account numbers that the book has set for the journal. */
   readonly numbers: Readonly<Partial<Record<AccountGroup, string>>>;
 }

@@ -6,8 +6,8 @@ import { unindexed, type Reader } from '../../reader';
 import type { accounts } from '../projection';
 import type { Cut } from './cuts';
 
-/** The transfers that book a loss, and take its tax off it, have the id of the item that caused them and an ending. */
-const causeOf = (transferId: string): string => transferId.replace(/_(loss|tax)$/, '');
+/** The id of a transfer that books a loss, or takes its tax off it, is that of its cause with "_loss" or "_tax". */
+const toCauseId = (transferId: string): string => transferId.replace(/_(loss|tax)$/, '');
 
 /** The sum of these losses before a cut, in minor units. */
 export async function sumMediated(reader: Reader<typeof accounts>, book: string | null, { until, sequence }: Cut) {
@@ -19,10 +19,10 @@ export async function sumMediated(reader: Reader<typeof accounts>, book: string 
     .where(unindexed(sql`sequence < ${sequence ?? Number.MAX_SAFE_INTEGER}`))
     .select(['itemId', 'minor'])
     .execute();
-  const causeIds = losses.map(({ itemId }) => causeOf(itemId));
+  const causeIds = losses.map(({ itemId }) => toCauseId(itemId));
   const mediated = (await reader.byIds('items', causeIds)).filter(({ id, undoesId }) =>
     isChangeByDispute({ itemId: id, ...ifSet({ undoes: undoesId ?? undefined }) }),
   );
   const mediatedIds = new Set(mediated.map(({ id }) => id));
-  return sumMinor(losses.filter(({ itemId }) => mediatedIds.has(causeOf(itemId))));
+  return sumMinor(losses.filter(({ itemId }) => mediatedIds.has(toCauseId(itemId))));
 }

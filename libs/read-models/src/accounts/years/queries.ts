@@ -25,7 +25,7 @@ export interface Posting extends Pick<EntryRow, 'itemId' | 'at' | 'datedAt' | 'b
 type Entries = Select<typeof accounts, 'entries'>;
 
 const toBalances = (sums: readonly AccountSum[]): Balances =>
-  new Map(sums.flatMap(({ account, minor }) => (minor === 0 ? [] : [[account, minor] as const])));
+  new Map(sums.filter(({ minor }) => minor !== 0).map(({ account, minor }) => [account, minor]));
 
 const withFees = (sums: readonly AccountSum[]): Balances =>
   new Map([...toBalances(sums), ...feeLines(sumBy(sums, ({ fee }) => fee))]);
@@ -36,7 +36,9 @@ const toCounted = ({ until, sequence }: Cut): Counted => ({
 });
 
 async function countPostings(entries: Entries): Promise<number> {
-  return (await entries.select(sql<number>`count(distinct +sequence)`.as('n')).executeTakeFirstOrThrow()).n;
+  // The plus sign keeps SQLite from choosing an index by `sequence`.
+  const { n } = await entries.select(sql<number>`count(distinct +sequence)`.as('n')).executeTakeFirstOrThrow();
+  return n;
 }
 
 /** The texts of instants all have one length, so this sorts right after the instant, even after the last one. */
@@ -48,7 +50,8 @@ type Line = [account: string, minor: number];
 function withFeeLines(lines: readonly Line[]): Line[] {
   const isOfAction = lines.some(([account]) => account.startsWith('action:'));
   const [, toReserve = 0] = lines.find(([account]) => account === 'reserve') ?? [];
-  return orderBy([...lines, ...feeLines(isOfAction ? toReserve : 0)], [([, one]) => Math.sign(one)], ['desc']);
+  const allLines = isOfAction ? [...lines, ...feeLines(toReserve)] : lines;
+  return orderBy(allLines, [([, minor]) => Math.sign(minor)], ['desc']);
 }
 
 function sumDebts(open: readonly ItemDocument[]): Balances {
@@ -59,7 +62,7 @@ function sumDebts(open: readonly ItemDocument[]): Balances {
   return new Map([...byParty].map(([account, debts]) => [account, sumBy(debts, ({ open }) => open.minor)]));
 }
 
-/** Queries on the financial years of one book. */
+/** Queries on the financial years of one book. A `Cut` selects the postings up to the start or the end of a year. */
 export class YearQueries {
   /** @param book null for the association's own */
   constructor(
@@ -94,12 +97,14 @@ export class YearQueries {
     return withFees(await this.sums(toCounted(cut)));
   }
 
-  /** The same of all that counts before a moment. Late postings count on their first open day. */
+  /** Like `balances`, for all that counts before a moment. Late postings count on their first open day. */
   async balancesCounting(datedUntil: Instant): Promise<Balances> {
     return withFees(await this.sums({ datedUntil }));
   }
 
-  /** What each party owes at a cut, without deducting its credit. Nothing for a closing whose statement set them off. */
+  /**
+   * What each party owes at a cut, without deducting its credit. Nothing for a closing whose statement set them off.
+   */
   async debtsApart(cut: Cut): Promise<Balances> {
     const { closings } = await this.years();
     if (closings.some(({ sequence, isGross }) => sequence === cut.sequence && !isGross)) return new Map();
@@ -155,14 +160,15 @@ export class YearQueries {
 
   /** The postings that count within a period, in the order in which they were recorded, or by their days first. */
   async journal(from: Instant | null, until: Instant | null, page: PageRequest, byDay = false): Promise<Page<Posting>> {
-    const postings = (byDay ? this.fromDayOfPage(from, until, page) : this.fromFirstOfPage(from, until, page))
+    const entries = byDay ? this.fromDayOfPage(from, until, page) : this.fromFirstOfPage(from, until, page);
+    const postings = entries
       .where(isWithin(ifSet({ datedFrom: from, datedUntil: until })))
       .select(['sequence as since', 'itemId', 'at', 'datedAt', 'belongsAt', 'currency'])
       .select(sql<string>`json_group_array(json_array(account, minor))`.as('lines'))
       .groupBy(byDay ? ['day', 'sequence'] : ['sequence']);
     const sorted = { by: ['day'], rows: this.entries().selectAll() };
-    const found = await readPage(postings, page, { by: 'sequence', ...(byDay && { sorted }) });
-    return mapPage(found, ({ lines, currency, ...posting }) => ({
+    const rows = await readPage(postings, page, { by: 'sequence', ...(byDay && { sorted }) });
+    return mapPage(rows, ({ lines, currency, ...posting }) => ({
       ...posting,
       lines: withFeeLines(JSON.parse(lines) as Line[]).map(([account, minor]) => ({
         account,
@@ -184,13 +190,13 @@ export class YearQueries {
       WHEN party = ${this.book ?? associationBook} AND ${itemField('categoryAccount')} IS NULL THEN 'UNNAMED_ITEMS'
       WHEN ${itemField('inFavourOf')} = 'ASSOCIATION' AND ${itemField('dueAt')} < ${endsAt} THEN 'OVERDUE_DEBTS' END`;
     const minor = sql<number>`sum(iif(status = 'ENTERED', ${itemField('$.amount.minor')}, ${itemField('$.open.minor')}))`;
-    const found = await this.reader
+    const rows = await this.reader
       .from('items', { book: this.book })
       .where(sql<boolean>`(status = 'ENTERED' OR "isOpen" = 1) AND ${itemField('datedAt')} < ${endsAt}`)
       .select([kind.as('kind'), sql<number>`count(*)`.as('count'), minor.as('minor')])
       .groupBy(sql`1`)
       .execute();
-    return found.flatMap(({ kind, ...sums }) => (kind ? [{ kind, ...sums }] : []));
+    return rows.flatMap(({ kind, ...sums }) => (kind ? [{ kind, ...sums }] : []));
   }
 
   private sums(counted: Counted): Promise<AccountSum[]> {
@@ -229,11 +235,11 @@ export class YearQueries {
 
 /** The balances of every closing in every book, in the order of the log. `verify` derives them again. */
 export async function readClosedBalances(reader: Reader<typeof accounts>) {
-  const all = (await reader.find('years')).flatMap(({ book, closings }) =>
+  const allClosings = (await reader.find('years')).flatMap(({ book, closings }) =>
     closings.map((closing) => ({ book, ...closing })),
   );
   return Promise.all(
-    sortBy(all, ['sequence']).map(async ({ book, endsAt, sequence }) => {
+    sortBy(allClosings, ['sequence']).map(async ({ book, endsAt, sequence }) => {
       const balances = await new YearQueries(reader, book).posted({ until: endsAt, sequence });
       return { sequence, closed: { book: book ?? associationBook, endsAt, balances: Object.fromEntries(balances) } };
     }),

@@ -18,22 +18,24 @@ import type { StatementSection } from './shapes';
  * the same amount as income that was put into the reserve.
  * @param toReserve what was posted to the reserve, debits positive
  */
-export const feeLines = (toReserve: number): [account: string, minor: number][] =>
-  toReserve === 0
-    ? []
-    : [
-        ['surplus', -toReserve],
-        [feesAccount, toReserve],
-      ];
+export function feeLines(toReserve: number): [account: string, minor: number][] {
+  if (toReserve === 0) return [];
+  return [
+    ['surplus', -toReserve],
+    [feesAccount, toReserve],
+  ];
+}
 
 /**
- * Gives each party's debts an account of their own, so that its credit is no longer set off against them. The book's own
- * account has the items of many unrelated parties, and a deposit pays no other bill.
+ * Gives each party's debts an account of their own, so that its credit is no longer set off against them. The book's
+ * own account has the items of many unrelated parties, and a deposit pays no other bill.
  */
 export function withDebtsApart(balances: Balances, debts: Balances): Balances {
   const apart = new Map(balances);
-  for (const [account, minor] of debts)
-    apart.set(account, (balances.get(account) ?? 0) - minor).set(`${account}:debts`, minor);
+  for (const [account, minor] of debts) {
+    apart.set(account, (balances.get(account) ?? 0) - minor);
+    apart.set(`${account}:debts`, minor);
+  }
   return apart;
 }
 
@@ -48,7 +50,8 @@ function sumByRow(accountClass: AccountClass, balances: Balances): Map<string, n
     if (classInStatement(account, minor) !== accountClass) continue;
     const group = groupOfAccount(account);
     const actionId = groupsByAction.includes(group) ? account.split(':')[2] : '';
-    const key = [group, actionId, categoryOfAccount(account) && account].join(' ');
+    const categoryAccount = categoryOfAccount(account) ? account : '';
+    const key = [group, actionId, categoryAccount].join(' ');
     addTo(sums, key, sign * minor);
   }
   return sums;

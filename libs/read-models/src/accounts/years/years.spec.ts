@@ -80,7 +80,7 @@ describe('A payment of December that is confirmed after the year was closed', ()
     expect(await stateOf(story, itemId)).toEqual({ datedAt: startOf(2027), belongsAt: paidAt, owed: 9_500_00 });
   });
 
-  it('counts from its own date in a cut that knows all postings', async () => {
+  it('counts in December in balances that include postings made after the closing', async () => {
     const { story } = paidLate();
     const bankBefore = (until: Instant) =>
       read(story, async (accounts) => (await accounts.yearsOfBook().posted({ until, sequence: null })).get('bank'));
