@@ -1,4 +1,5 @@
-// The cases from which the association's own record is counted, as far as they come from joint actions.
+// The association's own record shows how often it kept its word, such as by delivering on time. This file lists the
+// cases that come from joint actions. A case names its ratio in `of`, and says in `counts` whether it is counted in it.
 import { flatMapAsync, uniq } from 'es-toolkit';
 import { isLeftOut, leastMembers, type Observed, type Period, type Stake } from '@jointly/indicators';
 import { idsOf, type Fact } from '@jointly/kernel';
@@ -18,48 +19,52 @@ export class AssociationRecordQueries {
   async someCommitted(actionIds: readonly string[]): Promise<(actionId: string) => string[]> {
     const members = new Map<string, string[]>();
     for (const actionId of uniq(actionIds)) {
-      const found = await this.reader
+      const rows = await this.reader
         .from('participation', { actionId })
         .select(sql<string>`enterprise`.as('id'))
         .distinct()
         .where(sql<boolean>`EXISTS (SELECT 1 FROM json_each(document, '$.state') WHERE value ->> 'committed')`)
         .limit(leastMembers)
         .execute();
-      members.set(actionId, idsOf(found));
+      members.set(actionId, idsOf(rows));
     }
     return (actionId) => members.get(actionId) ?? [];
   }
 
   /** The outcomes of the latest order rounds, two of each round that was billed. */
   async latestRounds(count: number): Promise<OutcomeDocument[]> {
-    const found = await this.reader
+    const rows = await this.reader
       .from('outcomes')
       .select('document')
       .where(sql<boolean>`document ->> 'supplierId' NOTNULL`)
       .orderBy('at', 'desc')
       .limit(2 * count)
       .execute();
-    return found.map(parseDocument<OutcomeDocument>);
+    return rows.map(parseDocument<OutcomeDocument>);
   }
 
   /** The purchases and rounds whose goods arrived in the period. */
   async orders({ from, until }: Period): Promise<Observed[]> {
-    const found = await this.reader
+    const rows = await this.reader
       .from('outcomes')
       .select('document')
       .where('at', '>=', from)
       .where('at', '<', until)
       .execute();
-    const outcomes = found.map(parseDocument<OutcomeDocument>);
-    const membersOf = await this.someCommitted(outcomes.map(({ actionId }) => actionId));
-    return outcomes.flatMap(({ of, at, isKept, actionId }) =>
-      isKept === null ? [] : { of, at, counts: isKept, members: membersOf(actionId) },
-    );
+    const outcomes = rows.map(parseDocument<OutcomeDocument>);
+    const findMembers = await this.someCommitted(outcomes.map(({ actionId }) => actionId));
+    const cases: Observed[] = [];
+    for (const { of: measure, at, isKept, actionId } of outcomes) {
+      if (isKept !== null) cases.push({ of: measure, at, counts: isKept, members: findMembers(actionId) });
+    }
+    return cases;
   }
 
   /** The obligations to other members that fell due in the period, without those that were excused. */
   async betweenMembers({ from, until }: Period): Promise<Observed[]> {
-    const stated = await this.latestFacts('obligationDue', sql`1`, sql`body ->> 'obligation'`, 'betweenMembers');
+    const always = sql`1`;
+    const obligationId = sql`body ->> 'obligation'`;
+    const stated = await this.latestFacts('obligationDue', always, obligationId, 'betweenMembers');
     const due = stated.filter(({ dueAt }) => dueAt >= from && dueAt < until);
     const parts = await flatMapAsync(uniq(due.map(({ action }) => action.id)), (actionId) =>
       this.reader.find('participation', { actionId }),
@@ -100,12 +105,12 @@ export class AssociationRecordQueries {
     table: 'facts' | 'betweenMembers' = 'facts',
   ): Promise<FactNamed<Name>[]> {
     // With max(), SQLite takes the other columns from the row that has the maximum.
-    const found = await this.reader
+    const rows = await this.reader
       .from(table as 'facts')
       .select(['body', sql`max(rowid)`.as('last')])
       .where(sql<boolean>`fact = ${fact} AND ${condition}`)
       .groupBy(['actionId', 'enterprise', part])
       .execute();
-    return found.map(({ body }) => JSON.parse(body) as FactNamed<Name>);
+    return rows.map(({ body }) => JSON.parse(body) as FactNamed<Name>);
   }
 }

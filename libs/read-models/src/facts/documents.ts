@@ -46,7 +46,7 @@ export interface PartTotals {
   readonly course: CountTimeline;
 }
 
-/** The counts of one enterprise over all its joint actions. */
+/** The counts of one enterprise over all its joint actions. `course` says how they change as time passes. */
 export interface MemberTotals {
   readonly enterprise: EnterpriseId;
   readonly course: CountTimeline;

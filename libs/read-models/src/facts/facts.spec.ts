@@ -40,13 +40,13 @@ describe('The stored facts', () => {
   it('are kept in order with their sequence, and can be read by enterprise and by action', async () => {
     const story = settled();
     await lookAt(story, async ({ indicators }) => {
-      const all = await factsIn(indicators);
+      const allFacts = await factsIn(indicators);
       const own = await factsIn(indicators, { enterprise: third, action: story.id });
-      expect(all.map(({ since }) => since)).toEqual(all.map(({ since }) => since).sort((a, b) => a - b));
-      expect(new Set(all.map(({ id }) => id)).size).toBe(all.length);
-      expect(all.map(({ fact }) => fact).filter((fact) => fact === 'membership')).toHaveLength(3);
+      expect(allFacts.map(({ since }) => since)).toEqual(allFacts.map(({ since }) => since).sort((a, b) => a - b));
+      expect(new Set(allFacts.map(({ id }) => id)).size).toBe(allFacts.length);
+      expect(allFacts.map(({ fact }) => fact).filter((fact) => fact === 'membership')).toHaveLength(3);
       expect(own.map(({ fact }) => fact)).toEqual(['invited', 'responded']);
-      expect(all.filter((fact) => fact.fact === 'saving' && fact.stage === 'CONTRACTED')).toHaveLength(2);
+      expect(allFacts.filter((fact) => fact.fact === 'saving' && fact.stage === 'CONTRACTED')).toHaveLength(2);
     });
   });
 });
@@ -72,11 +72,11 @@ describe('The indicators of an association', () => {
 
   it('show the savings of all members and of one', async () => {
     await lookAt(story, async ({ indicators }) => {
-      const [all] = (await indicators.savings()).figure;
+      const [total] = (await indicators.savings()).figure;
       const [own] = (await indicators.savings({ enterprise: first })).figure;
-      expect(all!.realised).toMatchObject({ n: 2, saving: etb(1_500), rate: '0.050000' });
+      expect(total!.realised).toMatchObject({ n: 2, saving: etb(1_500), rate: '0.050000' });
       expect(own!.realised).toMatchObject({ n: 1, saving: etb(500) });
-      expect((await indicators.savings({ action: story.id })).figure).toEqual([all]);
+      expect((await indicators.savings({ action: story.id })).figure).toEqual([total]);
     });
   });
 
@@ -176,7 +176,7 @@ describe('The running totals of indicators', () => {
         const facts = entries.slice(0, upTo);
         for (const fold of Object.values(folds) as Fold<unknown>[]) {
           const parts = new Map<string, Fact[]>();
-          for (const fact of facts.filter((one) => 'enterprise' in one)) {
+          for (const fact of facts.filter((candidate) => 'enterprise' in candidate)) {
             const key = `${fact.action.id}/${fact.action.part ?? ''}/${fact.enterprise}`;
             parts.set(key, [...(parts.get(key) ?? []), fact]);
           }

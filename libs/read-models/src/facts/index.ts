@@ -5,7 +5,6 @@ export { facts } from './projection';
 export { RecordQueries } from './records';
 export { PastFigures, type LogTime, type RecordedFact } from './past';
 export { TieQueries, type Tie } from './ties';
-// `Stated` is a figure with the event up to which it was computed.
 export { IndicatorQueries, type Scope } from './queries';
 export * from './periods';
 export { ResultQueries } from './results';

@@ -11,7 +11,7 @@ import {
   type SavingsState,
   type SavingsSums,
 } from '@jointly/indicators';
-import type { Fact, Instant } from '@jointly/kernel';
+import { orThrow, type Fact, type Instant } from '@jointly/kernel';
 import { wholeAssociation, type Changed, type DocumentId } from '@jointly/projections';
 import type { MemberTotals, PartDocument, PartTotals, SavingsTotals } from './documents';
 import { notePart } from './projection';
@@ -67,7 +67,7 @@ class PartsInMemory<State> extends InMemory<PartDocument<State>> {
 
   /** Passes every document that was changed to `total`, which updates the totals. */
   addUp(total: (changed: Changed<PartDocument<State>>) => void): void {
-    for (const [id, before] of this.before) total({ before, after: this.get(id)! });
+    for (const [id, before] of this.before) total({ before, after: orThrow(this.get(id), 'a changed part') });
     this.before.clear();
   }
 }
@@ -103,4 +103,29 @@ export class PastFigures {
     };
     return { ...figuresFrom(figureTotals, asOf), sequence, asOf };
   }
+}
+
+/**
+ * Returns the figures at each of these moments, which must be in order.
+ * @param pages the facts up to the last moment, in the order of their recording
+ */
+export async function foldFiguresAt(
+  moments: readonly Instant[],
+  pages: AsyncIterable<readonly RecordedFact[]>,
+): Promise<FiguresAt[]> {
+  const past = new PastFigures();
+  const figures: FiguresAt[] = [];
+  for await (const page of pages) {
+    for (const fact of page) {
+      // The figures of all earlier moments are taken before the fact changes them.
+      let moment = moments[figures.length];
+      while (moment !== undefined && moment < fact.recordedAt) {
+        figures.push(past.at(moment));
+        moment = moments[figures.length];
+      }
+      past.take(fact);
+    }
+  }
+  const laterMoments = moments.slice(figures.length);
+  return [...figures, ...laterMoments.map((moment) => past.at(moment))];
 }

@@ -43,7 +43,7 @@ describe('The results of a period', () => {
     });
   }
 
-  it('read no more after earlier years, and fold no facts', async () => {
+  it('read the same number of documents however many earlier years there are, and fold no facts', async () => {
     const first = await workAfter(0);
     expect(first).toEqual({ invited: 2, documents: 5, folds: 0 });
     expect(await workAfter(2)).toEqual(first);
@@ -64,7 +64,7 @@ describe('The results of a period', () => {
 });
 
 describe('Figures over time', () => {
-  it('fold no facts for all members, and fold those of one member once', async () => {
+  it('come from stored totals for all members, and from a single fold of the facts for one member', async () => {
     const story = paid(charged());
     const past = later(story.world.now, -days(5));
     const future = later(story.world.now, days(5));

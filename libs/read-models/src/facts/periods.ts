@@ -16,15 +16,19 @@ import type { ActionTimes, PartDocument } from './documents';
 import { InMemory } from './past';
 import { notePart, obligationsIn, type facts } from './projection';
 import { IndicatorQueries, type Scope } from './queries';
+import { cacheVersion } from './result-tables';
 import { ResultQueries } from './results';
 
-interface Asked {
+interface PeriodRequest {
   /** The first moment after each month. The last one ends the period. */
   readonly monthEnds: readonly Instant[];
   readonly currency: Currency;
   /** The members at the end of the period. */
   readonly members: readonly EnterpriseId[];
-  /** If set, things count by when they happened, with what was known at `asOf` or is known now. */
+  /**
+   * If it is set, things count by when they happened, with what was known at `asOf` or is known now. If it is absent,
+   * they count by when they were recorded.
+   */
   readonly known?: { readonly asOf: Instant | undefined };
 }
 
@@ -32,6 +36,7 @@ interface Times {
   readonly period: Period;
   /** What was recorded from then on does not count. */
   readonly knownUntil: Instant;
+  /** The time at which obligations are judged. */
   readonly now: Instant;
 }
 
@@ -46,28 +51,31 @@ export class PeriodQueries {
     this.indicators = new IndicatorQueries(reader);
   }
 
-  results(scope: Subject, period: Period, asked: Asked): Promise<PeriodResults> {
-    return this.reader.cached(['results', scope, period, asked], async () => {
+  results(scope: Subject, period: Period, request: PeriodRequest): Promise<PeriodResults> {
+    return this.reader.cached(['results', scope, period, request], async () => {
       const { asOf: lastEventAt } = await this.indicators.time();
-      const now = earliest(asked.known?.asOf ?? lastEventAt, lastEventAt);
-      const knownUntil = asked.known ? later(now, 1) : period.until;
+      const now = earliest(request.known?.asOf ?? lastEventAt, lastEventAt);
+      const knownUntil = request.known ? later(now, 1) : period.until;
       const within = sql`AND "lastAt" >= ${period.from} AND since < ${knownUntil} ORDER BY rowid`;
       const results: ActionResults[] = [];
       for (const action of await this.reader.find('actions', { actionId: scope.action }, within))
-        results.push(await this.resultsOf(action, scope, { period, knownUntil, now }));
-      const savings = await this.savings(scope, period, asked);
-      return { ...periodParticipation(results, asked.monthEnds, asked.members), ...savings };
+        results.push(await this.readActionResults(action, scope, { period, knownUntil, now }));
+      const savings = await this.savings(scope, period, request);
+      return { ...periodParticipation(results, request.monthEnds, request.members), ...savings };
     });
   }
 
   /** The realised savings that were recorded or corrected in a period, in the order of their recording. */
   async savingChanges({ action, enterprise }: Subject = {}, period?: Period): Promise<SavingChange[]> {
-    const all = this.reader.from('savingChanges', { actionId: action, enterprise }).select('body').orderBy('asOf');
-    const found = period ? all.where('asOf', '>=', period.from).where('asOf', '<', period.until) : all;
-    return (await found.execute()).map(({ body }) => JSON.parse(body) as SavingChange);
+    const allChanges = this.reader
+      .from('savingChanges', { actionId: action, enterprise })
+      .select('body')
+      .orderBy('asOf');
+    const query = period ? allChanges.where('asOf', '>=', period.from).where('asOf', '<', period.until) : allChanges;
+    return (await query.execute()).map(({ body }) => JSON.parse(body) as SavingChange);
   }
 
-  private async savings(scope: Subject, period: Period, { monthEnds, currency, known }: Asked) {
+  private async savings(scope: Subject, period: Period, { monthEnds, currency, known }: PeriodRequest) {
     const addUp = async (changes: readonly SavingChange[]) => {
       await nextTurn();
       return { savings: periodSavings(changes, monthEnds), hardShare: hardShare(changes, currency) };
@@ -77,19 +85,26 @@ export class PeriodQueries {
       return addUp(savingsByBaseline(lines, currency));
     }
     const question = ['savings', scope, period, monthEnds, currency];
-    return this.untilSavingsChange(question, async () => addUp(await this.savingChanges(scope, period)));
+    return this.cachedUntilSavingsChange(question, async () => addUp(await this.savingChanges(scope, period)));
   }
 
-  private async untilSavingsChange<Answer extends object>(question: unknown[], read: () => Promise<Answer>) {
+  /** Caches an answer until another change of a saving is recorded. */
+  private async cachedUntilSavingsChange<Answer extends object>(question: unknown[], read: () => Promise<Answer>) {
     return this.reader.cached(question, read, `${await this.reader.count('savingChanges', {})}`);
   }
 
   /** A payment changes one joint action, so only that one is read again. Other requests are answered before each. */
-  private resultsOf(action: ActionTimes, scope: Subject, { period, knownUntil, now }: Times): Promise<ActionResults> {
+  private readActionResults(
+    action: ActionTimes,
+    scope: Subject,
+    { period, knownUntil, now }: Times,
+  ): Promise<ActionResults> {
     const resultsKnownUntil = async (until: Instant) => {
       await nextTurn();
       const { participation, reliability } = await this.partsAtEnd(action, scope, { from: period.from, until });
-      const involvements = participation.flatMap(({ state, asOf }) => (asOf < period.from ? [] : Object.values(state)));
+      const involvements = participation
+        .filter(({ asOf }) => asOf >= period.from)
+        .flatMap(({ state }) => Object.values(state));
       return actionResults(involvements, reliability.flatMap(obligationsIn), period, now, earliest(now, until));
     };
     const read = async () => {
@@ -99,12 +114,14 @@ export class PeriodQueries {
       const { steps, declines } = await resultsKnownUntil(period.until);
       return { ...results, steps, declines };
     };
-    const version = `${action.sequence} ${now > action.lastAt || now}`;
+    const version = cacheVersion(action, now);
     const question = ['actionResults', action.actionId, scope.enterprise, period, knownUntil === period.until];
     return this.reader.cached(question, read, version);
   }
 
-  /** The members' parts as they were at the end of a period. They are folded again only if the action went on after it. */
+  /**
+   * The members' parts as they were at the end of a period. They are folded again only if the action went on after it.
+   */
   private async partsAtEnd({ actionId, asOf }: ActionTimes, scope: Subject, { from, until }: Period) {
     if (asOf < until) {
       const columns = { actionId, enterprise: scope.enterprise };

@@ -47,10 +47,10 @@ import { noteResultChange, resultTables, storeResultFact, timesNamedBy } from '.
 import { totalParticipation, totalSavings, totalSavingsOfAction } from './totals';
 
 /**
- * A table of states by enterprise and action, or part of an action.
- * @param lastAt no period that begins later needs the state
+ * Defines a table that has one state for each enterprise in each joint action, or in each part of one.
+ * @param lastAt gives the last moment for which a state matters. Queries on a later period skip it.
  */
-const parts = <State>(lastAt = ({ asOf }: PartDocument<State>) => asOf) =>
+const definePartsTable = <State>(lastAt = ({ asOf }: PartDocument<State>) => asOf) =>
   documents<PartDocument<State>, 'actionId' | 'enterprise' | 'lastAt'>({
     columns: { actionId: 'actionId', enterprise: 'enterprise', lastAt },
     indexes: [
@@ -78,13 +78,13 @@ const factTables = {
     columns: ['fact', 'actionId', 'enterprise', 'asOf', 'body'],
     indexes: [['association']],
   }),
-  participation: parts<ParticipationState>(({ state, asOf }) =>
+  participation: definePartsTable<ParticipationState>(({ state, asOf }) =>
     Object.values(state)
       .flatMap(({ obligations }) => Object.values(obligations))
       .reduce((last, { metAt }) => latest(last, metAt ?? last), asOf),
   ),
-  savings: parts<IndicatorStates['savings']>(),
-  reliability: parts<IndicatorStates['reliability']>((part) =>
+  savings: definePartsTable<IndicatorStates['savings']>(),
+  reliability: definePartsTable<IndicatorStates['reliability']>((part) =>
     obligationsIn(part).reduce((last, { dueAt }) => latest(last, dueAt), part.asOf),
   ),
   /** Each body is a `SavingChange`. */
@@ -92,7 +92,7 @@ const factTables = {
     columns: ['actionId', 'enterprise', 'asOf', 'body'],
     indexes: [['association', 'asOf']],
   }),
-  memberships: parts<IndicatorStates['memberships']>(),
+  memberships: definePartsTable<IndicatorStates['memberships']>(),
   invitations: documents<Invitations>(),
   partTotals: documents<PartTotals>(),
   memberTotals: documents<MemberTotals>({ indexes: [['association']] }),
@@ -126,21 +126,9 @@ export const facts = defineProjection({
     noteOutcome(event, after, tables.outcomes);
     const time = { sequence: event.sequence, asOf };
     for (const fact of resultFactsIn(before, event, after)) storeResultFact(fact, time, tables);
-    const changedParts = new Map<string, Changed<PartDocument<ParticipationState>>>();
-    for (const fact of factsIn(before, event, after).flatMap((one) => spreadOverInvitations(one, tables.invitations))) {
-      const row = toRow(fact, asOf);
-      tables.facts.append(row);
-      if (fact.fact === 'tie' || (fact.fact === 'obligationDue' && fact.betweenMembers))
-        tables.betweenMembers.append(row);
-      if (!('enterprise' in fact)) continue;
-      const partId = idOfPart(fact);
-      const changed = notePart(fact, asOf, folds.participation, tables.participation, partId);
-      if (changed) changedParts.set(partId, { ...(changedParts.get(partId) ?? changed), after: changed.after });
-      noteAction(fact, partId, time, tables);
-      noteSavings(fact, partId, row, tables);
-      notePart(fact, asOf, folds.reliability, tables.reliability, partId);
-      notePart(fact, asOf, folds.memberships, tables.memberships, partId);
-    }
+    const changedParts: ChangedParts = new Map();
+    const eventFacts = factsIn(before, event, after).flatMap((fact) => spreadOverInvitations(fact, tables.invitations));
+    for (const fact of eventFacts) storeFact(fact, time, changedParts, tables);
     for (const [partId, changed] of changedParts)
       addUpParticipation(changed, documentKey(event.association, partId), tables);
   },
@@ -149,6 +137,37 @@ export const facts = defineProjection({
 
 type Tables = Writers<typeof factTables>;
 type FactOfEnterprise = Extract<Fact, { readonly enterprise: EnterpriseId }>;
+
+/** The states of participation that one event has changed, by the id of their part. */
+type ChangedParts = Map<string, Changed<PartDocument<ParticipationState>>>;
+
+/**
+ * Stores a fact and folds it into the state of each indicator. A change of participation is added to `changedParts`.
+ */
+function storeFact(
+  fact: Fact,
+  time: Pick<ActionTimes, 'sequence' | 'asOf'>,
+  changedParts: ChangedParts,
+  tables: Tables,
+): void {
+  const { asOf } = time;
+  const row = toRow(fact, asOf);
+  tables.facts.append(row);
+  const isBetweenMembers = fact.fact === 'tie' || (fact.fact === 'obligationDue' && fact.betweenMembers);
+  if (isBetweenMembers) tables.betweenMembers.append(row);
+  if (!('enterprise' in fact)) return;
+  const partId = idOfPart(fact);
+  const changed = notePart(fact, asOf, folds.participation, tables.participation, partId);
+  if (changed) {
+    // Several facts of one event make one change, from the state before the first of them.
+    const { before } = changedParts.get(partId) ?? changed;
+    changedParts.set(partId, { before, after: changed.after });
+  }
+  noteAction(fact, partId, time, tables);
+  noteSavings(fact, partId, row, tables);
+  notePart(fact, asOf, folds.reliability, tables.reliability, partId);
+  notePart(fact, asOf, folds.memberships, tables.memberships, partId);
+}
 
 /**
  * Notes what a fact changes in the state of its part in an action, and returns that change if there is one.
@@ -171,18 +190,21 @@ export function notePart<State>(
 }
 
 /** The state of a single part has only one entry. */
-function reasonIn(part: PartDocument<ParticipationState> | undefined): string | null {
+function findDeclineReason(part: PartDocument<ParticipationState> | undefined): string | null {
   const [involvement] = Object.values(part?.state ?? {});
   return involvement ? reasonOf(involvement) : null;
 }
 
-/** Called once for each part that an event has changed, however many facts it has. @param part the part's key */
+/**
+ * Updates the totals of participation. It is called once for each part that an event has changed.
+ * @param part the part's key
+ */
 function addUpParticipation(changed: Changed<PartDocument<ParticipationState>>, part: string, tables: Tables): void {
   const { enterprise, asOf } = changed.after;
   tables.pastMemberTotals.put([enterprise, asOf], totalParticipation(changed, tables));
   // If the enterprise takes part after all, null replaces its earlier reason.
-  const reason = reasonIn(changed.after);
-  if (reason !== reasonIn(changed.before)) tables.declines.append({ reason, part, asOf });
+  const reason = findDeclineReason(changed.after);
+  if (reason !== findDeclineReason(changed.before)) tables.declines.append({ reason, part, asOf });
 }
 
 function noteSavings(fact: FactOfEnterprise, partId: string, row: FactRow, tables: Tables): void {
@@ -233,9 +255,9 @@ function noteOutcome(event: Recorded, after: unknown, outcomes: Documents<Outcom
 
 function noteTime(event: Recorded, times: Documents<AssociationTime>): Instant {
   const { sequence, recordedAt } = event;
-  const known = times.get(wholeAssociation);
-  const asOf = known ? latest(known.asOf, recordedAt) : recordedAt;
-  times.put(wholeAssociation, { sequence, asOf, rules: findRules(event) ?? known?.rules ?? null });
+  const previous = times.get(wholeAssociation);
+  const asOf = previous ? latest(previous.asOf, recordedAt) : recordedAt;
+  times.put(wholeAssociation, { sequence, asOf, rules: findRules(event) ?? previous?.rules ?? null });
   return asOf;
 }
 

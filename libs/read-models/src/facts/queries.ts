@@ -19,15 +19,23 @@ import {
   type SavingsFigure,
 } from '@jointly/indicators';
 import type { AssociationRules } from '@jointly/domain';
-import { later, NamedError, type AssociationId, type EnterpriseId, type Fact, type Instant } from '@jointly/kernel';
-import { mapValues } from 'es-toolkit';
+import {
+  later,
+  NamedError,
+  orThrow,
+  type AssociationId,
+  type EnterpriseId,
+  type Fact,
+  type Instant,
+} from '@jointly/kernel';
+import { mapValues, pick } from 'es-toolkit';
 import { sql } from 'kysely';
 import { parseDocument } from '../documents';
 import { mapPage, readPage, type Page, type PageRequest } from '../paging';
 import type { Reader } from '../reader';
 import type { ActionSavings, PartDocument } from './documents';
 import { readObligations } from './member-obligations';
-import { figuresFrom, PastFigures, type FiguresAt, type LogTime, type RecordedFact } from './past';
+import { figuresFrom, foldFiguresAt, type FiguresAt, type LogTime, type RecordedFact } from './past';
 import type { facts } from './projection';
 import { readSequenceAt, readTotals } from './stored-totals';
 
@@ -51,7 +59,7 @@ export class NothingRecorded extends NamedError {
   }
 }
 
-/** What is read at once when an answer needs very much. */
+/** The number of facts that are read at once, before other requests get a turn. */
 const pageSize = 500;
 
 type TimeAndRules = LogTime & { readonly rules: AssociationRules };
@@ -80,20 +88,17 @@ export class IndicatorQueries {
   async participationRate(period: Period, among?: readonly EnterpriseId[]): Promise<Dated<Ratio>> {
     const { state: memberships, time } = await this.currentState({}, 'memberships');
     const participants = await this.participants(period);
-
-    const members = among
-      ? Object.fromEntries(among.flatMap((one) => (memberships[one] ? [[one, memberships[one]]] : [])))
-      : memberships;
+    const members = among ? pick(memberships, among) : memberships;
     return dated(time, participationRate(participants, members, period, time.rules.participation));
   }
 
   /** Who was a member and when, by the events up to this number. */
   async memberships(upTo: number): Promise<IndicatorStates['memberships']> {
     const recorded = this.selectFacts({}).where('fact', '=', 'membership').where('sequence', '<=', upTo);
-    const found = await recorded.select('body').orderBy('sequence').execute();
+    const rows = await recorded.select('body').orderBy('sequence').execute();
     return foldFacts(
       folds.memberships,
-      found.map(({ body }) => JSON.parse(body) as Fact),
+      rows.map(({ body }) => JSON.parse(body) as Fact),
     );
   }
 
@@ -103,23 +108,23 @@ export class IndicatorQueries {
       .from('facts', { enterprise, fact: ['committed', 'obligationDue', 'otherDebt'] })
       .select('body')
       .execute();
-    const found = rows.map(({ body }) => JSON.parse(body) as Fact);
-    const superseded = new Set(found.map(({ supersedes }) => supersedes));
-    const binding = found.filter((one) => one.fact !== 'committed' || (one.binding && !superseded.has(one.id)));
+    const recorded = rows.map(({ body }) => JSON.parse(body) as Fact);
+    const superseded = new Set(recorded.map(({ supersedes }) => supersedes));
+    const binding = recorded.filter((fact) => fact.fact !== 'committed' || (fact.binding && !superseded.has(fact.id)));
     return new Set(binding.map(({ action }) => action.id));
   }
 
   /** The enterprises that fulfilled an obligation within the period. */
   participants(period: Period): Promise<ReadonlySet<EnterpriseId>> {
     return this.reader.cached(['participants', period.from, period.until], async () => {
-      const found = new Set<EnterpriseId>();
+      const participants = new Set<EnterpriseId>();
       const notEnded = sql`AND "lastAt" >= ${period.from}`;
       for (const { actionId } of await this.reader.find('actions', {}, notEnded)) {
         for (const { state } of await this.reader.find('participation', { actionId }, notEnded))
-          for (const enterprise of participantsIn(state, period)) found.add(enterprise);
+          for (const enterprise of participantsIn(state, period)) participants.add(enterprise);
         await nextTurn();
       }
-      return found;
+      return participants;
     });
   }
 
@@ -139,12 +144,16 @@ export class IndicatorQueries {
   /** The figures at each of these moments, which must be in order. Other requests are answered before each. */
   async overTime(scope: Scope, moments: readonly Instant[]): Promise<FiguresAt[]> {
     const { asOf: now, sequence } = await this.time();
-    const isOfAll = Object.keys(scope).length === 0;
+    const isWholeAssociation = Object.keys(scope).length === 0;
     let folded: Promise<FiguresAt[]> | undefined;
     const figures: FiguresAt[] = [];
-    for (const [place, asOf] of moments.entries()) {
-      const read = async () =>
-        isOfAll ? this.figuresOfAllAt(asOf) : (await (folded ??= this.foldUntil(scope, moments)))[place]!;
+    for (const [index, asOf] of moments.entries()) {
+      const read = async () => {
+        if (isWholeAssociation) return this.figuresOfAllAt(asOf);
+        // The facts are folded once for all moments, and only if a figure is not cached.
+        folded ??= foldFiguresAt(moments, this.facts(scope, moments.at(-1)));
+        return orThrow((await folded)[index], 'the figures at a moment');
+      };
       // No later event changes a figure of the past.
       figures.push(await this.reader.cached(['figures', scope, asOf], read, asOf < now ? 'past' : `${sequence}`));
     }
@@ -155,17 +164,6 @@ export class IndicatorQueries {
     await nextTurn();
     const sequence = await readSequenceAt(this.reader, asOf);
     return { ...figuresFrom(await readTotals(this.reader, asOf, 'byAppearance'), asOf), sequence, asOf };
-  }
-
-  private async foldUntil(scope: Scope, moments: readonly Instant[]): Promise<FiguresAt[]> {
-    const past = new PastFigures();
-    const figures: FiguresAt[] = [];
-    for await (const page of this.facts(scope, moments.at(-1)))
-      for (const fact of page) {
-        while (fact.recordedAt > moments[figures.length]!) figures.push(past.at(moments[figures.length]!));
-        past.take(fact);
-      }
-    return [...figures, ...moments.slice(figures.length).map((asOf) => past.at(asOf))];
   }
 
   async reliability(enterprise: EnterpriseId): Promise<Dated<Reliability>> {
@@ -208,8 +206,9 @@ export class IndicatorQueries {
     const lastSequence = asOf ? await readSequenceAt(this.reader, asOf) : Number.MAX_SAFE_INTEGER;
     // One event can have many facts, so its sequence number alone does not identify a place in the list.
     const place = sql<number>`rowid`;
-    for (let lastRead = { sequence: firstSequence, place: 0 }; ;) {
-      const found = await this.selectFacts(subject)
+    let lastRead = { sequence: firstSequence, place: 0 };
+    for (;;) {
+      const rows = await this.selectFacts(subject)
         .select(['sequence', 'asOf', 'body', place.as('place')])
         .where(sql<boolean>`sequence BETWEEN ${lastRead.sequence} AND ${lastSequence}`)
         .where(sql<boolean>`(sequence > ${lastRead.sequence} OR rowid > ${lastRead.place})`)
@@ -217,13 +216,14 @@ export class IndicatorQueries {
         .orderBy(place)
         .limit(pageSize)
         .execute();
-      yield found.map(({ sequence: since, asOf: recordedAt, body }) => ({
+      yield rows.map(({ sequence: since, asOf: recordedAt, body }) => ({
         ...(JSON.parse(body) as Fact),
         since,
         recordedAt,
       }));
-      if (found.length < pageSize) return;
-      lastRead = found.at(-1)!;
+      const lastOfFullPage = rows[pageSize - 1];
+      if (!lastOfFullPage) return;
+      lastRead = lastOfFullPage;
       await nextTurn();
     }
   }
@@ -233,13 +233,13 @@ export class IndicatorQueries {
    * or a sale are found by that id; if there are several parts, the latest is returned.
    */
   async obligation(enterprise: EnterpriseId, id: string) {
-    const found = await this.selectFacts({ enterprise })
+    const row = await this.selectFacts({ enterprise })
       .select('body')
       .where('fact', '=', 'obligationDue')
       .where(sql`json_extract(body, '$.obligation')`, 'in', [id, `${id}_return`, `${id}_${enterprise}`])
       .orderBy('sequence', 'desc')
       .executeTakeFirst();
-    return found && (JSON.parse(found.body) as Extract<Fact, { fact: 'obligationDue' }>);
+    return row && (JSON.parse(row.body) as Extract<Fact, { fact: 'obligationDue' }>);
   }
 
   private selectFacts({ enterprise, action, start }: Scope) {
@@ -284,12 +284,12 @@ export class IndicatorQueries {
     if (name === 'reliability' && action === undefined)
       return (await readObligations(this.reader, enterprise)) as IndicatorStates[Name];
     // These tables all have the same columns, but Kysely can't know this for a name that is chosen at run time.
-    const found = await this.reader
+    const rows = await this.reader
       .from(name as 'participation', { enterprise, actionId: action })
       .select('document')
       .orderBy('key')
       .execute();
-    return folds[name].merge(found.map((row) => parseDocument<PartDocument<IndicatorStates[Name]>>(row).state));
+    return folds[name].merge(rows.map((row) => parseDocument<PartDocument<IndicatorStates[Name]>>(row).state));
   }
 }
 

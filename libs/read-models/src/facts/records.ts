@@ -13,7 +13,7 @@ import {
   type MemberRecord,
   type Reliability,
 } from '@jointly/indicators';
-import type { EnterpriseId, Instant } from '@jointly/kernel';
+import { orThrow, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { Reader } from '../reader';
 import type { LogTime } from './past';
 import type { facts } from './projection';
@@ -38,7 +38,7 @@ export class RecordQueries {
     const { rules } = await this.currentTimeAndRules();
     const recordedFacts = await this.obligationFacts(enterprise, moments.at(-1));
     return [...obligationsAt(recordedFacts, moments)].map((obligations, index) => {
-      const asOf = moments[index]!;
+      const asOf = orThrow(moments[index], 'the moment of a figure');
       const sequence = recordedFacts.findLast(({ recordedAt }) => recordedAt <= asOf)?.since ?? 0;
       return { ...reliabilityOf({ [enterprise]: obligations }, enterprise, asOf, rules), sequence };
     });
@@ -64,10 +64,10 @@ export class RecordQueries {
   }
 
   private async obligationFacts(enterprise: EnterpriseId, asOf?: Instant) {
-    const found: (DatedObligationFact & { readonly since: number })[] = [];
+    const obligationFacts: (DatedObligationFact & { readonly since: number })[] = [];
     for await (const page of this.indicators.facts({ enterprise }, asOf))
-      for (const fact of page) if ('obligation' in fact) found.push(fact);
-    return found;
+      for (const fact of page) if ('obligation' in fact) obligationFacts.push(fact);
+    return obligationFacts;
   }
 
   private async currentTimeAndRules() {

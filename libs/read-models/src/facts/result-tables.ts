@@ -27,6 +27,7 @@ type Tables = Writers<typeof resultTables>;
 type EventTime = Pick<ResultTimes, 'sequence' | 'asOf'>;
 
 export function storeResultFact(fact: ResultFact, time: EventTime, tables: Tables): void {
+  // What the association bears is in no member's results. Every other fact without an enterprise concerns all members.
   const enterprise = fact.enterprise ?? (fact.fact === 'borne' ? null : everyMember);
   tables.resultFacts.append({ actionId: fact.action.id, enterprise, asOf: time.asOf, body: JSON.stringify(fact) });
   noteResultChange(fact, time, tables);
@@ -38,6 +39,15 @@ export function noteResultChange(fact: Fact | ResultFact, time: EventTime, { res
   const { since = time.asOf, lastAt = time.asOf } = resultTimes.get(actionId) ?? {};
   const times = { since, ...time, lastAt: [time.asOf, ...timesNamedBy(fact)].reduce(latest, lastAt) };
   resultTimes.put(actionId, { actionId, kind, ...times });
+}
+
+/**
+ * Returns a text that changes whenever the results of a joint action may have changed: with each of its events, and
+ * with the time until the last moment that its facts name has passed.
+ */
+export function cacheVersion({ sequence, lastAt }: Pick<ActionTimes, 'sequence' | 'lastAt'>, now: Instant): string {
+  const isOver = now > lastAt;
+  return `${sequence} ${isOver ? 'over' : now}`;
 }
 
 export function timesNamedBy(fact: Fact | ResultFact): readonly Instant[] {

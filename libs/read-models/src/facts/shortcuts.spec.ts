@@ -96,7 +96,7 @@ describe('A payment', () => {
     return { figures, membersRead: [first, second].filter((member) => parsed.some((text) => text.includes(member))) };
   }
 
-  it('has only its payer read again, and the bills of others still fall due', async () => {
+  it('reloads only the payer’s facts, while other members’ cached bills still fall due', async () => {
     const story = new PurchaseStory({ wants: ['100', '200'], rules }).demand().charge();
     const cache = new AnswerCache({ position: () => BigInt(story.world.log.length) });
     const before = await readMembers(story, cache);

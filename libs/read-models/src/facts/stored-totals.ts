@@ -9,7 +9,9 @@ import type { facts } from './projection';
 
 type Facts = Reader<typeof facts>;
 
-/** Present figures list the reasons of declines by the keys of their parts, and those at a moment as the parts appeared. */
+/**
+ * Present figures list the reasons of declines by the keys of their parts, and those at a moment as the parts appeared.
+ */
 type ReasonOrder = 'byKey' | 'byAppearance';
 
 /** The totals of what had been recorded by a moment. */
@@ -44,12 +46,12 @@ async function readMemberTotals(reader: Facts, asOf: Instant): Promise<MemberTot
     .where(sql<boolean>`key BETWEEN "memberTotals".key || '/' AND "memberTotals".key || '/' || ${asOf}`)
     .orderBy('key', 'desc')
     .limit(1);
-  const found = await reader.from('memberTotals').select(lastChange.as('document')).execute();
-  return found.flatMap(({ document }) => (document ? parseDocument<MemberTotals>({ document }) : []));
+  const rows = await reader.from('memberTotals').select(lastChange.as('document')).execute();
+  return rows.flatMap(({ document }) => (document ? parseDocument<MemberTotals>({ document }) : []));
 }
 
 async function readSavingsTotals(reader: Facts, asOf: Instant): Promise<SavingsTotals | undefined> {
-  const found = await reader
+  const row = await reader
     .from('pastSavingsTotals')
     .select('document')
     .where('key', '>', reader.key(''))
@@ -57,7 +59,7 @@ async function readSavingsTotals(reader: Facts, asOf: Instant): Promise<SavingsT
     .orderBy('key', 'desc')
     .limit(1)
     .executeTakeFirst();
-  return found && parseDocument<SavingsTotals>(found);
+  return row && parseDocument<SavingsTotals>(row);
 }
 
 function readDeclines(reader: Facts, asOf: Instant, reasonOrder: ReasonOrder): Promise<FigureTotals['declined']> {

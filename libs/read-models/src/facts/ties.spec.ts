@@ -36,7 +36,7 @@ it('The use of another member’s machine creates a tie, and the owner’s own u
   expect(await hires()).toMatchObject([{ actionId: story.id, isHire: true, parties: [memberId(1), memberId(2)] }]);
 });
 
-describe('An order that is mended', () => {
+describe('Correcting an order', () => {
   const first = memberId(1);
   const wrong = memberId(2);
   const right = memberId(3);
@@ -52,14 +52,14 @@ describe('An order that is mended', () => {
     });
   }
 
-  it('ties the right member of a billed purchase', async () => {
+  it('moves the tie to the right member in a billed purchase', async () => {
     const story = new PurchaseStory({ wants: ['100', '200'] }).charge();
     const order = { ...move, termsVersion: 1, maximumLandedUnitPrice: price('99') };
     confirms(story, 'BulkPurchase', story.does(MovePurchaseOrder, order), story.named);
     expect(await partiesIn(story)).toEqual([[first, right]]);
   });
 
-  it('is no answer of the wrong member, if nothing of its part is left', async () => {
+  it('no longer counts the wrong member as having responded, if nothing of its order is left', async () => {
     const story = new PurchaseStory({ wants: ['100', '200'] }).demand();
     confirms(story, 'BulkPurchase', story.does(MovePurchaseOrder, { ...move, termsVersion: 1 }), story.named);
     const { figure } = await lookAt(story, ({ indicators }) => indicators.participation({}));
@@ -69,14 +69,14 @@ describe('An order that is mended', () => {
     ]);
   });
 
-  it('does not tie a member whose order is corrected to zero', async () => {
+  it('removes the tie of a member whose order is corrected to zero', async () => {
     const story = new PurchaseStory({ wants: ['100', '200', '100'] }).charge();
     const nothing = { enterpriseId: wrong, quantity: kg(0), evidence: paper };
     confirms(story, 'BulkPurchase', story.does(CorrectCommitment, nothing), story.named);
     expect(await partiesIn(story)).toEqual([[first, right]]);
   });
 
-  it('neither ties a member whose called pledge is withdrawn nor counts its answer, until it is added again', async () => {
+  it('removes the tie and the response of a member whose pledge is set to zero, and restores both with the pledge', async () => {
     const story = new CampaignStory().budgets(900).raises(300, 0);
     async function corrects(birr: number) {
       const pledge = { enterpriseId: wrong, amount: etb(birr), evidence: paper };
@@ -88,7 +88,7 @@ describe('An order that is mended', () => {
     expect(await corrects(300)).toEqual([[[first, wrong, right]], 3]);
   });
 
-  it('ties the right member of a sale that is shared out, and is no answer of the wrong one', async () => {
+  it('moves the tie and the response to the right member in a sale whose proceeds are shared out', async () => {
     const story = new SaleStory().contracts(100, 100);
     story.judges(story.sends(story.delivers(1, 100), story.delivers(2, 100)), 200);
     story.ends().buyerPays().shares();
@@ -101,7 +101,7 @@ describe('An order that is mended', () => {
     ]);
   });
 
-  it('ties the right member of a billed round', async () => {
+  it('moves the tie to the right member in a billed round', async () => {
     const story = new RoundStory().agreed([article('MILK', '10')]).opened();
     story.closedWith({ MILK: 4 }, { MILK: 8 }).ordered().received().billed();
     confirms(story, 'OrderRound', story.does(MoveRoundBasket, move), { roundId: story.round.roundId });

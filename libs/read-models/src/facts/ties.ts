@@ -16,25 +16,30 @@ export interface Tie {
 export class TieQueries {
   constructor(private readonly reader: Reader<typeof facts>) {}
 
-  /** In the order of recording. A hire is known by the obligation to return the machine to another member. */
+  /**
+   * Lists all ties in the order of their recording. A hire is recognised by the obligation to return the machine to
+   * another member.
+   */
   async all(): Promise<readonly Tie[]> {
     return this.reader.cached(['ties'], () => this.read(), `${await this.reader.count('betweenMembers', {})}`);
   }
 
   private async read(): Promise<Tie[]> {
-    const found = await this.reader
+    const rows = await this.reader
       .from('betweenMembers')
       .select(['actionId', 'asOf', 'body'])
       .where(sql<boolean>`(fact = 'tie' OR body ->> 'of' = 'RETURN')`)
       .orderBy('sequence')
       .execute();
     const ties = new Map<string, Tie>();
-    for (const { actionId, asOf, body } of found) {
+    for (const { actionId, asOf, body } of rows) {
       const fact = JSON.parse(body) as Extract<Fact, { fact: 'tie' | 'obligationDue' }>;
       const isHire = fact.fact !== 'tie';
       const subject = `${actionId} ${fact.action.part ?? ''}`;
       // A correction takes the place and the time of the first tie of the joint action, or of that part of it.
-      const key = !isHire && (fact.isCorrection ?? !ties.has(subject)) ? subject : String(ties.size);
+      // So both have the subject as their key. Every other tie gets a new key.
+      const isKeyedBySubject = !isHire && (fact.isCorrection ?? !ties.has(subject));
+      const key = isKeyedBySubject ? subject : String(ties.size);
       const parties = isHire ? [fact.enterprise, fact.counterparty] : fact.parties;
       ties.set(key, { actionId, recordedAt: ties.get(key)?.recordedAt ?? asOf, isHire, parties });
     }

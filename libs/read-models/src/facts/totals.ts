@@ -6,6 +6,7 @@ import {
   sumsOf,
   type IndicatorStates,
 } from '@jointly/indicators';
+import { orThrow } from '@jointly/kernel';
 import { wholeAssociation, type Changed, type Documents } from '@jointly/projections';
 import type { ActionSavings, MemberTotals, PartDocument, PartTotals, SavingsTotals } from './documents';
 
@@ -32,12 +33,13 @@ export function totalParticipation(
 ): MemberTotals {
   const { actionId, enterprise, asOf } = after;
   // The state of a single part has only one entry.
-  const [earlier, current] = [before, after].map((part) => part && Object.values(part.state)[0]);
+  const earlier = before && Object.values(before.state)[0];
+  const current = orThrow(Object.values(after.state)[0], 'the involvement of a changed part');
   // The pieces of a part, such as bookings, are added up here. The member's total counts each step once.
   const partId = [actionId, enterprise];
   const earlierCourse = partTotals.get(partId)?.course ?? {};
   const earlierCounts = earlier ? timelineOfPiece(earlier, asOf) : {};
-  const course = updatedTotal(earlierCourse, earlierCounts, timelineOfPiece(current!, asOf), asOf);
+  const course = updatedTotal(earlierCourse, earlierCounts, timelineOfPiece(current, asOf), asOf);
   partTotals.put(partId, { course });
   const total = memberTotals.get(enterprise)?.course ?? {};
   const changed = {
@@ -53,14 +55,14 @@ function withSavingsChange(total: SavingsTotals | undefined, { before, after }: 
   return { sums: changedSums(total?.sums ?? {}, earlier, sumsOf(Object.values(after.state))) };
 }
 
-/** The same when the savings of a part have changed. Returns the association's totals. */
+/** Updates the association's totals when the savings of a part have changed, and returns them. */
 export function totalSavings(part: ChangedPart<'savings'>, { savingsTotals }: Totals): SavingsTotals {
   const changed = withSavingsChange(savingsTotals.get(wholeAssociation), part);
   savingsTotals.put(wholeAssociation, changed);
   return changed;
 }
 
-/** The same for the savings of the part's joint action. Their keys are in the same order as those of its parts. */
+/** Updates the totals of the part's joint action. Their keys are in the same order as those of its parts. */
 export function totalSavingsOfAction(
   part: ChangedPart<'savings'>,
   { actionSavings }: { readonly actionSavings: Table<ActionSavings> },
