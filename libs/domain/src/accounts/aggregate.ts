@@ -1,5 +1,5 @@
 // The account of one party in one book: what the party owes and is owed, item by item.
-import { daysAfter, money, type Aggregate, type Deadline } from '@jointly/kernel';
+import { daysAfter, money, orThrow, type Aggregate, type Deadline } from '@jointly/kernel';
 import { requireExisting } from '../framework/existing';
 import { getOrThrow } from '../framework/get-or-throw';
 import { collectCommands } from '../framework/collect';
@@ -38,8 +38,9 @@ function deadlines(state: AccountState): readonly Deadline[] {
 /** The name of a deadline is the id of the item whose grace period ended. */
 function passDeadline(state: AccountState, { name: itemId }: Deadline): readonly AccountEvent[] {
   const { whose, items, currency } = requireExisting(state);
-  // Only debts from joint actions have deadlines, so there is an `action`.
-  const { action, open } = getOrThrow(items, itemId);
-  const lapsed = { ...whose, itemId, action: action!, outstanding: money(open, currency) };
+  const item = getOrThrow(items, itemId);
+  // Only debts from joint actions have deadlines.
+  const action = orThrow(item.action, 'the joint action of a lapsed debt');
+  const lapsed = { ...whose, itemId, action, outstanding: money(item.open, currency) };
   return [{ type: 'ObligationLapsed', data: lapsed }];
 }

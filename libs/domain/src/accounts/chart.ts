@@ -32,16 +32,20 @@ export const expenseCategorySchema = enumSchema('ExpenseCategory', 'What an expe
 });
 export type ExpenseCategory = Static<typeof expenseCategorySchema>;
 
-/** Such as `revenue:dues`. The name `income` is that of joint actions. */
+/** The account of a category of income, such as `revenue:dues`. Accounts named `income` belong to joint actions. */
 export const incomeAccount = (category: IncomeCategory): string => `revenue:${category.toLowerCase()}`;
 
-/** Such as `expense:bank_fees`. */
+/** The account of a category of expenses, such as `expense:bank_fees`. */
 export const expenseAccount = (category: ExpenseCategory): string => `expense:${category.toLowerCase()}`;
 
 /** The categories that every book has, by their accounts. */
 export const standardCategories: ReadonlyMap<string, IncomeCategory | ExpenseCategory> = new Map([
-  ...(Object.keys(incomeCategorySchema.words) as IncomeCategory[]).map((one) => [incomeAccount(one), one] as const),
-  ...(Object.keys(expenseCategorySchema.words) as ExpenseCategory[]).map((one) => [expenseAccount(one), one] as const),
+  ...(Object.keys(incomeCategorySchema.words) as IncomeCategory[]).map(
+    (category) => [incomeAccount(category), category] as const,
+  ),
+  ...(Object.keys(expenseCategorySchema.words) as ExpenseCategory[]).map(
+    (category) => [expenseAccount(category), category] as const,
+  ),
 ]);
 
 const accountOfCategory = /^(revenue|expense):[a-z_]{1,40}$/;
@@ -76,7 +80,7 @@ export const isMoneyAccount = (account: string): boolean => ['bank', 'cash', 'mo
 
 export type AccountClass = 'ASSET' | 'LIABILITY' | 'EQUITY' | 'INCOME' | 'EXPENSE';
 
-/** By the first part of the name. A `surplus` that was shared out reduces equity, and is no expense. */
+/** The first part of an account's name gives its class. A `surplus` that was shared out reduces equity. */
 const classes: Readonly<Record<AccountClass, readonly string[]>> = {
   ASSET: ['bank', 'cash', 'mobile', 'party', 'asset', 'action'],
   LIABILITY: ['tax', 'loan'],
@@ -94,9 +98,9 @@ export function classOfAccount(account: string, balance = 0): AccountClass {
   const [group = ''] = account.split(':');
   if (balance < 0 && (group === 'party' || group === 'action')) return 'LIABILITY';
   if (balance > 0 && group === 'tax') return 'ASSET';
-  const found = (Object.keys(classes) as AccountClass[]).find((name) => classes[name].includes(group));
-  if (!found) throw new Error(`The chart of accounts has no account ${account}.`);
-  return found;
+  const accountClass = (Object.keys(classes) as AccountClass[]).find((name) => classes[name].includes(group));
+  if (!accountClass) throw new Error(`The chart of accounts has no account ${account}.`);
+  return accountClass;
 }
 
 /** Items of dues and of an opening list name these in `action.kind`, although they come from no joint action. */

@@ -42,12 +42,12 @@ export function checkEvent(
   const { lines = [], matches = [], standing = [] } = event.data as Partial<Posting>;
   const linesOfParty = lines.filter(({ account }) => account === `party:${state.whose.party.id}`);
   const balance = before.balance + sumMinor(linesOfParty);
-  const matched = before.matched.withMutations((all) => {
+  const matched = before.matched.withMutations((amounts) => {
     for (const { debit, credit, minor } of matches)
-      for (const id of [debit, credit]) all.update(id, 0, (known) => known + minor);
+      for (const id of [debit, credit]) amounts.update(id, 0, (amount) => amount + minor);
   });
-  const open =
-    before.open + sumBy(standing, ({ itemId }) => openInBooks(state, itemId) - openInBooks(before.state, itemId));
+  const openChange = sumBy(standing, ({ itemId }) => openInBooks(state, itemId) - openInBooks(before.state, itemId));
+  const open = before.open + openChange;
   const faults = standing.flatMap(
     (recorded) => findFault(state.items.get(recorded.itemId), recorded, matched.get(recorded.itemId, 0)) ?? [],
   );

@@ -5,6 +5,7 @@ import {
   money,
   neutral,
   observedAt,
+  orThrow,
   paymentOutcome,
   shareOfValue,
   sumMinor,
@@ -20,7 +21,7 @@ import { currentDueDate, type AccountState, type Item, type OpenAccount } from '
 import { getMatches } from './state/balances';
 import { billsOfSameDebt, findDisputedBill, ownCharges } from './state/continued-bills';
 import { differenceId, ownersPartId, paymentOfDifference, wholeBillId } from './state/item-ids';
-import { itemsOfAction } from './state/items';
+import { itemsOfAction, requireItemDate } from './state/items';
 
 /**
  * The facts of an account, from which the indicators are computed: what a member had to pay, and how it paid. Every
@@ -61,7 +62,7 @@ const factsAboutItems = (account: OpenAccount, ids: readonly string[], associati
     ({ itemId }) => itemId,
   ).flatMap((item) => [...factsAboutItem(account, item, association), ...inheritedExcuseFacts(account, item)]);
 
-/** A dispute states its excuse only for the bill that it names. */
+/** A dispute states its excuse only for the bill that it names. This repeats it for a bill that continues that one. */
 function inheritedExcuseFacts({ items, whose }: OpenAccount, item: Item): ObligationFact[] {
   const disputed = findDisputedBill(items, item);
   if (!disputed || disputed === item || !item.action) return [];
@@ -70,16 +71,23 @@ function inheritedExcuseFacts({ items, whose }: OpenAccount, item: Item): Obliga
 }
 
 /** Whether it is a prepayment whose purchase is not billed yet. Until then the member could get the money back. */
-export const isUnbilled = ({ items, prepaidBills }: OpenAccount, { itemId, action }: Item): boolean =>
-  isPrepayment(itemId) &&
-  !prepaidBills?.has(action!.id) &&
-  !itemsOfAction(items, action!).some((one) => one.observed && one.left > 0 && !isPrepayment(one.itemId));
+export function isUnbilled({ items, prepaidBills }: OpenAccount, item: Item): boolean {
+  if (!isPrepayment(item.itemId)) return false;
+  const purchase = orThrow(item.action, 'the purchase of a prepayment');
+  return !prepaidBills?.has(purchase.id) && !itemsOfAction(items, purchase).some(isFinalBill);
+}
+
+const isFinalBill = ({ observed, left, itemId }: Item): boolean =>
+  observed !== undefined && left > 0 && !isPrepayment(itemId);
 
 /** Whether it bills an owner for using its own asset. The owner earns what it pays. */
 export const isOwnUse = ({ items }: OpenAccount, { itemId }: Item): boolean =>
   items.has(ownersPartId(wholeBillId(itemId)));
 
-/** What an item of a member's account says about the member. */
+/**
+ * States what a member owed by an item, and how it paid each part. "Unsigned" is the amount for goods that the member
+ * did not sign for, which never counts against it.
+ */
 export function factsAboutItem(account: OpenAccount, posted: Item, association: string): ObligationFact[] {
   const item = asOneCommitment(account.items, posted);
   const { party } = account.whose;
@@ -96,22 +104,20 @@ export function factsAboutItem(account: OpenAccount, posted: Item, association: 
   if (!observed) return [{ fact: 'otherDebt', ...about, dueAt, value, unpaid, ...writtenOff }];
   const { graceDays } = observed;
   const due = { of: 'PAYMENT', counterparty: association, dueAt, graceDays, value } as const;
-  return [
-    {
-      fact: 'obligationDue',
-      ...about,
-      ...due,
-      ...(unpaid > 0 && { unpaid }),
-      ...writtenOff,
-      ...((isUnbilled(account, item) || isOwnUse(account, item)) && { unbilled: true }),
-    },
-    ...withoutUnsigned(observedParts(account, item, due), item, dueAt).map(
-      ({ minor: part, ...observation }): ObligationFact => {
-        const share = shareOfValue(money(part, account.currency), value);
-        return { fact: 'obligationDischarged', ...about, share, ...observation };
-      },
-    ),
-  ];
+  const dueFact: ObligationFact = {
+    fact: 'obligationDue',
+    ...about,
+    ...due,
+    ...(unpaid > 0 && { unpaid }),
+    ...writtenOff,
+    ...((isUnbilled(account, item) || isOwnUse(account, item)) && { unbilled: true }),
+  };
+  const parts = withoutUnsigned(observedParts(account, item, due), item, dueAt);
+  const dischargeFacts = parts.map(({ minor: partAmount, ...observation }): ObligationFact => {
+    const share = shareOfValue(money(partAmount, account.currency), value);
+    return { fact: 'obligationDischarged', ...about, share, ...observation };
+  });
+  return [dueFact, ...dischargeFacts];
 }
 
 const writtenOffAmount = (account: OpenAccount, item: Item): number =>
@@ -124,7 +130,10 @@ interface Due {
 type Observation = Pick<Discharge, 'outcome' | 'observedAt' | 'paidAt' | 'unpaid'>;
 type ObservedPart = Observation & { readonly minor: number };
 
-/** The parts of a debt whose outcome is known, each in minor units. It is known when the grace period ends, at the latest. */
+/**
+ * The parts of a debt whose outcome is known, each in minor units. It is known when the grace period ends, at the
+ * latest.
+ */
 function observedParts(account: OpenAccount, item: Item, due: Due): ObservedPart[] {
   const { minor, left, open, lapsed } = item;
   const { dueAt, graceDays } = due;
@@ -145,24 +154,27 @@ function observedParts(account: OpenAccount, item: Item, due: Due): ObservedPart
 function withoutUnsigned(parts: ObservedPart[], { observed, left }: Item, dueAt: Instant): ObservedPart[] {
   if (!observed?.unsigned) return parts;
   let unsigned = Math.max(0, observed.unsigned - left + sumMinor(parts));
-  return sortBy(parts, ['outcome', ({ unpaid }) => (unpaid ? 0 : 1)]).flatMap((part) => {
-    const minor = part.outcome === '1' || part.outcome === neutral ? 0 : Math.min(unsigned, part.minor);
+  const worstFirst = sortBy(parts, ['outcome', ({ unpaid }) => (unpaid ? 0 : 1)]);
+  return worstFirst.flatMap((part) => {
+    const countsAgainstMember = part.outcome !== '1' && part.outcome !== neutral;
+    const minor = countsAgainstMember ? Math.min(unsigned, part.minor) : 0;
     unsigned -= minor;
     const split: ObservedPart[] = [
       { ...part, minor: part.minor - minor },
       { minor, outcome: neutral, observedAt: dueAt },
     ];
-    return split.filter((one) => one.minor > 0);
+    return split.filter((piece) => piece.minor > 0);
   });
 }
 
 /** An outcome goes from 0 (not paid) to 1 (paid in time); `neutral` counts neither for nor against the member. */
 function observeCredit(credit: Item, { dueAt, graceDays }: Due): Observation {
-  const { kind, payer, guaranteed, paidAt, countsFrom, datedAt } = credit;
+  const { kind, payer, guaranteed, paidAt, countsFrom } = credit;
   if (kind === 'WRITE_OFF') return { outcome: '0', observedAt: dueAt, unpaid: true };
   if (payer ?? guaranteed) return { outcome: '0', observedAt: paidAt ? observedAt(dueAt, paidAt, graceDays) : dueAt };
-  const at = countsFrom ?? paidAt ?? datedAt!;
-  // Money that the association owed the member says nothing about the member. After the grace period it is a late payment.
+  const at = countsFrom ?? paidAt ?? requireItemDate(credit);
+  // Money that the association owed the member says nothing about the member. After the grace period it is a late
+  // payment.
   if (kind === 'OBLIGATION' && at <= daysAfter(dueAt, graceDays)) return { outcome: neutral, observedAt: dueAt };
   return { outcome: paymentOutcome(dueAt, at, graceDays), observedAt: observedAt(dueAt, at, graceDays), paidAt: at };
 }
@@ -184,7 +196,7 @@ function debtsPaidBy(account: OpenAccount, payment: string): string[] {
 
 /** The minor units of a debt that the member itself paid by the due date. */
 export function paidOnTime(account: OpenAccount, debt: Item): number {
-  const due = { dueAt: currentDueDate(account.items, debt)!, graceDays: 0 };
+  const due = { dueAt: orThrow(currentDueDate(account.items, debt), 'the due date of a debt'), graceDays: 0 };
   return sumBy(settlingCredits(account, debt), ({ credit, minor }) =>
     observeCredit(credit, due).outcome === '1' ? minor : 0,
   );

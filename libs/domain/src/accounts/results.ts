@@ -1,4 +1,5 @@
-// What the accounts say about results: members' bills and credits, and what the association bears.
+// States the facts from which the results of joint actions are computed. An `item` fact is a member's bill or credit,
+// under a heading such as "billed" or "earned". A `borne` fact is a cost that the association bears itself.
 import { sumMinor, type AccountHeading, type EnterpriseId, type Instant, type ResultFact } from '@jointly/kernel';
 import type { ResultTable } from '../framework/fact-table';
 import { getOrThrow } from '../framework/get-or-throw';
@@ -12,14 +13,18 @@ import { signedAmountLeft } from './state/items';
 type ChangeOfItems = RecordedAccountEvent<'ItemPosted' | 'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed'>;
 
 export const accountResults: ResultTable<AccountState, AccountEvent> = {
-  ItemPosted: (before, event, account) => [...changedItems(before, event, account), ...postingFacts(event)],
-  ItemRejected: changedItems,
-  AdvancesFreed: changedItems,
-  ItemDisputed: changedItems,
+  ItemPosted: (before, event, account) => [...changedItemFacts(before, event, account), ...postingFacts(event)],
+  ItemRejected: changedItemFacts,
+  AdvancesFreed: changedItemFacts,
+  ItemDisputed: changedItemFacts,
 };
 
 /** A reversal changes its original item, so a correction counts on the day of what it corrects. */
-function changedItems(before: AccountState, { data, occurredAt }: ChangeOfItems, account: OpenAccount): ResultFact[] {
+function changedItemFacts(
+  before: AccountState,
+  { data, occurredAt }: ChangeOfItems,
+  account: OpenAccount,
+): ResultFact[] {
   return data.standing.flatMap(({ itemId }) => {
     const item = getOrThrow(account.items, itemId);
     if (item.undoes !== undefined) return [];
@@ -43,34 +48,45 @@ const isOfFunding = ({ part = '' }: Action): boolean => part.startsWith('funding
 
 const duesAccounts = [incomeAccount('DUES'), incomeAccount('JOINING_FEES')];
 
-/** The association passes the founders' money on to the consortium's own record, which invests nothing. */
+/** The association holds the founders' capital until a consortium is registered. Passing it on is no investment. */
 const isHeldCapital = (itemId: string): boolean => itemId.startsWith('held_') || itemId.endsWith('_held');
 
-/** Undefined for loans, guarantees, grants and their advances, and other debts outside joint actions. */
+/**
+ * Finds the heading under which a member's item counts. Loans, guarantees, grants and their advances, and other debts
+ * outside joint actions have none.
+ */
 function findHeading({ itemId, action, against = '' }: Item): AccountHeading | undefined {
   if (duesAccounts.includes(against) || action?.kind === duesKind) return 'dues';
   if (!action || !isJointAction(action) || isHeldCapital(itemId)) return undefined;
   if (against === 'surplus') return 'dividends';
   if (against === 'capital') return action.kind === 'campaign' ? 'billed' : 'invested';
   if (action.kind === 'consortium' || isOfFunding(action)) return undefined;
-  return action.kind === 'jointSale' || itemId.includes(ownersPartId('')) ? 'earned' : 'billed';
+  const ownersPartSuffix = ownersPartId('');
+  return action.kind === 'jointSale' || itemId.includes(ownersPartSuffix) ? 'earned' : 'billed';
 }
 
-/** What a consortium itself spends or loses changes the value of its shares, and no saving. */
+/**
+ * Whether the action's costs can lower savings. What a consortium itself spends changes only the value of its shares.
+ */
 const canBurden = (action: Action | undefined): action is Action =>
   action !== undefined && isJointAction(action) && action.kind !== 'consortium';
 
 /** What the item costs the association. A campaign's contributions and grants are spent, and a machine's are kept. */
-function burdenOf(item: Item): number {
-  const ownAccounts = ['cost', 'use', 'income', ...(item.action?.kind === 'campaign' ? ['capital', 'grant'] : [])];
-  const isOwn = item.kind === 'OBLIGATION' && ownAccounts.includes(item.against ?? '');
+function calculateAssociationCost(item: Item): number {
+  const accountsOfAssociation = [
+    'cost',
+    'use',
+    'income',
+    ...(item.action?.kind === 'campaign' ? ['capital', 'grant'] : []),
+  ];
+  const isOwn = item.kind === 'OBLIGATION' && accountsOfAssociation.includes(item.against ?? '');
   return Math.sign(item.minor) * item.lost - (isOwn ? signedAmountLeft(item) : 0);
 }
 
 function burdenFacts(earlier: Item | undefined, item: Item, at: Instant): ResultFact[] {
   const { itemId: id, action, against } = item;
-  const minor = burdenOf(item);
-  if (!canBurden(action) || minor === (earlier ? burdenOf(earlier) : 0)) return [];
+  const minor = calculateAssociationCost(item);
+  if (!canBurden(action) || minor === (earlier ? calculateAssociationCost(earlier) : 0)) return [];
   const borne: ResultFact = { fact: 'borne', action, id, minor, at };
   return against === 'grant' ? [borne, { fact: 'granted', action, id, minor: -minor }] : [borne];
 }

@@ -31,11 +31,14 @@ const idPattern = '[A-Za-z0-9_-]{1,80}';
 const ofActions = 'action|use|income|cost|capital|grant|asset|surplus';
 
 /**
- * The other account that an item changes. For the whole book: its money in the bank, in cash or on a phone, taxes,
- * losses, its free reserve, and named reserves that nobody can withdraw; `chart.ts` lists the others.
- * For one joint action: `action`, for costs
- * that members share and for what they are charged for them; what members pay for `use`; other `income`; `cost`s;
- * `capital` and `grant`s; an `asset` that it bought and keeps; and the `surplus` that was shared.
+ * The other account that an item changes. Some accounts belong to the whole book, such as its bank account or its free
+ * reserve; `chart.ts` lists them. Each joint action has these:
+ * - `action`: the costs that members share, and what they are charged for them
+ * - `use`: what members pay for using an asset
+ * - `income` and `cost`: its other income and costs
+ * - `capital` and `grant`: what members and outsiders gave for it
+ * - `asset`: what it bought and keeps
+ * - `surplus`: what was shared out
  */
 export const ledgerAccountSchema = Type.String({ pattern: `^(${accountsOfBook}|${ofActions})$` });
 

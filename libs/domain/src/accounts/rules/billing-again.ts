@@ -1,5 +1,9 @@
-// What a member is billed again keeps its due date, and only an increase is due anew. So a correction changes no figure
-// of trust.
+// Builds the items of a bill that is issued again after a correction. The amount that was billed before keeps its due
+// date: the new item "continues" the earlier bill. Only an increase gets a new due date ("is due anew"). So a
+// correction does not change the member's reliability.
+//
+// Example: a bill of 900, due on 1 March, is voided and issued again for 1,000. The account gets an item of 900 that is
+// due on 1 March, and an item of 100 with the new due date.
 import { sortBy, sumBy, uniqBy } from 'es-toolkit';
 import { daysAfter, ifSet, money, sumMinor, type Instant } from '@jointly/kernel';
 import type { NewItem } from '../events';
@@ -10,6 +14,7 @@ import { decisionsOnBill, missingReduction } from './decided-amounts';
 import type { Obligation } from './obligation';
 import { buildReversal, type Postings } from './postings';
 import { billsForSameThing, itemsForSameThing, sharesDocument } from './same-thing';
+import { falseFirst } from './sort-keys';
 import { continuableAmount, lastTakenBack } from './taken-back';
 import { isPrepayment } from './waiver';
 
@@ -24,16 +29,18 @@ interface Part {
   readonly dueAt?: Instant;
 }
 
+/** Returns what decisions on disputes will take off the part that continues a bill, if `available` is left for it. */
+type ReductionCalculator = (bill: Item, available: number) => number;
+
 /**
- * Shares an amount among the earlier bills. Each first gets what the latest correction took off it. Prepayments come
- * first, as they did on the first bill.
- * @param reductionOf what decisions on disputes will take off the part that continues a bill, if so much is left for it
+ * Divides a new debt among the earlier bills that it continues. The oldest debt comes first, so prepayments do, as on
+ * the first bill. What no earlier bill can take is an increase.
  */
-function divide(
+function divideAmongEarlierBills(
   account: OpenAccount,
   bills: readonly Item[],
   debt: NewItem,
-  reductionOf: (bill: Item, available: number) => number,
+  calculateReduction: ReductionCalculator,
   now: Instant,
 ): Part[] {
   const { items } = account;
@@ -45,31 +52,42 @@ function divide(
     earlier,
     dueAt: currentDueDate(items, earlier) ?? now,
   }));
-  for (const limitOf of [lastTakenBack(account, latestOfEachDebt), () => Infinity])
+
+  function fillShares(limitForBill: (bill: Item) => number): void {
     for (const share of shares) {
-      const reduction = reductionOf(share.earlier, rest + share.minor);
+      const reduction = calculateReduction(share.earlier, rest + share.minor);
       const room = continuableAmount(account, share.earlier, reduction, now) - share.minor;
-      const minor = Math.max(0, Math.min(rest, room, limitOf(share.earlier)));
+      const minor = Math.max(0, Math.min(rest, room, limitForBill(share.earlier)));
       share.minor += minor;
       rest -= minor;
     }
+  }
+
+  // Each bill first gets what the latest correction took off it, and then as much as it has room for.
+  fillShares(lastTakenBack(account, latestOfEachDebt));
+  fillShares(() => Infinity);
   const parts = shares.filter(({ minor }) => minor > 0);
   return rest > 0 ? withIncrease(parts, rest, debt.dueAt ?? now, now) : parts;
 }
 
-/** A bill is not split for due dates that are less than a day apart, unless the earlier one has passed. */
+/**
+ * Adds the increase as a part of its own. It joins the last part instead if their due dates are less than a day apart,
+ * and that part is not overdue.
+ */
 function withIncrease(parts: readonly Part[], added: number, dueAt: Instant, now: Instant): Part[] {
   const last = parts.at(-1);
   const isDueAlike = last?.dueAt !== undefined && last.dueAt >= now && daysAfter(last.dueAt, 1) > dueAt;
   return isDueAlike ? parts.with(-1, { ...last, minor: last.minor + added, added }) : [...parts, { minor: added }];
 }
 
-/** The items of a bill. The first has the bill's id, so a part that was paid ahead comes last. */
-function toItems({ items }: OpenAccount, debt: NewItem, parts: readonly Part[]): NewItem[] {
+/** Builds one item for each part. The first item has the bill's id, so a part that was paid ahead comes last. */
+function buildBillItems({ items }: OpenAccount, debt: NewItem, parts: readonly Part[]): NewItem[] {
   const isPrepaid = ({ earlier }: Part) => earlier !== undefined && isPrepayment(firstBill(items, earlier).itemId);
   const { unsigned = 0 } = debt.observed ?? {};
+  // The member signed for this much of the bill. The first parts use it up, and the rest of the bill is unsigned.
   let signed = debt.amount.minor - unsigned;
-  return sortBy(parts, [(part) => Number(isPrepaid(part))]).map(({ minor, earlier, added = 0, dueAt }, index) => {
+  const prepaidLast = sortBy(parts, [falseFirst(isPrepaid)]);
+  return prepaidLast.map(({ minor, earlier, added = 0, dueAt }, index) => {
     const rules = earlier?.observed ?? debt.observed;
     const unsignedPart = minor > signed && { unsigned: minor - signed };
     signed = Math.max(0, signed - minor);
@@ -84,8 +102,16 @@ function toItems({ items }: OpenAccount, debt: NewItem, parts: readonly Part[]):
   });
 }
 
-/** What decisions will take off a new part of this bill's debt. What the obligation has restored of it comes first. */
-function comingReduction({ items }: OpenAccount, obligation: Obligation, bill: Item, unposted: number): number {
+/**
+ * Calculates what decisions on disputes will take off a new part of this bill's debt. They first reduce what the
+ * obligation has already restored of that debt.
+ */
+function calculateComingReduction(
+  { items }: OpenAccount,
+  obligation: Obligation,
+  bill: Item,
+  unposted: number,
+): number {
   const decisions = decisionsOnBill(items, obligation, bill.itemId);
   if (decisions.length === 0) return 0;
   const restored = itemsForSameThing(items, obligation).filter(
@@ -99,7 +125,9 @@ function comingReduction({ items }: OpenAccount, obligation: Obligation, bill: I
   return Math.max(0, missing - sumMinor(restored));
 }
 
-/** The earlier bills that an obligation can continue. An invoice for something else, such as freight, continues none. */
+/**
+ * Lists the earlier bills that an obligation can continue. An invoice for something else, such as freight, has none.
+ */
 function continuableBills({ items }: OpenAccount, obligation: Obligation): Item[] {
   const bills = billsForSameThing(items, obligation);
   if (obligation.document === undefined) return bills;
@@ -108,8 +136,11 @@ function continuableBills({ items }: OpenAccount, obligation: Obligation): Item[
   return bills.filter((bill) => debtIds.includes(debtIdOf(items, bill)));
 }
 
-/** A corrected line of a batch stays one item. It counts for no member's reliability, so an increase is not due anew. */
-function inPlaceOf({ items }: OpenAccount, line: Item, debt: NewItem): NewItem {
+/**
+ * A corrected line of dues or of an opening list stays one item. It counts for no member's reliability, so an increase
+ * is not due anew.
+ */
+function replaceBatchLine({ items }: OpenAccount, line: Item, debt: NewItem): NewItem {
   const continues = { billId: line.itemId, minor: Math.min(line.minor, debt.amount.minor) };
   return { ...debt, ...ifSet({ dueAt: currentDueDate(items, line) }), ...(line.minor > 0 && { continues }) };
 }
@@ -117,15 +148,21 @@ function inPlaceOf({ items }: OpenAccount, line: Item, debt: NewItem): NewItem {
 /** The items to post for a new debt: one for each earlier bill that it continues, and one for the rest. */
 export function itemsOfDebt(account: OpenAccount, obligation: Obligation, debt: NewItem, now: Instant): NewItem[] {
   const replaced = findItem(account, obligation.replaces);
-  if (replaced)
-    return [{ ...inPlaceOf(account, replaced, debt), ...(obligation.isDueAnew && ifSet({ dueAt: debt.dueAt })) }];
+  if (replaced) {
+    const item = replaceBatchLine(account, replaced, debt);
+    return [obligation.isDueAnew ? { ...item, ...ifSet({ dueAt: debt.dueAt }) } : item];
+  }
   // The terms of a purchase say when a prepayment is due.
   if (!debt.observed || !obligation.corrects || isPrepayment(debt.itemId)) return [debt];
-  const reductionOf = (bill: Item, available: number) => comingReduction(account, obligation, bill, available);
-  return toItems(account, debt, divide(account, continuableBills(account, obligation), debt, reductionOf, now));
+  const calculateReduction = (bill: Item, available: number) =>
+    calculateComingReduction(account, obligation, bill, available);
+  const parts = divideAmongEarlierBills(account, continuableBills(account, obligation), debt, calculateReduction, now);
+  return buildBillItems(account, debt, parts);
 }
 
-/** The right bill that was posted before the obligation took the wrong one back, and the bills that it replaces. */
+/**
+ * Finds the right bill that was posted before the obligation took the wrong one back, and the bills that it replaces.
+ */
 function findReplacement({ account: { items }, events }: Postings, obligation: Obligation) {
   const { replacedBy, undoes } = obligation;
   if (!replacedBy) return undefined;
@@ -145,7 +182,9 @@ function findReplacement({ account: { items }, events }: Postings, obligation: O
   return bill && { bill, lowered };
 }
 
-/** If the right bill came before the wrong one was taken back, it is reversed and posted again with the old due date. */
+/**
+ * If the right bill came before the wrong one was taken back, it is reversed and posted again with the old due date.
+ */
 export function redateReplacement(postings: Postings, obligation: Obligation, now: Instant): void {
   const replacement = findReplacement(postings, obligation);
   if (!replacement) return;
@@ -158,12 +197,15 @@ export function redateReplacement(postings: Postings, obligation: Obligation, no
     amount: money(minor, account.currency),
     ...ifSet({ action, against, observed, document, dueAt }),
   };
-  const reductionOf = (bill: Item) => comingReduction(account, obligation, bill, 0);
-  const [first, ...others] = toItems(account, debt, divide(account, replacement.lowered, debt, reductionOf, now));
+  const calculateReduction = (bill: Item) => calculateComingReduction(account, obligation, bill, 0);
+  const parts = divideAmongEarlierBills(account, replacement.lowered, debt, calculateReduction, now);
+  const [first, ...furtherItems] = buildBillItems(account, debt, parts);
   if (!first?.continues) return;
+
+  // The bill is reversed as a whole. Reversing a part of that reversal restores the first part, with the old due date.
   const reversalId = redatingId(itemId);
   postings.post({ ...buildReversal(account, reversalId, itemId), ...ifSet({ document }) });
   const restored = buildReversal(postings.account, cancellationId(reversalId), reversalId, first.amount.minor);
   postings.post({ ...restored, continues: first.continues, ...ifSet({ dueAt: first.dueAt, document }) });
-  for (const item of others) postings.post(item);
+  for (const item of furtherItems) postings.post(item);
 }

@@ -1,8 +1,10 @@
-// What is posted when an entry is confirmed: the entry itself, and the difference that belongs to it.
+// Posts an entry that a second person has confirmed. A payment can bring a second item, its "difference": a gain or
+// loss from exchange rates, or a small rest that is written off.
 import { omit } from 'es-toolkit';
-import type { Money } from '@jointly/kernel';
+import { ifSet, type Money } from '@jointly/kernel';
+import { getOrThrow } from '../../framework/get-or-throw';
 import type { NewItem } from '../events';
-import { findItem, reversalChain, type Entered } from '../state/account';
+import { reversalChain, type Entered } from '../state/account';
 import { partsOfBill } from '../state/continued-bills';
 import { differenceId, replacedReversalId } from '../state/item-ids';
 import type { PostingOptions } from './effects';
@@ -27,8 +29,8 @@ export function postEntry(postings: Postings, entry: Entered, smallDifferenceLim
   // Other credit must not take the bills that the wrong entry had settled before the right one does.
   if (replaces && !item.movedFrom)
     reverseReplaced(postings, replacedReversalId(item.itemId), replaces, { isFollowed: true });
-  const named = firstBill === undefined ? [] : [firstBill, ...furtherBills];
-  const bills = item.kind === 'PAYMENT' ? named.flatMap((id) => partsOfBill(postings.account.items, id)) : named;
+  const namedIds = firstBill === undefined ? [] : [firstBill, ...furtherBills];
+  const bills = item.kind === 'PAYMENT' ? namedIds.flatMap((id) => partsOfBill(postings.account.items, id)) : namedIds;
   const exchangeDifference = findExchangeDifference(entry);
   if (exchangeDifference) postWithExchangeDifference(postings, item, exchangeDifference, bills);
   else postings.post(item, bills);
@@ -59,7 +61,8 @@ function postWithExchangeDifference(
 /** Reverses a wrong entry with its own date. */
 export function reverseReplaced(postings: Postings, itemId: string, wrongId: string, options?: PostingOptions): void {
   const reversal = buildReversal(postings.account, itemId, wrongId);
-  postReversal(postings, { ...reversal, datedAt: findItem(postings.account, wrongId)!.datedAt! }, wrongId, options);
+  const { datedAt } = getOrThrow(postings.account.items, wrongId);
+  postReversal(postings, { ...reversal, ...ifSet({ datedAt }) }, wrongId, options);
 }
 
 /** Reverses an item, and with it the difference that came with it, if any. */
@@ -68,7 +71,7 @@ function postReversal(postings: Postings, reversal: NewItem, reversedId: string,
   if (!account.items.has(differenceId(reversedId))) return postings.post(reversal, [], options);
   const differenceReversal = {
     ...buildReversal(account, differenceId(reversal.itemId), differenceId(reversedId)),
-    datedAt: reversal.datedAt!,
+    ...ifSet({ datedAt: reversal.datedAt }),
   };
   // Reversals alternate: the first takes the payment back, the second restores it, the third takes it back again.
   const earlierReversals = reversalChain(account.items, reversedId).length - 1;

@@ -1,4 +1,7 @@
-// The postings by which an obligation changes earlier items, and the reductions that disputes gave on them.
+// Posts the reversals by which an obligation lowers or restores earlier items.
+//
+// A "reduction" is an item by which the decision on a dispute lowered a bill. When that bill is corrected, the
+// reduction has to shrink or grow with it. `decided-amounts.ts` has the rule and an example.
 import { sortBy } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -11,6 +14,7 @@ import { decisionsOnBill, listDecidedBills, listDecisions, missingReduction, typ
 import { reductionsOfBill, reductionsOfDecision } from './dispute-reductions';
 import type { Obligation } from './obligation';
 import { buildReversal, type Postings } from './postings';
+import { trueFirst } from './sort-keys';
 import { restorableAmount } from './taken-back';
 
 /** Correcting several items takes several postings. The first has the obligation's id, and the others are numbered. */
@@ -37,13 +41,15 @@ export function reduceEarlierItems(postings: Postings, obligation: Obligation, m
 }
 
 /**
- * Before an item is lowered, the lower amount takes the place of what disputes took off it.
- * @returns how much of `lowering` that has used
+ * Before a bill is lowered, the correction replaces what disputes took off it. If a dispute took 200 off a bill and a
+ * credit note takes off 150, the reduction shrinks to 50 and the member owes the same as before.
+ * @returns the part of `lowering` that has replaced reductions
  */
 function useUpReductions(postings: Postings, obligation: Obligation, id: string, lowering: number): number {
   const { items } = postings.account;
   const billId = originalIdOf(items, id);
   if (getOrThrow(items, id).left === 0 && reductionsOfBill(items, id).length === 0) return 0;
+  // This is read anew each time, since every swap changes the account. `left` is the part that was not reversed.
   const leftOfItem = (): number => getOrThrow(postings.account.items, id).left;
   let rest = lowering;
   for (const decision of decisionsOnBill(items, obligation, billId))
@@ -54,7 +60,7 @@ function useUpReductions(postings: Postings, obligation: Obligation, id: string,
       const limit = Math.min(rest, excess, isRaise ? leftOfItem() : Infinity);
       rest -= swapReduction(postings, obligation, { reductionId: itemId, loweredId: isRaise ? id : undoes, limit });
     }
-  // A bill that goes as a whole also loses what a decision still gives. `adjustReductions` moves that to another bill.
+  // A bill that is cancelled as a whole also loses its remaining reductions. `adjustReductions` moves them to another.
   for (const { itemId } of reductionsToTakeBack(postings.account.items, obligation, id))
     rest -= swapReduction(postings, obligation, { reductionId: itemId, loweredId: id, limit: rest - leftOfItem() });
   return lowering - rest;
@@ -67,7 +73,7 @@ interface Swap {
 }
 
 /**
- * Takes a reduction back and lowers an item by as much, so the member owes the same. Returns that amount.
+ * Reverses a reduction, up to `limit`, and lowers an item by as much, so the member owes the same. Returns that amount.
  * `findSwappedDecision` relies on the two postings following each other.
  */
 function swapReduction(postings: Postings, obligation: Obligation, { reductionId, loweredId, limit }: Swap): number {
@@ -83,14 +89,18 @@ export function adjustReductions(postings: Postings, obligation: Obligation): vo
   for (const decision of listDecisions(postings.account.items, obligation)) {
     const { items } = postings.account;
     const missing = missingReduction(items, obligation, decision);
-    const reversed =
-      missing > 0 ? billsToReduce(items, obligation, decision) : reductionsOfDecision(items, decision.itemId);
+    // A reduction grows by reversing a part of a bill, and shrinks by being reversed itself.
+    const mustGrow = missing > 0;
+    const itemsToReverse = mustGrow
+      ? billsToReduce(items, obligation, decision)
+      : reductionsOfDecision(items, decision.itemId);
     let rest = Math.abs(missing);
-    for (const { itemId, left } of reversed) {
+    for (const { itemId, left } of itemsToReverse) {
       const limit = Math.min(rest, left);
       if (limit === 0) continue;
-      const postedId =
-        missing > 0 ? numberedId(decision.itemId, postings.account.items.size) : nextItemId(postings, obligation);
+      const postedId = mustGrow
+        ? numberedId(decision.itemId, postings.account.items.size)
+        : nextItemId(postings, obligation);
       postings.post(buildReversal(postings.account, postedId, itemId, limit));
       rest -= limit;
     }
@@ -100,7 +110,7 @@ export function adjustReductions(postings: Postings, obligation: Obligation): vo
 /** The disputed debt comes before what is due anew. Of its bills, the new one comes first, and then the decided one. */
 const billsToReduce = (items: Items, obligation: Obligation, decision: Decision): Item[] =>
   sortBy(listDecidedBills(items, obligation, decision), [
-    (bill) => Number(debtIdOf(items, bill) !== debtIdOf(items, decision)),
-    (bill) => Number(obligationIdOf(bill.itemId) !== obligation.itemId),
-    (bill) => Number(bill.itemId !== decision.undoes),
+    trueFirst((bill: Item) => debtIdOf(items, bill) === debtIdOf(items, decision)),
+    trueFirst((bill: Item) => obligationIdOf(bill.itemId) === obligation.itemId),
+    trueFirst((bill: Item) => bill.itemId === decision.undoes),
   ]);

@@ -1,4 +1,6 @@
-// Finds the earlier items that an obligation changes.
+// Finds the earlier items that an obligation changes, and the order in which it changes them. An obligation is what a
+// joint action asks an account to post; `obligation.ts` explains its fields. An item's `nth` is its place in the order
+// of posting.
 import { sortBy, uniq, sumBy } from 'es-toolkit';
 import { money, sumAmounts, type Money } from '@jointly/kernel';
 import type { OpenAccount } from '../state/account';
@@ -10,6 +12,7 @@ import { findCurrentBill, reductionsOfBill, reductionsOfDecision } from './dispu
 import type { Obligation } from './obligation';
 import { buildReversal } from './postings';
 import { billsForSameThing, itemsForSameThing, sharesDocument } from './same-thing';
+import { falseFirst, trueFirst } from './sort-keys';
 import { isPrepayment } from './waiver';
 
 const toId = ({ itemId }: Item): string => itemId;
@@ -18,21 +21,30 @@ const toId = ({ itemId }: Item): string => itemId;
 const cancelledTogether = (items: Items, id: string): string[] =>
   uniq([id, ...reductionsOfDecision(items, id).map(toId)]);
 
-/** The earlier items that the obligation reduces, in this order. @param minor its amount */
+/**
+ * Lists the ids of the earlier items that the obligation reduces, in the order in which it reduces them.
+ * @param minor the obligation's amount. An increase reduces earlier credits, and a decrease reduces bills.
+ */
 export function itemsToReduce(items: Items, obligation: Obligation, minor: number): string[] {
-  const { undoes, corrects, document } = obligation;
+  const { undoes, corrects } = obligation;
   const named = undoes !== undefined && items.has(undoes) ? [undoes] : [];
   if (!corrects) return named.flatMap((id) => cancelledTogether(items, id));
   if (minor > 0) return uniq([...named, ...creditsToTakeBack(items, obligation).map(toId)]);
+  return listBillsToLower(items, obligation, named);
+}
+
+/** @param named the id of the item that the obligation names in `undoes`, if the account has it */
+function listBillsToLower(items: Items, obligation: Obligation, named: readonly string[]): string[] {
+  const { undoes, document } = obligation;
   const bills = billsForSameThing(items, obligation);
   const newestFirst = sortBy(bills, [(bill) => -firstBill(items, bill).nth, (bill) => -bill.nth]);
   const namedIds = [...newestFirst.map(toId).filter((id) => wholeBillId(id) === undoes), ...named];
-  if (document !== undefined) return uniq([...namedIds, ...inOrderOfDocument(items, obligation).map(toId)]);
+  if (document !== undefined) return uniq([...namedIds, ...listDebtsInOrderOfDocument(items, obligation).map(toId)]);
   // A bill that is computed again loses its latest increase first, so that what is still owed keeps its due date.
   const increases = newestFirst.filter((bill) => !bill.document && bill.observed && !isPrepayment(bill.itemId));
-  // A hand-out changes mostly what the goods cost.
-  const others = obligation.revises ? sortBy(bills, [(bill) => -bill.minor]) : bills;
-  return uniq([...increases.map(toId), ...namedIds, ...others.map(toId)]);
+  // A bill is revised after a hand-out. That changes mostly what the goods cost, so the largest bill comes first.
+  const remainingBills = obligation.revises ? sortBy(bills, [(bill) => -bill.minor]) : bills;
+  return uniq([...increases.map(toId), ...namedIds, ...remainingBills.map(toId)]);
 }
 
 /**
@@ -49,26 +61,30 @@ function creditsToTakeBack(items: Items, obligation: Obligation): Item[] {
 }
 
 /**
- * A credit note or a voided invoice lowers the bills for its own invoice, the latest first, and then what was paid ahead.
- * Bills for other invoices follow, and last one that replaces this invoice.
+ * A credit note or a voided invoice lowers the bills for its own invoice, the latest first, and then what was paid
+ * ahead. Bills for other invoices follow, and last one that replaces this invoice.
  */
-function inOrderOfDocument(items: Items, obligation: Obligation): Item[] {
+function listDebtsInOrderOfDocument(items: Items, obligation: Obligation): Item[] {
   const { replacedBy = [] } = obligation;
-  const isNamed = (item: Item) => sharesDocument(item, obligation);
+  const hasSameDocument = (item: Item) => sharesDocument(item, obligation);
   // A credit note that is entered again takes off exactly what the voiding of the first has restored.
-  const isRestored = (item: Item) => obligation.undoes === undefined && isNamed(item) && !isChangeByDispute(item);
+  const isRestored = (item: Item) =>
+    obligation.undoes === undefined && hasSameDocument(item) && !isChangeByDispute(item);
   const debts = itemsForSameThing(items, obligation).filter(
     (item) => item.minor > 0 && (item.undoes === undefined || isRestored(item)),
   );
   const isPrepaid = (item: Item) => isPrepayment(debtIdOf(items, item));
   // A voided credit note restores a bill, and can also post a new one. Both come first, the newest before the others.
   const restoredFrom = debts.find(({ undoes }) => undoes !== undefined)?.nth ?? Infinity;
+  const followsVoidedCreditNote = (item: Item) => isRestored(item) && item.nth >= restoredFrom;
+  const replacesThisInvoice = (item: Item) => replacedBy.includes(item.document ?? '');
+  const isOfAnotherInvoice = (item: Item) => item.document !== undefined && !hasSameDocument(item) && !isPrepaid(item);
   return sortBy(debts, [
-    (item) => Number(!isRestored(item) || item.nth < restoredFrom),
-    (item) => Number(replacedBy.includes(item.document ?? '')),
-    (item) => Number(item.document !== undefined && !isNamed(item) && !isPrepaid(item)),
-    (item) => Number(isPrepaid(item)),
-    (item) => (isNamed(item) ? -item.nth : item.nth),
+    trueFirst(followsVoidedCreditNote),
+    falseFirst(replacesThisInvoice),
+    falseFirst(isOfAnotherInvoice),
+    falseFirst(isPrepaid),
+    (item) => (hasSameDocument(item) ? -item.nth : item.nth),
   ]);
 }
 
@@ -89,7 +105,7 @@ export function amountToCancel(account: OpenAccount, obligation: Obligation): Mo
   const reversals = cancelledTogether(items, cancelledId).map((id) => buildReversal(account, itemId, id));
   const minor = sumAmounts(reversals) - sumBy(reductionsToTakeBack(items, obligation, cancelledId), ({ left }) => left);
   if (minor === 0) return undefined;
-  const kept = stillOwed?.minor ?? 0;
+  const remainingDebt = stillOwed?.minor ?? 0;
   // Cancelling a debt never increases what the party owes.
-  return money(minor < 0 ? Math.min(0, minor + kept) : minor - kept, currency);
+  return money(minor < 0 ? Math.min(0, minor + remainingDebt) : minor - remainingDebt, currency);
 }

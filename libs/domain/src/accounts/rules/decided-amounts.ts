@@ -1,6 +1,11 @@
-// The one rule for a bill that changes after a decision on its dispute: the member pays the decided amount, plus what
-// the bill is higher than the disputed one. So the decision's reduction shrinks by what the bill is lower, and grows
-// back when the bill does.
+// Calculates how much a decision on a dispute takes off a bill that is corrected afterwards. The member pays the
+// decided amount, plus whatever the corrected bill is above the disputed one.
+//
+// Example: mediators lower a bill of 1,000 to 800, so their reduction is 200. If the bill is then corrected to 900, the
+// reduction shrinks to 100 and the member still pays 800. If it is corrected to 1,100, the member pays 900.
+//
+// A reduction is an item below zero that `undoes` a part of its bill. An item's `left` is the part that was not
+// reversed, and `nth` is its place in the order of posting.
 import { sumBy } from 'es-toolkit';
 import { ifSet, sumMinor } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -21,19 +26,26 @@ import { billsForSameThing, documentsOf, isForSameThing, itemsForSameThing } fro
 /** The first reduction of a decision, which names the disputed bill. */
 export type Decision = Item & { readonly undoes: string };
 
-/** The standing decisions on bills that the obligation may correct. */
-export const listDecisions = (items: Items, obligation: Obligation): Decision[] =>
-  (obligation.corrects ? itemsOfDecisions(items) : [])
+/** Lists the decisions on bills that the obligation may correct, without those that a later decision replaced. */
+export function listDecisions(items: Items, obligation: Obligation): Decision[] {
+  if (!obligation.corrects) return [];
+  return itemsOfDecisions(items)
     .filter((item): item is Decision => item.minor < 0 && item.undoes !== undefined)
     .filter((item) => isForSameThing(item, obligation) && isStandingDecision(items, item.itemId));
+}
 
-/** The disputed bill, and the bills that charge again what was taken off it. An invoice for something else is none. */
+/**
+ * Lists the bills to which a decision applies: the disputed bill, and those that charge again what was taken off it.
+ * An invoice for something else, such as freight, is not among them.
+ */
 export function listDecidedBills(items: Items, obligation: Obligation, decision: Decision): Item[] {
   const sameThing = itemsForSameThing(items, obligation);
   const reductions = sameThing.filter(({ itemId }) => findDecisionId(itemId) === decision.itemId);
   const debtIds = new Set(reductions.map((reduction) => debtIdOf(items, reduction)));
+  const laterItems = sameThing.filter((item) => item.nth > decision.nth && !isChangeByDispute(item));
+  // The numbers of the documents that have lowered a decided bill since the decision.
   const loweredBy = new Set<string | undefined>();
-  for (const item of sameThing.filter((later) => later.nth > decision.nth && !isChangeByDispute(later))) {
+  for (const item of laterItems) {
     const lowersDecidedBill = item.minor < 0 && debtIds.has(debtIdOf(items, item));
     if (lowersDecidedBill) for (const document of documentsOf(item)) loweredBy.add(document);
     // A bill that keeps the due date belongs to the same debt anyway. One that is due anew is known by its document.
@@ -56,16 +68,21 @@ export function missingReduction(items: Items, obligation: Obligation, decision:
   const changes = changesSinceDecision(items, obligation, decision);
   // The reduction grows beyond the decided one only if a credit note from before the decision was a mistake.
   const mostGrowth = sumBy(changes, (change) => (voidsEarlierCredit(items, change, decision) ? change.left : 0));
-  const reduction = Math.max(0, -decision.minor + Math.min(sumMinor(changes) + unposted, mostGrowth));
-  return reduction - sumBy(reductionsOfDecision(items, decision.itemId), ({ left }) => left);
+  const growth = Math.min(sumMinor(changes) + unposted, mostGrowth);
+  const requiredReduction = Math.max(0, -decision.minor + growth);
+  const postedReduction = sumBy(reductionsOfDecision(items, decision.itemId), ({ left }) => left);
+  return requiredReduction - postedReduction;
 }
 
 /** The items that make the decided bills differ from the disputed one. A bill that took its place counts as a whole. */
 function changesSinceDecision(items: Items, obligation: Obligation, decision: Decision): Item[] {
   const bills = listDecidedBills(items, obligation, decision);
-  const isPartOfDisputedDebt = (bill: Item): boolean =>
-    debtIdOf(items, bill) === debtIdOf(items, decision) &&
-    (items.get(redatingId(bill.itemId))?.nth ?? 0) < decision.nth;
+  const isPartOfDisputedDebt = (bill: Item): boolean => {
+    if (debtIdOf(items, bill) !== debtIdOf(items, decision)) return false;
+    // A bill that was given the old due date after the decision joined the debt only then.
+    const redatingNumber = items.get(redatingId(bill.itemId))?.nth ?? 0;
+    return redatingNumber < decision.nth;
+  };
   return itemsForSameThing(items, obligation).filter((item) => {
     const bill = bills.find(({ itemId }) => itemId === originalIdOf(items, item.itemId));
     return bill !== undefined && !isChangeByDispute(item) && (item.nth > decision.nth || !isPartOfDisputedDebt(bill));
@@ -89,18 +106,22 @@ interface Disputed {
 }
 
 /**
- * A decision changes one item. So a bill that was issued again must be one item with the disputed amount. After an
- * earlier decision it can also be lower.
+ * Whether mediators can decide on the amount of a disputed bill. A decision changes one item. So a bill that was issued
+ * again must be one item with the disputed amount. After an earlier decision it can also be lower.
  */
 export function canDecideAmount(account: OpenAccount, { lineId, minor, decisionId }: Disputed): boolean {
   const { items, whose } = account;
   const billId = findBillToDecide(items, lineId);
-  if (billId === undefined || billId === lineId) return billId === lineId;
-  const sizeOf = ({ itemId, left }: Item): number => left + sumBy(reductionsOfBill(items, itemId), (item) => item.left);
+  if (billId === undefined) return false;
+  if (billId === lineId) return true;
+  const amountBeforeReductions = ({ itemId, left }: Item): number =>
+    left + sumBy(reductionsOfBill(items, itemId), (item) => item.left);
   const { action, against, ...bill } = getOrThrow(items, billId);
-  const size = sizeOf(bill);
+  const size = amountBeforeReductions(bill);
   if (size >= minor || !action) return size === minor;
   const obligation = { party: whose.party, itemId: billId, action, ...ifSet({ against }), corrects: true as const };
   const decision = listDecisions(items, obligation).find(({ itemId }) => itemId === decisionId);
-  return decision !== undefined && sumBy(listDecidedBills(items, obligation, decision), sizeOf) === size;
+  return (
+    decision !== undefined && sumBy(listDecidedBills(items, obligation, decision), amountBeforeReductions) === size
+  );
 }

@@ -37,7 +37,7 @@ describe('A small difference between a payment and its bill', () => {
   it.each([
     ['0.28 too little', 79_848_00, [79_848_00, 28, 0]],
     ['0.07 too much', 79_848_35, [79_848_35, 0, -7]],
-  ])('of %s is waived, and the bill is settled', (_, paid, expected) => {
+  ])('is waived if it is %s, and the bill is settled', (_, paid, expected) => {
     const { story, pays, books } = owing(79_848_28);
     pays(paid);
     expect([story.openOn(member), books()]).toEqual([{}, expected]);
@@ -65,7 +65,7 @@ describe('A small difference between a payment and its bill', () => {
     const outcomes = story
       .wait(100)
       .world.facts()
-      .filter((one) => one.fact === 'obligationDischarged');
+      .filter((statement) => statement.fact === 'obligationDischarged');
     expect(new Set(outcomes.map(({ outcome }) => outcome))).toEqual(new Set(['1']));
   });
 
@@ -90,7 +90,7 @@ describe('A small difference between a payment and its bill', () => {
         const { story, pays, reverses, books } = owing(...amounts);
         const now = () => [story.openOn(member), books()];
         const before = now();
-        const payment = pays(amounts.reduce((sum, one) => sum + one) + off);
+        const payment = pays(amounts.reduce((sum, amount) => sum + amount) + off);
         const paid = now();
         const reversal = reverses(payment);
         expect(now()).toEqual(before);

@@ -1,4 +1,6 @@
-// Finds the reductions that decisions on disputes have posted. `decided-amounts.ts` says how large they have to be.
+// Finds the reductions that decisions on disputes have posted. A reduction is an item that reverses a part of a bill.
+// A decision is known by the id of its first reduction. If the bill is issued again, the reduction is repeated on the
+// new bill. `decided-amounts.ts` says how large reductions have to be.
 import { listReplacingBills } from '../state/continued-bills';
 import { findDecisionId, cancellationId, isPostedByDecision } from '../state/item-ids';
 import { itemsOfAction, itemsOfDecisions, type Item, type Items } from '../state/items';
@@ -22,16 +24,16 @@ export const reductionsOfBill = (items: Items, billId: string): Item[] =>
 export const reductionsOfDecision = (items: Items, decisionId: string): Item[] =>
   reductionsInForce(items).filter(({ itemId }) => findDecisionId(itemId) === decisionId);
 
-/** The id of the bill on which this one's reduction was last repeated, or its own. */
+/** Follows a bill's reduction to the bill on which it was last repeated. Returns `billId` if it was never repeated. */
 export function findCurrentBill(items: Items, billId: string): string {
   const repeated = itemsOfDecisions(items).findLast((item) => {
     const decisionId = findDecisionId(item.itemId);
     const isRepeated = decisionId !== undefined && decisionId !== item.itemId && item.minor < 0;
     return isRepeated && items.get(decisionId)?.undoes === billId;
   });
-  return repeated?.undoes === undefined || repeated.undoes === billId
-    ? billId
-    : findCurrentBill(items, repeated.undoes);
+  const nextBillId = repeated?.undoes;
+  if (nextBillId === undefined || nextBillId === billId) return billId;
+  return findCurrentBill(items, nextBillId);
 }
 
 /** Whether a bill was taken back, and no corrected bill has the reduction that a dispute gave on it. */
@@ -40,7 +42,10 @@ export function isBillTakenBack(items: Items, billId: string): boolean {
   return items.get(currentId)?.left === 0 && reductionsOfBill(items, currentId).length === 0;
 }
 
-/** The id of the bill that a decision changes: the disputed one, or one that took its place. Undefined while none is owed. */
+/**
+ * The id of the bill that a decision changes: the disputed one, or one that took its place. Undefined while none is
+ * owed.
+ */
 export function findBillToDecide(items: Items, disputedId: string): string | undefined {
   if (!isBillTakenBack(items, disputedId)) return findCurrentBill(items, disputedId);
   return listReplacingBills(items, disputedId).findLast(
@@ -48,10 +53,12 @@ export function findBillToDecide(items: Items, disputedId: string): string | und
   )?.itemId;
 }
 
-/** The decision whose reduction was taken back just before this correction, which only took its place. */
+/**
+ * A correction can take the place of a reduction: `swapReduction` reverses the reduction and posts the correction right
+ * after it. For such a correction, this returns the id of the decision that gave the reduction.
+ */
 export function findSwappedDecision(items: Items, { action, nth }: Item): string | undefined {
   const previous = action && itemsOfAction(items, action).find((item) => item.nth === nth - 1);
-  return previous?.undoes === undefined || isPostedByDecision(previous.itemId)
-    ? undefined
-    : findDecisionId(previous.undoes);
+  if (previous?.undoes === undefined || isPostedByDecision(previous.itemId)) return undefined;
+  return findDecisionId(previous.undoes);
 }

@@ -1,3 +1,4 @@
+import { orThrow } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { MatchChange } from '../events';
 import { getMatches } from '../state/balances';
@@ -6,7 +7,10 @@ import { withMatchChange, type Item, type Match, type OpenAccount } from '../sta
 /** Limits the matches in one event to a size that every store accepts. The rest is matched with the next item. */
 const mostMatches = 300;
 
-/** An account while an item is posted on it. Each change of a match builds on the previous ones. */
+/**
+ * A working copy of an account while an item is posted on it. A match records how much of a debit (such as a bill) a
+ * credit (such as a payment) settles. Each change of a match builds on the previous ones, and is noted in `changes`.
+ */
 export class Draft {
   readonly changes: MatchChange[] = [];
 
@@ -34,8 +38,8 @@ export class Draft {
 
   /** Reduces a match by up to this amount. */
   reduce(match: Match, limit: number): void {
-    const existing = this.getMatches(match.debit).find((other) => isSameMatch(match, other))!;
-    const minor = Math.min(limit, existing.minor);
+    const existing = this.getMatches(match.debit).find((candidate) => isSameMatch(match, candidate));
+    const minor = Math.min(limit, orThrow(existing, 'the match to reduce').minor);
     if (minor > 0) this.change({ ...match, minor: -minor });
   }
 
@@ -44,8 +48,9 @@ export class Draft {
     const sides = [match.debit, match.credit];
     for (const side of sides) {
       const matches = this.getMatches(side);
-      const later = matches.slice(matches.findIndex((other) => isSameMatch(match, other)) + 1);
-      for (const other of later.toReversed()) this.reduce(other, match.minor - this.item(side).open);
+      const index = matches.findIndex((candidate) => isSameMatch(match, candidate));
+      const laterMatches = matches.slice(index + 1);
+      for (const laterMatch of laterMatches.toReversed()) this.reduce(laterMatch, match.minor - this.item(side).open);
     }
     const minor = Math.min(match.minor, ...sides.map((side) => this.item(side).open));
     if (minor > 0) this.change({ ...match, minor });
@@ -57,5 +62,5 @@ export class Draft {
   }
 }
 
-const isSameMatch = (one: Match, other: Match): boolean =>
-  one.debit === other.debit && one.credit === other.credit && one.by === other.by;
+const isSameMatch = (first: Match, second: Match): boolean =>
+  first.debit === second.debit && first.credit === second.credit && first.by === second.by;

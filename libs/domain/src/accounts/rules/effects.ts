@@ -43,22 +43,29 @@ export function computePosting(
   const { itemId, kind, undoes, continues } = item;
   const draft = new Draft(withPostedItem(before, item), itemId);
   const originalId = undoes === undefined ? undefined : originalIdOf(before.items, undoes);
+
+  // A bill that `continues` an earlier one gets back the payments of that bill.
   if (continues) settleAsBefore(draft, originalId ?? itemId, now);
   else if (undoes !== undefined && !isSwap) undoMatches(draft, undoes);
   matchAsMeant(before, draft, item, settlesFirst);
   if (originalId !== undefined) cancelInstalments(draft, originalId);
   if (!isFollowed) matchOpenItems(draft);
+
   // Nobody reverses an obligation by hand, so no person has named its date.
   const isNamedByPerson = undoes !== undefined && kind !== 'OBLIGATION';
   const changedIds = originalId === undefined ? [itemId] : [itemId, originalId];
   // Other bills keep their dates if a continued one takes its payments back from them.
   const dueAt = continues ? undefined : item.dueAt;
   const effects = collectEffects(before, draft, changedIds, { now, dueAt, isNamedByPerson });
-  const dated = dateOfCorrection(before, item, now, undoes ?? (kind === 'WRITE_OFF' ? settlesFirst[0] : undefined));
+  const writtenOffId = kind === 'WRITE_OFF' ? settlesFirst[0] : undefined;
+  const dated = correctionDateField(before, item, now, undoes ?? writtenOffId);
   return { ...item, ...dated, ...before.whose, ...effects, lines: doubleEntryLines(draft, item) };
 }
 
-/** A member's payment with evidence settles what it would have settled on its own day. */
+/**
+ * Matches a new item with the items that it names. A member's payment with evidence settles what it would have settled
+ * on its own day, so later payments and set-offs first make room for it.
+ */
 function matchAsMeant(before: OpenAccount, draft: Draft, item: NewItem, namedIds: readonly string[]): void {
   const entry = isMembersPayment(before, item) ? before.entered.get(item.itemId) : undefined;
   const laterIds = entry?.hasEvidence ? releaseLaterPayments(draft, entry) : [];
@@ -70,8 +77,10 @@ function matchAsMeant(before: OpenAccount, draft: Draft, item: NewItem, namedIds
   for (const id of laterIds) matchUnnamedPayment(draft, id);
 }
 
-/** What reduces an item never counts before that item. So reducing next year's dues leaves this year's result alone. */
-function dateOfCorrection(account: OpenAccount, data: NewItem, now: Instant, correctedId?: string) {
+/**
+ * A correction is never dated before the item that it corrects. So reducing next year's dues leaves this year alone.
+ */
+function correctionDateField(account: OpenAccount, data: NewItem, now: Instant, correctedId?: string) {
   const datedAt = findItem(account, correctedId)?.datedAt;
   return datedAt && datedAt > getAccountingDate({ data, occurredAt: now }) && { datedAt };
 }
@@ -82,8 +91,9 @@ function dateOfCorrection(account: OpenAccount, data: NewItem, now: Instant, cor
 export function effectsOfFreedAdvances(before: OpenAccount, action: Action, now: Instant, dueAt: Instant): Effects {
   const draft = new Draft(withoutBinding(before, action), action.id);
   matchOpenItems(draft);
-  const freed = itemsOfAction(before.items, action).flatMap(({ itemId, bound }) => (bound ? itemId : []));
-  return collectEffects(before, draft, freed, { now, dueAt });
+  const advances = itemsOfAction(before.items, action).filter(({ bound }) => bound);
+  const freedIds = advances.map(({ itemId }) => itemId);
+  return collectEffects(before, draft, freedIds, { now, dueAt });
 }
 
 /** The changes when an entry is rejected: credit that was reserved to be paid out can be used for debts again. */
@@ -161,6 +171,8 @@ function dueDateAfterChange(
   const due = currentDueDate(account.items, item);
   if (item.open === 0 || item.minor < 0 || item.bound || item.kind === 'WRITE_OFF') return due;
   if (due === undefined) return dueAt ?? now;
-  if (!dueAt || before.items.get(item.itemId)?.open !== 0) return due;
+  if (!dueAt) return due;
+  const wasSettled = before.items.get(item.itemId)?.open === 0;
+  if (!wasSettled) return due;
   return isNamedByPerson ? dueAt : latest(due, dueAt);
 }

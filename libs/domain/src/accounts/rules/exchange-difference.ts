@@ -1,6 +1,7 @@
 // Pays a supplier's bill in another currency. The bill keeps the rate at which it was recorded, so members' bills stay.
-// What the bank took more or less than that is an expense or income of the book.
-import { Decimal, money, type Money } from '@jointly/kernel';
+// The difference to what the bank took is an expense or income of the book. If a bill of 100 USD was recorded as 13,000
+// birr and the dollars cost 13,200, the book has a loss of 200.
+import { Decimal, ifSet, money, type Money } from '@jointly/kernel';
 import { expenseAccount, incomeAccount } from '../chart';
 import type { NewItem } from '../events';
 import { differenceId } from '../state/item-ids';
@@ -14,7 +15,9 @@ export function amountSettledBy(paid: Money, { minor, open, foreignAmount: bille
   if (!billed) return open;
   const rate = new Decimal(minor).div(billed.minor).abs();
   const worth = rate.times(paid.minor);
-  return worth.minus(open).abs().lt(Decimal.max(rate, 1)) ? open : worth.toDecimalPlaces(0).toNumber();
+  // Rounding can account for less than one minor unit of either currency.
+  const differsOnlyByRounding = worth.minus(open).abs().lt(Decimal.max(rate, 1));
+  return differsOnlyByRounding ? open : worth.toDecimalPlaces(0).toNumber();
 }
 
 /**
@@ -30,6 +33,6 @@ export function findExchangeDifference({ itemId, amount, settledAmount, paidAt }
     kind: 'PAYMENT',
     amount: money(gain, amount.currency),
     against,
-    paidAt: paidAt!,
+    ...ifSet({ paidAt }),
   };
 }

@@ -1,6 +1,6 @@
 // The double entry of each posting, for the association's books.
 import { sum } from 'es-toolkit';
-import { addTo } from '@jointly/kernel';
+import { addTo, orThrow } from '@jointly/kernel';
 import { accountsOfBook } from '../chart';
 import type { Action, EntryLine, MatchChange, NewItem } from '../events';
 import type { Item } from '../state/account';
@@ -10,8 +10,11 @@ import type { Draft } from './draft';
 const accountOfBook = new RegExp(`^(${accountsOfBook})$`);
 
 /** The full name of an account. Accounts of joint actions are kept for each joint action. */
-const fullName = (account: string, action?: Action): string =>
-  accountOfBook.test(account) ? account : `${account}:${action!.kind}:${action!.id}`;
+function fullName(account: string, action?: Action): string {
+  if (accountOfBook.test(account)) return account;
+  const { kind, id } = orThrow(action, 'the joint action of a ledger account');
+  return `${account}:${kind}:${id}`;
+}
 
 /**
  * The double entry of a posting, debits positive: the party, or the target of a transfer, and the other account. An
@@ -20,21 +23,20 @@ const fullName = (account: string, action?: Action): string =>
 export function doubleEntryLines(draft: Draft, { kind, amount, action, against, to }: NewItem): EntryLine[] {
   const oppositeAmounts = new Map<string, number>();
   // A write-off counts only as far as it is matched. The matches are added below.
-  if (kind !== 'WRITE_OFF')
-    addTo(oppositeAmounts, fullName(against ?? (kind === 'PAYMENT' ? 'bank' : 'action'), action), -amount.minor);
+  if (kind !== 'WRITE_OFF') {
+    const usualAccount = kind === 'PAYMENT' ? 'bank' : 'action';
+    addTo(oppositeAmounts, fullName(against ?? usualAccount, action), -amount.minor);
+  }
   for (const change of draft.changes) {
     const writeOff = findWriteOff(draft, change);
-    if (writeOff)
-      addTo(
-        oppositeAmounts,
-        fullName(writeOff.against ?? 'loss', writeOff.action),
-        -Math.sign(writeOff.minor) * change.minor,
-      );
+    if (!writeOff) continue;
+    const lossAccount = fullName(writeOff.against ?? 'loss', writeOff.action);
+    addTo(oppositeAmounts, lossAccount, -Math.sign(writeOff.minor) * change.minor);
   }
   const ownAmount = -sum([...oppositeAmounts.values()]);
   const ownAccount = to === undefined ? `party:${draft.account.whose.party.id}` : fullName(to, action);
-  const lines = [[ownAccount, ownAmount] as const, ...oppositeAmounts];
-  return lines.filter(([, minor]) => minor !== 0).map(([account, minor]) => ({ account, minor }));
+  const oppositeLines = [...oppositeAmounts].map(([account, minor]) => ({ account, minor }));
+  return [{ account: ownAccount, minor: ownAmount }, ...oppositeLines].filter(({ minor }) => minor !== 0);
 }
 
 /** The side of a match that is a write-off, if one is. */

@@ -1,4 +1,6 @@
-// Matches payments and credits with debts, and undoes matches when an item is reversed.
+// Matches payments and credits with debts, and undoes matches when an item is reversed. An item above zero is a debit,
+// and one below zero a credit. A `bound` item is an advance or a deposit. An item has a `payer` if somebody else, such
+// as a guarantor, paid for the party.
 import { Seq } from 'immutable';
 import { partition } from 'es-toolkit';
 import { associationBook } from '../../framework/streams';
@@ -55,8 +57,11 @@ export function cancelInstalments(draft: Draft, loan: string): void {
   for (const { itemId } of instalments) replaceWriteOffs(draft, itemId, settlement);
 }
 
-/** Matches open credits with open debts. Deposits and advances come first, and only settle items of their joint action. */
+/**
+ * Matches open credits with open debts. Deposits and advances come first, and only settle items of their joint action.
+ */
 export function matchOpenItems(draft: Draft): void {
+  // A pair is bound if either of its items is.
   const [boundPairs, freePairs] = partition(
     matchablePairs(draft),
     ({ debit, credit }) => (debit.bound ?? credit.bound) === true,
@@ -72,16 +77,16 @@ export function matchOpenItems(draft: Draft): void {
 }
 
 /**
- * All pairs of open items that could settle each other, in the order of their dates. A payment to the party that is being
- * posted comes first, so that it uses the party's credit before it becomes a debt. What somebody paid for the party can
- * only be returned to that payer.
+ * All pairs of open items that could settle each other, in the order of their dates. A payment to the party that is
+ * being posted comes first, so that it uses the party's credit before it becomes a debt. What somebody paid for the
+ * party can only be returned to that payer.
  */
 function matchablePairs({ account, by: postedId }: Draft): { debit: Item; credit: Item }[] {
   const open = openItems(account).filter(
     (item) => item.kind !== 'WRITE_OFF' && !(item.minor > 0 && isOnHold(account.items, item)),
   );
   const byDate = Seq(open)
-    .sortBy((item) => currentDueDate(account.items, item) ?? item.paidAt!)
+    .sortBy((item) => currentDueDate(account.items, item) ?? item.paidAt)
     .toArray();
   const [payout, otherDebits] = partition(
     byDate.filter(({ minor }) => minor > 0),
@@ -100,7 +105,6 @@ function matchablePairs({ account, by: postedId }: Draft): { debit: Item; credit
 function canBeSetOff({ whose: { party, book = associationBook } }: OpenAccount, debit: Item, credit: Item): boolean {
   if (party.id !== book || debit.kind !== 'OBLIGATION' || credit.kind !== 'OBLIGATION') return true;
   const { action, against } = credit;
-  return (
-    action !== undefined && isOfAction(debit, action) && debit.action!.part === action.part && debit.against === against
-  );
+  if (!action || !debit.action) return false;
+  return isOfAction(debit, action) && debit.action.part === action.part && debit.against === against;
 }

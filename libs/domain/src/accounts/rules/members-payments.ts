@@ -1,4 +1,5 @@
-// Which debts a member's payment settles if it names none, or if it is entered after later payments.
+// Decides which debts a member's payment settles if it names no bill (an "unnamed" payment), or if it is entered after
+// payments that were made later.
 import { sortBy } from 'es-toolkit';
 import { days } from '@jointly/kernel';
 import { currentDueDate, type Item } from '../state/account';
@@ -7,38 +8,47 @@ import { firstBill, isExcused, isOnHold, ownCharges } from '../state/continued-b
 import { differenceId } from '../state/item-ids';
 import type { Draft } from './draft';
 
-/** The open debts that the member could know of when it paid, by their due dates. A bank gives only the day of a payment. */
+/**
+ * The open debts that the member could know of when it paid, by their due dates. A bank gives only the day of a
+ * payment.
+ */
 function debtsKnownAt({ account }: Draft, { paidAt = '' }: { readonly paidAt?: string }): Item[] {
   const { items } = account;
   const debts = openItems(account)
     .filter(({ kind, minor, bound, payer }) => minor > 0 && kind !== 'WRITE_OFF' && !bound && !payer)
     .filter((debt) => !isOnHold(items, debt));
-  const known = debts.filter(
-    (debt) => Date.parse(firstBill(items, debt).datedAt ?? paidAt) < Date.parse(paidAt) + days(1),
-  );
-  return sortBy(known, [(debt) => currentDueDate(items, debt) ?? debt.paidAt]);
+  const endOfPaymentDay = Date.parse(paidAt) + days(1);
+  const billedBefore = debts.filter((debt) => Date.parse(firstBill(items, debt).datedAt ?? paidAt) < endOfPaymentDay);
+  return sortBy(billedBefore, [(debt) => currentDueDate(items, debt) ?? debt.paidAt]);
 }
 
 /** Whether the first few of these amounts add up to the total. */
 function beginWithTotal(amounts: readonly number[], total: number): boolean {
   let sum = 0;
-  return amounts.some((minor) => (sum += minor) === total);
+  for (const minor of amounts) {
+    sum += minor;
+    if (sum === total) return true;
+  }
+  return false;
 }
 
 /**
- * An unnamed payment settles what is due first, except for what is unsigned or excused. Its amount can show that the
- * member meant only its bills from joint actions, or meant everything.
+ * An unnamed payment settles what is due first. It leaves out goods that the member did not sign for, and bills that
+ * mediators excused. But its amount can show that the member meant only its bills from joint actions, or everything:
+ * the first of these three readings by which the payment settles some debts exactly is used.
  */
 export function matchUnnamedPayment(draft: Draft, paymentId: string): void {
   const payment = draft.item(paymentId);
   const debts = debtsKnownAt(draft, payment);
-  const agreed = (debt: Item) =>
+  const agreedAmount = (debt: Item) =>
     isExcused(draft.account.items, debt) ? 0 : Math.max(0, debt.open - (debt.observed?.unsigned ?? 0));
-  const counted = (debt: Item) => (debt.observed ? agreed(debt) : 0);
-  const whole = ({ open }: Item) => open;
-  const meant =
-    [agreed, counted, whole].find((amountOf) => beginWithTotal(debts.map(amountOf), payment.open)) ?? agreed;
-  for (const debt of debts) draft.match(debt.itemId, paymentId, Math.min(meant(debt), freeCredit(draft.account)));
+  const reliabilityAmount = (debt: Item) => (debt.observed ? agreedAmount(debt) : 0);
+  const wholeAmount = ({ open }: Item) => open;
+  const exactReading = [agreedAmount, reliabilityAmount, wholeAmount].find((reading) =>
+    beginWithTotal(debts.map(reading), payment.open),
+  );
+  const meantAmount = exactReading ?? agreedAmount;
+  for (const debt of debts) draft.match(debt.itemId, paymentId, Math.min(meantAmount(debt), freeCredit(draft.account)));
 }
 
 /**
@@ -62,7 +72,9 @@ export function releaseLaterPayments(draft: Draft, { paidAt = '' }: { readonly p
   return ids;
 }
 
-/** Makes room on a bill for a payment that was made before a credit, such as rent or proceeds, was set off against it. */
+/**
+ * Makes room on a bill for a payment that was made before a credit, such as rent or proceeds, was set off against it.
+ */
 export function releaseLaterSetOffs(draft: Draft, billId: string, paymentId: string): void {
   const { paidAt = '', open } = draft.item(paymentId);
   for (const match of draft.getMatches(billId).slice(-mostReleased).toReversed()) {
@@ -79,5 +91,5 @@ export function releaseLaterSetOffs(draft: Draft, billId: string, paymentId: str
   }
 }
 
-/** Leaves room in the event to make all these matches again. */
+/** The most matches that are undone for one payment. The limit leaves room in the event to make them all again. */
 const mostReleased = 100;

@@ -56,7 +56,9 @@ export const obligationFields = {
   corrects: optionalFlag(),
   /** Set if the amount is the change of a bill that was computed again. What a dispute decided on it still counts. */
   revises: optionalFlag(),
-  /** For a voided or credited document: the numbers of those that were approved beside it, and may have taken its place. */
+  /**
+   * For a voided or credited document: the numbers of those that were approved beside it, and may have taken its place.
+   */
   replacedBy: optional(listSchema(nameSchema, mostFormerDocuments)),
   ...dateField,
 };
@@ -67,7 +69,10 @@ export type Obligation = FieldValues<typeof obligationFields> & {
   readonly action: Action;
 };
 
-/** A new debt in either direction. What a member owes for a joint action counts for its reliability, by the present rules. */
+/**
+ * A new debt in either direction. What a member owes for a joint action counts for its reliability, by the present
+ * rules.
+ */
 export function newDebt(
   { party, itemId, action, against, dueAt, guaranteed, foreignAmount, unsigned }: Obligation,
   amount: Money,
@@ -75,7 +80,7 @@ export function newDebt(
   { graceDays, paymentDueDays, paymentReference: reference }: AssociationRules,
 ): NewItem {
   const countsForReliability = party.kind === 'MEMBER' && amount.minor > 0 && isJointAction(action);
-  // `reference` has no effect any more, but the event requires it.
+  // The present formula of reliability does not use `reference`, but the event requires it.
   const observed = countsForReliability && { observed: { graceDays, reference, ...ifSet({ unsigned }) } };
   const usualDueAt = against === 'cost' && amount.minor < 0 ? daysAfter(now, paymentDueDays) : now;
   return {

@@ -1,16 +1,27 @@
-// A bill that was lowered and raised again has several items, and is still one commitment.
+// A bill that was lowered and raised again has several items on the account. For the member's reliability it is still
+// one commitment, so its items are merged before they are judged.
 import { sumBy } from 'es-toolkit';
 import { currentDueDate, type Item, type Items } from '../state/account';
 import { billsOfSameDebt, findDisputedBill } from '../state/continued-bills';
 
-/** The item as the figures of trust count it. The first item of a commitment stands for all, and the others for nothing. */
+/** Items of the same debt are one commitment only if they have the same due date and the same dispute. */
+const commitmentKey = (items: Items, bill: Item): string =>
+  `${currentDueDate(items, bill)} ${findDisputedBill(items, bill)?.itemId}`;
+
+/**
+ * Returns the item as it counts for reliability. The first item of a commitment gets the amounts of all its items, and
+ * the others get none.
+ */
 export function asOneCommitment(items: Items, item: Item): Item {
   const { observed } = item;
-  if (!observed || item.left === 0 || !(item.continues ?? item.continuedBy)) return item;
-  const termsOf = (bill: Item) => `${currentDueDate(items, bill)} ${findDisputedBill(items, bill)?.itemId}`;
-  const bills = billsOfSameDebt(items, item).filter((bill) => bill.left > 0 && termsOf(bill) === termsOf(item));
-  if (bills[0]?.itemId !== item.itemId) return { ...item, left: 0, open: 0, matchedBy: [] };
-  const lapsed = currentDueDate(items, item);
+  const hasLinkedBills = item.continues !== undefined || item.continuedBy !== undefined;
+  if (!observed || item.left === 0 || !hasLinkedBills) return item;
+  const key = commitmentKey(items, item);
+  const bills = billsOfSameDebt(items, item).filter((bill) => bill.left > 0 && commitmentKey(items, bill) === key);
+  const isFirstItem = bills[0]?.itemId === item.itemId;
+  if (!isFirstItem) return { ...item, left: 0, open: 0, matchedBy: [] };
+  const dueAt = currentDueDate(items, item);
+  const hasLapsed = bills.some((bill) => bill.lapsed === dueAt);
   return {
     ...item,
     left: sumBy(bills, ({ left }) => left),
@@ -18,6 +29,6 @@ export function asOneCommitment(items: Items, item: Item): Item {
     matchedBy: bills.flatMap(({ matchedBy }) => matchedBy),
     // Lowering a bill leaves its unsigned amount as it was, so a sum would count those goods twice.
     observed: { ...observed, unsigned: Math.max(...bills.map((bill) => bill.observed?.unsigned ?? 0)) },
-    ...(lapsed && bills.some((bill) => bill.lapsed === lapsed) && { lapsed }),
+    ...(dueAt && hasLapsed && { lapsed: dueAt }),
   };
 }

@@ -10,30 +10,33 @@ import { computePosting, type PostingOptions } from './effects';
 export class Postings {
   readonly events: Extract<AccountEvent, { type: 'ItemPosted' }>[] = [];
   /** Computes the latest posting, and replaces it if it was computed before. */
-  private postLatest?: (isFollowed: boolean) => void;
+  private postLatest?: (position: { readonly isFollowed: boolean }) => void;
 
   constructor(
     public account: OpenAccount,
     private readonly now: Instant,
     /** Fields that every item gets. An item keeps a document of its own. */
     private readonly details: Partial<NewItem> = {},
-    /** Set if only the last item is matched with free credit, which would otherwise pay bills that the next item changes. */
+    /**
+     * Set if free credit is matched only after the last item. Otherwise it would pay bills that the next item changes.
+     * Nobody knows which item is the last, so each is posted as if it were, and computed again if another one follows.
+     */
     private readonly matchesOnce = false,
   ) {}
 
   /** @param settlesFirst the ids of the items that it is matched with before all others */
   post(item: NewItem, settlesFirst: readonly string[] = [], options: PostingOptions = {}): void {
-    if (this.matchesOnce) this.postLatest?.(true);
+    if (this.matchesOnce) this.postLatest?.({ isFollowed: true });
     const before = this.account;
     const details = item.document === undefined ? this.details : omit(this.details, ['document', 'formerDocuments']);
-    const place = this.events.length;
-    this.postLatest = (isFollowed) => {
-      const how = { isFollowed, ...options };
-      const posting = computePosting(before, { ...item, ...details }, this.now, settlesFirst, how);
+    const index = this.events.length;
+    this.postLatest = ({ isFollowed }) => {
+      const allOptions = { isFollowed, ...options };
+      const posting = computePosting(before, { ...item, ...details }, this.now, settlesFirst, allOptions);
       this.account = withPosting(before, posting);
-      this.events[place] = { type: 'ItemPosted', data: posting };
+      this.events[index] = { type: 'ItemPosted', data: posting };
     };
-    this.postLatest(false);
+    this.postLatest({ isFollowed: false });
   }
 }
 

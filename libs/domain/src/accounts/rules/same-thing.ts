@@ -1,4 +1,5 @@
-// An obligation corrects only items for the same thing: the same part of a joint action, and the same kind of cost or income.
+// An obligation corrects only items for the same thing: the same part of a joint action, and the same kind of cost or
+// income.
 import { intersection } from 'es-toolkit';
 import { isOfAction, itemsOfAction, type Item, type Items } from '../state/items';
 import type { Obligation } from './obligation';
@@ -16,7 +17,10 @@ export const itemsForSameThing = (items: Items, obligation: Obligation): Item[] 
 export const billsForSameThing = (items: Items, obligation: Obligation): Item[] =>
   itemsForSameThing(items, obligation).filter(({ undoes, minor }) => undoes === undefined && minor > 0);
 
-/** Its document, and those that this credits or replaces. Undefined stands for none, as with the difference after a hand-out. */
+/**
+ * Lists the number of an item's document, and the numbers of those that it credits or replaces. The first entry is
+ * undefined for an item without a document, such as the difference after a hand-out.
+ */
 export const documentsOf = ({ document, formerDocuments = [] }: Pick<Obligation, 'document' | 'formerDocuments'>) => [
   document,
   ...formerDocuments,

@@ -1,5 +1,5 @@
 // Lets a small difference between a payment and its bill go, so that nobody is reminded of it or has to refund it.
-import { money, type Money } from '@jointly/kernel';
+import { ifSet, money, type Money } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { NewItem } from '../events';
 import { getMatches } from '../state/balances';
@@ -21,8 +21,9 @@ const hadDifference = (account: OpenAccount, bill: Item): boolean =>
   matchedItems(account, bill.itemId).some(({ itemId }) => (account.items.get(differenceId(itemId))?.left ?? 0) > 0);
 
 /**
- * The write-off of what a payment was too low or too high for the last bill that it paid, and the item of which this
- * amount is open: the bill or the payment. Undefined if it is above the limit or 1 % of the bill, or if the bill had a difference already.
+ * Finds the amount by which a payment was too low or too high for the last bill that it paid. Returns the write-off of
+ * that amount, and the item on which it is open: the bill or the payment. Returns undefined if the amount is above the
+ * limit or above 1 % of the bill, or if the bill had a difference already.
  * @param account the account after the payment was posted
  */
 export function findSmallDifference(account: OpenAccount, paymentId: string, limit: Money | undefined) {
@@ -39,7 +40,7 @@ export function findSmallDifference(account: OpenAccount, paymentId: string, lim
     kind: 'WRITE_OFF',
     amount: money(-Math.sign(openItem.minor) * openItem.open, account.currency),
     against: openItem.minor > 0 ? expenseAccount('DIFFERENCES') : incomeAccount('DIFFERENCES'),
-    datedAt: payment.paidAt!,
+    ...ifSet({ datedAt: payment.paidAt }),
   };
   return { writeOff, openItemId: openItem.itemId };
 }

@@ -14,7 +14,7 @@ export function usedNumberRefusal(
   recorded: Iterable<{ readonly number: string; readonly voided?: boolean }>,
   { account }: AccountLookups,
 ): Refusal | undefined {
-  const isRecorded = [...recorded].some((other) => !other.voided && other.number === number);
+  const isRecorded = [...recorded].some((invoice) => !invoice.voided && invoice.number === number);
   return isRecorded || hasDocument(account.state, number) ? refusal('INVOICE_RECORDED') : undefined;
 }
 

@@ -1,4 +1,11 @@
-// What was taken back of a bill, and what became of the payments and write-offs that had settled it.
+// When a correction lowers a bill, the payments that had settled it become free and may pay other bills. If the amount
+// is then billed again, these functions find out how much of it can keep its old due date, and move the payments back.
+//
+// Example: a paid bill of 900 is voided after its due date, and issued again. The new bill keeps the old due date only
+// as far as the old payment settles it again at once. If the member got 400 back meanwhile, those 400 are due anew.
+//
+// An item's `left` is the part that was not reversed, `open` the unmatched part of that, and `nth` its place in the
+// order of posting.
 import { clamp, maxBy, partition, sumBy } from 'es-toolkit';
 import { sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -11,29 +18,35 @@ import { findSwappedDecision, isStandingDecision } from './dispute-reductions';
 import type { Draft } from './draft';
 import { isPrepayment } from './waiver';
 
-/** The corrections that lowered a debt. A decision on a dispute is none, and neither is the return of a prepayment. */
-function correctionsOf({ items }: OpenAccount, bill: Item): Item[] {
+/** Lists the corrections that lowered a bill's debt, without decisions on disputes and returns of prepayments. */
+function listCorrections({ items }: OpenAccount, bill: Item): Item[] {
   const billIds = billsOfSameDebt(items, bill).map(({ itemId }) => itemId);
-  return (bill.action ? itemsOfAction(items, bill.action) : []).filter(
+  if (!bill.action) return [];
+  return itemsOfAction(items, bill.action).filter(
     ({ itemId, undoes = '' }) => billIds.includes(undoes) && !isPostedByDecision(itemId) && !isPrepayment(itemId),
   );
 }
 
+/** Whether the item reverses a bill only so that it can be restored with another due date. */
 const isRedating = ({ itemId, undoes = '' }: Item): boolean => itemId === redatingId(undoes);
 
-/** What the latest voided invoice or credit note took off each of these bills' debts, unless it was billed again. */
+/**
+ * Finds the latest voided invoice or credit note that lowered any of these bills. Returns a function that tells how
+ * much this document took off a bill's debt since that bill was posted.
+ */
 export function lastTakenBack(account: OpenAccount, bills: readonly Item[]): (bill: Item) => number {
   const correctionsSince = (bill: Item) =>
-    correctionsOf(account, bill).filter(({ nth, left }) => nth > bill.nth && left > 0);
-  const latest = maxBy(bills.flatMap(correctionsSince), ({ nth }) => nth)?.document;
-  return (bill) => sumBy(correctionsSince(bill), ({ document, left }) => (latest && document === latest ? left : 0));
+    listCorrections(account, bill).filter(({ nth, left }) => nth > bill.nth && left > 0);
+  const latestDocument = maxBy(bills.flatMap(correctionsSince), ({ nth }) => nth)?.document;
+  if (!latestDocument) return () => 0;
+  return (bill) => sumBy(correctionsSince(bill), ({ document, left }) => (document === latestDocument ? left : 0));
 }
 
 /**
- * What had settled a bill until a correction undid that, the oldest first. A match that the same obligation had made
- * just before never really stood, and neither did one for the amount of a dispute's reduction.
+ * Lists the matches of a bill that a correction undid, the oldest first. It leaves out matches that the same obligation
+ * had made just before. The list is empty if the correction only took the place of a dispute's reduction.
  */
-function undoneMatches({ items }: OpenAccount, correction: Item): Match[] {
+function listUndoneMatches({ items }: OpenAccount, correction: Item): Match[] {
   if (findSwappedDecision(items, correction)) return [];
   const billId = originalIdOf(items, correction.itemId);
   return correction.changed
@@ -45,15 +58,20 @@ function undoneMatches({ items }: OpenAccount, correction: Item): Match[] {
     .reverse();
 }
 
-/** The other debts that a credit has paid since a correction. One that fell due meanwhile keeps it, since it was shown as paid. */
-function matchesSince(account: OpenAccount, creditId: string, correction: Item, now: Instant): Match[] {
+/**
+ * Lists the matches by which a credit has paid other debts since a correction. A debt that fell due meanwhile is left
+ * out. It keeps the credit, because the member saw it as paid.
+ */
+function listMatchesSince(account: OpenAccount, creditId: string, correction: Item, now: Instant): Match[] {
   const { items } = account;
   return getMatches(account, creditId).filter(({ debit, by }) => {
     const bill = getOrThrow(items, debit);
     if (debtIdOf(items, bill) === debtIdOf(items, correction)) return false;
     const dueAt = currentDueDate(items, bill) ?? now;
     const fellDue = (correction.datedAt ?? now) < dueAt && dueAt < now;
-    return bill.kind === 'OBLIGATION' && (items.get(by)?.nth ?? -1) >= correction.nth && !fellDue;
+    if (bill.kind !== 'OBLIGATION' || fellDue) return false;
+    const causeOfMatch = items.get(by);
+    return causeOfMatch !== undefined && causeOfMatch.nth >= correction.nth;
   });
 }
 
@@ -63,13 +81,20 @@ function spareAmount(account: OpenAccount, creditId: string): number {
   return kind === 'WRITE_OFF' || bound ? open : clamp(freeCredit(account, payer), 0, open);
 }
 
-/** What each correction took off a debt and no later bill has charged again, by its id. A bill undoes the latest first. */
-function amountsNotRebilled({ items }: OpenAccount, bill: Item, corrections: readonly Item[]): Map<string, number> {
+/**
+ * Calculates, for the id of each correction, how much it took off the debt that no later bill has charged again. A
+ * later bill first charges what the latest correction took off.
+ */
+function calculateAmountsNotRebilled(
+  { items }: OpenAccount,
+  bill: Item,
+  corrections: readonly Item[],
+): Map<string, number> {
   const amounts = new Map(corrections.map(({ itemId, left }) => [itemId, left]));
   for (const { itemId, nth, continues } of billsOfSameDebt(items, bill)) {
-    const billedAt = items.get(redatingId(itemId))?.nth ?? nth;
+    const billNumber = items.get(redatingId(itemId))?.nth ?? nth;
     let rest = continues?.minor ?? 0;
-    for (const correction of corrections.filter((earlier) => earlier.nth < billedAt).reverse()) {
+    for (const correction of corrections.filter((earlier) => earlier.nth < billNumber).reverse()) {
       const amount = amounts.get(correction.itemId) ?? 0;
       amounts.set(correction.itemId, Math.max(0, amount - rest));
       rest = Math.max(0, rest - amount);
@@ -79,30 +104,44 @@ function amountsNotRebilled({ items }: OpenAccount, bill: Item, corrections: rea
 }
 
 /**
- * How much of a bill's debt can be billed again with its due date. After that date, it is only what was overdue already or is
- * settled again at once. So a correction never makes a member late.
+ * Calculates how much of a bill's debt can be billed again with its old due date. Once that date has passed, this is
+ * only what was overdue already or is settled again at once. So a correction never makes a member late.
  * @param reduction what a decision on a dispute will take off the debt again
  */
 export function continuableAmount(account: OpenAccount, bill: Item, reduction: number, now: Instant): number {
   const dueAt = currentDueDate(account.items, bill) ?? now;
-  const corrections = correctionsOf(account, bill).filter((correction) => !isRedating(correction));
+  const corrections = listCorrections(account, bill).filter((correction) => !isRedating(correction));
   const continued = sumBy(billsOfSameDebt(account.items, bill), ({ continues }) => continues?.minor ?? 0);
   const takenBack = sumBy(corrections, ({ left }) => left) - continued;
   if (dueAt >= now) return takenBack;
-  const notRebilled = amountsNotRebilled(account, bill, corrections);
+  const notRebilled = calculateAmountsNotRebilled(account, bill, corrections);
   const overdueOrSettled = sumBy(corrections, (correction) => {
     if (findSwappedDecision(account.items, correction)) return 0;
-    const undone = undoneMatches(account, correction);
-    const overdue = (correction.datedAt ?? now) > dueAt ? -correction.minor - sumMinor(undone) : 0;
-    const settled = sumBy(undone, ({ credit, minor }) =>
-      Math.min(minor, spareAmount(account, credit) + sumMinor(matchesSince(account, credit, correction, now))),
-    );
-    return Math.min(notRebilled.get(correction.itemId) ?? 0, overdue + settled);
+    const harmlessAmount = calculateOverdueOrSettled(account, correction, dueAt, now);
+    return Math.min(notRebilled.get(correction.itemId) ?? 0, harmlessAmount);
   });
   return Math.min(takenBack, overdueOrSettled + reduction);
 }
 
-/** How much of a credit that is taken back can return to its bill without making the member late. Infinity if all can. */
+/**
+ * Calculates how much of what a correction took off a bill was overdue already, or was settled by credits that can
+ * settle it again.
+ */
+function calculateOverdueOrSettled(account: OpenAccount, correction: Item, dueAt: Instant, now: Instant): number {
+  const undone = listUndoneMatches(account, correction);
+  const wasPastDue = (correction.datedAt ?? now) > dueAt;
+  const overdue = wasPastDue ? -correction.minor - sumMinor(undone) : 0;
+  const settled = sumBy(undone, ({ credit, minor }) => {
+    const spentElsewhere = sumMinor(listMatchesSince(account, credit, correction, now));
+    return Math.min(minor, spareAmount(account, credit) + spentElsewhere);
+  });
+  return overdue + settled;
+}
+
+/**
+ * When a credit note is voided, its amount returns to the bill. This calculates how much can return without making the
+ * member late. The result is Infinity if all of it can.
+ */
 export function restorableAmount(account: OpenAccount, creditId: string, now: Instant): number {
   const { items } = account;
   const credit = getOrThrow(items, creditId);
@@ -112,17 +151,20 @@ export function restorableAmount(account: OpenAccount, creditId: string, now: In
   const isDecidedSince = itemsOfDecisions(items).some(
     ({ itemId, undoes, nth }) => undoes === bill.itemId && nth > credit.nth && isStandingDecision(items, itemId),
   );
-  const isReducedAgain = isDecidedSince || isStandingDecision(items, findSwappedDecision(items, credit) ?? '');
-  return canMakeLate && !isReducedAgain ? sumMinor(undoneMatches(account, credit)) : Infinity;
+  // A decision on a dispute takes the amount off again if it came after the credit, or if the credit had replaced it.
+  const swappedDecisionId = findSwappedDecision(items, credit);
+  const isReducedAgain =
+    isDecidedSince || (swappedDecisionId !== undefined && isStandingDecision(items, swappedDecisionId));
+  return canMakeLate && !isReducedAgain ? sumMinor(listUndoneMatches(account, credit)) : Infinity;
 }
 
 /** Settles a bill with what had settled the earlier ones, even if that has paid other bills since. */
 export function settleAsBefore(draft: Draft, billId: string, now: Instant): void {
-  const [redatings, corrections] = partition(correctionsOf(draft.account, draft.item(billId)), isRedating);
+  const [redatings, corrections] = partition(listCorrections(draft.account, draft.item(billId)), isRedating);
   for (const correction of [...corrections.reverse(), ...redatings])
-    for (const { credit, minor } of undoneMatches(draft.account, correction)) {
+    for (const { credit, minor } of listUndoneMatches(draft.account, correction)) {
       const needed = Math.min(minor, draft.item(billId).open);
-      const elsewhere = matchesSince(draft.account, credit, correction, now);
+      const elsewhere = listMatchesSince(draft.account, credit, correction, now);
       for (const match of elsewhere) draft.reduce(match, needed - spareAmount(draft.account, credit));
       draft.match(billId, credit, Math.min(needed, spareAmount(draft.account, credit)));
     }

@@ -5,6 +5,7 @@ import { postTransfer } from './postings';
 import type { Reaction } from '../../framework/process-manager';
 
 interface OwnShare {
+  /** The cost that the association bears itself, and does not charge to members. */
   readonly borne: Money;
   /** The part of `borne` that the reserve covers. The rest is a loss. */
   readonly fromReserve?: Money | undefined;

@@ -1,6 +1,6 @@
-// All kinds of joint action post to accounts, and learn about payments, by these functions. Posting the same item again
-// changes nothing.
-import { ifSet, negateMoney, type RecordedEvent, type Instant, type Money } from '@jointly/kernel';
+// The processes of joint actions use these functions to build their commands to accounts (reactions), and to learn
+// about payments. Posting the same item again changes nothing.
+import { ifSet, negateMoney, orThrow, type Instant, type Money, type RecordedEvent } from '@jointly/kernel';
 import type { Reaction } from '../../framework/process-manager';
 import { bookOf, associationBook } from '../../framework/streams';
 import type { Action, Party, Standing, Posting } from '../events';
@@ -73,15 +73,16 @@ export const postTransfer = (item: Transfer): Reaction[] =>
  * The items of joint actions, or of one kind, that an account's event settled or opened again. The event lists them as
  * `standing`, with their open amounts. A new item that is open is left out, since the joint action itself posted it.
  */
-export const itemsWithNewStatus = (
-  { type, data }: RecordedEvent,
-  kind?: string,
-): readonly (Standing & { readonly party: Party; readonly action: Action })[] => {
+export function itemsWithNewStatus({ type, data }: RecordedEvent, kind?: string): readonly ChangedItem[] {
   const { party, itemId, standing = [] } = data as unknown as Partial<Posting>;
   const newItemId = type === 'ItemPosted' ? itemId : undefined;
-  return standing.flatMap(({ action, ...item }) =>
-    action && (kind ?? action.kind) === action.kind && (item.open === 0 || item.itemId !== newItemId)
-      ? [{ ...item, action, party: party! }]
-      : [],
-  );
-};
+  const changedItems: ChangedItem[] = [];
+  for (const { action, ...item } of standing) {
+    if (!action || (kind !== undefined && action.kind !== kind)) continue;
+    const isNewAndOpen = item.itemId === newItemId && item.open !== 0;
+    if (!isNewAndOpen) changedItems.push({ ...item, action, party: orThrow(party, 'the party of an account’s event') });
+  }
+  return changedItems;
+}
+
+type ChangedItem = Standing & { readonly party: Party; readonly action: Action };

@@ -1,5 +1,8 @@
 // The state of an account: its items, and which of them settle each other. A member who owes 300 and pays 500 has two
 // items, which are matched for 300. The other 200 stay open as the member's credit.
+//
+// No item is ever deleted. A reversal is a new item that `undoes` a part of an earlier one, which lowers that item's
+// `left`. A reversal can be reversed too, which restores the earlier item. `items.ts` explains all fields of an item.
 import { Map, OrderedMap, Set } from 'immutable';
 import { omit } from 'es-toolkit';
 import { ifSet, type Currency, type Instant, type Money, type PersonId } from '@jointly/kernel';
@@ -80,22 +83,22 @@ export const isMembersPayment = ({ whose }: OpenAccount, { kind, amount, undoes,
   whose.party.kind === 'MEMBER' && kind === 'PAYMENT' && amount.minor < 0 && !undoes && !bound && !payer;
 
 /** The first entry or posting opens the account. */
-export const openAccount = (
+export function openAccount(
   state: AccountState,
   { party, book, amount }: Whose & { readonly amount: Money },
-): OpenAccount =>
-  state.status === 'OPEN'
-    ? state
-    : {
-        status: 'OPEN',
-        whose: { party, ...ifSet({ book }) },
-        currency: amount.currency,
-        items: OrderedMap<string, Item>(),
-        open: Set<string>(),
-        matches: Map<string, Match>(),
-        entered: Map<string, Entered>(),
-        rejected: Map<string, true>(),
-      };
+): OpenAccount {
+  if (state.status === 'OPEN') return state;
+  return {
+    status: 'OPEN',
+    whose: { party, ...ifSet({ book }) },
+    currency: amount.currency,
+    items: OrderedMap<string, Item>(),
+    open: Set<string>(),
+    matches: Map<string, Match>(),
+    entered: Map<string, Entered>(),
+    rejected: Map<string, true>(),
+  };
+}
 
 /** Adds an item with all changes of its posting. */
 export function withPosting(before: OpenAccount, { matches, standing, ...posting }: Posting): OpenAccount {
@@ -120,7 +123,7 @@ export function withEffects(before: OpenAccount, { matches, standing }: Effects,
   return { ...account, items };
 }
 
-/** Adds an item, which reduces the item that it reverses. */
+/** Adds an item without its matches. If it is a reversal, the item that it reverses is reduced. */
 export function withPostedItem(
   before: OpenAccount,
   { amount, undoes, dueAt, continues, ...details }: NewItem,
@@ -172,7 +175,10 @@ const withItem = (account: OpenAccount, item: Item): OpenAccount => ({
   open: item.open > 0 ? account.open.add(item.itemId) : account.open.delete(item.itemId),
 });
 
-/** Reduces an item by `size`, or increases it if that is negative. If it is a reversal, the item that it reversed changes the other way. */
+/**
+ * Reduces an item by `size`, or increases it if that is negative. If the item is a reversal, the item that it reversed
+ * changes the other way.
+ */
 function withReducedItem(account: OpenAccount, id: string, size: number): OpenAccount {
   const item = getOrThrow(account.items, id);
   const { kind, undoes, left } = item;
@@ -191,7 +197,9 @@ export function reversibleAmount(items: Items, id: string): number {
   return restoredId === undefined ? left : Math.min(left, reversibleAmount(items, restoredId));
 }
 
-/** The ids from an item back to the original: the item, the one that it reverses, the one that this reverses, and so on. */
+/**
+ * The ids from an item back to the original: the item, the one that it reverses, the one that this reverses, and so on.
+ */
 export function reversalChain(items: Items, id: string): string[] {
   const { undoes } = getOrThrow(items, id);
   return undoes === undefined ? [id] : [id, ...reversalChain(items, undoes)];
@@ -211,18 +219,19 @@ export function withoutBinding(account: OpenAccount, action: Action): OpenAccoun
 export function withMatchChange(account: OpenAccount, change: MatchChange): OpenAccount {
   const { debit, credit, by } = change;
   const key = `${debit} ${credit} ${by}`;
-  const known = account.matches.get(key);
+  const earlierMatch = account.matches.get(key);
   const withLessOpen = (current: OpenAccount, id: string, otherId: string): OpenAccount => {
     const item = getOrThrow(current.items, id);
     const otherItem = getOrThrow(current.items, otherId);
     const isLoss = otherItem.kind === 'WRITE_OFF' && !isSmallDifference(otherItem);
     const lost = isLoss ? item.lost + change.minor : item.lost;
     // A spread would reserve room for 16 more keys in each item.
-    const matchedBy = known ? item.matchedBy : item.matchedBy.concat(key);
+    const matchedBy = earlierMatch ? item.matchedBy : item.matchedBy.concat(key);
     return withItem(current, { ...item, open: item.open - change.minor, lost, matchedBy });
   };
-  const matches = account.matches.set(key, { ...change, minor: (known?.minor ?? 0) + change.minor });
-  return { ...withLessOpen(withLessOpen(account, debit, credit), credit, debit), matches };
+  const matches = account.matches.set(key, { ...change, minor: (earlierMatch?.minor ?? 0) + change.minor });
+  const withDebitChanged = withLessOpen(account, debit, credit);
+  return { ...withLessOpen(withDebitChanged, credit, debit), matches };
 }
 
 /** The due date of an item. Dates that were set by reversed items do not count. */

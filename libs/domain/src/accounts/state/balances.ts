@@ -13,7 +13,9 @@ export const getMatches = ({ items, matches }: OpenAccount, id: string): Match[]
 export const openItems = ({ items, open }: OpenAccount): Item[] =>
   inPostingOrder([...open].map((id) => getOrThrow(items, id)));
 
-/** Leaves out write-offs, since the books contain only their matched part. */
+/**
+ * Adds up the open amounts of some items. It leaves out write-offs, since the books contain only their matched part.
+ */
 const sumOpen = (account: OpenAccount, isCounted: (item: Item) => boolean): number =>
   sumBy(openItems(account), (item) => (item.kind !== 'WRITE_OFF' && isCounted(item) ? item.open : 0));
 

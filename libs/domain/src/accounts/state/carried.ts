@@ -1,4 +1,6 @@
-// The part of an account that later events build on. An auditor who may not see its earlier events starts from it.
+// An auditor may be allowed to see only the later events of an account. To fold them, the auditor needs the earlier
+// state. This file cuts that state down to what the later events build on, so that it reveals as little as possible.
+// Most items in it are "outlines": they keep their links and dates, and lose their amounts.
 import { Map, OrderedMap, Set as ImmutableSet } from 'immutable';
 import { pick } from 'es-toolkit';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -8,18 +10,22 @@ import { billsOfSameDebt, ownCharges } from './continued-bills';
 import { ownersPartId, paymentOfDifference, wholeBillId } from './item-ids';
 import { allItems, type Item, type Items } from './items';
 
-/** Whether its amount enters savings or kept commitments. That of dues, payments and expenses does not. */
-export const entersResults = ({ kind, observed, action, undoes }: Item): boolean =>
-  kind === 'OBLIGATION' && undoes === undefined && (observed !== undefined || (!!action && isJointAction(action)));
+/**
+ * Whether an item's amount counts for savings or kept commitments. The amounts of dues, payments and expenses do not.
+ */
+export function entersResults({ kind, observed, action, undoes }: Item): boolean {
+  if (kind !== 'OBLIGATION' || undoes !== undefined) return false;
+  return observed !== undefined || (action !== undefined && isJointAction(action));
+}
 
-/** What tells how an item settled a bill, and how it is linked with other items. */
+/** These fields say how an item is linked with other items, and how it settled a bill. */
 const outlineFields = [
   ...(['itemId', 'nth', 'kind', 'undoes', 'continues', 'continuedBy', 'dues', 'lapsed'] as const),
   ...(['paidAt', 'countsFrom', 'datedAt', 'guaranteed', 'payer'] as const),
 ];
 
 /** An item without its amounts. Only their signs are left. */
-function outlineOf(item: Item): Item {
+function toOutline(item: Item): Item {
   const { continues, ...links } = pick(item, outlineFields);
   const amounts = { minor: Math.sign(item.minor), left: Math.sign(item.left), open: 0, lost: 0 };
   return {
@@ -32,66 +38,74 @@ function outlineOf(item: Item): Item {
 }
 
 /** A bill with its amounts, and without its texts. */
-const billOf = (item: Item): Item => ({
-  ...outlineOf(item),
+const toBillWithAmounts = (item: Item): Item => ({
+  ...toOutline(item),
   ...pick(item, ['minor', 'left', 'open', 'lost', 'matchedBy', 'action', 'against', 'observed']),
   ...pick(item, ['disputed', 'excused', 'decidedBy']),
 });
 
-/** These items, and all that they lead to. */
-function reachedFrom(items: Items, ids: readonly string[], next: (item: Item) => (string | undefined)[]): Item[] {
+/** Collects the items with these ids, and all items that `listLinks` leads to from them, directly or not. */
+function collectLinkedItems(
+  items: Items,
+  ids: readonly string[],
+  listLinks: (item: Item) => (string | undefined)[],
+): Item[] {
   const reached = new Set(ids);
-  for (const id of reached)
-    for (const other of items.has(id) ? next(getOrThrow(items, id)) : []) if (other) reached.add(other);
+  // The loop also visits the ids that it adds to the set.
+  for (const id of reached) {
+    if (!items.has(id)) continue;
+    for (const linkedId of listLinks(getOrThrow(items, id))) if (linkedId) reached.add(linkedId);
+  }
   return [...reached].flatMap((id) => items.get(id) ?? []);
 }
 
 /** The items that change, or are stated again, together with this one. */
-const changedWith = (items: Items, item: Item) => [
+const listIdsChangedTogether = (items: Items, item: Item) => [
   item.undoes,
   ...ownCharges(items, item.itemId),
   ...billsOfSameDebt(items, item).map(({ itemId }) => itemId),
 ];
 
 /** The items that the figures of a bill look at. */
-const readWith = (items: Items, item: Item) => [
-  ...changedWith(items, item),
+const listIdsReadTogether = (items: Items, item: Item) => [
+  ...listIdsChangedTogether(items, item),
   ...item.dues.map(({ by }) => by),
   paymentOfDifference(item.itemId),
 ];
 
 /**
- * The bills of joint actions and loans that later events name keep their amounts, and how much of them was settled when.
- * Other items that these events or bills lead to lose their amounts, and the rest is left out.
+ * Cuts an account down for an auditor. Bills of joint actions and loans that the later events name keep their amounts
+ * and matches. Other items that these events or bills lead to become outlines. The rest is left out.
  * @param named the ids that occur in the later events and their facts
  */
 export function carriedAccount(account: OpenAccount, named: ReadonlySet<string>): OpenAccount {
-  const changed = reachedFrom(account.items, [...named], (item) => changedWith(account.items, item));
+  const changed = collectLinkedItems(account.items, [...named], (item) => listIdsChangedTogether(account.items, item));
   const bills = changed.filter(entersResults);
   const matches = Map(
     bills.flatMap(({ matchedBy }) => matchedBy).map((key) => [key, getOrThrow(account.matches, key)]),
   );
-  const items = [...outlines(account, changed, matches), ...neighbours(account, changed, named)];
+  const items = [...listOutlines(account, changed, matches), ...listRelatedOutlines(account, changed, named)];
+  const namedNotices = account.notices?.filter((_notice, billId) => named.has(billId));
   return {
     ...pick(account, ['status', 'whose', 'currency']),
-    items: OrderedMap([...items, ...bills.map(billOf)].map((item) => [item.itemId, item])),
+    items: OrderedMap([...items, ...bills.map(toBillWithAmounts)].map((item) => [item.itemId, item])),
     matches,
     open: ImmutableSet(),
     entered: Map(),
     rejected: Map(),
-    prepaidBills: account.prepaidBills?.filter((id) => isAbout(id, changed, named)) ?? ImmutableSet(),
-    notices: (account.notices ?? OrderedMap()).filter((_, id) => named.has(id)).map((one) => ({ ...one, minor: 1 })),
+    prepaidBills: account.prepaidBills?.filter((id) => isActionInvolved(id, changed, named)) ?? ImmutableSet(),
+    notices: namedNotices?.map((notice) => ({ ...notice, minor: 1 })) ?? OrderedMap(),
   };
 }
 
-const isAbout = (actionId: string, changed: readonly Item[], named: ReadonlySet<string>): boolean =>
+const isActionInvolved = (actionId: string, changed: readonly Item[], named: ReadonlySet<string>): boolean =>
   named.has(actionId) || changed.some(({ action }) => action?.id === actionId);
 
-function outlines({ items }: OpenAccount, changed: readonly Item[], matches: Map<string, Match>): Item[] {
+function listOutlines({ items }: OpenAccount, changed: readonly Item[], matches: Map<string, Match>): Item[] {
   const matched = [...matches.values()].flatMap(({ debit, credit }) => [debit, credit]);
   const ids = [...changed.map(({ itemId }) => itemId), ...matched];
-  return reachedFrom(items, ids, (item) => readWith(items, item)).map((item) => ({
-    ...outlineOf(item),
+  return collectLinkedItems(items, ids, (item) => listIdsReadTogether(items, item)).map((item) => ({
+    ...toOutline(item),
     // What is lost of an advance is a cost of its joint action.
     ...(item.kind === 'PAYMENT' && item.minor > 0 && pick(item, ['action', 'lost'])),
     matchedBy: item.matchedBy.filter((key) => matches.has(key)),
@@ -99,10 +113,13 @@ function outlines({ items }: OpenAccount, changed: readonly Item[], matches: Map
 }
 
 /** How a prepayment or a charge counts depends on whether its joint action has a bill, or a part for the owner. */
-function neighbours({ items }: OpenAccount, changed: readonly Item[], named: ReadonlySet<string>): Item[] {
+function listRelatedOutlines({ items }: OpenAccount, changed: readonly Item[], named: ReadonlySet<string>): Item[] {
   const ownersParts = changed.flatMap(({ itemId }) => items.get(ownersPartId(wholeBillId(itemId))) ?? []);
   const billsOfPurchases = allItems(items)
-    .filter(({ action, observed }) => observed && action?.kind === 'bulkPurchase' && isAbout(action.id, changed, named))
-    .map((item) => ({ ...outlineOf(item), ...pick(item, ['action', 'observed']) }));
-  return [...ownersParts.map(outlineOf), ...billsOfPurchases];
+    .filter(
+      ({ action, observed }) =>
+        observed && action?.kind === 'bulkPurchase' && isActionInvolved(action.id, changed, named),
+    )
+    .map((item) => ({ ...toOutline(item), ...pick(item, ['action', 'observed']) }));
+  return [...ownersParts.map(toOutline), ...billsOfPurchases];
 }

@@ -11,7 +11,10 @@ export function partsOfBill(items: Items, billId: string): string[] {
   return ids;
 }
 
-/** The items of the charge on the same account that this item is the owner's part of, if there is one. */
+/**
+ * An owner who uses its own asset is charged for the use, and earns the owner's part of that charge. Given the id of
+ * such an owner's part, this returns the ids of the charge's items. For any other id, the list is empty.
+ */
 export function ownCharges(items: Items, itemId: string): string[] {
   const chargeId = chargeOfOwnersPart(itemId);
   return chargeId !== undefined && items.has(chargeId) ? partsOfBill(items, chargeId) : [];

@@ -17,13 +17,16 @@ export const dateField = {
   datedAt: optional(instantSchema, 'The accounting date: when it counts in the books. Absent for now.'),
 };
 
-/** What follows from a joint action has the date that it names, or else that of the event that caused it. */
+/** A posting from a joint action gets the date that its command names, or else the date of the event that caused it. */
 export function postingDateField({ data, cause, now }: Pick<Command<Dated>, 'data' | 'cause' | 'now'>): Dated {
   const datedAt = data.datedAt ?? cause?.occurredAt ?? now;
   return datedAt === now ? {} : { datedAt };
 }
 
-/** @param earliest such as the accounting date of the item that this one reverses or writes off */
+/**
+ * Refuses an accounting date that is in the future, or before `earliest`.
+ * @param earliest such as the accounting date of the item that this one reverses or writes off
+ */
 export function dateRefusal(
   datedAt: Instant | undefined,
   now: Instant,

@@ -1,10 +1,10 @@
 // How each event changes an account.
 import { Map, OrderedMap, Set } from 'immutable';
 import { omit } from 'es-toolkit';
-import { ifSet } from '@jointly/kernel';
+import { ifSet, orThrow } from '@jointly/kernel';
 import { evolveByType } from '../../framework/fold-table';
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
-import type { AccountEvent } from '../events';
+import type { AccountEvent, RecordedAccountEvent } from '../events';
 import {
   withEffects,
   currentDueDate,
@@ -19,30 +19,40 @@ import {
 } from './account';
 import { getAccountingDate } from './dates';
 
-/** They are for people to read, and no decision needs them. */
+/** These fields of an entry are for people to read. No decision needs them, so the state leaves them out. */
 const textsOfEntry = ['reference', 'reason', 'correctedFrom', 'leftOutRows', 'categoryName'] as const;
 
+/** Adds an entry that waits for a second person. */
+function withWaitingEntry(
+  { data, metadata, occurredAt }: RecordedAccountEvent<'ItemEntered'>,
+  state: AccountState,
+): OpenAccount {
+  const { takesUp = [], evidence, ...item } = omit(data, ['party', 'book', 'partyId', ...textsOfEntry]);
+  const account = withChangedNotices(openAccount(state, data), takesUp, { takenUpBy: data.itemId });
+  // An entry keeps its date, however late it is confirmed.
+  const dated = !item.paidAt && { datedAt: getAccountingDate({ data, occurredAt }) };
+  const entry = { ...item, ...dated, ...(evidence && { hasEvidence: true as const }), enteredBy: metadata.actor };
+  return { ...account, entered: account.entered.set(data.itemId, entry) };
+}
+
+/** Adds a posted item. Payments and advances also keep the time at which they were recorded. */
+function withRecordedPosting(
+  { data, occurredAt, recordedAt }: RecordedAccountEvent<'ItemPosted'>,
+  state: AccountState,
+): OpenAccount {
+  const before = withUnnamedPayment(openAccount(state, data), data.itemId);
+  const account = withPosting(before, { ...data, datedAt: getAccountingDate({ data, occurredAt }) });
+  if (!data.bound && data.kind !== 'PAYMENT') return account;
+  const hasEvidence = before.entered.get(data.itemId)?.hasEvidence;
+  const paymentFields = data.kind === 'PAYMENT' && { postedAt: recordedAt, ...ifSet({ hasEvidence }) };
+  const advanceFields = data.bound && { boundAt: recordedAt };
+  return withChangedItem(account, data.itemId, { ...paymentFields, ...advanceFields });
+}
+
+/** An event with `creates` can be the first of its stream, and then opens the account. */
 export const evolveAccount = evolveByType<AccountState, AccountEvent>({
-  ItemEntered: {
-    creates: ({ data, metadata, occurredAt }, state) => {
-      const { takesUp = [], evidence, ...item } = omit(data, ['party', 'book', 'partyId', ...textsOfEntry]);
-      const account = withChangedNotices(openAccount(state, data), takesUp, { takenUpBy: data.itemId });
-      // An entry keeps its date, however late it is confirmed.
-      const dated = !item.paidAt && { datedAt: getAccountingDate({ data, occurredAt }) };
-      const entry = { ...item, ...dated, ...(evidence && { hasEvidence: true as const }), enteredBy: metadata.actor };
-      return { ...account, entered: account.entered.set(data.itemId, entry) };
-    },
-  },
-  ItemPosted: {
-    creates: ({ data, occurredAt, recordedAt }, state) => {
-      const before = withUnnamedPayment(openAccount(state, data), data.itemId);
-      const account = withPosting(before, { ...data, datedAt: getAccountingDate({ data, occurredAt }) });
-      if (!data.bound && data.kind !== 'PAYMENT') return account;
-      const { hasEvidence } = before.entered.get(data.itemId) ?? {};
-      const payment = data.kind === 'PAYMENT' && { postedAt: recordedAt, ...ifSet({ hasEvidence }) };
-      return withChangedItem(account, data.itemId, { ...payment, ...(data.bound && { boundAt: recordedAt }) });
-    },
-  },
+  ItemEntered: { creates: withWaitingEntry },
+  ItemPosted: { creates: withRecordedPosting },
   // An entry can reserve credit, which is free again once the entry is rejected.
   ItemRejected: ({ entered, rejected, ...account }, { data: { itemId, ...effects } }) =>
     withEffects({ ...account, entered: entered.delete(itemId), rejected: rejected.set(itemId, true) }, effects),
@@ -55,7 +65,7 @@ export const evolveAccount = evolveByType<AccountState, AccountEvent>({
   },
   ReductionReplaced: (account, { data: { itemId } }) => withChangedItem(account, itemId, { replaced: true }),
   ObligationLapsed: (account, { data: { itemId } }) =>
-    withChangedItem(account, itemId, { lapsed: currentDueDate(account.items, getOrThrow(account.items, itemId))! }),
+    withChangedItem(account, itemId, { lapsed: currentDueDate(account.items, getOrThrow(account.items, itemId)) }),
   PaymentEvidenceAdded: (account, { data: { itemId, evidenceId }, metadata: { actor: by } }) =>
     withChangedItem(account, itemId, { addedEvidence: { evidenceId, by } }),
   PaymentEvidenceConfirmed: (account, { data: { itemId } }) =>
@@ -94,8 +104,12 @@ function withUnnamedPayment(account: OpenAccount, itemId: string): OpenAccount {
   return { ...account, unnamedPayments: payments.slice(-mostUnnamedPayments) };
 }
 
-const withChangedNotices = (account: OpenAccount, bills: readonly string[], change: Partial<Notice>): OpenAccount =>
-  bills.reduce((all, bill) => ({ ...all, notices: updateOrThrow(all.notices!, bill, change) }), account);
+function withChangedNotices(account: OpenAccount, billIds: readonly string[], change: Partial<Notice>): OpenAccount {
+  if (billIds.length === 0) return account;
+  let notices = orThrow(account.notices, 'the account’s notices of payment');
+  for (const billId of billIds) notices = updateOrThrow(notices, billId, change);
+  return { ...account, notices };
+}
 
 const withChangedItem = (account: OpenAccount, itemId: string, change: Partial<Item>): OpenAccount => ({
   ...account,

@@ -8,8 +8,8 @@ export const cancellationId = (itemId: string): string => `${itemId}_back`;
 const differenceSuffix = '_diff';
 
 /**
- * The id of the item that is posted with a payment for a small rest that is written off, or for a difference of exchange
- * rates. A payment's reversal has such an item too, which reverses the difference.
+ * The id of the item that is posted with a payment for a small rest that is written off, or for a difference of
+ * exchange rates. A payment's reversal has such an item too, which reverses the difference.
  */
 export const differenceId = (paymentId: string): string => `${paymentId}${differenceSuffix}`;
 
@@ -39,7 +39,7 @@ export const numberedId = (firstId: string, number: number): string => `${firstI
 /** The id of the item that reverses the wrong entry which this one replaces. */
 export const replacedReversalId = (entryId: string): string => numberedId(entryId, 0);
 
-/** The id of the obligation that posted an item, which may have posted several. */
+/** The id of the obligation that posted an item. One obligation can post several items, so their number is cut off. */
 export const obligationIdOf = (itemId: string): string => wholeBillId(itemId).replace(/_\d{1,3}$/, '');
 
 /** Whether an item's id is made from another one by one of the functions above. */

@@ -1,6 +1,6 @@
 // The items of an account, and the ways to find them. Old ones may be packed; see `packing.ts`.
 import { sortBy } from 'es-toolkit';
-import type { Instant, PersonId } from '@jointly/kernel';
+import { orThrow, type Instant, type PersonId } from '@jointly/kernel';
 import { allValues, valuesBy, type Index, type PackableMap } from '../../framework/packed-map';
 import type { Action, MatchChange, NewItem } from '../events';
 import { isPostedByDecision } from './item-ids';
@@ -33,7 +33,7 @@ export interface Item extends Readonly<Omit<NewItem, 'amount' | 'dueAt' | 'count
   /** Its due dates, each with the item that set it. Dates that were set by reversed items do not count. */
   readonly dues: readonly { readonly by: string; readonly dueAt: Instant }[];
   /** The due date whose grace period ended while a part of the item was open. */
-  readonly lapsed?: Instant;
+  readonly lapsed?: Instant | undefined;
   /** The open dispute about it. */
   readonly disputed?: string | undefined;
   /** Set if a dispute excused it. */
@@ -50,7 +50,10 @@ export interface Item extends Readonly<Omit<NewItem, 'amount' | 'dueAt' | 'count
   readonly matchedBy: readonly string[];
 }
 
-/** By their ids. */
+/** The accounting date of an item whose posting is recorded. */
+export const requireItemDate = ({ datedAt }: Item): Instant => orThrow(datedAt, 'the accounting date of a posted item');
+
+/** The items of an account, by their ids. */
 export type Items = PackableMap<Item>;
 
 export const isOfAction = ({ action }: Pick<Item, 'action'>, { kind, id }: Action): boolean =>
@@ -63,7 +66,7 @@ export const signedAmountLeft = ({ minor, left }: Item): number => Math.sign(min
 const decisionsKey = 'outcome_';
 const reserveKey = 'reserve';
 
-/** What everyday decisions search by, so that they open few packs or none. */
+/** Commands search items by these keys. The indexes let them unpack few old items, or none. */
 export const itemIndexes = {
   action: ({ action }) => action?.id,
   document: ({ document }) => document,
@@ -73,7 +76,7 @@ export const itemIndexes = {
 
 export const inPostingOrder = (items: Item[]): Item[] => sortBy(items, ['nth']);
 
-/** This takes as long as the account is, so use one of the searches below where it will do. */
+/** This unpacks every item, which is slow for a long account. Prefer one of the searches below. */
 export const allItems = (items: Items): Item[] => inPostingOrder(allValues(items));
 
 export const itemsOfAction = (items: Items, action: Action): Item[] =>

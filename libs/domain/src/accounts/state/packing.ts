@@ -14,7 +14,8 @@ const packSize = 64;
 export function packOldItems(state: AccountState, now: Instant): AccountState {
   if (state.status === 'ABSENT') return state;
   const before = later(now, -packedAfter);
-  const old = [...unpackedOf(state.items).values()].filter(({ open, datedAt }) => open === 0 && datedAt! < before);
+  const isSettledAndOld = ({ open, datedAt }: Item): boolean => open === 0 && datedAt !== undefined && datedAt < before;
+  const old = [...unpackedOf(state.items).values()].filter(isSettledAndOld);
   let account = state;
   while (old.length >= packSize) account = withPackedItems(account, old.splice(0, packSize));
   return account;

@@ -1,7 +1,9 @@
-// The totals that a party has paid towards each joint action, or received from it. An account is in the book of the
-// association or of a consortium. The `minor` of an item is above zero if the party owes it to the book or received it.
+// Calculates takings: the totals that a party has paid towards each joint action, or received from it. There is one
+// total for each kind of money, such as use, costs or capital.
+// The `minor` of an item is above zero if the party owes it to the book or received it.
 import { sumBy } from 'es-toolkit';
 import { money } from '@jointly/kernel';
+import { getOrThrow } from '../../framework/get-or-throw';
 import type { Action, Taking, TakingKind } from '../events';
 import type { Item, AccountState, OpenAccount } from './account';
 import { itemsOfAction, signedAmountLeft } from './items';
@@ -28,7 +30,7 @@ function totalsChangedBy(item: Item, before: Item | undefined): readonly TakingK
 export function changedTakings(before: OpenAccount, after: OpenAccount, touched: Iterable<string>): Taking[] {
   const candidates = new Map<string, Omit<Taking, 'amount'>>();
   for (const id of touched) {
-    const item = after.items.get(id)!;
+    const item = getOrThrow(after.items, id);
     if (!item.action) continue;
     const action = { kind: item.action.kind, id: item.action.id };
     for (const total of totalsChangedBy(item, before.items.get(id)))
@@ -41,7 +43,7 @@ export function changedTakings(before: OpenAccount, after: OpenAccount, touched:
   });
 }
 
-/** In minor units: what came in for a joint action by this party or, below zero, went out. */
+/** Calculates in minor units what came in from this party for a joint action. It is below zero if money went out. */
 export function netReceived(account: AccountState, action: Action, total: TakingKind): number {
   if (account.status === 'ABSENT') return 0;
   if (total === 'waiver') return account.waivers?.get(action.id) ?? 0;
