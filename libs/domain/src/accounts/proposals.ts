@@ -15,8 +15,8 @@ type Figures = Pick<Entry, 'party' | 'kind' | 'undoes' | 'amount' | 'against' | 
  */
 function transferAccounts({ amount, against, to, action }: Figures): { readonly from?: string; readonly to?: string } {
   if (against === undefined || to === undefined || action || categoryOfAccount(to)) return {};
-  const [from, target] = amount.minor > 0 ? [against, to] : [to, against];
-  return { from: from.toUpperCase(), to: target.toUpperCase() };
+  if (amount.minor > 0) return { from: against.toUpperCase(), to: to.toUpperCase() };
+  return { from: to.toUpperCase(), to: against.toUpperCase() };
 }
 
 /**
@@ -35,7 +35,7 @@ function describeOwnEntry({ kind, amount, against = 'bank', to = against }: Figu
  * All entries on an account are proposals of the kind `PAYMENT`. The terms show which of them are write-offs, transfers
  * or reversals, which payments go out, and between which accounts money is moved. A payment without terms comes in.
  */
-function termsOfEntry(entry: Entry): NonNullable<Proposal['terms']> {
+function describeTerms(entry: Entry): NonNullable<Proposal['terms']> {
   const { kind, undoes, amount } = entry;
   if (undoes !== undefined) return toTerms({ kind: 'REVERSAL', ...transferAccounts(entry) });
   if (kind !== 'PAYMENT') return toTerms(describeOwnEntry(entry) ?? { kind, ...transferAccounts(entry) });
@@ -46,21 +46,26 @@ function termsOfEntry(entry: Entry): NonNullable<Proposal['terms']> {
 /** What the book gains or loses because the rate has changed since the bill. */
 function exchangeResult({ amount, settledAmount = amount }: Entry) {
   const gain = subtractMoney(settledAmount, amount);
-  return gain.minor === 0 ? {} : { [gain.minor > 0 ? 'exchangeGain' : 'exchangeLoss']: absoluteAmount(gain) };
+  if (gain.minor === 0) return {};
+  return gain.minor > 0 ? { exchangeGain: absoluteAmount(gain) } : { exchangeLoss: absoluteAmount(gain) };
 }
 
-const partyOfProposal = ({ kind, id }: Entry['party']) =>
-  kind !== 'BOOK' && { [kind === 'MEMBER' ? 'enterpriseId' : 'supplierId']: id };
+function partyOfProposal({ kind, id }: Entry['party']): Record<string, string> {
+  if (kind === 'BOOK') return {};
+  return kind === 'MEMBER' ? { enterpriseId: id } : { supplierId: id };
+}
 
-function valuesOfEntry(entry: Figures) {
+/** The values that the approver sees of an entry. A field that is set to undefined is hidden. */
+function describeEntry(entry: Figures) {
   const { kind, undoes, amount, against = 'bank' } = entry;
   const payment = kind === 'PAYMENT' && { direction: amount.minor > 0 ? 'OUT' : 'IN', through: against.toUpperCase() };
-  const own = describeOwnEntry(entry);
+  const ownEntry = describeOwnEntry(entry);
   return {
     party: entry.party.kind === 'BOOK' ? undefined : entry.party,
-    ...own,
+    ...ownEntry,
+    // A category that the book has named is shown by that name, in place of its code.
     ...(entry.categoryName && { incomeCategory: undefined, expenseCategory: undefined }),
-    kind: undoes ? 'REVERSAL' : (own?.kind ?? kind),
+    kind: undoes ? 'REVERSAL' : (ownEntry?.kind ?? kind),
     amount: absoluteAmount(amount),
     ...payment,
     ...transferAccounts(entry),
@@ -68,16 +73,19 @@ function valuesOfEntry(entry: Figures) {
 }
 
 /** The values of the wrong entry that a correction replaces. */
-function valuesOfReplaced({ party, replaces, movedFrom, amount, categoryName }: Entry, state: AccountState) {
-  if (movedFrom) return { ...valuesOfEntry({ ...movedFrom, kind: 'PAYMENT' }), paidAt: movedFrom.paidAt };
+function describeReplacedEntry({ party, replaces, movedFrom, amount, categoryName }: Entry, state: AccountState) {
+  if (movedFrom) return { ...describeEntry({ ...movedFrom, kind: 'PAYMENT' }), paidAt: movedFrom.paidAt };
   const wrong = findItem(state, replaces);
   if (!wrong) return {};
   const { paidAt, datedAt, payer, foreignAmount } = wrong;
   const figures = { ...wrong, party, amount: money(wrong.minor, amount.currency), ...ifSet({ categoryName }) };
-  return { ...valuesOfEntry(figures), ...(paidAt ? { paidAt } : { datedAt }), payer, foreignAmount };
+  return { ...describeEntry(figures), ...(paidAt ? { paidAt } : { datedAt }), payer, foreignAmount };
 }
 
-/** What a second person decides on in an account. */
+/**
+ * What a second person decides on in an account. `opened` gives the proposal that an event opens. `changes` says what
+ * the approver sees: the event's fields without those in `leftOut`, with those of `adds`, and the values `before`.
+ */
 export const accountProposals: ProposalsOf<AccountEvent, AccountState> = {
   opened: {
     ItemEntered: (entry) => {
@@ -87,7 +95,7 @@ export const accountProposals: ProposalsOf<AccountEvent, AccountState> = {
         kind: 'PAYMENT',
         amount: absoluteAmount(amount),
         ...ifSet({ paidAt }),
-        terms: termsOfEntry(entry),
+        terms: describeTerms(entry),
         ...partyOfProposal(party),
         approve: 'ConfirmItem',
         reject: 'RejectItem',
@@ -115,8 +123,8 @@ export const accountProposals: ProposalsOf<AccountEvent, AccountState> = {
   changes: {
     ItemEntered: {
       leftOut: ['partyId', 'counterpart', 'against', 'to', 'takesUp', 'movedFrom'],
-      adds: (entry) => ({ ...valuesOfEntry(entry), ...exchangeResult(entry) }),
-      before: valuesOfReplaced,
+      adds: (entry) => ({ ...describeEntry(entry), ...exchangeResult(entry) }),
+      before: describeReplacedEntry,
     },
     PaymentEvidenceAdded: { leftOut: ['partyId'] },
   },

@@ -1,4 +1,5 @@
-// What all commands on accounts by people have in common: who may give them, and for which party.
+// What all commands that people give on an account have in common: the party whose account it is, the streams that are
+// looked up, and who may give them. A book belongs to the association or to a consortium, which is then its `owner`.
 import {
   named,
   described,
@@ -29,11 +30,11 @@ import { everMandated, type EnterpriseState } from '../../party-states/enterpris
 import type { SupplierState } from '../../party-states/supplier/state';
 import type { AccountEvent, Party, WholeAction } from '../events';
 import type { PoolTotalsState } from '../pool';
-import { findItem, type AccountState, type Whose } from '../state/account';
+import { findItem, type AccountState, type Entered, type Item, type Whose } from '../state/account';
 import type { PaymentInput, OnItem } from './entries';
 
-/** The party that pays or is paid. */
 export type PartyLookups = AssociationLookups & {
+  /** The party that pays or is paid. */
   readonly party: StreamState<EnterpriseState | SupplierState | AssociationState>;
   /** The joint action for which the payment is an advance, or the consortium that pays it as a loan. */
   readonly advanced?: StreamState<{ readonly status: string }>;
@@ -78,12 +79,12 @@ const partyStreams: Readonly<Record<Party['kind'], (association: AssociationId, 
   BOOK: associationStream,
 };
 
-interface WithOthers extends OfParty {
+interface WithRelatedStreams extends OfParty {
   readonly advanceFor?: WholeAction;
   readonly formerParty?: Party;
 }
 
-const withParty = ({ association, data }: Command<WithOthers>) => ({
+const withParty = ({ association, data }: Command<WithRelatedStreams>) => ({
   ...withAssociation({ association, data }),
   party: partyStreams[data.party.kind](association, data.party.id),
   ...(data.advanceFor && {
@@ -111,54 +112,74 @@ const partyExists: Policy<OfParty, unknown, PartyLookups> = ({ data }, _state, {
 export const hasInterest = ({ party, ...known }: PartyLookups, person: PersonId): boolean =>
   'mandates' in party.state && !ownsBook(known, party.state.enterpriseId) && everMandated(party.state, person);
 
+/** Whether it is a payment that came in, and no reversal. */
+const isIncomingPayment = ({ kind, undoes }: Item | Entered, minor: number): boolean =>
+  kind === 'PAYMENT' && minor < 0 && !undoes;
+
+/** Whether a waiting entry is money that came in, has evidence, and was entered by an officer without an interest. */
+function isProvedByImpartialOfficer(entry: Entered, known: PartyLookups): boolean {
+  if (!isIncomingPayment(entry, entry.amount.minor) || !entry.hasEvidence) return false;
+  return !hasInterest(known, entry.enteredBy);
+}
+
 /**
- * Nobody handles the payments of their own enterprise, whatever roles they have. Only if there are no two others to do
- * it, they enter money that comes in with evidence, or confirm it after an officer without an interest entered it.
+ * Nobody handles the payments of their own enterprise, whatever roles they have. There is one exception, for a book
+ * without two other people to do it: they may enter money that came in with evidence, or confirm it after an officer
+ * without an interest entered it.
  */
 const isNotOwnAccount: AccountRule<Partial<PaymentInput & OnItem>> = (command, account, known) => {
   const { actor, now, data } = command;
   if (!hasInterest(known, actor)) return undefined;
-  const entry = account.status === 'OPEN' ? account.entered.get(data.itemId!) : undefined;
-  const isProvedReceipt = entry
-    ? entry.kind === 'PAYMENT' &&
-      entry.amount.minor < 0 &&
-      !entry.undoes &&
-      entry.hasEvidence &&
-      !hasInterest(known, entry.enteredBy)
-    : data.direction === 'IN' && data.evidence;
-  const others = listOfficers(known, now).filter(
-    (officer) => !hasInterest(known, officer) && !keepsAccount({ ...command, actor: officer }, account, known),
+  // The command either decides on a waiting entry, or makes a new one.
+  const entry = account.status === 'OPEN' && data.itemId !== undefined ? account.entered.get(data.itemId) : undefined;
+  const isProvedReceipt = entry ? isProvedByImpartialOfficer(entry, known) : data.direction === 'IN' && data.evidence;
+  const mayKeepAccount = (officer: PersonId) => !keepsAccount({ ...command, actor: officer }, account, known);
+  const impartialOfficers = listOfficers(known, now).filter(
+    (officer) => !hasInterest(known, officer) && mayKeepAccount(officer),
   );
   // A correction also reverses what it replaces, so that has to be money that came in too.
-  const wrong = findItem(account, (entry ?? data).replaces);
-  const replacesOnlyReceipt = !wrong || (wrong.kind === 'PAYMENT' && wrong.minor < 0 && !wrong.undoes);
-  return isProvedReceipt && replacesOnlyReceipt && others.length < 2 ? undefined : refusal('OWN_PAYMENT');
+  const replaced = findItem(account, (entry ?? data).replaces);
+  const replacesOnlyReceipt = !replaced || isIncomingPayment(replaced, replaced.minor);
+  return isProvedReceipt && replacesOnlyReceipt && impartialOfficers.length < 2 ? undefined : refusal('OWN_PAYMENT');
 };
 
 /**
- * An entry takes two people. So the association's bookkeepers help in a consortium's book while it has no two officers
- * who may handle this account: before its first election, or for the firm of one of two officers. Its own account, on
- * which it spends money, stays closed until it has an officer.
+ * Whether the book is a consortium's, and has no two officers who may handle this account: before its first election,
+ * or for the firm of one of two officers. The book's own account, on which it spends money, stays closed to helpers
+ * until the consortium has an officer.
  */
+function needsHelpOfAssociation({ party, book }: OfParty, known: PartyLookups): boolean {
+  const consortium = known.owner?.state;
+  if (!consortium || !('officers' in consortium)) return false;
+  const { officers } = consortium;
+  const isOwnAccountOfBook = party.id === book;
+  if (isOwnAccountOfBook && officers.size === 0) return false;
+  return officers.count(({ office }, person) => office !== 'BOARD' && !hasInterest(known, person)) < 2;
+}
+
+/** The sender must keep this book. An entry takes two people, so the association's bookkeepers may have to help. */
 const keepsAccount: Policy<OfParty, unknown, PartyLookups> = (command, state, known) => {
-  const { owner, ...ofAssociation } = known;
-  const needsHelp =
-    owner &&
-    'officers' in owner.state &&
-    (owner.state.officers.size > 0 || command.data.party.id !== command.data.book) &&
-    owner.state.officers.count(({ office }, id) => office !== 'BOARD' && !hasInterest(known, id)) < 2;
-  return needsHelp && !isBookkeeper(command, state, ofAssociation) ? undefined : isBookkeeper(command, state, known);
+  if (needsHelpOfAssociation(command.data, known)) {
+    // Without the owner, the rule asks for a bookkeeper of the association.
+    const { owner: _owner, ...knownWithoutOwner } = known;
+    const refusalInAssociation = isBookkeeper(command, state, knownWithoutOwner);
+    if (!refusalInAssociation) return undefined;
+  }
+  return isBookkeeper(command, state, known);
 };
 
 /** Moving a payment away from an account takes the same rights as reversing it there. */
-const mayChangeFormerAccount: Policy<WithOthers, unknown, PartyLookups> = (command, state, known) => {
+const mayChangeFormerAccount: Policy<WithRelatedStreams, unknown, PartyLookups> = (command, state, known) => {
   const { formerParty: party } = command.data;
   if (!party || !known.formerParty) return undefined;
-  const there = { ...command, data: { ...command.data, party } };
-  const knownThere = { ...known, party: known.formerParty };
-  if (hasInterest(knownThere, command.actor)) return refusal('OWN_PAYMENT');
+  const commandOnFormerAccount = { ...command, data: { ...command.data, party } };
+  const knownOnFormerAccount = { ...known, party: known.formerParty };
+  if (hasInterest(knownOnFormerAccount, command.actor)) return refusal('OWN_PAYMENT');
   // The role comes last, since a stand-in needs none.
-  return partyExists(there, state, knownThere) ?? keepsAccount(there, state, knownThere);
+  return (
+    partyExists(commandOnFormerAccount, state, knownOnFormerAccount) ??
+    keepsAccount(commandOnFormerAccount, state, knownOnFormerAccount)
+  );
 };
 
 /** A rule about the account. */

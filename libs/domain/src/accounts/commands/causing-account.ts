@@ -2,7 +2,7 @@ import type { Command, StreamState, StreamId } from '@jointly/kernel';
 import { findItem, type AccountState } from '../state/account';
 import { partsOfBill } from '../state/continued-bills';
 
-/** The account whose event the command follows from. */
+/** A process sends some commands because of an event on an account. Such a command can look up that account. */
 export interface CausingAccountLookups {
   readonly account?: StreamState<AccountState>;
 }

@@ -42,13 +42,13 @@ describe('A correction', () => {
     );
   });
 
-  it('of a member’s payment leaves the bill open by the difference', () => {
+  it('leaves the bill open by the difference if it lowers a member’s payment', () => {
     const story = new PurchaseStory().charge();
     story.pay(member, 900_00, { replaces: idIn(story.pay(member, 9_000_00), 'itemId') });
     expect([story.owes(member), story.balance('bank')]).toEqual([8_100_00, 900_00]);
   });
 
-  it('of a refund may pay out what the wrong one did, and no more', () => {
+  it('can pay out as much as the wrong refund did, and no more', () => {
     const story = new PurchaseStory().charge();
     story.pay(member, 9_500_00);
     const refund = {
@@ -68,7 +68,7 @@ it('An unpaid bill of the book itself is taken back by a reversal', () => {
   expect(story.balance('expense:rent')).toBe(0);
 });
 
-it('A loan is paid back only up to what is owed, less what waits, and capital without such a limit', () => {
+it('Repayments of a loan, including those that wait, can’t exceed what is owed, and repayments of capital have no limit', () => {
   const story = new Story();
   const repay = (amount: number, to: 'LOAN' | 'EQUITY' = 'LOAN') =>
     story.tries(EnterTransfer, { amount: etb(amount), from: 'BANK', to, reason: 'Back' }, treasurer);

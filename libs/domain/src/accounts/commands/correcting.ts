@@ -16,10 +16,10 @@ import { canReplace, onceReplaced, refusalToReverse, replacesField, withoutRepla
 const isDatedAfterItem: AccountRule<OnItem & { readonly datedAt?: Instant }> = ({ data, now }, state) =>
   dateRefusal(data.datedAt, now, findItem(state, data.itemId)?.datedAt);
 
-/** Dues can be dated in the next year. What corrects them must not count before they do. */
-function correctionDateField(state: AccountState, itemId: string, now: Instant, given: Instant | undefined) {
-  const { datedAt: itemDate = now } = findItem(state, itemId)!;
-  const datedAt = given ?? (itemDate > now ? itemDate : undefined);
+/** Dues can be dated in the next year. A correction without a date then gets theirs, so it does not count earlier. */
+function correctionDateField(state: AccountState, itemId: string, now: Instant, requestedDate: Instant | undefined) {
+  const { datedAt: itemDate = now } = getOrThrow(requireExisting(state).items, itemId);
+  const datedAt = requestedDate ?? (itemDate > now ? itemDate : undefined);
   return datedAt && { datedAt };
 }
 
@@ -30,9 +30,9 @@ const isOverdue: AccountRule<OnItem & { readonly beforeDue?: boolean }> = ({ dat
   const { items } = requireExisting(state);
   if (isOnHold(items, item)) return refusal('ITEM_DISPUTED');
   const due = currentDueDate(items, item);
-  return due === undefined || due <= now || data.beforeDue
-    ? undefined
-    : refusal('NOT_OVERDUE', { due: due.slice(0, 10) });
+  if (due === undefined || due <= now || data.beforeDue) return undefined;
+  const dueDay = due.slice(0, 'YYYY-MM-DD'.length);
+  return refusal('NOT_OVERDUE', { due: dueDay });
 };
 
 const isPartOfOpen: AccountRule<OnItem & { readonly amount?: Money }> = ({ data }, state, { association }) => {
@@ -40,7 +40,8 @@ const isPartOfOpen: AccountRule<OnItem & { readonly amount?: Money }> = ({ data 
   if (!amount) return undefined;
   const open = money(findItem(state, itemId)?.open ?? 0, amount.currency);
   const invalid = entryAmountRefusal(association.state, amount);
-  return invalid ?? (amount.minor > open.minor ? refusal('ABOVE_OPEN', { open }) : undefined);
+  if (invalid) return invalid;
+  return amount.minor > open.minor ? refusal('ABOVE_OPEN', { open }) : undefined;
 };
 
 export const WriteOff = accountCommand({
@@ -72,8 +73,11 @@ export const WriteOff = accountCommand({
     const dated = correctionDateField(state, meantFor, now, datedAt);
     // A lost advance becomes a cost of its joint action. Other losses are the book's.
     const isAdvance = kind === 'PAYMENT' && action;
-    const copied = { ...ifSet({ action }), ...(isAdvance && { against: 'cost' }), ...ifSet({ bound }) };
-    return accept({ type: 'ItemEntered', data: { ...whose, partyId: whose.party.id, ...item, ...copied, ...dated } });
+    const inheritedFields = { ...ifSet({ action }), ...(isAdvance && { against: 'cost' }), ...ifSet({ bound }) };
+    return accept({
+      type: 'ItemEntered',
+      data: { ...whose, partyId: whose.party.id, ...item, ...inheritedFields, ...dated },
+    });
   },
 });
 

@@ -1,7 +1,16 @@
 // Money that passes between two books is entered in one of them. Once it is confirmed there, the system enters its
 // counterpart in the other, where one officer confirms it. The same holds for its reversals.
 import { Type, type Static } from '@sinclair/typebox';
-import { accept, days, defineCommand, ifSet, millisecondsBetween, negateMoney, type Instant } from '@jointly/kernel';
+import {
+  accept,
+  days,
+  defineCommand,
+  ifSet,
+  millisecondsBetween,
+  negateMoney,
+  orThrow,
+  type Instant,
+} from '@jointly/kernel';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import { accountStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
@@ -13,29 +22,31 @@ import { replacedReversalId } from '../state/item-ids';
 import { allItems } from '../state/items';
 import { ReverseMovedPayment } from './replacing';
 
+/** The id of a counterpart is the id of its payment with this suffix. */
 const suffix = '_other';
 
+const isCounterpartId = (id: string): boolean => id.endsWith(suffix);
+
 /** Each of the two ids follows from the other, so the counterpart of a counterpart exists already. */
-const counterpartId = (id: string): string => (id.endsWith(suffix) ? id.slice(0, -suffix.length) : id + suffix);
+const counterpartId = (id: string): string => (isCounterpartId(id) ? id.slice(0, -suffix.length) : id + suffix);
 
 /** A payment can take some days from one bank to another. */
 const timeInTransit = days(7);
 
-/** The payments and waiting entries on an account that have this amount, and nearly this day. */
-function listSamePayments({ items, entered }: OpenAccount, minor: number, at: Instant) {
-  const waiting = [...entered.values()].map((one) => ({ ...one, minor: one.amount.minor, left: 1 }));
-  return [...allItems(items), ...waiting].filter(
-    ({ paidAt, left, ...one }) =>
-      paidAt && left > 0 && one.minor === minor && Math.abs(millisecondsBetween(at, paidAt)) <= timeInTransit,
-  );
+/** Lists the ids of the payments and waiting entries on an account that have this amount, and nearly this day. */
+function listSamePaymentIds({ items, entered }: OpenAccount, minor: number, at: Instant): string[] {
+  const isAboutSameDay = (paidAt: Instant | undefined): boolean =>
+    paidAt !== undefined && Math.abs(millisecondsBetween(at, paidAt)) <= timeInTransit;
+  const posted = allItems(items).filter((item) => item.left > 0 && item.minor === minor && isAboutSameDay(item.paidAt));
+  const waiting = [...entered.values()].filter((entry) => entry.amount.minor === minor && isAboutSameDay(entry.paidAt));
+  return [...posted, ...waiting].map(({ itemId }) => itemId);
 }
 
-/** The id of the waiting counterpart that a person's own entry of this payment takes the place of. */
-export const findWaitingCounterpart = (state: AccountState, minor: number, paidAt: Instant): string | undefined =>
-  state.status === 'OPEN'
-    ? listSamePayments(state, minor, paidAt).find(({ itemId }) => itemId.endsWith(suffix) && state.entered.has(itemId))
-        ?.itemId
-    : undefined;
+/** Finds the id of the waiting counterpart that a person's own entry of this payment takes the place of. */
+export function findWaitingCounterpart(state: AccountState, minor: number, paidAt: Instant): string | undefined {
+  if (state.status !== 'OPEN') return undefined;
+  return listSamePaymentIds(state, minor, paidAt).find((id) => isCounterpartId(id) && state.entered.has(id));
+}
 
 const input = Type.Pick(ItemEntered.schema, [
   'party',
@@ -62,9 +73,11 @@ export const EnterCounterpart = defineCommand<Static<typeof input>, AccountState
     if (findItem(account, itemId) || account.entered.has(itemId) || account.rejected.has(itemId)) return accept();
     if (undoes === undefined) {
       // The officers of this book may have entered the payment themselves.
-      const isKnown = listSamePayments(account, amount.minor, paidAt!).some((one) => !one.itemId.endsWith(suffix));
+      const sameIds = listSamePaymentIds(account, amount.minor, orThrow(paidAt, 'the date of a payment between books'));
+      const isKnown = sameIds.some((id) => !isCounterpartId(id));
       return isKnown ? accept() : accept({ type: 'ItemEntered', data: { ...data, ...ids, kind: 'PAYMENT' } });
     }
+    // This is a reversal. If the payment still waits in this book, it is rejected instead.
     if (account.entered.has(undoes)) {
       const rejected = { ...ids, itemId: undoes, reason: 'It was reversed in the other book.' };
       return accept({ type: 'ItemRejected', data: { ...rejected, ...effectsOfRejection(account, undoes, now) } });
@@ -93,7 +106,7 @@ function reverseMovedPayment({ movedFrom, book, itemId }: Posting): Reaction[] {
   return [{ type: ReverseMovedPayment.type, data: { ...data, undoes: movedFrom.itemId } }];
 }
 
-/** What a posting changes on other accounts. */
+/** Carries a posting to other accounts: it enters its counterpart, or reverses the payment that it moved here. */
 export const counterpartProcess = defineProcessManager<AccountEvent>('counterparts', {
   ItemPosted: ({ data }) => [...enterCounterpart(data), ...reverseMovedPayment(data)],
 });

@@ -37,22 +37,19 @@ export function coverRefusal(
   known: PartyLookups,
 ) {
   const wrong = findItem(state, replaces);
+  const wrongPayout = wrong && wrong.minor > 0 ? wrong : undefined;
   if (action) {
-    const replaced = wrong && wrong.minor > 0 && isOfAction(wrong, action) ? wrong.left : 0;
-    const total = money(
-      totalAdvanced(state, action) - replaced + advancedToOthers(known, party) + amount.minor,
-      amount.currency,
-    );
+    const replacedAdvance = wrongPayout && isOfAction(wrongPayout, action) ? wrongPayout.left : 0;
+    const total = totalAdvanced(state, action) - replacedAdvance + advancedToOthers(known, party) + amount.minor;
     // Only consortia have a limit for this.
-    return spendingRefusal(known, { on: action.id, total });
+    return spendingRefusal(known, { on: action.id, total: money(total, amount.currency) });
   }
   // What a wrong payment had settled is owed again.
-  const owedAgain = wrong && wrong.minor > 0 ? wrong.left - wrong.open : 0;
-  const credit = money(
-    state.status === 'OPEN' ? Math.max(0, freeCredit(state, payer) + owedAgain) : 0,
-    amount.currency,
-  );
+  const owedAgain = wrongPayout ? wrongPayout.left - wrongPayout.open : 0;
+  const owedToParty = state.status === 'OPEN' ? Math.max(0, freeCredit(state, payer) + owedAgain) : 0;
+  const credit = money(owedToParty, amount.currency);
   if (amount.minor <= credit.minor) return undefined;
+  // On the book's own account, what exceeds the credit is a cost of the book.
   return party.kind === 'BOOK'
     ? spendingRefusal(known, { total: subtractMoney(amount, credit) })
     : refusal('ABOVE_CREDIT', { credit });
@@ -64,6 +61,8 @@ export function coverRefusal(
  */
 function advancedToOthers({ pool }: PartyLookups, { id }: Party): number {
   if (pool?.state.status !== 'OPEN') return 0;
-  const others = pool.state.takings.filter(({ of, party, minor }) => of === 'advance' && party.id !== id && minor < 0);
-  return others.reduce((sum, { minor }) => sum - minor, 0);
+  const advances = pool.state.takings.filter(
+    ({ of, party, minor }) => of === 'advance' && party.id !== id && minor < 0,
+  );
+  return advances.reduce((sum, { minor }) => sum - minor, 0);
 }

@@ -1,6 +1,6 @@
 // A second person confirms or rejects an entry on an account. Only then does it count.
 import { isEqual } from 'es-toolkit';
-import { accept, optional, described, type Refusal } from '@jointly/kernel';
+import { accept, described, optional, orThrow, type Refusal } from '@jointly/kernel';
 import { getRules, byInterestedOfficer } from '../../authority';
 import type { Proposed } from '../../framework/approval';
 import { requireExisting } from '../../framework/existing';
@@ -36,7 +36,10 @@ interface Confirming extends OnItem {
   readonly formerParty?: Party;
 }
 
-/** Otherwise the rights would be checked for another account than the one that loses the payment. */
+/**
+ * If the entry moves a payment from another party, the command must name that party. Otherwise the sender's rights
+ * would be checked for another account than the one that loses the payment.
+ */
 const namesFormerParty: AccountRule<Confirming> = ({ data: { itemId, formerParty } }, state) =>
   isEqual(getEntry(state, itemId).movedFrom?.party, formerParty) ? undefined : noSuch('payment', 'formerParty');
 
@@ -44,13 +47,18 @@ const namesFormerParty: AccountRule<Confirming> = ({ data: { itemId, formerParty
 const isStillPossible: AccountRule<Confirming> = ({ now, data: { itemId, party, advanceFor } }, state, known) => {
   const entry = getEntry(state, itemId);
   const { kind, amount, action, undoes, replaces = undoes, meantFor: billId, settledAmount } = entry;
-  const isReversed = replaces === undefined ? undefined : reversalRefusal(accountOfReplaced(state, known), replaces);
-  if (isReversed || undoes) return isReversed;
+  // A correction reverses the item that it `replaces`, and a reversal the item that it `undoes`.
+  const alreadyReversedRefusal =
+    replaces === undefined ? undefined : reversalRefusal(accountOfReplaced(state, known), replaces);
+  if (alreadyReversedRefusal || undoes) return alreadyReversedRefusal;
   if (kind === 'WRITE_OFF' && isOnHold(requireExisting(state).items, findItem(state, billId)))
     return refusal('ITEM_DISPUTED');
   const isPaidOut = kind === 'PAYMENT' && amount.minor >= 0;
   if (!isPaidOut) return undefined;
-  if (settledAmount) return aboveBillRefusal(withoutReplaced(state, entry, now), billId!, settledAmount.minor);
+  if (settledAmount) {
+    const foreignBillId = orThrow(billId, 'the bill of a payment in another currency');
+    return aboveBillRefusal(withoutReplaced(state, entry, now), foreignBillId, settledAmount.minor);
+  }
   // `known.owner` is the consortium in whose book the account is, if any. What it may spend on a joint action includes
   // its advances to other parties. They are looked up by `advanceFor`, so this must name the joint action of the entry.
   if (known.owner && action?.id !== advanceFor?.id) return noSuch('advance', 'advanceFor');
@@ -83,7 +91,10 @@ export const [ConfirmItem, RejectItem] = accountApproval({
       // If the payment is a loan, the member owes it in instalments. The first item settles the payment itself, so that
       // the member does not owe the loan twice. For other payments there are no such items.
       const repayments = loanItems(entry, postings.account.whose, association.state, now);
-      const [settlement, ...instalments] = repayments.map((part) => ({ ...part, datedAt: entry.paidAt! }));
+      const [settlement, ...instalments] = repayments.map((part) => ({
+        ...part,
+        datedAt: orThrow(entry.paidAt, 'the day on which a loan was paid out'),
+      }));
       if (settlement) postings.post(settlement, [entry.itemId]);
       for (const part of instalments) postings.post(part);
       const isOwnMatter = hasInterest(known, actor) || hasInterest(known, entry.enteredBy);

@@ -26,7 +26,7 @@ export const DisputeItem = systemCommand({
     const changesNothing = item?.disputed === disputeId && item?.excused === excused && dueAt === undefined;
     if (!item || !isStillTrue || changesNothing) return accept();
     const account = requireExisting(state);
-    const about = { ...account.whose, itemId, ...ifSet({ disputeId, excused }) };
-    return accept({ type: 'ItemDisputed', data: { ...about, ...effectsOfDispute(account, data, now) } });
+    const disputedItem = { ...account.whose, itemId, ...ifSet({ disputeId, excused }) };
+    return accept({ type: 'ItemDisputed', data: { ...disputedItem, ...effectsOfDispute(account, data, now) } });
   },
 });

@@ -58,15 +58,19 @@ export const jointActionSchema = named(
 const namesPayableItems: AccountRule<PaymentInput> = ({ data }, state) => {
   const { obligationId, furtherObligationIds: further = [], direction, payer } = data;
   const notFound = noSuch('obligation', 'obligationId');
-  // Somebody else can pay only for a certain obligation.
-  if (obligationId === undefined) return (payer && direction === 'IN') || further.length > 0 ? notFound : undefined;
+  if (obligationId === undefined) {
+    // Somebody else can pay only for a certain obligation, and further obligations need a first one.
+    const needsObligation = (payer !== undefined && direction === 'IN') || further.length > 0;
+    return needsObligation ? notFound : undefined;
+  }
   if (!canBePaid(direction, findItem(state, obligationId))) return notFound;
   const areOwed = further.every((id) => canBePaid(direction, findItem(state, id)));
   return areOwed ? undefined : noSuch('obligation', 'furtherObligationIds');
 };
 
 function canBePaid(direction: PaymentInput['direction'], item: Item | undefined): boolean {
-  const { kind, undoes, minor = 0 } = item ?? {};
+  if (!item) return false;
+  const { kind, undoes, minor } = item;
   // Above zero, the party owes the amount. Below zero, the association owes it.
   const owedDirection = minor > 0 ? 'IN' : 'OUT';
   // A party can also owe a payment that it received: of a bill that was voided, or because its own payment bounced.
@@ -78,10 +82,11 @@ function canBePaid(direction: PaymentInput['direction'], item: Item | undefined)
  * An advance becomes free when its joint action ends, in the book of that joint action. In another book, or without a
  * joint action, it would never become free.
  */
-const isForActionInSameBook: AccountRule<PaymentInput> = ({ data }, _state, { advanced }) =>
-  advanced && (advanced.state.status === 'ABSENT' || bookOf(data.advanceFor!.id) !== bookOfCommand(data))
-    ? noSuch('joint action in this book', 'advanceFor')
-    : undefined;
+const isForActionInSameBook: AccountRule<PaymentInput> = ({ data }, _state, { advanced }) => {
+  if (!data.advanceFor || !advanced) return undefined;
+  const isInThisBook = advanced.state.status !== 'ABSENT' && bookOf(data.advanceFor.id) === bookOfCommand(data);
+  return isInThisBook ? undefined : noSuch('joint action in this book', 'advanceFor');
+};
 
 export const EnterPayment = accountCommand({
   type: 'EnterPayment',

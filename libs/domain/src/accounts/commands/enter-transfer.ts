@@ -19,7 +19,7 @@ import { reasonSchema, objectSchema } from '../../framework/schemas';
 import { ownAccountStream, associationBook } from '../../framework/streams';
 import { evidenceSchema } from '../../parts/evidence';
 import type { AccountEvent } from '../events';
-import type { AccountState } from '../state/account';
+import type { AccountState, OpenAccount } from '../state/account';
 import { dateField, dateRefusal } from '../state/dates';
 import { allItems } from '../state/items';
 import { isValidAmount, newItemId, statementFields } from './entries';
@@ -62,9 +62,9 @@ const isToAnotherAccount: Rule = ({ data: { from, to } }) => (from === to ? refu
 const isEquity = (account: Transfer['to']): boolean => ['LOSS', 'RESERVE', 'EQUITY'].includes(account);
 
 /**
- * A transfer from any other account to RESERVE, LOSS or EQUITY takes money out of the books. A consortium can't do that: its
- * members decide on spending, so it has to enter a payment. `owner` is the consortium that the book belongs to, if
- * there is one.
+ * A transfer from any other account to RESERVE, LOSS or EQUITY takes money out of the books. A consortium can't do
+ * that: its members decide on spending, so it has to enter a payment. `owner` is the consortium that the book belongs
+ * to, if there is one.
  */
 const keepsMoneyOfConsortium: Rule = ({ data: { from, to } }, _state, { owner }) =>
   owner && isEquity(to) && !isEquity(from) ? refusal('ENTER_PAYMENT') : undefined;
@@ -73,15 +73,20 @@ const keepsMoneyOfConsortium: Rule = ({ data: { from, to } }, _state, { owner })
 const mayRepay: Rule = ({ data }, _state, known) =>
   data.to === 'LOAN' ? spendingRefusal(known, { total: data.amount }) : undefined;
 
-/** Loans are paid back up to what came in. Repayments that wait count too. */
+/** Calculates what the book has borrowed and not paid back, in minor units. Repayments that wait count as paid. */
+function calculateLoanBalance({ items, entered }: OpenAccount): number {
+  const postedBalance = sumBy(allItems(items), ({ against, to, minor }) => {
+    if (against === 'loan') return minor;
+    return to === 'loan' ? -minor : 0;
+  });
+  const waitingRepayments = [...entered.values()].filter(({ to }) => to === 'loan');
+  return postedBalance - sumBy(waitingRepayments, ({ amount }) => Math.max(0, amount.minor));
+}
+
+/** A loan can be paid back only up to what is still owed of it. */
 const repaysWhatIsOwed: Rule = ({ data: { to, amount } }, state) => {
   if (to !== 'LOAN') return undefined;
-  const owed =
-    state.status === 'OPEN'
-      ? sumBy(allItems(state.items), (one) =>
-          one.against === 'loan' ? one.minor : one.to === 'loan' ? -one.minor : 0,
-        ) - sumBy([...state.entered.values()], (one) => (one.to === 'loan' ? Math.max(0, one.amount.minor) : 0))
-      : 0;
+  const owed = state.status === 'OPEN' ? calculateLoanBalance(state) : 0;
   return amount.minor > owed ? refusal('ABOVE_OWED', { owed: money(Math.max(0, owed), amount.currency) }) : undefined;
 };
 
@@ -104,11 +109,11 @@ export const EnterTransfer = defineCommand<Transfer, AccountState, AssociationLo
   ],
   decide: ({ id, data: { from, to, ...entered } }) => {
     const { book: partyId = associationBook } = entered;
-    const moved = { against: from.toLowerCase(), to: to.toLowerCase() };
+    const accounts = { against: from.toLowerCase(), to: to.toLowerCase() };
     const whose = { party: { kind: 'BOOK' as const, id: partyId }, partyId };
     return accept({
       type: 'ItemEntered',
-      data: { ...entered, ...whose, itemId: newItemId(id), kind: 'TRANSFER', ...moved },
+      data: { ...entered, ...whose, itemId: newItemId(id), kind: 'TRANSFER', ...accounts },
     });
   },
 });

@@ -1,4 +1,5 @@
-// What all entries of people have in common.
+// The fields and rules that all entries share. An entry is a payment, write-off, transfer or reversal that a person
+// types in, and that counts once a second person confirms it.
 import { newIdOf, optional, type Money, type Refusal, type Policy, type Instant } from '@jointly/kernel';
 import type { AssociationLookups } from '../../authority';
 import { requireExisting } from '../../framework/existing';
@@ -20,7 +21,7 @@ export const statementFields = {
   leftOutRows: optional(reasonSchema, 'The rows of the bank statement that somebody left out, such as "7, 12".'),
 };
 
-/** In minor units. It keeps the sums of an account exact. */
+/** The largest amount of an entry, in minor units. The limit keeps the sums of an account exact. */
 const largestAmount = 1e14;
 
 export function entryAmountRefusal(association: AssociationState, amount: Money): Refusal | undefined {
@@ -39,7 +40,7 @@ export const isValidAmount: Policy<{ readonly amount: Money }, unknown, Associat
 export const isPaidAlready: Policy<{ readonly paidAt: Instant }, unknown, unknown> = ({ data, now }) =>
   data.paidAt <= now ? undefined : refusal('OCCURRED_IN_THE_FUTURE', { field: 'paidAt' });
 
-/** What the rules look at of the input of `EnterPayment`. */
+/** The part of the input of `EnterPayment` that its rules read. */
 export interface PaymentInput {
   readonly party: Party;
   readonly direction: 'IN' | 'OUT';

@@ -1,5 +1,5 @@
 // Two people add evidence to a payment that was entered without it. The payment then counts from its own date.
-import { accept, described, money, newIdOf } from '@jointly/kernel';
+import { accept, described, money, newIdOf, orThrow } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { noSuch, refusal } from '../../framework/refusals';
@@ -32,7 +32,11 @@ export const AddPaymentEvidence = accountCommand({
   decide: ({ id, data: { party, itemId, evidence } }, state) => {
     const { whose, items, currency } = requireExisting(state);
     const { minor, paidAt } = getOrThrow(items, itemId);
-    const payment = { itemId, amount: money(Math.abs(minor), currency), paidAt: paidAt! };
+    const payment = {
+      itemId,
+      amount: money(Math.abs(minor), currency),
+      paidAt: orThrow(paidAt, 'the date of the payment'),
+    };
     const added = { partyId: party.id, evidenceId: newIdOf('evidence')(id), evidence };
     return accept({ type: 'PaymentEvidenceAdded', data: { ...whose, ...payment, ...added } });
   },

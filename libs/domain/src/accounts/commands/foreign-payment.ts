@@ -1,5 +1,5 @@
 // The rules for a payment whose bank paper names an amount in another currency.
-import { inputRefusal, money, moneySchema, optional, type Money, type Refusal } from '@jointly/kernel';
+import { inputRefusal, money, moneySchema, optional, orThrow, type Money, type Refusal } from '@jointly/kernel';
 import { spendingRefusal } from '../../book-owner/spending';
 import { refusal } from '../../framework/refusals';
 import { amountSettledBy } from '../rules/exchange-difference';
@@ -17,21 +17,25 @@ export const foreignFields = {
 /** A rate that differs by more than this factor is taken for a typing mistake. */
 const widestRateChange = 3;
 
+const requireBill = (state: AccountState, billId: string | undefined): Item =>
+  orThrow(findItem(state, billId), 'the bill of a payment in another currency');
+
 /** What a payment in another currency settles of its bill. Undefined for other payments. */
 export function settledForeignAmount(state: AccountState, { foreignAmount, obligationId, amount }: PaymentInput) {
-  return foreignAmount && money(amountSettledBy(foreignAmount, findItem(state, obligationId)!), amount.currency);
+  return foreignAmount && money(amountSettledBy(foreignAmount, requireBill(state, obligationId)), amount.currency);
 }
 
 /** The refusal if less is open of the bill than the payment would settle. */
 export function aboveBillRefusal(state: AccountState, billId: string, minor: number): Refusal | undefined {
-  return minor > 0 && minor <= findItem(state, billId)!.open ? undefined : refusal('ABOVE_FOREIGN_BILL');
+  return minor > 0 && minor <= requireBill(state, billId).open ? undefined : refusal('ABOVE_FOREIGN_BILL');
 }
 
-function currencyRefusal(paid: Money, own: Money, { foreignAmount: billed }: Item): Refusal | undefined {
+function currencyRefusal(paid: Money, costInBookCurrency: Money, { foreignAmount: billed }: Item): Refusal | undefined {
   const field = 'foreignAmount';
   if (billed && billed.currency !== paid.currency)
     return refusal('WRONG_CURRENCY', { currency: billed.currency, field });
-  if (paid.currency === own.currency) return inputRefusal(field, 'must be in another currency than the amount');
+  if (paid.currency === costInBookCurrency.currency)
+    return inputRefusal(field, 'must be in another currency than the amount');
   return paid.minor > 0 ? undefined : refusal('AMOUNT_NOT_POSITIVE', { field });
 }
 
@@ -39,7 +43,9 @@ export const fitsForeignBill: AccountRule<PaymentInput> = ({ data }, state, know
   const { foreignAmount, amount, party, direction, obligationId, furtherObligationIds, advanceFor } = data;
   if (!foreignAmount) return undefined;
   const bill = findItem(state, obligationId);
-  if (!bill || party.kind !== 'SUPPLIER' || direction === 'IN' || advanceFor || furtherObligationIds?.length)
+  const isPaymentToSupplier = party.kind === 'SUPPLIER' && direction === 'OUT';
+  const isForOneBillOnly = !advanceFor && !furtherObligationIds?.length;
+  if (!bill || !isPaymentToSupplier || !isForOneBillOnly)
     return inputRefusal('foreignAmount', 'can only be given for a payment of one bill of a supplier');
   const minor = amountSettledBy(foreignAmount, bill);
   const refused = currencyRefusal(foreignAmount, amount, bill) ?? aboveBillRefusal(state, bill.itemId, minor);

@@ -11,8 +11,9 @@ import { systemCommand } from './system-command';
 import { isOver, waiverEvents, type PoolLookups } from './waiver';
 
 /**
- * An advance that was posted after the causing event stays bound until the joint action is over. It is then released
- * only if something is left of the party's advances, as in `ReleaseAdvances`.
+ * An advance is `bound`: it pays only for its own joint action. One that was posted after the event that caused this
+ * command stays bound until the joint action is over. It is then released only if something is left of the party's
+ * advances, as in `ReleaseAdvances`.
  */
 function hasAdvancesToFree(account: OpenAccount, action: Action, known: PoolLookups, cause?: Cause): boolean {
   const wasBound = ({ boundAt }: Item): boolean => boundAt !== undefined && (!cause || boundAt <= cause.recordedAt);

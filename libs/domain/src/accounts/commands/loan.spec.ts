@@ -55,12 +55,15 @@ describe('A loan that a consortium took', () => {
   it.each([
     [{ subject: 'INVEST' }, 'NOT_APPROVED_BY_OWNER'],
     [{}, undefined],
-  ] as const)('is exceeded within the officers’ general limit only, and not one for spending: %j', (scope, code) => {
-    const limit = { rule: 'OFFICERS_UP_TO', value: '5000', clause: 'art. 20', ...scope } as const;
-    const rules = rulesWith({ SHARE_PRICE: '10000' }, limit);
-    const story = new ConsortiumStory({ members: 3, currency: 'XOF', rules }).seats();
-    expect(lends(story, shoemaker, 5_000).refusal?.code).toBe(code);
-  });
+  ] as const)(
+    'can be exceeded by a loan within the officers’ general limit, but not within a limit for one subject: %j',
+    (scope, code) => {
+      const limit = { rule: 'OFFICERS_UP_TO', value: '5000', clause: 'art. 20', ...scope } as const;
+      const rules = rulesWith({ SHARE_PRICE: '10000' }, limit);
+      const story = new ConsortiumStory({ members: 3, currency: 'XOF', rules }).seats();
+      expect(lends(story, shoemaker, 5_000).refusal?.code).toBe(code);
+    },
+  );
 
   it('counts against a member that does not pay it back in time, and can then be written off', () => {
     const story = borrows();
@@ -89,7 +92,7 @@ describe('A loan that a consortium took', () => {
     story.world.now = later(story.world.now, days(400));
     story.confirm(story.entersWriteOff(shoemaker, `${loan}_1`, story.id));
     story.pay(shoemaker, 100_000, { book: story.id });
-    const open = () => items(story, shoemaker).flatMap((one) => (one.kind === 'WRITE_OFF' ? [] : one.minor));
+    const open = () => items(story, shoemaker).flatMap((item) => (item.kind === 'WRITE_OFF' ? [] : item.minor));
     const reversal = idOf(story.reverse(shoemaker, loan, undefined, story.id));
     expect(open()).toEqual([-300_000]);
     story.reverse(shoemaker, reversal, undefined, story.id);

@@ -1,5 +1,5 @@
 // A consortium lends money to a member, who pays it back in parts.
-import { allocate, Decimal, inputRefusal, money, optional, type Instant } from '@jointly/kernel';
+import { allocate, Decimal, inputRefusal, money, optional, orThrow, type Instant } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { refusal } from '../../framework/refusals';
 import { instantSchema, integerBetween } from '../../framework/schemas';
@@ -25,10 +25,14 @@ interface LoanTerms {
   readonly instalments?: number;
 }
 
-/** The due dates of the parts of a loan: one a month, and the last one at `dueAt`. */
-const instalmentDates = ({ dueAt, instalments = 1 }: LoanTerms, timeZone: string): Instant[] =>
-  Array.from({ length: instalments }, (_, place) =>
-    calendarLater(dueAt!, { months: place + 1 - instalments }, timeZone),
+/** The due dates of the parts of a loan: one a month, and the last one at `lastDueAt`. */
+const instalmentDates = (
+  lastDueAt: Instant,
+  { instalments = 1 }: Pick<LoanTerms, 'instalments'>,
+  timeZone: string,
+): Instant[] =>
+  Array.from({ length: instalments }, (_, index) =>
+    calendarLater(lastDueAt, { months: index + 1 - instalments }, timeZone),
   );
 
 /** A loan goes to a member and says when it is paid back. Other payments have no due date. */
@@ -37,14 +41,16 @@ export const hasTermsOfLoan: AccountRule<PaymentInput & LoanTerms> = ({ now, dat
   const isLoan = data.advanceFor?.kind === 'consortium';
   if (isLoan !== (data.dueAt !== undefined))
     return inputRefusal('dueAt', 'must be given for a loan, and for nothing else');
-  if (isLoan && (data.direction === 'IN' || data.party.kind !== 'MEMBER'))
+  if (data.dueAt === undefined) return undefined;
+  if (data.direction === 'IN' || data.party.kind !== 'MEMBER')
     return inputRefusal('advanceFor', 'can name a consortium only if it pays a loan to a member');
-  const isLate = isLoan && instalmentDates(data, requireExisting(association.state).timeZone)[0]! <= now;
+  const [firstDueAt] = instalmentDates(data.dueAt, data, requireExisting(association.state).timeZone);
+  const isLate = firstDueAt !== undefined && firstDueAt <= now;
   return isLate ? refusal('DEADLINE_PASSED', { field: 'dueAt' }) : undefined;
 };
 
 /**
- * What follows from paying out a loan. The first item settles the payment, so that the member owes only the parts. If
+ * Builds the items for a loan that is paid out. The first settles the payment, so the member owes only the parts. If
  * the payment is reversed, this item settles the parts instead.
  */
 export function loanItems(
@@ -58,13 +64,15 @@ export function loanItems(
   const { rules, timeZone } = requireExisting(association);
   const instalment = (itemId: string, minor: number, dueAt = now): NewItem =>
     newDebt({ party, itemId, action, dueAt }, money(minor, amount.currency), now, rules);
-  const dues = instalmentDates({ ...terms, dueAt: lastDueAt }, timeZone).map((dueAt, place) => ({
-    id: numberedId(loan, place + 1),
+  const dues = instalmentDates(lastDueAt, terms, timeZone).map((dueAt, index) => ({
+    id: numberedId(loan, index + 1),
     weight: new Decimal(1),
     dueAt,
   }));
   // The parts add up exactly to the loan. The last argument determines which parts get the odd cents.
   const parts = allocate(amount, dues, { action: action.id, line: loan });
-  const owing = dues.map(({ id, dueAt }) => instalment(id, parts.get(id)!.minor, dueAt));
+  const owing = dues.map(({ id, dueAt }) =>
+    instalment(id, orThrow(parts.get(id), 'the amount of an instalment').minor, dueAt),
+  );
   return [instalment(loanSettlementId(loan), -amount.minor), ...owing.filter(({ amount: part }) => part.minor > 0)];
 }

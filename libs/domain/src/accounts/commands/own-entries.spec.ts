@@ -56,7 +56,7 @@ describe('Income or an expense in any category', () => {
     ['expense:rent', true, -120_00],
     ['revenue:donations', false, -120_00],
     ['revenue:donations', true, 120_00],
-  ])('changes %s, as a refund: %s, by %d whether it is paid or not', (account, isRefund, minor) => {
+  ])('changes the balance of %s (is a refund: %s) by %d, whether it is paid or not', (account, isRefund, minor) => {
     for (const isUnpaid of [false, true]) {
       const story = new Story();
       enter(story, { account, isRefund, isUnpaid });

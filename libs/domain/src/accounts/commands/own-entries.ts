@@ -82,10 +82,14 @@ type Entry = FieldValues<typeof entryFields> &
 type Lookups = CategoryLookups & { readonly supplier?: StreamState<SupplierState> };
 type Rule = Policy<Entry, AccountState, Lookups>;
 
-const hasPaper: Rule = ({ data: { evidence, reference, replaces, account, category = account! } }) =>
-  evidence || reference || replaces || /\b(shortfall|overage)$/i.test(category)
-    ? undefined
-    : refusal('RECEIPT_MISSING');
+/** Matches the category, or the account, of a difference in a cash count: "SHORTFALL" or "expense:shortfall". */
+const differenceInCount = /\b(shortfall|overage)$/i;
+
+/** An entry needs a receipt or a voucher, unless it corrects another entry or is a difference in a cash count. */
+const hasPaper: Rule = ({ data: { evidence, reference, replaces, account, category = account } }) => {
+  if (evidence || reference || replaces) return undefined;
+  return category !== undefined && differenceInCount.test(category) ? undefined : refusal('RECEIPT_MISSING');
+};
 
 const fitsItsParty: Rule = ({ data }, _state, { supplier }) => {
   if (!data.isUnpaid && (supplier ?? data.dueAt))
@@ -105,7 +109,10 @@ const { command: entryCommand } = commandsIn<AccountState, AccountEvent, Lookups
   allowed: [...mayKeepBooks, isValidAmount, isPaidAlready, hasPaper, fitsItsParty],
 });
 
-/** A consortium's books must agree with its bank. So an expense that the statement shows is marked, and not refused. */
+/**
+ * Compares an expense with what a consortium's officers may spend. Above that limit it is refused (`overspent`). But
+ * the books must agree with the bank, so an expense that the bank has taken is only marked (`aboveLimit`).
+ */
 function checkLimit({ id, data }: Command<Entry>, { owner }: Lookups): { overspent?: Refusal; aboveLimit?: Money } {
   const { through = 'BANK', amount, isUnpaid, evidence, replaces: on = newItemId(id) } = data;
   const overspent = owner && spendingRefusal({ owner }, { on, total: amount });
@@ -122,15 +129,16 @@ function decideEntry(command: Command<Entry>, known: Lookups, account: string) {
   const { overspent, aboveLimit } = goesOut ? checkLimit(command, known) : {};
   if (overspent) return refuse(overspent);
   const dueAt = data.dueAt ?? daysAfter(paidAt, getRules(known.association).paymentDueDays);
-  const booked = isUnpaid
+  const bookingFields = isUnpaid
     ? { kind: 'OBLIGATION' as const, against: account, datedAt: paidAt, dueAt }
     : { kind: 'TRANSFER' as const, against: through.toLowerCase(), to: account, paidAt };
   const party = { kind: supplierId ? 'SUPPLIER' : 'BOOK', id: supplierId ?? bookOfCommand(data) } as const;
   // An amount is below zero if it is in the party's favour: money that came in, or a bill that the book has to pay.
-  const signed = money(goesOut === isUnpaid ? -amount.minor : amount.minor, amount.currency);
-  const item = { party, partyId: party.id, itemId: newItemId(id), amount: signed, ...booked };
-  const given = { ...omit(entry, ['account', 'category']), ...categoryNameField(account, known) };
-  return accept<AccountEvent>({ type: 'ItemEntered', data: { ...given, ...item, ...ifSet({ aboveLimit }) } });
+  const isInFavourOfParty = isUnpaid ? goesOut : !goesOut;
+  const signedAmount = money(isInFavourOfParty ? -amount.minor : amount.minor, amount.currency);
+  const item = { party, partyId: party.id, itemId: newItemId(id), amount: signedAmount, ...bookingFields };
+  const enteredFields = { ...omit(entry, ['account', 'category']), ...categoryNameField(account, known) };
+  return accept<AccountEvent>({ type: 'ItemEntered', data: { ...enteredFields, ...item, ...ifSet({ aboveLimit }) } });
 }
 
 export const EnterIncomeOrExpense = entryCommand({

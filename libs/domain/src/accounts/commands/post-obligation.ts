@@ -1,4 +1,5 @@
-// The system posts what a joint action costs or earns to the accounts of its parties.
+// The system posts what a joint action costs or earns to the accounts of its parties. An obligation is a new debt, a
+// correction of earlier ones, or a cancellation, which has no amount. `rules/obligation.ts` explains its fields.
 import { omit } from 'es-toolkit';
 import { accept, money, ifSet, type Cause, type Instant, type Money } from '@jointly/kernel';
 import { getRules, type AssociationLookups } from '../../authority';
@@ -39,6 +40,7 @@ export const PostObligation = systemCommand({
     if (amount.minor === 0 || findItem(state, data.itemId)) return accept();
 
     const { document, formerDocuments, purpose } = data;
+    // The cancellation of a mistake gets the accounting date of that mistake.
     const voidedAt = data.isVoid && findItem(state, data.undoes)?.datedAt;
     const details = {
       ...postingDateField(command),
@@ -51,6 +53,7 @@ export const PostObligation = systemCommand({
   },
 });
 
+/** Takes the amount off earlier items, posts the rest as a new debt, and then adjusts what depends on these bills. */
 function postChanges(
   postings: Postings,
   obligation: Obligation,
@@ -74,18 +77,19 @@ const markChangeByDispute = (event: Postings['events'][number]): AccountEvent =>
   isChangeByDispute(event.data) ? { ...event, data: { ...event.data, byDispute: true } } : event;
 
 /**
- * A new decision on a dispute finds nothing to cancel if the earlier reduction was taken back with its bill. The account
- * records the replacement, so that a corrected bill does not repeat that reduction.
+ * A new decision on a dispute finds nothing to cancel if the earlier reduction was taken back with its bill. The
+ * account records the replacement, so that a corrected bill does not repeat that reduction.
  */
-const replacedReductionEvents = (state: AccountState, { undoes: itemId = '' }: Obligation): AccountEvent[] =>
-  state.status === 'OPEN' && isStandingDecision(state.items, itemId)
-    ? [{ type: 'ReductionReplaced', data: { ...state.whose, itemId } }]
-    : [];
+function replacedReductionEvents(state: AccountState, { undoes: itemId }: Obligation): AccountEvent[] {
+  if (state.status !== 'OPEN' || itemId === undefined || !isStandingDecision(state.items, itemId)) return [];
+  return [{ type: 'ReductionReplaced', data: { ...state.whose, itemId } }];
+}
 
 /** A decision on a dispute is in `decidedBy` once its outcome was posted. Then it is not posted again. */
 const isDecisionPosted = (account: OpenAccount, { undoes }: Obligation, cause?: Cause): boolean =>
   cause !== undefined && findItem(account, undoes)?.decidedBy?.includes(cause.eventId) === true;
 
+/** With `keepsPayout`, a credit that was paid out is not reversed. The obligation then becomes a new debt. */
 function withoutPaidCredit(data: Obligation, state: AccountState): Obligation {
   const credit = data.keepsPayout && findItem(state, data.undoes);
   if (!credit || state.status !== 'OPEN') return data;
@@ -96,7 +100,7 @@ function withoutPaidCredit(data: Obligation, state: AccountState): Obligation {
 }
 
 /** A decision on a dispute also changes a bill that replaced the disputed one. */
-const withCurrentBill = (data: Obligation, state: AccountState): Obligation =>
-  state.status === 'OPEN' && data.undoes !== undefined && data.amount === undefined
-    ? { ...data, undoes: findBillToDecide(state.items, data.undoes) ?? data.undoes }
-    : data;
+function withCurrentBill(data: Obligation, state: AccountState): Obligation {
+  if (state.status !== 'OPEN' || data.undoes === undefined || data.amount !== undefined) return data;
+  return { ...data, undoes: findBillToDecide(state.items, data.undoes) ?? data.undoes };
+}

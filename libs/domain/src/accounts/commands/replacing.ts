@@ -54,7 +54,7 @@ export const canReplacePayment: AccountRule<Replacing> = (command, state, known)
   return formerParty && !canMove ? noSuch('payment', 'replaces') : canReplace(command, accountOfReplaced(state, known));
 };
 
-/** What a payment for another party records of the wrong one. */
+/** A payment that moves to another party records the wrong payment in `movedFrom`, so that it can be reversed there. */
 export function movedFromField({ formerAccount }: PartyLookups, wrong: Item | undefined) {
   if (!formerAccount || !wrong) return {};
   const { whose, currency } = requireExisting(formerAccount.state);
@@ -65,16 +65,21 @@ export function movedFromField({ formerAccount }: PartyLookups, wrong: Item | un
 /** The account as it will be once the wrong entry on it is reversed. The right entry is judged by this. */
 export function withoutReplaced(state: AccountState, { replaces }: Replacing, now: Instant): AccountState {
   if (state.status === 'ABSENT' || replaces === undefined || !findItem(state, replaces)?.left) return state;
+  // This reversal is never stored, so its id does not matter.
   const postings = new Postings(state, now);
   reverseReplaced(postings, 'trial', replaces, { isFollowed: true });
   return postings.account;
 }
 
-/** Lets a rule judge the account without the wrong entry. */
-export const onceReplaced =
-  <Data, Known, Result>(rule: (command: Command<Data>, state: AccountState, known: Known) => Result) =>
-  (command: Command<Data>, state: AccountState, known: Known): Result =>
-    rule(command, withoutReplaced(state, command.data as Replacing, command.now), known);
+/** Wraps a rule so that it judges the account without the wrong entry. */
+export function onceReplaced<Data, Known, Result>(
+  rule: (command: Command<Data>, state: AccountState, known: Known) => Result,
+) {
+  return (command: Command<Data>, state: AccountState, known: Known): Result => {
+    const correctedAccount = withoutReplaced(state, command.data as Replacing, command.now);
+    return rule(command, correctedAccount, known);
+  };
+}
 
 const input = objectSchema({ ...ofAccount, itemId: idSchema, undoes: idSchema });
 

@@ -1,4 +1,6 @@
-// The system tells an account what a member's allowance depends on, and what no posting shows.
+// A member with a good payment record may order up to an allowance without paying ahead. The amount that it need not
+// pay ahead for one joint action is a waiver. The allowance depends on two things that no posting shows: open waivers,
+// and bills that a prepayment covered in full. With these commands, the system records both on the account.
 import { accept, money, streamId, type EnterpriseId, type StreamState } from '@jointly/kernel';
 import { sharingOutStream } from '../../framework/streams';
 import type { AccountEvent, Action } from '../events';
@@ -7,7 +9,7 @@ import type { OpenAccount } from '../state/account';
 import type { Waivers } from '../rules/waiver';
 import { systemCommand } from './system-command';
 
-/** The pool is the surplus of the joint action. Its state also says whether the joint action is over. */
+/** The pool adds up the income and costs of the joint action. Its state also says whether the joint action is over. */
 export type PoolLookups = { readonly pool: StreamState<PoolTotalsState> };
 
 export const isOver = ({ pool }: PoolLookups): boolean => pool.state.status === 'OPEN' && pool.state.isOver === true;
@@ -29,8 +31,9 @@ export const NoteWaiver = systemCommand({
     pool: sharingOutStream(association, action.id),
   }),
   decide: ({ data: { party, action } }, state, known: ActionLookups) => {
+    if (state.status !== 'OPEN') return accept();
     const waived = isOver(known) ? 0 : (known.action.state.waivers?.get(party.id as EnterpriseId) ?? 0);
-    return accept(...(state.status === 'OPEN' ? waiverEvents(state, action, waived) : []));
+    return accept(...waiverEvents(state, action, waived));
   },
 });
 

@@ -65,7 +65,9 @@ const isOpenBill: Rule = ({ data }, account) => {
 const noNoticeWaits: Rule<{ readonly isCorrection?: boolean }> = ({ data, now }, account) => {
   if (data.isCorrection) return hasOpenNotice({ data }, account);
   const { notices, entered } = requireExisting(account);
-  const isEntered = entered.has(notices?.get(data.itemId)?.takenUpBy ?? '');
+  // An officer may have entered the payment for an earlier notice, and that entry may wait for confirmation.
+  const entryId = notices?.get(data.itemId)?.takenUpBy;
+  const isEntered = entryId !== undefined && entered.has(entryId);
   const open = openNotice(account, data.itemId);
   return isEntered || (open && !isLapsedNotice(open, now)) ? refusal('PAYMENT_REPORTED') : undefined;
 };

@@ -90,7 +90,7 @@ describe('A member’s notice that it has paid', () => {
     [15, true],
     [48, true],
   ])(
-    'without a receipt has lapsed after %d days: %s. It then dates nothing, and can be given again',
+    'dates no payment and can be given again once it has lapsed without a receipt (after %d days, lapsed: %s)',
     (dayCount, hasLapsed) => {
       const { story, reports, entry } = owing();
       reports(100_00, 'bill', delegate, false);
@@ -105,12 +105,15 @@ describe('A member’s notice that it has paid', () => {
   it.each([
     [1_00, true],
     [1_000_00, false],
-  ])('is like an entry of %d that is corrected to 10000 later. The correction is late: %s', (minor, isLate) => {
-    const { story, entry } = owing();
-    const replaces = idIn(story.pay(member, minor), 'itemId');
-    story.wait(20);
-    expect('countsFrom' in entry(100_00, { replaces }).events[0]!.data).toBe(isLate);
-  });
+  ])(
+    'is not needed to date a corrected payment if the wrong entry was as high (wrong amount: %d, counts as late: %s)',
+    (minor, isLate) => {
+      const { story, entry } = owing();
+      const replaces = idIn(story.pay(member, minor), 'itemId');
+      story.wait(20);
+      expect('countsFrom' in entry(100_00, { replaces }).events[0]!.data).toBe(isLate);
+    },
+  );
 
   it('does not backdate a payment that is higher than the reported amount', () => {
     const { story, reports, entry } = owing();

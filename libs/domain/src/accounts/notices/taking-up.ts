@@ -1,10 +1,13 @@
-// Which notices an officer's entry of a payment answers, and from when the payment counts for a member's reliability.
+// A notice is a member's report that it has paid a bill. When an officer enters the payment, that entry "takes up" the
+// notice. This file finds those notices, and the date from which the payment counts for the member's reliability.
 import { uniq } from 'es-toolkit';
-import { daysAfter, daysBefore, sumMinor, type Instant } from '@jointly/kernel';
+import { daysAfter, daysBefore, orThrow, sumMinor, type Instant } from '@jointly/kernel';
 import type { PaymentInput } from '../commands/entries';
 import type { AccountState, Item, Notice } from '../state/account';
 
-/** A notice without a receipt is believed for 14 days. Otherwise a member could report first and pay whenever it likes. */
+/**
+ * A notice without a receipt is believed for 14 days. Otherwise a member could report first and pay whenever it likes.
+ */
 export const isLapsedNotice = (
   notice: { readonly reportedAt: Instant; readonly evidence?: unknown },
   now: Instant,
@@ -18,17 +21,20 @@ export function openNotice(account: AccountState, billId: string): Notice | unde
   return isWaiting ? notice : undefined;
 }
 
-/** The notices of the bills that the payment names. If it names none: one with its amount, or all if they add up to it. */
+/**
+ * Finds the notices of the bills that a payment names. A payment that names no bill answers one notice with the same
+ * amount, or all notices if they add up to it.
+ */
 function noticesAnsweredBy(payment: PaymentInput, account: AccountState): Notice[] {
   const { direction, payer, advanceFor, obligationId, furtherObligationIds = [], amount } = payment;
   if (account.status === 'ABSENT' || !account.notices || direction !== 'IN' || payer) return [];
   const openNotices = (bills: Iterable<string>) => uniq([...bills]).flatMap((id) => openNotice(account, id) ?? []);
   if (obligationId !== undefined) return openNotices([obligationId, ...furtherObligationIds]);
   if (advanceFor) return [];
-  const all = openNotices(account.notices.keys());
-  const withSameAmount = all.find(({ minor }) => minor === amount.minor);
+  const waitingNotices = openNotices(account.notices.keys());
+  const withSameAmount = waitingNotices.find(({ minor }) => minor === amount.minor);
   if (withSameAmount) return [withSameAmount];
-  return sumMinor(all) === amount.minor && all.length <= mostBills ? all : [];
+  return sumMinor(waitingNotices) === amount.minor && waitingNotices.length <= mostBills ? waitingNotices : [];
 }
 
 /** One payment names so many bills at most. */
@@ -44,20 +50,23 @@ function knownSince({ paidAt, countsFrom = paidAt, postedAt }: Item, now: Instan
 }
 
 /**
- * The fields of an entry that depend on what was known of the payment before: from notices that have not lapsed, or from
- * the wrong entry that it replaces. Either dates a payment only if it was about that much.
+ * The fields of an entry that depend on what was known of the payment before: from notices that have not lapsed, or
+ * from the wrong entry that it replaces. Either of them dates a payment only if it covered the payment's whole amount.
  */
 export function fieldsFromNotices(payment: PaymentInput, account: AccountState, now: Instant, wrong?: Item) {
   const notices = noticesAnsweredBy(payment, account);
-  const believed = notices.filter((notice) => !isLapsedNotice(notice, now));
+  const believedNotices = notices.filter((notice) => !isLapsedNotice(notice, now));
+  // Money that came in is below zero on the account.
   const enteredAt = wrong && -wrong.minor >= payment.amount.minor ? knownSince(wrong, now) : now;
-  const times = believed.map(({ reportedAt }) => reportedAt).sort();
-  const knownAt = sumMinor(believed) >= payment.amount.minor ? times.at(-1)! : enteredAt;
+  const times = believedNotices.map(({ reportedAt }) => reportedAt).sort();
+  const isFullyReported = sumMinor(believedNotices) >= payment.amount.minor;
+  const knownAt = isFullyReported ? orThrow(times.at(-1), 'the time of the latest notice') : enteredAt;
   const { party, direction, paidAt, payer, evidence } = payment;
   const isOwnPayment = party.kind === 'MEMBER' && direction === 'IN' && !payer;
   const countsFrom = daysBefore(knownAt, daysWithoutEvidence);
+  const isLateWithoutEvidence = isOwnPayment && !evidence && paidAt < countsFrom;
   return {
-    ...(isOwnPayment && !evidence && paidAt < countsFrom && { countsFrom }),
+    ...(isLateWithoutEvidence && { countsFrom }),
     ...(notices.length > 0 && { takesUp: notices.map(({ billId }) => billId) }),
   };
 }
