@@ -107,7 +107,7 @@ describe('a payment', () => {
     expect(settled()).toBe(0);
   });
 
-  it('above the debt leaves a credit, which settles the next charge', () => {
+  it('leaves a credit if it is above the debt, and the credit settles the next charge', () => {
     const story = charged();
     story.pay(member, 9_500_00);
     story.invoice([{ kind: 'FEE', minor: 900_00 }], 'F-1');
@@ -181,7 +181,7 @@ describe('a refund or another outgoing payment', () => {
     expect(story.openOn(member)).toEqual({ next: 50_00 });
   });
 
-  it('that is rejected leaves the credit to pay newer debts', () => {
+  it('leaves the credit to pay newer debts if it is rejected', () => {
     const story = charged();
     story.pay(member, 9_010_00);
     const ordered = story.enter(member, 10_00, out);
@@ -214,7 +214,7 @@ describe('a refund or another outgoing payment', () => {
     );
   });
 
-  it('to a supplier can’t exceed what the supplier is owed, unless it is an advance', () => {
+  it('can’t exceed what a supplier is owed, unless it is an advance', () => {
     const story = charged();
     expect(story.enter(supplierId, 54_000_01).refusal?.code).toBe('ABOVE_CREDIT');
     story.pay(supplierId, 54_000_00);
@@ -264,7 +264,7 @@ describe('a bad debt', () => {
     expect(story.purchase.charges.count(({ settled }) => settled)).toBe(1);
   });
 
-  it('that was written off can still be paid or cancelled, which lowers the loss', () => {
+  it('can still be paid or cancelled after its write-off, which lowers the loss', () => {
     const story = charged();
     story.wait(40).writeOff(member, chargeOf(story));
     story.pay(member, 4_000_00, { obligationId: chargeOf(story) });

@@ -26,18 +26,21 @@ const conduct: Record<string, (story: Story, daysToPay: number) => unknown> = {
 };
 
 describe.each(mistakes)('if %s,', (_mistake, begin) => {
-  it.each(Object.entries(conduct))('a bill that was %s counts as without the mistake', (_conduct, behave) => {
-    const play = (isLate: boolean, hasMistake: boolean) => {
-      const { story, errAndMend, daysToPay = 30 } = begin();
-      behave(story, daysToPay);
-      passDays(story, isLate ? 4 * daysToPay : 2);
-      if (hasMistake) errAndMend();
-      const atOnce = trustIn(story);
-      passDays(story, 100);
-      return { atOnce, later: trustIn(story), owed: story.owes(member) };
-    };
-    for (const isLate of [false, true]) expect(play(isLate, true)).toEqual(play(isLate, false));
-  });
+  it.each(Object.entries(conduct))(
+    'a bill that was %s counts for reliability as it would without the mistake',
+    (_conduct, behave) => {
+      const play = (isLate: boolean, hasMistake: boolean) => {
+        const { story, errAndMend, daysToPay = 30 } = begin();
+        behave(story, daysToPay);
+        passDays(story, isLate ? 4 * daysToPay : 2);
+        if (hasMistake) errAndMend();
+        const atOnce = trustIn(story);
+        passDays(story, 100);
+        return { atOnce, later: trustIn(story), owed: story.owes(member) };
+      };
+      for (const isLate of [false, true]) expect(play(isLate, true)).toEqual(play(isLate, false));
+    },
+  );
 });
 
 describe('a bill of 9,000.00 that is voided and issued again', () => {
@@ -117,7 +120,7 @@ describe('a bill of 9,000.00 that is voided and issued again', () => {
     expect(trustIn(story)).toEqual({ ...before, dueDates: [onDay(30), onDay(160)] });
   });
 
-  it('does not give its date to an invoice for freight', () => {
+  it('does not pass its due date on to a separate invoice for freight', () => {
     const story = voidedOn(130);
     story.invoice([{ kind: 'FREIGHT', minor: 600_00 }], 'F');
     expect(debts(story)).toEqual([[100_00, onDay(160)]]);

@@ -46,21 +46,21 @@ export class SlowLedger {
     for (const match of removalOrder) if (root.open < 0) this.change(match, root.open, posted);
   }
 
-  private match(one: SlowItem, other: SlowItem): void {
-    const amount = Math.min(one.open, other.open);
+  private match(first: SlowItem, second: SlowItem): void {
+    const amount = Math.min(first.open, second.open);
     if (amount <= 0) return;
-    const match = { pair: [one, other] as const, amount };
-    one.matches.push(match);
-    other.matches.push(match);
+    const match = { pair: [first, second] as const, amount };
+    first.matches.push(match);
+    second.matches.push(match);
   }
 
   /** Matches an item with the one that it is for. A payment also replaces what was written off of that one. */
-  private matchNamed(item: SlowItem, other: SlowItem): void {
-    this.match(item, other);
-    const writtenOff = other.matches.filter(({ pair }) => pair.some(({ kind }) => kind === 'WRITE_OFF'));
+  private matchNamed(item: SlowItem, namedItem: SlowItem): void {
+    this.match(item, namedItem);
+    const writtenOff = namedItem.matches.filter(({ pair }) => pair.some(({ kind }) => kind === 'WRITE_OFF'));
     for (const match of item.kind === 'PAYMENT' ? writtenOff.reverse() : []) {
       this.change(match, -Math.min(item.open, match.amount), item);
-      this.match(item, other);
+      this.match(item, namedItem);
     }
   }
 
@@ -70,9 +70,9 @@ export class SlowLedger {
    */
   private matchFree(posted?: SlowItem): void {
     const isPaidOut = (item: SlowItem): boolean => item === posted && item.kind === 'PAYMENT' && item.amount > 0;
-    const compare = (one: SlowItem, other: SlowItem): number =>
-      Number(isPaidOut(other)) - Number(isPaidOut(one)) ||
-      (one.place < other.place ? -1 : one.place > other.place ? 1 : 0);
+    const compare = (first: SlowItem, second: SlowItem): number =>
+      Number(isPaidOut(second)) - Number(isPaidOut(first)) ||
+      (first.place < second.place ? -1 : first.place > second.place ? 1 : 0);
     for (const bound of [true, false])
       for (const debt of this.roots.filter(({ amount }) => amount > 0).sort(compare))
         for (const credit of this.roots.filter(({ amount }) => amount < 0).sort(compare))

@@ -35,11 +35,14 @@ describe('a payment that names no bill', () => {
     dues: (story) => owes(story, 'old', 200, 1, dues),
   });
 
-  it.each([...uncounted, ['a disputed bill', disputes]])('pays the bill of its amount before %s', (_debt, oweOld) => {
-    expect(openAfter(oweOld, 500)).toEqual({ old: 200 });
-  });
+  it.each([...uncounted, ['a disputed bill', disputes]])(
+    'pays the bill that has its amount, and leaves %s open',
+    (_debt, oweOld) => {
+      expect(openAfter(oweOld, 500)).toEqual({ old: 200 });
+    },
+  );
 
-  it.each(uncounted)('pays %s of exactly its amount', (_debt, oweOld) => {
+  it.each(uncounted)('pays %s if it has exactly that amount', (_debt, oweOld) => {
     expect(openAfter(oweOld, 200)).toEqual({ next: 500 });
   });
 
@@ -77,7 +80,7 @@ describe.each([
     ['a bill with an earlier due date', (story) => owes(story, 'second', 300, 20)],
     ['a later payment that names its bill', (story) => paysSecond(story, { obligationId: 'second' })],
     ['a later payment that names none', paysSecond],
-  ])('counts the same after %s', (_between, between) => {
+  ])('counts for reliability as if it had been entered at once, even after %s', (_between, between) => {
     expect(trustIn(play(between, true).story)).toEqual(trustIn(play(between, false).story));
   });
 

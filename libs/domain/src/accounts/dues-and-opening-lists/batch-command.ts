@@ -1,4 +1,5 @@
-// What all commands on batches have in common: they are for people who keep the book.
+// What all commands on batches have in common. A batch is a list of lines that a second person approves as a whole: a
+// run of dues, charges or credits, or an opening list. The commands are for people who keep the book.
 import {
   described,
   ifSet,
@@ -22,25 +23,30 @@ import type { BatchEvent, BatchLine } from './events';
 import { refusal } from './refusals';
 import { batchStream, type Batch, type Batches } from './state';
 
-/** A command that is about one member only names it as `partyId`. The approval of a credit for some names `favouredIds`. */
+/**
+ * A command that is about one member only names it as `partyId`. The approval of a credit for some names `favouredIds`.
+ */
 type InBook = { readonly book?: string; readonly partyId?: string; readonly favouredIds?: readonly string[] };
 
 export type BatchRule<Data = unknown> = Policy<Data & InBook, Batches, AssociationLookups>;
 
-/** Looks up the members that a command singles out. Other ids are left out. */
-export const withMembers = ({ association }: Pick<Command, 'association'>, ids: readonly (string | undefined)[]) =>
-  Object.fromEntries(
-    ids.flatMap((id) => (id?.startsWith('enterprise_') ? [[id, enterpriseStream(association, id)]] : [])),
-  );
+const isEnterpriseId = (id: string): boolean => id.startsWith('enterprise_');
 
-/** Nobody decides on a batch that singles out their own enterprise. A stand-in's own member is not singled out. */
-export const isNotOwnAccount: BatchRule = ({ actor }, _state, known) =>
-  Object.entries(known as object).some(
-    ([name, { state }]: [string, StreamState<EnterpriseState>]) =>
-      name.startsWith('enterprise_') && !ownsBook(known, name) && everMandated(state, actor),
-  )
-    ? refusal('OWN_PAYMENT')
-    : undefined;
+/** Looks up the members that a command singles out, each under its own id. Other ids are left out. */
+export function withMembers({ association }: Pick<Command, 'association'>, ids: readonly (string | undefined)[]) {
+  const memberIds = ids.filter((id) => id !== undefined).filter(isEnterpriseId);
+  return Object.fromEntries(memberIds.map((id) => [id, enterpriseStream(association, id)]));
+}
+
+/** Nobody decides on a batch that singles out their own enterprise. The members are those of `withMembers`. */
+export const isNotOwnAccount: BatchRule = ({ actor }, _state, known) => {
+  const lookups = Object.entries(known as object) as [string, StreamState<EnterpriseState>][];
+  for (const [id, { state: member }] of lookups) {
+    if (!isEnterpriseId(id) || ownsBook(known, id)) continue;
+    if (everMandated(member, actor)) return refusal('OWN_PAYMENT');
+  }
+  return undefined;
+};
 
 export const { command: batchCommand, approval: batchApproval } = commandsIn<
   Batches,
@@ -57,14 +63,14 @@ export const { command: batchCommand, approval: batchApproval } = commandsIn<
   allowed: mayKeepBooks,
 });
 
-/** The id of the batch that this command proposes. It ends in that of a consortium, if it is in its book. */
+/** The id of the batch that this command proposes. In a consortium's book, it ends with the consortium's id. */
 export const newBatchId = (command: CommandId, book = associationBook): string =>
   ownedId(newId('batch', command), book);
 
 /** A new batch, whose lines get the ids of the items that they will become. */
 export function newBatch(command: CommandId, book: string | undefined, lines: readonly Omit<BatchLine, 'itemId'>[]) {
   const batchId = newBatchId(command, book);
-  const numbered = lines.map((line, place) => ({ ...line, itemId: partId('entry', batchId, `${place}`) }));
+  const numbered = lines.map((line, index) => ({ ...line, itemId: partId('entry', batchId, `${index}`) }));
   return { batchId, ...ifSet({ book }), lines: numbered };
 }
 

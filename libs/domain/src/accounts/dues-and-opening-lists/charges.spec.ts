@@ -149,12 +149,12 @@ describe('An officer whose firm is in a run of charges', () => {
     return story.world.ask(definition, input, delegateOf(first)).refusal?.code;
   }
 
-  it('approves its withdrawal only if it charges all members', () => {
+  it('can approve the run’s withdrawal only if the run charges all members', () => {
     const codes = [{ memberIds: [first] }, forSome, forAll].map((run) => refusalOfApproval(run));
     expect(codes).toEqual(['OWN_PAYMENT', 'OWN_PAYMENT', undefined]);
   });
 
-  it('approves a lower amount only if it charges all members', () => {
+  it('can approve a lower amount only if the run charges all members', () => {
     expect([forSome, forAll].map((run) => refusalOfApproval(run, lowering))).toEqual(['OWN_PAYMENT', undefined]);
   });
 });

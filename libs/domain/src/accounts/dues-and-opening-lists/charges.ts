@@ -28,14 +28,14 @@ export const ProposeCharges = batchCommand<typeof fields, CategoryLookups>({
   description:
     'A treasurer or coordinator charges chosen members an amount, such as a levy, or credits them one. It takes two people. If one of them was charged for the period before, or credited beside a credit, it needs `isRepeated`. `reverseBatch` takes it back.',
   fields,
-  // A charge for several members is about all alike. A credit favours each of them, unless all members get it.
-  lookups: ({ association, data }) => ({
-    ...withCategories({ association, data }),
-    ...withMembers(
-      { association },
-      (data.isCredit && !data.isForAll) || data.memberIds.length === 1 ? data.memberIds : [],
-    ),
-  }),
+  lookups: ({ association, data }) => {
+    // A charge for several members singles out none of them. A credit favours each, unless all members get it.
+    const singlesOutMembers = (data.isCredit && !data.isForAll) || data.memberIds.length === 1;
+    return {
+      ...withCategories({ association, data }),
+      ...withMembers({ association }, singlesOutMembers ? data.memberIds : []),
+    };
+  },
   rules: [isNotOwnAccount, categoryExists, isValidAmount, hasValidPeriod],
   decide: ({ id, now, data: { memberIds, amount, isCredit, ...terms } }, state, known) => {
     const kind = isCredit ? ('PAYABLE' as const) : ('RECEIVABLE' as const);

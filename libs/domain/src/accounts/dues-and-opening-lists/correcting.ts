@@ -27,7 +27,7 @@ import { refusal } from './refusals';
 import { canBeReversed } from './reversing';
 import type { Batch } from './state';
 
-/** What waits is approved with the title that the approver has read. */
+/** The title of a run that waits can't be edited, because the approver must approve what they have read. */
 const hasEditableTitle: BatchRule<OnBatch> = ({ data }, state) => {
   const { isApproved, postings } = getBatch(state, data);
   return isApproved && postings.title ? undefined : refusal('NO_APPROVED_RUN');
@@ -70,7 +70,7 @@ type CorrectedAmount = NonNullable<Correction['amounts']>[number];
 const changedAmounts = ({ amounts = [] }: Correction) =>
   amounts.filter(({ wrong, right }) => wrong.minor !== right.minor);
 
-const isFor = (line: BatchLine, { kind, wrong }: CorrectedAmount) =>
+const appliesToLine = (line: BatchLine, { kind, wrong }: CorrectedAmount) =>
   line.kind === kind && line.amount.minor === wrong.minor;
 
 const countMembers = (lines: readonly BatchLine[]): number => uniqBy(lines, ({ party }) => party?.id).length;
@@ -88,7 +88,7 @@ const isRunOfBills: BatchRule<Correction> = ({ data }, state) => {
 const hasValidAmounts: BatchRule<Correction> = ({ data }, state, { association }) => {
   const { lines } = getBatch(state, data).postings;
   const refusals = changedAmounts(data).map((amount) => {
-    const members = countMembers(lines.filter((line) => isFor(line, amount)));
+    const members = countMembers(lines.filter((line) => appliesToLine(line, amount)));
     if (members === 0) return inputRefusal('amounts', 'must name amounts that the run charges now');
     if (members === 1 && data.partyId === undefined) return refusal('CORRECTED_BY_LINE');
     const invalid = entryAmountRefusal(association.state, amount.right);
@@ -105,11 +105,20 @@ const changesSomething: BatchRule<Correction> = ({ data, now }, state) => {
   return (data.dueAt ?? now) <= now ? refusal('DEADLINE_PASSED', { field: 'dueAt' }) : undefined;
 };
 
-/** The members whose bills go down, unless those of all do and they are more than two. Nobody who acts for them may approve. */
+/** A lower amount for the whole run favours nobody, if the run has at least this many members. */
+const fewestMembersOfGeneralRun = 3;
+
+/**
+ * Finds the members that a correction favours by lowering their bills. Nobody who acts for them may approve it. A
+ * single member is not listed here, since the command names it as `partyId`.
+ */
 function findFavoured({ postings: { lines }, isForSome }: Batch, correction: Correction): string[] | undefined {
-  const lowered = changedAmounts(correction).filter(({ wrong, right }) => right.minor < wrong.minor);
-  const ids = uniq(lines.flatMap((line) => (lowered.some((amount) => isFor(line, amount)) && line.party?.id) || []));
-  return ids.length > 1 && (isForSome || ids.length < Math.max(3, countMembers(lines))) ? ids : undefined;
+  const loweredAmounts = changedAmounts(correction).filter(({ wrong, right }) => right.minor < wrong.minor);
+  const loweredLines = lines.filter((line) => loweredAmounts.some((amount) => appliesToLine(line, amount)));
+  const memberIds = uniq(loweredLines.flatMap(({ party }) => party?.id ?? []));
+  if (memberIds.length <= 1) return undefined;
+  const isForEverybody = !isForSome && memberIds.length >= Math.max(fewestMembersOfGeneralRun, countMembers(lines));
+  return isForEverybody ? undefined : memberIds;
 }
 
 export const CorrectBatch = batchCommand({
@@ -120,16 +129,23 @@ export const CorrectBatch = batchCommand({
   rules: [exists, isNotOwnAccount, canBeReversed, isRunOfBills, hasValidAmounts, changesSomething],
   decide: ({ id, data }, state) => {
     const batch = getBatch(state, data);
-    const { reason, dueAt, partyId: whose = bookOfCommand(data) } = data;
+    const { reason, dueAt, partyId: subjectId = bookOfCommand(data) } = data;
     const amounts = changedAmounts(data);
-    const rightAmount = (line: BatchLine) => amounts.find((amount) => isFor(line, amount))?.right;
+    const rightAmount = (line: BatchLine) => amounts.find((amount) => appliesToLine(line, amount))?.right;
     const lines = batch.postings.lines.filter((line) => movesDueDate(batch, data) || rightAmount(line));
     const reversalId = newId('reversal', id);
-    const replacements = lines.map((line, place) => {
-      return { ...line, itemId: partId('entry', reversalId, `${place}`), amount: rightAmount(line) ?? line.amount };
+    const replacements = lines.map((line, index) => {
+      return { ...line, itemId: partId('entry', reversalId, `${index}`), amount: rightAmount(line) ?? line.amount };
     });
     const favouredIds = findFavoured(batch, data);
-    const correction = { ...ifSet({ dueAt, favouredIds }), reversalId, partyId: whose, reason, lines, replacements };
+    const correction = {
+      ...ifSet({ dueAt, favouredIds }),
+      reversalId,
+      partyId: subjectId,
+      reason,
+      lines,
+      replacements,
+    };
     return accept({ type: 'BatchReversalProposed', data: { ...batch.postings, ...correction } });
   },
 });

@@ -27,7 +27,7 @@ function findBatchOrReversal(state: Batches, data: OnBatch): Proposed | Refusal 
   return postings.lines.length === 0 ? refusal('ALREADY_DECIDED', { status: 'rejected' }) : { by: proposedBy };
 }
 
-/** Otherwise `isNotOwnAccount` would look at another member. */
+/** The approval must name the same party as the reversal. Otherwise `isNotOwnAccount` would check another member. */
 const namesItsParty: BatchRule<OnBatch> = ({ data }, state) => {
   const { reversal } = getBatch(state, data);
   return !reversal || reversal.partyId === (data.partyId ?? bookOfCommand(data)) ? undefined : noSuch('proposal');

@@ -134,7 +134,7 @@ describe('Dues', () => {
     expect([story.owes(first), story.balance('loss'), story.balance('revenue:dues')]).toEqual([0, 0, 0]);
   });
 
-  it('of next year have their write-off and its reversal dated in that year', () => {
+  it('have their write-off and its reversal dated in the next year if they are for that year', () => {
     const { story, books } = started();
     const nextYear = { periodStartsAt: year2026.periodEndsAt, periodEndsAt: instant('2028-01-01T00:00:00Z') };
     const run = books.proposeDues({ rates, ...nextYear });

@@ -5,6 +5,7 @@ import { accept, described, inputRefusal, later, latest, type Instant, type Mone
 import { idSchema, instantSchema, objectSchema } from '../../framework/schemas';
 import { enterpriseKindSchema, enterpriseSizeSchema } from '../../party-states/enterprise/events';
 import { entryAmountRefusal } from '../commands/entries';
+import type { Party } from '../events';
 import { memberParty } from '../settlement/postings';
 import { batchCommand, newBatch, type BatchRule } from './batch-command';
 import { duesFields, mostBatchLines, type DuesTerms } from './events';
@@ -41,14 +42,13 @@ export function computeDues(terms: DuesTerms, members: readonly DuesPayer[], sta
   };
   return members.map((member) => {
     const { id: memberId, joinedAt } = member;
-    const rate = rates.find((one) => rateApplies(member, one))?.amount;
+    const rate = rates.find((candidate) => rateApplies(member, candidate))?.amount;
     const withoutDues = whyWithoutDues(member, rate);
     const isNew = joinedSinceAt <= joinedAt && joinedAt < periodEndsAt && !charged.JOINING_FEE.has(memberId);
     const party = memberParty(memberId);
-    const charges = [
-      ...(withoutDues ? [] : [{ party, kind: 'DUES' as const, amount: rate! }]),
-      ...(isNew && joiningFee?.minor ? [{ party, kind: 'JOINING_FEE' as const, amount: joiningFee }] : []),
-    ];
+    const charges: { party: Party; kind: 'DUES' | 'JOINING_FEE'; amount: Money }[] = [];
+    if (rate && !withoutDues) charges.push({ party, kind: 'DUES', amount: rate });
+    if (isNew && joiningFee?.minor) charges.push({ party, kind: 'JOINING_FEE', amount: joiningFee });
     return { memberId, charges, withoutDues };
   });
 }
@@ -65,7 +65,7 @@ export const hasValidPeriod: BatchRule<Period & Pick<DuesTerms, 'dueAt'>> = ({ d
 
 const hasValidAmounts: BatchRule<DuesTerms> = ({ data }, _state, { association }) => {
   const amounts = [...data.rates.map(({ amount }) => amount), ...(data.joiningFee ? [data.joiningFee] : [])];
-  // An amount of zero exempts members, and still has to be in the book's currency.
+  // An amount of zero exempts members. It is checked as if it were 1, since it still has to be in the book's currency.
   return amounts
     .map((amount) => entryAmountRefusal(association.state, { ...amount, minor: amount.minor || 1 }))
     .find(Boolean);
@@ -77,7 +77,9 @@ const hasCharges: BatchRule<Run> = ({ data }, state) => {
   return charges.length > mostBatchLines ? refusal('TOO_MANY_CHARGES', { most: mostBatchLines }) : undefined;
 };
 
-/** Dues count on the day of the run, or else on the nearest day of their period. So they are income of the right year. */
+/**
+ * Dues count on the day of the run, or else on the nearest day of their period. So they are income of the right year.
+ */
 export const dateInPeriod = ({ periodStartsAt, periodEndsAt }: Period, now: Instant): Instant =>
   now < periodEndsAt ? latest(periodStartsAt, now) : later(periodEndsAt, -1);
 

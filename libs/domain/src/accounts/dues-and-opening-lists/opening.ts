@@ -52,7 +52,7 @@ const isMoney = ({ kind }: Pick<BatchLine, 'kind'>): boolean => isMoneyAccount(k
 function lineRefusal(line: Line, path: string, association: AssociationState): Refusal | undefined {
   const { kind, party, amount } = line;
   const needsParty = kind === 'RECEIVABLE' || kind === 'PAYABLE';
-  if (party ? party.kind === 'BOOK' : needsParty)
+  if (party?.kind === 'BOOK' || (needsParty && !party))
     return inputRefusal(`${path}.party`, 'must be a member or a supplier');
   if (party && isMoney(line)) return inputRefusal(`${path}.party`, 'must be left out for money');
   if (amount.minor === 0 || (amount.minor < 0 && kind !== 'BANK'))
@@ -61,9 +61,9 @@ function lineRefusal(line: Line, path: string, association: AssociationState): R
 }
 
 const hasValidLines: BatchRule<List> = ({ data: { lines } }, _state, { association }) =>
-  firstRefusalIn(lines, (line, place) => lineRefusal(line, `lines.${place}`, association.state));
+  firstRefusalIn(lines, (line, index) => lineRefusal(line, `lines.${index}`, association.state));
 
-/** Only runs of dues have a period. */
+/** Runs of dues, charges and credits have a period. An opening list has none. */
 export const isOpeningList = ({ period }: Batch): boolean => !period;
 
 /** Lines with the same key are the same thing. A book has one opening balance for each place of money. */
@@ -74,9 +74,9 @@ const duplicateKey = (line: Omit<BatchLine, 'itemId'>): string => {
 
 /** A further list may add what the first one lacked. It can't enter the same thing again. */
 const repeatsNothing: BatchRule<List> = ({ data: { lines } }, state) => {
-  const known = new Set(listLines(state, isOpeningList).map(duplicateKey));
-  const place = lines.findIndex((line) => known.has(duplicateKey(line)));
-  return place < 0 ? undefined : refusal('OPENED_ALREADY', { line: place + 1 });
+  const earlierKeys = new Set(listLines(state, isOpeningList).map(duplicateKey));
+  const index = lines.findIndex((line) => earlierKeys.has(duplicateKey(line)));
+  return index < 0 ? undefined : refusal('OPENED_ALREADY', { line: index + 1 });
 };
 
 const isDebtToPay = ({ kind, amount }: Pick<BatchLine, 'kind' | 'amount'>): boolean =>
@@ -86,15 +86,15 @@ const isDebtToPay = ({ kind, amount }: Pick<BatchLine, 'kind' | 'amount'>): bool
  * What a party is owed can be paid out without further limit, and an overdraft lowers the money in the books. So both
  * are spending, for which the officers of a consortium have a limit.
  */
-export function debtsRefusal(lines: readonly Omit<BatchLine, 'itemId'>[], known: AssociationLookups) {
+export function debtsRefusal(lines: readonly Omit<BatchLine, 'itemId'>[], earlierKeys: AssociationLookups) {
   const byParty = groupBy(lines.filter(isDebtToPay), ({ party }) => party?.id ?? 'bank');
   return [...byParty.values()]
-    .map((owed) => spendingRefusal(known, { total: absoluteAmount(totalOfLines(owed)) }))
+    .map((owed) => spendingRefusal(earlierKeys, { total: absoluteAmount(totalOfLines(owed)) }))
     .find(Boolean);
 }
 
-const mayOwe: BatchRule<List> = ({ data: { lines } }, state, known) =>
-  debtsRefusal([...listLines(state, isOpeningList), ...lines], known);
+const mayOwe: BatchRule<List> = ({ data: { lines } }, state, earlierKeys) =>
+  debtsRefusal([...listLines(state, isOpeningList), ...lines], earlierKeys);
 
 export const ProposeOpeningList = batchCommand({
   type: 'ProposeOpeningList',

@@ -1,29 +1,30 @@
 import { partition, sum } from 'es-toolkit';
-import { ifSet, money, subtractMoney, type Money } from '@jointly/kernel';
+import { ifSet, money, subtractMoney, type DataOfType, type Money } from '@jointly/kernel';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
 import { associationBook } from '../../framework/streams';
 import { editedRowsShown } from '../../parts/edited-rows';
 import { categoryCodeField } from '../years/categories';
 import type { BatchEvent, BatchLine, BatchPostings, DuesTerms } from './events';
-import { findSimilarRuns, type Batches } from './state';
-import { asDebit, totalOfLines } from './totals';
+import { findSimilarRuns, requireParty, type Batches } from './state';
+import { asDebit, currencyOfLines, totalOfLines } from './totals';
 
+/** What a proposal shows of a batch. */
 type Listed = Pick<BatchPostings, 'batchId' | 'book' | 'title' | 'lines'>;
 
 /** The amount of an opening list is all that the book has and is owed, which is the total of its balance sheet. */
 function balanceSheetTotal(lines: readonly BatchLine[]): Money {
   const [debits, credits] = partition(lines.map(asDebit), (minor) => minor > 0);
-  return money(Math.max(sum(debits), Math.abs(sum(credits))), lines[0]!.amount.currency);
+  return money(Math.max(sum(debits), Math.abs(sum(credits))), currencyOfLines(lines));
 }
 
-const batchProposal = (kind: Proposal['kind'], { batchId, book, lines }: Listed, more = {}): Proposal => ({
+const batchProposal = (kind: Proposal['kind'], { batchId, book, lines }: Listed, approvalData = {}): Proposal => ({
   id: batchId,
   kind,
   subjectId: batchId,
   amount: balanceSheetTotal(lines),
   approve: 'ApproveBatch',
   reject: 'RejectBatch',
-  data: { batchId, ...ifSet({ book }), ...more },
+  data: { batchId, ...ifSet({ book }), ...approvalData },
 });
 
 /** The lines come last, since there may be thousands. */
@@ -54,21 +55,34 @@ const changesOfRun = {
   effects: (run: Run, state: Batches) => ({ similarRuns: findSimilarRuns(state, run) }),
 };
 
+/** The approval names the members that the run singles out, so that nobody who acts for them can give it. */
+function chargesProposal(run: DataOfType<BatchEvent, 'ChargesProposed'>): Proposal {
+  const isCredit = run.lines[0]?.kind === 'PAYABLE';
+  const kind = isCredit ? 'CREDITS' : 'CHARGES';
+  const memberIds = run.lines.map((line) => requireParty(line).id);
+  if (memberIds.length === 1) return batchProposal(kind, run, { partyId: memberIds[0] });
+  return batchProposal(kind, run, isCredit && !run.isForAll ? { favouredIds: memberIds } : {});
+}
+
+/** A correction lists its right lines, and a withdrawal the lines that it takes back. */
+function reversalProposal(reversal: DataOfType<BatchEvent, 'BatchReversalProposed'>): Proposal {
+  const { reversalId, partyId, favouredIds, replacement, replacements, ...batch } = reversal;
+  const isAboutWholeBook = partyId === (batch.book ?? associationBook);
+  const singledOut = isAboutWholeBook ? ifSet({ favouredIds }) : { partyId };
+  const lines = replacement ? [replacement] : (replacements ?? batch.lines);
+  return { ...batchProposal('BATCH_REVERSAL', { ...batch, lines }, { reversalId, ...singledOut }), id: reversalId };
+}
+
+/**
+ * What a second person decides on in a book's batches. `opened` gives the proposal that an event opens. `changes` says
+ * what the approver sees: the event's fields without those in `leftOut`, with those of `adds`, and the values `before`.
+ */
 export const batchProposals: ProposalsOf<BatchEvent, Batches> = {
   opened: {
     DuesProposed: (run) => batchProposal('DUES', run),
-    ChargesProposed: (run) => {
-      const [{ kind, party }, another] = run.lines as [BatchLine, BatchLine?];
-      const isCredit = kind === 'PAYABLE';
-      const several = isCredit && !run.isForAll ? { favouredIds: run.lines.map((line) => line.party!.id) } : {};
-      return batchProposal(isCredit ? 'CREDITS' : 'CHARGES', run, another ? several : { partyId: party!.id });
-    },
+    ChargesProposed: chargesProposal,
     OpeningListProposed: (list) => batchProposal('OPENING_LIST', list),
-    BatchReversalProposed: ({ reversalId, partyId, favouredIds, replacement, replacements, ...batch }) => {
-      const whose = partyId === (batch.book ?? associationBook) ? ifSet({ favouredIds }) : { partyId };
-      const listed = { ...batch, lines: replacement ? [replacement] : (replacements ?? batch.lines) };
-      return { ...batchProposal('BATCH_REVERSAL', listed, { reversalId, ...whose }), id: reversalId };
-    },
+    BatchReversalProposed: reversalProposal,
   },
   changes: {
     DuesProposed: changesOfRun,

@@ -8,11 +8,13 @@ interface Replacing {
 }
 
 /** The right lines of a correction, by the item of the wrong line. Empty for a withdrawal. */
-export function replacementsByItem({
-  lines,
-  replacement,
-  replacements: ofRun = [],
-}: Replacing): Map<string, BatchLine> {
-  const right = replacement ? [replacement] : ofRun;
-  return new Map(lines.flatMap(({ itemId }, place) => right.slice(place, place + 1).map((line) => [itemId, line])));
+export function replacementsByItem({ lines, replacement, replacements = [] }: Replacing): Map<string, BatchLine> {
+  // The right lines are in the same order as the wrong ones.
+  const rightLines = replacement ? [replacement] : replacements;
+  const byWrongItem = new Map<string, BatchLine>();
+  for (const [index, wrongLine] of lines.entries()) {
+    const rightLine = rightLines[index];
+    if (rightLine) byWrongItem.set(wrongLine.itemId, rightLine);
+  }
+  return byWrongItem;
 }

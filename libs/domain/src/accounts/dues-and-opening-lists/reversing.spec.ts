@@ -71,7 +71,7 @@ describe('The correction of one line', () => {
     expect(story.owes(first)).toBe(50_00);
   });
 
-  it('of an opening list changes the reserve by the difference, and keeps the day on which the line was due', () => {
+  it('changes the reserve by the difference in an opening list, and keeps the line’s due date', () => {
     const { story, books, propose, openBills } = started();
     const list = books.proposeOpening(
       { kind: 'BANK', amount: etb(5_000) },

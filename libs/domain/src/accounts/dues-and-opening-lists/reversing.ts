@@ -39,13 +39,15 @@ interface Reversing extends OnBatch {
   readonly amount?: Money;
 }
 
-/** One line is found only with its party, since the rights depend on that. */
-const linesToReverse = (state: Batches, data: Reversing) =>
-  getBatch(state, data).postings.lines.filter(({ party, itemId }) =>
-    data.itemId === undefined
-      ? data.partyId === undefined || party?.id === data.partyId
-      : itemId === data.itemId && party?.id === data.partyId,
-  );
+/**
+ * Selects one line, the lines of one party, or all lines. One line needs its party too, since rights depend on that.
+ */
+function linesToReverse(state: Batches, data: Reversing): BatchLine[] {
+  const { lines } = getBatch(state, data).postings;
+  const isOfParty = ({ party }: BatchLine): boolean => party?.id === data.partyId;
+  if (data.itemId !== undefined) return lines.filter((line) => line.itemId === data.itemId && isOfParty(line));
+  return data.partyId === undefined ? [...lines] : lines.filter(isOfParty);
+}
 
 export const canBeReversed: BatchRule<Reversing> = ({ data }, state) => {
   const { isApproved, reversal } = getBatch(state, data);
@@ -59,14 +61,15 @@ const hasValidAmount: BatchRule<Reversing> = ({ data }, state, { association }) 
   if (!amount || !line) return undefined;
   if (itemId === undefined) return inputRefusal('itemId', 'must be given with an amount');
   const invalid = entryAmountRefusal(association.state, line.kind === 'BANK' ? absoluteAmount(amount) : amount);
-  return invalid ?? (amount.minor === line.amount.minor ? refusal('SAME_AMOUNT') : undefined);
+  if (invalid) return invalid;
+  return amount.minor === line.amount.minor ? refusal('SAME_AMOUNT') : undefined;
 };
 
 /** The right amount has to keep the limits that held for the batch. */
 function limitRefusal(
   state: Batches,
   batch: Batch,
-  [wrong, right]: readonly [BatchLine, BatchLine],
+  { wrong, right }: { readonly wrong: BatchLine; readonly right: BatchLine },
   known: AssociationLookups,
 ): Refusal | undefined {
   const corrected = (lines: readonly BatchLine[]) => lines.map((line) => (line === wrong ? right : line));
@@ -77,7 +80,8 @@ function limitRefusal(
 
 /** The members that a run of charges singles out. Nobody who acts for them may approve that all of it is withdrawn. */
 function findRelieved({ postings, isForSome }: Batch, { partyId: onlyPartyId }: Reversing): string[] | undefined {
-  const ids = postings.lines.flatMap(({ kind, party }) => (kind === 'RECEIVABLE' && party?.id) || []);
+  const charges = postings.lines.filter(({ kind }) => kind === 'RECEIVABLE');
+  const ids = charges.flatMap(({ party }) => party?.id ?? []);
   const isSinglingOut = isForSome ?? postings.lines.length === 1;
   return onlyPartyId === undefined && isSinglingOut && ids.length > 0 ? ids : undefined;
 }
@@ -95,15 +99,15 @@ export const ReverseBatch = batchCommand({
   },
   rules: [exists, isNotOwnAccount, canBeReversed, hasValidAmount],
   decide: ({ id, data }, state, known) => {
-    const { reason, amount, partyId: whose = bookOfCommand(data) } = data;
+    const { reason, amount, partyId: subjectId = bookOfCommand(data) } = data;
     const batch = getBatch(state, data);
     const lines = linesToReverse(state, data);
-    const reversal = { ...batch.postings, reversalId: newId('reversal', id), partyId: whose, reason, lines };
+    const reversal = { ...batch.postings, reversalId: newId('reversal', id), partyId: subjectId, reason, lines };
     const [wrong] = lines;
     const favoured = ifSet({ favouredIds: findRelieved(batch, data) });
     if (!amount || !wrong) return accept({ type: 'BatchReversalProposed', data: { ...reversal, ...favoured } });
     const replacement = { ...wrong, itemId: partId('entry', reversal.reversalId, 'line'), amount };
-    const overspent = limitRefusal(state, batch, [wrong, replacement], known);
+    const overspent = limitRefusal(state, batch, { wrong, right: replacement }, known);
     return overspent
       ? refuse(overspent)
       : accept({ type: 'BatchReversalProposed', data: { ...reversal, replacement } });

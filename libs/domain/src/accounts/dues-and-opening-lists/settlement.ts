@@ -7,9 +7,13 @@ import { postCancellation, postDebt, postTransfer } from '../settlement/postings
 import { cancellationId, isChangeByDispute } from '../state/item-ids';
 import type { BatchEvent, BatchLine, BatchPostings } from './events';
 import { replacementsByItem } from './replacements';
+import { requireParty } from './state';
 import { asDebit, totalOfLines } from './totals';
 
-/** For a line on a party's account, the opposite account. For the others, the account that they open. */
+/**
+ * The ledger account for each kind of line. A line on a party's account is posted against it. Any other line gives it
+ * its opening balance.
+ */
 const accounts: Readonly<Record<BatchLine['kind'], string>> = {
   DUES: incomeAccount('DUES'),
   JOINING_FEE: incomeAccount('JOINING_FEES'),
@@ -22,16 +26,18 @@ const accounts: Readonly<Record<BatchLine['kind'], string>> = {
   LOAN: 'loan',
 };
 
-const isOnPartyAccount = ({ kind }: BatchLine): boolean => /^(opening|revenue)/.test(accounts[kind]);
+const kindsOnPartyAccounts: readonly BatchLine['kind'][] = ['DUES', 'JOINING_FEE', 'RECEIVABLE', 'PAYABLE'];
 
-/** Only an opening list has no title. */
+const isOnPartyAccount = ({ kind }: BatchLine): boolean => kindsOnPartyAccounts.includes(kind);
+
+/** Items name their batch as if it were a joint action. Only an opening list has no title. */
 const asAction = ({ batchId: id, title }: BatchPostings): Action => ({ kind: title ? duesKind : openingKind, id });
 
 /** `replaces` is the item of the wrong line that this one corrects. */
 type Replacing = { readonly replaces?: string; readonly isDueAnew?: true };
 
 function postLine(batch: BatchPostings, line: BatchLine, { replaces, isDueAnew }: Replacing = {}): Reaction[] {
-  const { itemId, kind, party, amount, dueAt = batch.dueAt, document } = line;
+  const { itemId, kind, amount, dueAt = batch.dueAt, document } = line;
   const item = {
     itemId,
     action: asAction(batch),
@@ -39,15 +45,22 @@ function postLine(batch: BatchPostings, line: BatchLine, { replaces, isDueAnew }
     amount: money(asDebit(line), amount.currency),
   };
   if (!isOnPartyAccount(line)) return postTransfer({ ...item, against: 'opening', to: accounts[kind] });
-  const names = ifSet({ purpose: batch.title, document, replaces, isDueAnew });
+  const optionalFields = ifSet({ purpose: batch.title, document, replaces, isDueAnew });
   const corrects = replaces !== undefined && item.amount.minor > 0 && { corrects: true as const };
-  return postDebt(party!, { ...item, ...names, ...corrects, against: batch.account ?? accounts[kind], dueAt });
+  return postDebt(requireParty(line), {
+    ...item,
+    ...optionalFields,
+    ...corrects,
+    against: batch.account ?? accounts[kind],
+    dueAt,
+  });
 }
 
 function reverseLine(batch: BatchPostings, line: BatchLine): Reaction[] {
-  const { itemId: undoes, kind, party, amount } = line;
+  const { itemId: undoes, kind, amount } = line;
   const item = { itemId: cancellationId(undoes), undoes, action: asAction(batch), datedAt: batch.datedAt };
-  if (isOnPartyAccount(line)) return postCancellation(party!, { ...item, ...ifSet({ purpose: batch.title }) });
+  if (isOnPartyAccount(line))
+    return postCancellation(requireParty(line), { ...item, ...ifSet({ purpose: batch.title }) });
   return postTransfer({
     ...item,
     amount: money(-asDebit(line), amount.currency),

@@ -2,6 +2,7 @@
 import { Map } from 'immutable';
 import {
   ifSet,
+  orThrow,
   streamId,
   type AssociationId,
   type Instant,
@@ -12,6 +13,7 @@ import {
 import { evolveByType } from '../../framework/fold-table';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { associationBook } from '../../framework/streams';
+import type { Party } from '../events';
 import type { BatchEvent, BatchLine, BatchPostings, DuesTerms } from './events';
 import { replacementsByItem } from './replacements';
 
@@ -57,7 +59,7 @@ type Proposed = RecordedEventOfType<BatchEvent, 'DuesProposed' | 'ChargesPropose
 function withProposedBatch(state: Batches, { data, metadata }: Proposed): Batches {
   const { batchId, book, datedAt, lines } = data;
   const postings = { batchId, ...ifSet({ book }), datedAt, lines };
-  const dues = 'title' in data && {
+  const runFields = 'title' in data && {
     postings: {
       ...postings,
       title: data.title,
@@ -66,8 +68,8 @@ function withProposedBatch(state: Batches, { data, metadata }: Proposed): Batche
     },
     period: { periodStartsAt: data.periodStartsAt, periodEndsAt: data.periodEndsAt },
   };
-  const chosen = 'isForAll' in data && data.isForAll === false && { isForSome: true as const };
-  const batch = { isApproved: false, proposedBy: metadata.actor, postings, ...dues, ...chosen };
+  const selectionField = 'isForAll' in data && data.isForAll === false && { isForSome: true as const };
+  const batch = { isApproved: false, proposedBy: metadata.actor, postings, ...runFields, ...selectionField };
   return { ...state, batches: state.batches.set(batchId, batch) };
 }
 
@@ -96,13 +98,18 @@ export const evolveBatches = evolveByType<Batches, BatchEvent>({
     withChangedBatch(state, batchId, ({ postings }) => ({ postings: { ...postings, title } })),
   BatchReversed: (state, { data }) => {
     const reversed = new Set(data.lines.map(({ itemId }) => itemId));
-    const right = replacementsByItem(data);
+    const rightLines = replacementsByItem(data);
+    // A reversed line gives way to its right line, or is dropped if it has none.
+    const afterReversal = (line: BatchLine) => {
+      if (!reversed.has(line.itemId)) return line;
+      return rightLines.get(line.itemId) ?? [];
+    };
     return withChangedBatch(state, data.batchId, ({ postings }) => ({
       reversal: undefined,
       postings: {
         ...postings,
         ...ifSet({ dueAt: data.dueAt }),
-        lines: postings.lines.flatMap((line) => (reversed.has(line.itemId) ? (right.get(line.itemId) ?? []) : line)),
+        lines: postings.lines.flatMap(afterReversal),
       },
     }));
   },
@@ -112,30 +119,35 @@ export const evolveBatches = evolveByType<Batches, BatchEvent>({
 export const listLines = ({ batches }: Batches, isCounted: (batch: Batch) => boolean = () => true): BatchLine[] =>
   [...batches.values()].filter(isCounted).flatMap(({ postings }) => postings.lines);
 
+/** Every line has a party, except an opening list's lines of money, capital and loans. */
+export const requireParty = ({ party }: BatchLine): Party => orThrow(party, 'the party of a batch’s line');
+
 /** Whether a batch is for any part of this period. */
-const overlapsWith =
-  ({ periodStartsAt: start, periodEndsAt: end }: Period) =>
-  ({ period }: Batch): boolean =>
-    period !== undefined && period.periodStartsAt < end && start < period.periodEndsAt;
+const overlaps = ({ period }: Batch, { periodStartsAt, periodEndsAt }: Period): boolean =>
+  period !== undefined && period.periodStartsAt < periodEndsAt && periodStartsAt < period.periodEndsAt;
 
 /** The members that are charged dues for any part of a period, and those that were ever charged the joining fee. */
 export function findChargedMembers(state: Batches, period: Period) {
   const membersWith = (kind: BatchLine['kind'], lines: readonly BatchLine[]) =>
-    new Set(lines.flatMap((line) => (line.kind === kind ? line.party!.id : [])));
+    new Set(lines.filter((line) => line.kind === kind).map((line) => requireParty(line).id));
+  const linesInPeriod = listLines(state, (batch) => overlaps(batch, period));
   return {
-    DUES: membersWith('DUES', listLines(state, overlapsWith(period))),
+    DUES: membersWith('DUES', linesInPeriod),
     JOINING_FEE: membersWith('JOINING_FEE', listLines(state)),
   };
 }
 
-/** The titles of the batches that charge one of the same members for the period or, beside credits, credit one. */
+/** Two lines are similar if both charge the same member, or both credit it. */
+const similarityKey = (line: BatchLine): string => `${requireParty(line).id} ${line.kind === 'PAYABLE'}`;
+
+/** Finds the titles of other runs for the same period that have a line which is similar to one of this run. */
 export function findSimilarRuns(
   { batches }: Batches,
   run: Period & Pick<BatchPostings, 'batchId' | 'lines'>,
 ): string[] {
-  const keyOf = ({ party, kind }: BatchLine) => `${party!.id} ${kind === 'PAYABLE'}`;
-  const keys = new Set(run.lines.map(keyOf));
-  return [...batches.delete(run.batchId).filter(overlapsWith(run)).values()].flatMap(({ postings }) =>
-    postings.lines.some((line) => keys.has(keyOf(line))) ? postings.title! : [],
-  );
+  const keys = new Set(run.lines.map(similarityKey));
+  const runsInPeriod = batches.delete(run.batchId).filter((batch) => overlaps(batch, run));
+  return [...runsInPeriod.values()]
+    .filter(({ postings }) => postings.lines.some((line) => keys.has(similarityKey(line))))
+    .map(({ postings }) => orThrow(postings.title, 'the title of a run'));
 }

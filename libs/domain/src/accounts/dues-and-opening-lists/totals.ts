@@ -1,12 +1,16 @@
 import { sumBy } from 'es-toolkit';
-import { money, type Money } from '@jointly/kernel';
+import { money, orThrow, type Money } from '@jointly/kernel';
 import type { BatchLine } from './events';
 
 type Line = Pick<BatchLine, 'kind' | 'amount'>;
 
-/** In minor units. Above zero for what the book has or is owed, and below zero for debts, loans and capital. */
+/** A line's signed amount in minor units: above zero for what the book has or is owed, and below zero for the rest. */
 export const asDebit = ({ kind, amount: { minor } }: Line): number =>
   kind === 'PAYABLE' || kind === 'CAPITAL' || kind === 'LOAN' ? -minor : minor;
 
+/** All lines of a batch have the same currency. There has to be a line. */
+export const currencyOfLines = ([first]: readonly Line[]) =>
+  orThrow(first, 'the first line of a batch').amount.currency;
+
 /** What dues charge in total, or what an opening list leaves for the reserve. There has to be a line. */
-export const totalOfLines = (lines: readonly Line[]): Money => money(sumBy(lines, asDebit), lines[0]!.amount.currency);
+export const totalOfLines = (lines: readonly Line[]): Money => money(sumBy(lines, asDebit), currencyOfLines(lines));

@@ -2,17 +2,18 @@
 import type { Static } from '@sinclair/typebox';
 import { omit } from 'es-toolkit';
 import {
-  ifSet,
-  optional,
-  defineCommand,
-  refuse,
   accept,
-  later,
-  recordAs,
   days,
+  defineCommand,
+  ifSet,
+  later,
+  optional,
+  recordAs,
+  refuse,
+  type Instant,
+  type Policy,
   type RefusalTable,
   type StreamState,
-  type Instant,
 } from '@jointly/kernel';
 import { enterpriseRefusal, type PolicyOn, type MemberLookups } from '../../authority';
 import { requireExisting } from '../../framework/existing';
@@ -55,9 +56,9 @@ const refusal = refusalsWith(recordRefusals);
 
 /** The leader of a network speaks for its members in joint actions, but not to their lenders. */
 const isOwnDelegate: PolicyOn<MemberLookups> = ({ actor, now }, _state, { enterprise: { state } }) => {
-  const own =
+  const withoutElectedMandates =
     state.status === 'ABSENT' ? state : { ...state, mandates: state.mandates.filter(({ isElected }) => !isElected) };
-  return actsFor(own, actor, now)
+  return actsFor(withoutElectedMandates, actor, now)
     ? enterpriseRefusal(state)
     : refusal('NO_MANDATE', { scope: 'show its payment record' });
 };
@@ -73,6 +74,18 @@ const issuing = objectSchema({
 type IssuingLookups = MemberLookups & {
   readonly account: StreamState<AccountState>;
   readonly legalIdentity?: StreamState<LegalIdentityState>;
+};
+
+/** If the record states a registration number, the association must have the same number for this enterprise. */
+const statesOwnRegistrationNumber: Policy<Static<typeof issuing>, LenderRecordState, IssuingLookups> = (
+  { data },
+  _state,
+  { legalIdentity, enterprise },
+) => {
+  if (!data.legalIdentity) return undefined;
+  const isOwnNumber =
+    legalIdentity?.state.enterpriseId === data.enterpriseId && hasReservedNumber(enterprise.state, data.legalIdentity);
+  return isOwnNumber ? undefined : refusal('OTHER_REGISTRATION_NUMBER');
 };
 
 export const IssuePaymentRecord = defineCommand<
@@ -93,17 +106,7 @@ export const IssuePaymentRecord = defineCommand<
     account: accountStream(association, data.enterpriseId),
     ...(data.legalIdentity && { legalIdentity: legalIdentityStream(association, data.legalIdentity) }),
   }),
-  policies: [
-    isOwnDelegate,
-    ({ data }, _state, { legalIdentity, enterprise }) =>
-      data.legalIdentity &&
-      !(
-        legalIdentity?.state.enterpriseId === data.enterpriseId &&
-        hasReservedNumber(enterprise.state, data.legalIdentity)
-      )
-        ? refusal('OTHER_REGISTRATION_NUMBER')
-        : undefined,
-  ],
+  policies: [isOwnDelegate, statesOwnRegistrationNumber],
   decide({ data, now }, record, { association, account }) {
     if (isCurrent(record, account, now)) return refuse(refusal('RECORD_IS_CURRENT'));
     const { rules, currency } = requireExisting(association.state);
@@ -120,10 +123,13 @@ export const IssuePaymentRecord = defineCommand<
 
 const anHour = days(1) / 24;
 
-/** Records are long, so the log takes no copy of one that is an hour old. */
+/**
+ * Whether the latest record is less than an hour old, and the account has not changed since. Records are long, so the
+ * log does not take the same one again.
+ */
 function isCurrent(record: LenderRecordState, { stream, revision }: StreamState, now: Instant): boolean {
   if (record.status === 'ABSENT' || later(record.issued.recordedAt, anHour) <= now) return false;
-  return record.issued.metadata.authority.some((one) => one.stream === stream && one.revision === revision);
+  return record.issued.metadata.authority.some((source) => source.stream === stream && source.revision === revision);
 }
 
 const showing = objectSchema({ enterpriseId: enterpriseIdSchema, ...shownToField });

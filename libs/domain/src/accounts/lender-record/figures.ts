@@ -1,13 +1,14 @@
 // Computes the figures of a record for a lender from the member's account alone, so that an audit can repeat it.
 import { sortBy, sumBy } from 'es-toolkit';
 import {
+  countDaysLate,
   days,
   Decimal,
   formatMoney,
   later,
   latest,
-  countDaysLate,
   money,
+  orThrow,
   sumMinor,
   type Instant,
 } from '@jointly/kernel';
@@ -15,7 +16,7 @@ import { isOwnUse, isUnbilled, settlingCredits } from '../facts';
 import { isPrepayment } from '../rules/waiver';
 import { currentDueDate, type AccountState, type Item, type OpenAccount } from '../state/account';
 import { findDisputedBill } from '../state/continued-bills';
-import { allItems } from '../state/items';
+import { allItems, requireItemDate } from '../state/items';
 import type { PaymentFigures, RecordedBill } from './schema';
 
 /** A part of a bill, with the item that settled it. The open part has none. */
@@ -28,6 +29,7 @@ interface Part {
 
 interface Bill {
   readonly item: Item;
+  readonly billedAt: Instant;
   readonly dueAt: Instant;
   readonly parts: readonly Part[];
   /** The item whose dispute holds for it. */
@@ -38,46 +40,68 @@ const unpaidAmount = ({ parts }: Bill): number => sumMinor(parts.filter(({ settl
 const isWrittenOff = ({ by }: Part): boolean => by?.kind === 'WRITE_OFF';
 const isPaidByOthers = ({ by }: Part): boolean => Boolean(by?.payer ?? by?.guaranteed);
 
+/** A strict record dates a payment without evidence as reliability does, by `countsFrom`. */
+function settlementDate(credit: Item, isStrict: boolean): Instant {
+  if (isStrict && credit.countsFrom) return credit.countsFrom;
+  return credit.paidAt ?? requireItemDate(credit);
+}
+
 function splitBySettlement(account: OpenAccount, item: Item, isStrict: boolean): Part[] {
   const { open } = item;
-  const settled = settlingCredits(account, item).map(({ credit: by, minor }): Part => ({
-    minor,
-    by,
-    ...(by.kind !== 'WRITE_OFF' && { settledAt: (isStrict ? by.countsFrom : undefined) ?? by.paidAt ?? by.datedAt! }),
-  }));
+  const settled = settlingCredits(account, item).map(({ credit, minor }): Part => {
+    if (credit.kind === 'WRITE_OFF') return { minor, by: credit };
+    return { minor, by: credit, settledAt: settlementDate(credit, isStrict) };
+  });
   return open > 0 ? [...settled, { minor: open }] : settled;
 }
 
-/** The bills since `startsAt`, and older ones that are unpaid, by their due dates. */
+/** Returns the item as a bill of the record, or undefined if it does not belong there. */
+function toBill(account: OpenAccount, item: Item, isStrict: boolean): Bill | undefined {
+  const isDebt = item.minor > 0 && item.left > 0 && !item.undoes;
+  const dueAt = isDebt ? currentDueDate(account.items, item) : undefined;
+  if (!dueAt || (isStrict && isUnbilled(account, item))) return undefined;
+  // An owner earns what it pays for using its own asset, so only the unpaid parts of such a bill are listed.
+  const isOnlyIfUnpaid = isStrict && isOwnUse(account, item);
+  const allParts = splitBySettlement(account, item, isStrict);
+  const parts = isOnlyIfUnpaid ? allParts.filter(({ settledAt }) => !settledAt) : allParts;
+  if (parts.length === 0) return undefined;
+  return { item, billedAt: requireItemDate(item), dueAt, parts, disputed: findDisputedBill(account.items, item) };
+}
+
+/** Lists the bills since `startsAt`, and older ones that are unpaid, by their due dates. */
 function listBills(account: AccountState, startsAt: Instant, isStrict: boolean): Bill[] {
   if (account.status === 'ABSENT') return [];
-  const all = allItems(account.items).flatMap((item) => {
-    const dueAt = item.minor > 0 && item.left > 0 && !item.undoes ? currentDueDate(account.items, item) : undefined;
-    if (!dueAt || (isStrict && isUnbilled(account, item))) return [];
-    const isOnlyIfUnpaid = isStrict && isOwnUse(account, item);
-    const parts = splitBySettlement(account, item, isStrict).filter(({ settledAt }) => !(isOnlyIfUnpaid && settledAt));
-    return parts.length > 0 ? { item, dueAt, parts, disputed: findDisputedBill(account.items, item) } : [];
-  });
-  const listed = all.filter((bill) => latest(bill.item.datedAt!, bill.dueAt) >= startsAt || unpaidAmount(bill) > 0);
-  return sortBy(listed, [(one) => Date.parse(one.dueAt)]);
+  const bills = allItems(account.items).flatMap((item) => toBill(account, item, isStrict) ?? []);
+  const listed = bills.filter((bill) => latest(bill.billedAt, bill.dueAt) >= startsAt || unpaidAmount(bill) > 0);
+  return sortBy(listed, [(bill) => Date.parse(bill.dueAt)]);
+}
+
+function describePayments({ parts }: Bill, format: (minor: number) => string): RecordedBill['payments'] {
+  const payments: RecordedBill['payments'] = [];
+  for (const { minor, by: payment } of parts) {
+    if (!payment?.paidAt) continue;
+    payments.push({
+      amount: format(minor),
+      paidAt: payment.paidAt,
+      recordedAt: orThrow(payment.postedAt, 'the time at which a payment was posted'),
+      hasEvidence: payment.hasEvidence === true,
+    });
+  }
+  return payments;
 }
 
 function describeBill(bill: Bill, now: Instant, format: (minor: number) => string): RecordedBill {
-  const { item, dueAt, parts } = bill;
-  const payments = parts.flatMap(({ minor, by }) =>
-    by?.paidAt
-      ? { amount: format(minor), paidAt: by.paidAt, recordedAt: by.postedAt!, hasEvidence: by.hasEvidence === true }
-      : [],
-  );
+  const { item, billedAt, dueAt, parts } = bill;
+  const payments = describePayments(bill, format);
+  const wasPaidBeforeBill = ({ by }: Part): boolean => by?.paidAt !== undefined && by.paidAt < billedAt;
   return {
-    billedAt: item.datedAt!,
+    billedAt,
     dueAt,
     amount: format(sumMinor(parts)),
     unpaid: format(unpaidAmount(bill)),
     payments,
     daysPastDue: Math.max(0, ...parts.map(({ settledAt }) => countDaysLate(dueAt, settledAt ?? now))),
-    isPrepaid:
-      isPrepayment(item.itemId) || parts.every(({ by }) => by?.paidAt !== undefined && by.paidAt < item.datedAt!),
+    isPrepaid: isPrepayment(item.itemId) || parts.every(wasPaidBeforeBill),
     isWrittenOff: parts.some(isWrittenOff),
     isPaidByOthers: parts.some(isPaidByOthers),
     isDisputed: bill.disputed !== undefined,
@@ -85,15 +109,16 @@ function describeBill(bill: Bill, now: Instant, format: (minor: number) => strin
   };
 }
 
-/** What was paid ahead never counts as owed. */
+/** Calculates the most that was unpaid of these bills at one time. What was paid ahead never counts as owed. */
 function highestBalance(bills: readonly Bill[]): number {
-  const changes = bills.flatMap(({ item: { datedAt }, parts }) =>
-    parts.flatMap(({ minor, settledAt }) => {
-      const billed = { at: datedAt!, minor };
-      if (!settledAt) return billed;
-      return settledAt > datedAt! ? [billed, { at: settledAt, minor: -minor }] : [];
-    }),
-  );
+  const changes: { at: Instant; minor: number }[] = [];
+  for (const { billedAt, parts } of bills)
+    for (const { minor, settledAt } of parts) {
+      const wasPaidAhead = settledAt !== undefined && settledAt <= billedAt;
+      if (wasPaidAhead) continue;
+      changes.push({ at: billedAt, minor });
+      if (settledAt) changes.push({ at: settledAt, minor: -minor });
+    }
   let balance = 0;
   let highest = 0;
   for (const { minor } of sortBy(changes, ['at', 'minor'])) {
@@ -103,15 +128,18 @@ function highestBalance(bills: readonly Bill[]): number {
   return highest;
 }
 
-/** Weighted by amount. Parts that are not settled count from their due date until now. */
+/** The average is weighted by amount. Parts that are not settled count from their due date until now. */
 function averageDaysLate(bills: readonly Bill[], now: Instant): string {
-  const known = bills.flatMap(({ dueAt, parts }) =>
-    parts.flatMap(({ minor, settledAt }) =>
-      settledAt || dueAt < now ? { minor, late: countDaysLate(dueAt, settledAt ?? now) } : [],
-    ),
-  );
-  const weighted = known.reduce((all, { minor, late }) => all.plus(new Decimal(minor).times(late)), new Decimal(0));
-  return weighted.div(sumMinor(known) || 1).toFixed(1);
+  let weightedDays = new Decimal(0);
+  let totalAmount = 0;
+  for (const { dueAt, parts } of bills)
+    for (const { minor, settledAt } of parts) {
+      const isOpenAndNotDue = !settledAt && dueAt >= now;
+      if (isOpenAndNotDue) continue;
+      weightedDays = weightedDays.plus(new Decimal(minor).times(countDaysLate(dueAt, settledAt ?? now)));
+      totalAmount += minor;
+    }
+  return weightedDays.div(totalAmount || 1).toFixed(1);
 }
 
 const twoYears = days(731);
@@ -135,13 +163,14 @@ export function computeAccountFigures(
     const within = bills.filter(({ dueAt }) => countDaysLate(dueAt, now) >= least && countDaysLate(dueAt, now) <= most);
     return format(sumBy(within, ({ item }) => item.open));
   };
-  const totalOf = (is: (part: Part) => boolean) => format(sumMinor(bills.flatMap(({ parts }) => parts).filter(is)));
+  const formatTotal = (isCounted: (part: Part) => boolean) =>
+    format(sumMinor(bills.flatMap(({ parts }) => parts).filter(isCounted)));
   return {
     currency,
     startsAt,
     issuedAt: now,
     bills: bills.map((bill) => describeBill(bill, now, format)),
-    billed: totalOf(() => true),
+    billed: formatTotal(() => true),
     highestBalance: format(highestBalance(bills)),
     owed: openAndLateBy(0, Infinity),
     arrearsTo30: openAndLateBy(1, 30),
@@ -149,6 +178,6 @@ export function computeAccountFigures(
     arrearsTo90: openAndLateBy(61, 90),
     arrearsOver90: openAndLateBy(91, Infinity),
     daysLate: averageDaysLate(bills, now),
-    ...(isStrict && { writtenOff: totalOf(isWrittenOff), paidByOthers: totalOf(isPaidByOthers) }),
+    ...(isStrict && { writtenOff: formatTotal(isWrittenOff), paidByOthers: formatTotal(isPaidByOthers) }),
   };
 }

@@ -1,4 +1,5 @@
-// The events of a member's records for lenders. The state keeps the latest record; earlier files stay valid by their proofs.
+// The events of a member's records for lenders. The state keeps the latest record; earlier files stay valid by their
+// proofs.
 import { Type } from '@sinclair/typebox';
 import {
   defineEvent,

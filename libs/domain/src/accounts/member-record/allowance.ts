@@ -1,10 +1,13 @@
-// How much a member with a good record may order without paying ahead. It follows from the member's account alone.
+// Calculates a member's allowance: how much it may order without paying ahead, if it has a good payment record. The
+// allowance is what the member has proved that it can pay in a month, less what it owes and has ordered on trust. The
+// part of the allowance that one joint action uses is a waiver. All of this follows from the member's account alone.
 import { sumBy } from 'es-toolkit';
 import { monthNumber, monthsLookedBack, reliability, secondLargest } from '@jointly/indicators';
 import {
   groupBy,
   ifSet,
   money,
+  orThrow,
   type AssociationId,
   type EnterpriseId,
   type Instant,
@@ -34,23 +37,33 @@ const purchaseDebts = ({ items }: OpenAccount): Item[] =>
  * The second-largest monthly sum that the member paid on time, so it is at most half of all that it paid. A prepayment
  * counts once its purchase is billed. Until then the member could take it back.
  */
-function provenAmount(account: OpenAccount, debts: readonly Item[], now: Instant): number {
-  const ageInMonths = (debt: Item): number => monthNumber(now) - monthNumber(currentDueDate(account.items, debt)!);
+function calculateProvenAmount(account: OpenAccount, debts: readonly Item[], now: Instant): number {
+  const ageInMonths = (debt: Item): number => {
+    const dueAt = orThrow(currentDueDate(account.items, debt), 'the due date of a debt');
+    return monthNumber(now) - monthNumber(dueAt);
+  };
   const counted = debts.filter(
     (debt) => !isUnbilled(account, debt) && ageInMonths(debt) >= 0 && ageInMonths(debt) < monthsLookedBack,
   );
   const months = groupBy(counted, (debt) => String(ageInMonths(debt))).values();
-  return secondLargest([...months].map((month) => sumBy(month, (debt) => paidOnTime(account, debt)))) ?? 0;
+  const paidOnTimeByMonth = [...months].map((month) => sumBy(month, (debt) => paidOnTime(account, debt)));
+  return secondLargest(paidOnTimeByMonth) ?? 0;
 }
 
-/** Unpaid bills, and waivers that are not billed yet. What the member said before in this joint action is replaced. */
+/**
+ * Adds up what uses the allowance: unpaid bills, and waivers that are not billed yet. The member's earlier prepayment
+ * and waiver in this joint action are left out, since its new order replaces them.
+ */
 function amountInUse(account: OpenAccount, debts: readonly Item[], actionId: string): number {
-  const billed = (id: string) =>
-    sumBy(debts, ({ itemId, action, left }) => (action!.id === id && !isPrepayment(itemId) ? left : 0));
   const isReplaced = ({ itemId, action }: Item): boolean => isPrepayment(itemId) && action?.id === actionId;
   const unpaid = openItems(account).filter((item) => isDebt(item) && !isReplaced(item));
-  const unbilled = ([id, waived]: [string, number]): number => (id === actionId ? 0 : Math.max(0, waived - billed(id)));
-  return sumBy(unpaid, ({ open }) => open) + sumBy([...(account.waivers ?? [])], unbilled);
+  let unbilledWaivers = 0;
+  for (const [waivedActionId, waived] of account.waivers ?? []) {
+    if (waivedActionId === actionId) continue;
+    const bills = debts.filter(({ itemId, action }) => action?.id === waivedActionId && !isPrepayment(itemId));
+    unbilledWaivers += Math.max(0, waived - sumBy(bills, ({ left }) => left));
+  }
+  return sumBy(unpaid, ({ open }) => open) + unbilledWaivers;
 }
 
 const isDebt = ({ minor, kind }: Item): boolean => minor > 0 && kind !== 'WRITE_OFF';
@@ -68,7 +81,7 @@ function computeAllowance(account: AccountState, actionId: string, now: Instant,
   const debts = purchaseDebts(account);
   return {
     expected,
-    allowance: Math.max(0, provenAmount(account, debts, now) - amountInUse(account, debts, actionId)),
+    allowance: Math.max(0, calculateProvenAmount(account, debts, now) - amountInUse(account, debts, actionId)),
   };
 }
 

@@ -14,9 +14,14 @@ export function listObligations(account: AccountState): Obligations {
   if (account.status === 'ABSENT') return {};
   const obligations: Record<string, Obligation> = {};
   for (const item of allItems(account.items)) {
-    const noted = factsAboutItem(account, item, associationBook).reduce(noteObligation, {})[item.itemId];
-    if (noted)
-      obligations[item.itemId] = { ...noted, aside: isExcused(account.items, item), disputed: Boolean(item.disputed) };
+    const facts = factsAboutItem(account, item, associationBook);
+    const obligation = facts.reduce(noteObligation, {})[item.itemId];
+    if (obligation)
+      obligations[item.itemId] = {
+        ...obligation,
+        aside: isExcused(account.items, item),
+        disputed: Boolean(item.disputed),
+      };
   }
   return obligations;
 }

@@ -6,11 +6,11 @@ import { earlierResultsAccount, feesAccount, groupOfAccount } from './groups';
 /** Balances in minor units by account, debits positive. Accounts without a balance are left out. */
 export type Balances = ReadonlyMap<string, number>;
 
+/** The class of an account in an annual statement, which has two accounts that no posting names. */
 export function classInStatement(account: string, balance = 0): AccountClass {
   if (account === earlierResultsAccount) return 'EQUITY';
-  return account === feesAccount || groupOfAccount(account) === 'ACTION_INCOME'
-    ? 'INCOME'
-    : classOfAccount(account, balance);
+  if (account === feesAccount || groupOfAccount(account) === 'ACTION_INCOME') return 'INCOME';
+  return classOfAccount(account, balance);
 }
 
 const isIncomeOrExpense = (account: string): boolean => ['INCOME', 'EXPENSE'].includes(classInStatement(account));

@@ -14,14 +14,17 @@ const mostCategories = 200;
 
 type Category = FieldValues<typeof categoryFields>;
 
-/** A standard category has a name already. Income and expenses may have the same. */
+/**
+ * A category needs a name, unless it is a standard one. Two categories can have the same name only if one is income and
+ * the other an expense.
+ */
 const hasOwnName: Policy<Category, YearsState, unknown> = ({ data: { account, name } }, { categories = {} }) => {
   if (!name) return standardCategories.has(account) ? undefined : inputRefusal('name', 'is required');
-  const others = Object.entries(categories).filter(([other]) => other !== account);
-  if (others.length >= mostCategories) return refusal('TOO_MANY_CATEGORIES', { most: mostCategories });
-  const isTaken = others.some(
-    ([other, one]) =>
-      one.name?.toLowerCase() === name.toLowerCase() && classOfAccount(other) === classOfAccount(account),
+  const otherCategories = Object.entries(categories).filter(([otherAccount]) => otherAccount !== account);
+  if (otherCategories.length >= mostCategories) return refusal('TOO_MANY_CATEGORIES', { most: mostCategories });
+  const isTaken = otherCategories.some(
+    ([otherAccount, category]) =>
+      category.name?.toLowerCase() === name.toLowerCase() && classOfAccount(otherAccount) === classOfAccount(account),
   );
   return isTaken ? refusal('CATEGORY_EXISTS') : undefined;
 };
@@ -35,7 +38,7 @@ export const SetCategory = yearCommand({
   decide: recordAs('CategorySet'),
 });
 
-/** What a command needs that names a category by its `account`. */
+/** The lookups of a command that names a category. The stream of a book's years also keeps its categories. */
 export type CategoryLookups = AssociationLookups & { readonly years: StreamState<YearsState> };
 
 export const withCategories = (command: Pick<Command<unknown>, 'association' | 'data'>) => ({

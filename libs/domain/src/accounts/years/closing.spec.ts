@@ -100,7 +100,7 @@ describe('Closing a financial year', () => {
     expect(years).toEqual([end2026, endOf('2027-06-30')]);
   });
 
-  it('of a consortium is for the consortium’s officers, not for the association’s treasurer', () => {
+  it('is left to a consortium’s officers in its book, and refused to the association’s treasurer', () => {
     const story = new ConsortiumStory().elects();
     const closing = {
       book: story.id,

@@ -7,6 +7,7 @@ import {
   named,
   newIdOf,
   optional,
+  orThrow,
   recordAs,
   type Instant,
   type Money,
@@ -59,9 +60,9 @@ const isPossibleCount: Rule<OfYear & { readonly cashCounted: Money; readonly cou
 ) => {
   const wrongDate = dateRefusal(countedAt, now, yearEndingAt(yearEndsAt, state, known).startsAt, 'countedAt');
   if (wrongDate) return wrongDate;
-  // A cash box may be empty.
-  const wrong = entryAmountRefusal(known.association.state, { ...cashCounted, minor: cashCounted.minor || 1 });
-  return wrong && { ...wrong, field: 'cashCounted' };
+  // A cash box may be empty, so a count of zero is checked as if it were 1.
+  const wrongAmount = entryAmountRefusal(known.association.state, { ...cashCounted, minor: cashCounted.minor || 1 });
+  return wrongAmount && { ...wrongAmount, field: 'cashCounted' };
 };
 
 export const CloseYear = yearCommand({
@@ -82,9 +83,8 @@ export const CloseYear = yearCommand({
   rules: [nothingWaits, isNextToClose, isPossibleCount],
   decide: ({ id, data }, state, known) => {
     const { startsAt: yearStartsAt } = yearEndingAt(data.yearEndsAt, state, known);
-    const {
-      countedAt = calendarLater(data.yearEndsAt, { days: -1 }, requireExisting(known.association.state).timeZone),
-    } = data;
+    const { timeZone } = requireExisting(known.association.state);
+    const countedAt = data.countedAt ?? calendarLater(data.yearEndsAt, { days: -1 }, timeZone);
     const ids = { yearChangeId: newYearChangeId(id), ownerId: bookOfCommand(data) };
     return accept({ type: 'YearClosingProposed', data: { ...data, ...ids, yearStartsAt, countedAt } });
   },
@@ -101,7 +101,8 @@ export const ReopenYear = yearCommand({
   rules: [nothingWaits, isLatestClosed],
   decide: ({ id, data }, { closed }) => {
     const ids = { yearChangeId: newYearChangeId(id), ownerId: bookOfCommand(data) };
-    return accept({ type: 'YearReopeningProposed', data: { ...data, ...ids, yearStartsAt: closed.at(-1)!.startsAt } });
+    const yearStartsAt = orThrow(closed.at(-1), 'the latest closed year').startsAt;
+    return accept({ type: 'YearReopeningProposed', data: { ...data, ...ids, yearStartsAt } });
   },
 });
 
@@ -113,7 +114,11 @@ export const [ConfirmYearChange, RejectYearChange] = yearApproval({
     type: 'ConfirmYearChange',
     description: 'Another person approves that a year is closed or reopened.',
     decide: ({ data }, { waiting, statements }) => {
-      const { startsAt: yearStartsAt, endsAt: yearEndsAt, isReopening } = waiting!;
+      const {
+        startsAt: yearStartsAt,
+        endsAt: yearEndsAt,
+        isReopening,
+      } = orThrow(waiting, 'the waiting change of a year');
       const year = { ...data, yearStartsAt, yearEndsAt };
       if (isReopening) return accept({ type: 'YearReopened', data: year });
       const statementNumber = (statements[yearStartsAt] ?? 0) + 1;

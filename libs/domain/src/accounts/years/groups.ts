@@ -3,13 +3,13 @@ import type { Static } from '@sinclair/typebox';
 import { enumSchema } from '@jointly/kernel';
 import { categoryOfAccount, classOfAccount, expenseCategorySchema, incomeCategorySchema } from '../chart';
 
-const prefixed = <Prefix extends string, Word extends string>(prefix: Prefix, words: Readonly<Record<Word, string>>) =>
-  Object.fromEntries(Object.entries(words).map(([word, says]) => [`${prefix}_${word}`, says])) as Record<
-    `${Prefix}_${Word}`,
-    string
-  >;
+/** Puts a prefix before each value of an enum, and keeps its description: `DUES` becomes `INCOME_DUES`. */
+function prefixed<Prefix extends string, Word extends string>(prefix: Prefix, words: Readonly<Record<Word, string>>) {
+  const entries = Object.entries(words).map(([word, description]) => [`${prefix}_${word}`, description]);
+  return Object.fromEntries(entries) as Record<`${Prefix}_${Word}`, string>;
+}
 
-/** In the order of a statement. */
+/** The groups are listed in the order in which a statement shows them. */
 export const accountGroupSchema = enumSchema('AccountGroup', 'A group of accounts in a statement or a journal.', {
   BANK: 'The money in the bank.',
   CASH: 'The money in the cash box.',
@@ -44,7 +44,7 @@ export const earlierResultsAccount = 'results';
 /** No posting names this account either. A statement shows in it what joint actions paid straight into the reserves. */
 export const feesAccount = 'fees';
 
-/** By the first part of an account's name. */
+/** The first part of an account's name gives its group. */
 const groupsByName: Readonly<Record<string, AccountGroup>> = {
   bank: 'BANK',
   cash: 'CASH',
@@ -67,13 +67,18 @@ const groupsByName: Readonly<Record<string, AccountGroup>> = {
   loss: 'LOSSES',
 };
 
+function groupOfParty(partyId: string): AccountGroup {
+  if (partyId.startsWith('enterprise_')) return 'MEMBERS';
+  return partyId.startsWith('supplier_') ? 'SUPPLIERS' : 'OTHER_PARTIES';
+}
+
 /** The group of an account, by its full name. */
 export function groupOfAccount(account: string): AccountGroup {
   const [name = '', id = ''] = account.split(':');
   // A campaign spends what it is given, so its contributions and grants are no lasting funds.
   if ((name === 'capital' || name === 'grant') && id === 'campaign') return 'ACTION_INCOME';
-  if (name === 'party')
-    return id.startsWith('enterprise_') ? 'MEMBERS' : id.startsWith('supplier_') ? 'SUPPLIERS' : 'OTHER_PARTIES';
+  if (name === 'party') return groupOfParty(id);
+  // Only the book's own income and expenses are not in the table. Their groups are named like `EXPENSE_RENT`.
   return groupsByName[name] ?? (`${classOfAccount(account)}_${categoryOfAccount(account)}` as AccountGroup);
 }
 

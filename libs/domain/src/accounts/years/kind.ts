@@ -20,19 +20,20 @@ const financialYears: Aggregate<YearsState, YearEvent> = {
 
 type Proposed = DataOfType<YearEvent, 'YearClosingProposed' | 'YearReopeningProposed'>;
 
-const yearProposal =
-  (kind: Proposal['kind']) =>
-  ({ book, yearChangeId }: Proposed): Proposal => ({
-    id: yearChangeId,
-    kind,
-    approve: ConfirmYearChange.type,
-    reject: RejectYearChange.type,
-    data: { ...ifSet({ book }), yearChangeId },
-    ...ifSet({ consortiumId: book }),
-  });
+const yearProposal = (kind: Proposal['kind'], { book, yearChangeId }: Proposed): Proposal => ({
+  id: yearChangeId,
+  kind,
+  approve: ConfirmYearChange.type,
+  reject: RejectYearChange.type,
+  data: { ...ifSet({ book }), yearChangeId },
+  ...ifSet({ consortiumId: book }),
+});
 
 const yearProposals: ProposalsOf<YearEvent, YearsState> = {
-  opened: { YearClosingProposed: yearProposal('YEAR_CLOSING'), YearReopeningProposed: yearProposal('YEAR_REOPENING') },
+  opened: {
+    YearClosingProposed: (closing) => yearProposal('YEAR_CLOSING', closing),
+    YearReopeningProposed: (reopening) => yearProposal('YEAR_REOPENING', reopening),
+  },
   changes: {
     YearClosingProposed: {
       // The fields are added again in the order in which people read them.

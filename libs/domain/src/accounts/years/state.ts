@@ -11,12 +11,12 @@ interface WaitingChange extends FinancialYear {
 }
 
 export interface YearsState {
-  /** The earliest first, without gaps. */
+  /** The closed years, the earliest first. There are no gaps between them. */
   readonly closed: readonly FinancialYear[];
   /** How often each year has been closed, by its start. */
   readonly statements: Readonly<Record<Instant, number>>;
   readonly waiting?: WaitingChange;
-  /** Those that the book added or changed, by their accounts. */
+  /** The categories of income and expenses that the book added or changed, by their accounts. */
   readonly categories?: Readonly<Record<string, { readonly name?: string; readonly isHidden?: boolean }>>;
 }
 
@@ -26,17 +26,17 @@ export function evolveYears(state: YearsState, { type, data, metadata }: Recorde
   if (type === 'AccountNumbersSet') return state;
   if (type === 'CategorySet')
     return { ...state, categories: { ...state.categories, [data.account]: omit(data, ['book', 'account']) } };
-  const decided = omit(state, ['waiting']);
+  const withoutWaiting = omit(state, ['waiting']);
   const { closed, statements } = state;
-  if (type === 'YearChangeRejected') return decided;
+  if (type === 'YearChangeRejected') return withoutWaiting;
   const year = { startsAt: data.yearStartsAt, endsAt: data.yearEndsAt };
   if (type === 'YearClosed')
     return {
-      ...decided,
+      ...withoutWaiting,
       closed: [...closed, year],
       statements: { ...statements, [year.startsAt]: data.statementNumber },
     };
-  if (type === 'YearReopened') return { ...decided, closed: closed.slice(0, -1) };
+  if (type === 'YearReopened') return { ...withoutWaiting, closed: closed.slice(0, -1) };
   const isReopening = type === 'YearReopeningProposed';
   return { ...state, waiting: { ...year, yearChangeId: data.yearChangeId, by: metadata.actor, isReopening } };
 }
