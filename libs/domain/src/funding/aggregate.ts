@@ -22,6 +22,7 @@ export const funding: Aggregate<FundingState, FundingEvent | PaperEvent> = {
   initial: { status: 'ABSENT' },
   evolve: evolveFund,
   commands: [
+    // The list fixes the order of the released commands in the API's `viewerActions`. All others follow them.
     ...collectCommands(
       { ...calledPledges, ...cancelling, ...corrections, ...grants, ...opening, ...payments, ...pledges },
       [

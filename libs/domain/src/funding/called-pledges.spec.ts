@@ -87,7 +87,7 @@ describe('A called pledge that was entered for the wrong member', () => {
     expect(moves(story)()).toBe('OWN_MATTER');
   });
 
-  it('takes its part of the costs and its stand along after the campaign has ended', () => {
+  it('moves its part of the costs and its participation to the right member after the campaign has ended', () => {
     const story = campaign();
     story.spends(600);
     story.ends(undefined, [first, second]);
@@ -96,7 +96,7 @@ describe('A called pledge that was entered for the wrong member', () => {
     expect(story.campaign.ended?.parts.map(({ enterpriseId }) => enterpriseId)).toEqual([first, third]);
   });
 
-  it('takes its part of the loss along after the funding of a machine was called off', () => {
+  it('moves its part of the loss to the right member after the funding of a machine was called off', () => {
     const story = called(new AssetStory({ until: 'REGISTERED' }));
     const advanceFor = { kind: 'sharedAsset', id: story.id };
     story.writeOff(supplierId, idIn(story.pay(supplierId, 300_00, { advanceFor }), 'itemId'));
@@ -127,7 +127,7 @@ describe('A pledge that is added after a campaign’s end', () => {
     return story;
   }
 
-  it('gives the parts of the campaign in which it was never left out', () => {
+  it('gives members the same parts as if it had never been left out', () => {
     const right = new CampaignStory().budgets(900);
     right.does(OpenFunding, { target: etb(900), closesAt: daysAfter(right.world.now, 10) });
     for (const [enterpriseId, birr] of [

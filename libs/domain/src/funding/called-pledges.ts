@@ -1,4 +1,5 @@
-// Mends pledges after the call: a wrong amount, the wrong member, or a pledge that was left out.
+// Corrects pledges after the call, which is when a funding closes and members are asked to pay. A pledge can have the
+// wrong amount, be entered for the wrong member, or have been left out.
 import { Type } from '@sinclair/typebox';
 import {
   accept,
@@ -30,26 +31,33 @@ export interface CorrectedPledge {
   readonly onlyPaid?: boolean;
 }
 
-interface Found {
+interface FoundPledge {
   readonly funding: Funding;
   /** The other member whose pledge is corrected. */
   readonly inPlaceOf?: EnterpriseId;
 }
 
 /** The funding with the pledge that is corrected, or the latest if none is named. */
-export function findCorrected(fund: FundingHistory, { enterpriseId, corrects }: CorrectedPledge): Found | undefined {
+export function findCorrected(
+  fund: FundingHistory,
+  { enterpriseId, corrects }: CorrectedPledge,
+): FoundPledge | undefined {
   if (corrects === undefined) return { funding: currentFunding(fund) };
-  return [...fund.fundings.values()].flatMap((funding) => {
+  for (const funding of fund.fundings.values()) {
     const holder = funding.contributions.findKey(({ pledgeId, pledged }) => pledgeId === corrects && pledged.minor > 0);
-    return holder ? [{ funding, ...(holder !== enterpriseId && { inPlaceOf: holder }) }] : [];
-  })[0];
+    if (holder) return holder === enterpriseId ? { funding } : { funding, inPlaceOf: holder };
+  }
+  return undefined;
 }
 
-/** Whether a member whose pledge is added after a campaign's end took part in it. Undefined for any other correction. */
+/**
+ * Whether a member whose pledge is added after a campaign's end took part in it. Undefined for any other correction.
+ */
 export function findTookPart(fund: FundingHistory, pledge: CorrectedPledge): boolean | undefined {
   const { funding, inPlaceOf } = findCorrected(fund, pledge) ?? {};
   if (fund.action.kind !== 'campaign' || funding?.outcome !== 'SPENT' || inPlaceOf) return undefined;
-  return funding.contributions.get(pledge.enterpriseId)?.pledged.minor ? undefined : !pledge.onlyPaid;
+  const hasPledge = Boolean(funding.contributions.get(pledge.enterpriseId)?.pledged.minor);
+  return hasPledge ? undefined : !pledge.onlyPaid;
 }
 
 const pledgeWasCalled: FundRule<CorrectedPledge> = (fund, { data }) => {
@@ -76,10 +84,10 @@ type Lookups = MemberLookups & { readonly wrongMember?: StreamState<EnterpriseSt
 const releasesNoOwnFirm: FundRule<CorrectedPledge, Lookups> = (_fund, { actor }, { wrongMember }) =>
   wrongMember && everMandated(wrongMember.state, actor) ? refusal('OWN_MATTER') : undefined;
 
-/** `data` is the command's input, or that of its confirmation. */
+/** `data` is the command's input. Or it is the input of a confirmation, whose `wordId` names the recorded command. */
 function findWrongMember(fund: FundingHistory, data: JsonObject = {}): EnterpriseId | undefined {
-  const said = fund.words.get(data['wordId'] as string)?.said ?? data;
-  return findCorrected(fund, said as unknown as CorrectedPledge)?.inPlaceOf;
+  const input = fund.words.get(data['wordId'] as string)?.said ?? data;
+  return findCorrected(fund, input as unknown as CorrectedPledge)?.inPlaceOf;
 }
 
 const fields = {
@@ -113,7 +121,7 @@ export const CorrectPledge = memberFundingCommand<MemberLookups, typeof fields>(
     const { enterpriseId, amount, consent } = command.data;
     const { funding = currentFunding(fund), inPlaceOf } = findCorrected(fund, command.data) ?? {};
     const tookPart = findTookPart(fund, command.data);
-    const said = { enterpriseId, amount, consent, ...ifSet({ inPlaceOf, tookPart }) };
-    return accept(...pledgeCorrectionEvents(command, fund, funding, said));
+    const correction = { enterpriseId, amount, consent, ...ifSet({ inPlaceOf, tookPart }) };
+    return accept(...pledgeCorrectionEvents(command, fund, funding, correction));
   },
 });

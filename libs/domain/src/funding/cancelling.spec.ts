@@ -154,7 +154,7 @@ describe('money that was raised for an asset that was never delivered', () => {
 });
 
 describe('a funding that is cancelled', () => {
-  it('while it is open leaves nobody owing anything, and another one can be opened', () => {
+  it('leaves nobody owing anything if it was still open, and another one can be opened', () => {
     const story = new AssetStory().opensFunding(900);
     story.pledges(1, 900);
     story.grants(300, { grantorId: supplierId });
@@ -202,19 +202,19 @@ it('members pay no more than they pledged, and together no more than the target 
       birr,
       fc.nat(1000),
       fc.nat(1500),
-      (all, target, gift, lost) => {
-        const story = new AssetStory({ members: all.length, until: 'REGISTERED' });
+      (pledges, target, gift, lost) => {
+        const story = new AssetStory({ members: pledges.length, until: 'REGISTERED' });
         story.opensFunding(target / 100);
-        for (const [index, minor] of all.entries()) story.pledges(index + 1, minor / 100);
+        for (const [index, minor] of pledges.entries()) story.pledges(index + 1, minor / 100);
         if (gift > 0) story.grants(gift / 100);
-        const pledged = all.reduce((sum, minor) => sum + minor, 0);
+        const pledged = pledges.reduce((sum, minor) => sum + minor, 0);
         const isReached = pledged + gift >= target;
         expect(story.tries(CloseFunding, {}).refusal === undefined).toBe(isReached);
         const owes = () => story.members.map((member) => ('items' in story.account(member) ? story.owes(member) : 0));
         const needed = isReached ? Math.max(0, Math.min(pledged, target - gift)) : 0;
-        const sum = (parts: readonly number[]) => parts.reduce((all, part) => all + part, 0);
+        const sum = (parts: readonly number[]) => parts.reduce((total, part) => total + part, 0);
         expect(sum(owes())).toBe(needed);
-        owes().forEach((part, index) => expect(part).toBeLessThanOrEqual(all[index]!));
+        owes().forEach((part, index) => expect(part).toBeLessThanOrEqual(pledges[index]!));
         if (lost > 0) loses(story, lost / 100);
         cancels(story);
         expect(sum(owes())).toBe(Math.min(lost, needed));

@@ -1,15 +1,17 @@
-// Money of a funding goes back because its plan was given up, or because the joint action is over.
+// Returns the money of a funding, because its plan was given up or because the joint action is over. The givers are
+// the members who pledged and the grantors. Each gets back what it gave, less its part of what was spent or lost.
 import {
   accept,
   daysAfter,
+  described,
   money,
   newId,
   optional,
-  described,
+  orThrow,
   sumMoney,
   type Command,
-  type StreamState,
   type Money,
+  type StreamState,
 } from '@jointly/kernel';
 import { coordinatorsAndTreasurers, needsSecondPerson, type AssociationLookups } from '../authority';
 import { rejectLapsedPapers, type PaperEvent } from '../authority/unconfirmed-commands';
@@ -44,8 +46,9 @@ const canBeCancelled: FundRule<NamesFunding> = (fund, { data }) => {
   const funding = namedFunding(fund, data);
   if (!funding || funding.outcome === 'FAILED') return noSuch('funding', 'fundingId');
   const { kind } = fund.action;
-  if (!funding.isRaised || (kind !== 'consortium' && kind !== 'campaign')) return undefined;
-  return refusal(kind === 'campaign' ? 'END_CAMPAIGN' : 'CAPITAL_STAYS');
+  if (!funding.isRaised) return undefined;
+  if (kind === 'campaign') return refusal('END_CAMPAIGN');
+  return kind === 'consortium' ? refusal('CAPITAL_STAYS') : undefined;
 };
 
 /** `pool` has all income and costs of the joint action. */
@@ -71,8 +74,8 @@ function unsharedLoss(fund: FundingHistory, funding: Funding, { pool, asset }: P
   const borneAlready = lossesAlreadyCovered(fund, funding.fundingId);
   // A loss is a surplus below zero. With `spent`, a cost counts only once it is paid or written off.
   const loss = -unsharedSurplus(pool.state, borneAlready, 'spent');
-  const most = isForUpkeep(fund, funding, asset.state) ? upkeepSince(funding, asset.state) : loss;
-  return money(Math.max(0, Math.min(loss, most)), fund.currency);
+  const maximumLoss = isForUpkeep(fund, funding, asset.state) ? upkeepSince(funding, asset.state) : loss;
+  return money(Math.max(0, Math.min(loss, maximumLoss)), fund.currency);
 }
 
 type Ending = Omit<RecordedFundingEvent<'FundingCancelled'>['data'], 'action' | 'fundingId'>;
@@ -113,7 +116,7 @@ export const CancelFunding = needsSecondPerson(
     allowedWhenClosed: true,
     decide: (command, fund, known: PoolLookups) => {
       const { reason, ...data } = command.data;
-      const funding = namedFunding(fund, data)!;
+      const funding = orThrow(namedFunding(fund, data), 'the funding to cancel');
       const lost = unsharedLoss(fund, funding, known);
       return accept<FundingEvent | PaperEvent>(
         ...endingEvents(command, fund, funding, { lost, reason }, shareLoss([funding], lost)),
@@ -124,7 +127,7 @@ export const CancelFunding = needsSecondPerson(
   (fund, { data }) => fund.status !== 'ABSENT' && namedFunding(fund, data)?.isRaised,
 );
 
-/** For money that was raised to be spent. The caller says how much of it was spent. */
+/** This is for money that was raised to be spent, as in a campaign. The sender says how much of it was spent. */
 export const ReturnUnspent = fundingCommand({
   type: 'ReturnUnspent',
   description: 'The system returns what is left of a funding when the funded joint action is over.',

@@ -7,7 +7,7 @@ import type { FundingEvent } from './events';
 import { currentFunding, isReached, amountsToCall, fundingIds, totalPledged, totalGranted } from './rules';
 import type { Funding, FundingHistory } from './state';
 
-/** Sorted by id, so that the order reveals nothing about the contributions. */
+/** Sorts the contributions by the members' ids, so that their order reveals nothing about them. */
 const sortedContributions = ({ contributions }: Funding) => [
   ...contributions.sortBy((_contribution, enterprise) => enterprise),
 ];
@@ -23,21 +23,13 @@ export function closingEvents(
   at: Instant,
 ): (FundingEvent | PaperEvent)[] {
   // A withdrawal can still wait from an earlier funding.
-  const withdrawsOpenPledge = (word: UnconfirmedCommand) =>
-    isWithdrawal(word) && currentFunding(history).contributions.has(word.enterpriseId);
+  const withdrawsOpenPledge = (paper: UnconfirmedCommand) =>
+    isWithdrawal(paper) && currentFunding(history).contributions.has(paper.enterpriseId);
   const withdrawals = [...history.words.filter(withdrawsOpenPledge).values()];
   const funding = withoutContributions(currentFunding(history), withdrawals);
   const reached = isReached(funding);
   const dueAt = daysAfter(at, funding.paymentDueDays);
-  const parts = amountsToCall(funding);
   const ids = fundingIds(history, funding);
-  const called = sortedContributions(funding).flatMap(([enterpriseId, { pledgeId }]): FundingEvent[] => {
-    const amount = parts.get(enterpriseId);
-    const chargeId = partId('charge', pledgeId, enterpriseId);
-    return amount
-      ? [{ type: 'ContributionCalled', data: { ...ids, pledgeId, enterpriseId, chargeId, dueAt, amount } }]
-      : [];
-  });
   return [
     ...withdrawals.map(({ enterpriseId, ...record }): FundingEvent => ({
       type: 'PledgeWithdrawn',
@@ -47,9 +39,25 @@ export function closingEvents(
       type: 'FundingClosed',
       data: { ...ids, by, reached, pledged: totalPledged(funding), granted: totalGranted(funding) },
     },
-    ...(reached ? called : returnEvents(history, funding, { returnId: funding.fundingId, dueAt })),
+    ...(reached
+      ? callEvents(history, funding, dueAt)
+      : returnEvents(history, funding, { returnId: funding.fundingId, dueAt })),
     ...rejectLapsedPapers({ words: history.words.filterNot(withdrawsOpenPledge) }),
   ];
+}
+
+/** Asks each member whose pledge is needed to pay its part. */
+function callEvents(history: FundingHistory, funding: Funding, dueAt: Instant): FundingEvent[] {
+  const amounts = amountsToCall(funding);
+  const ids = fundingIds(history, funding);
+  const events: FundingEvent[] = [];
+  for (const [enterpriseId, { pledgeId }] of sortedContributions(funding)) {
+    const amount = amounts.get(enterpriseId);
+    if (!amount) continue;
+    const chargeId = partId('charge', pledgeId, enterpriseId);
+    events.push({ type: 'ContributionCalled', data: { ...ids, pledgeId, enterpriseId, chargeId, dueAt, amount } });
+  }
+  return events;
 }
 
 const withoutContributions = (funding: Funding, members: readonly ByEnterprise[]): Funding => ({
@@ -65,7 +73,7 @@ interface ReturnTerms {
   readonly dueAt: Instant;
 }
 
-/** The change of what each party owes, compared with what was posted before. */
+/** Builds an event for each giver whose debt changes: from now on, it owes only the part that it bears. */
 export function returnEvents(
   history: FundingHistory,
   funding: Funding,

@@ -10,15 +10,19 @@ import { findGrant, getGrant } from './grants';
 import { finalRefusal, hasGoneBack, recalculationEvents, returnMark } from './recalculation';
 import { refusal } from './refusals';
 import { currentFunding, fundingIds, withGranted } from './rules';
-import { timeToWithdraw } from './state';
+import { timeToWithdraw, type Funding } from './state';
 
 const isNotSetByMotion: FundRule = ({ action }) =>
   isFundedByMotion(action.id) ? refusal('DECIDED_BY_CONSORTIUM') : undefined;
 
 const targetCanChange: FundRule = (fund) => {
   const funding = currentFunding(fund);
-  return finalRefusal(fund, funding) ?? (funding.outcome === 'CANCELLED' ? refusal('FUNDING_OVER') : undefined);
+  const refused = finalRefusal(fund, funding);
+  if (refused) return refused;
+  return funding.outcome === 'CANCELLED' ? refusal('FUNDING_OVER') : undefined;
 };
+
+const isClosedOrHasPledges = ({ outcome, contributions }: Funding) => outcome ?? !contributions.isEmpty();
 
 export const CorrectFundingTarget = needsSecondPerson(
   fundingCommand({
@@ -33,25 +37,28 @@ export const CorrectFundingTarget = needsSecondPerson(
       const { target } = command.data;
       const funding = currentFunding(fund);
       const ids = fundingIds(fund, funding);
-      const closesAt = (!funding.outcome && timeToWithdraw(funding, command.now)) || funding.closesAt;
-      return accept<FundingEvent>(
+      const events: FundingEvent[] = [
         {
           type: 'FundingTargetCorrected',
           data: { ...ids, was: funding.target, amount: target, ...returnMark(funding) },
         },
-        ...(closesAt > funding.closesAt ? [{ type: 'FundingDeadlineMoved' as const, data: { ...ids, closesAt } }] : []),
-        ...recalculationEvents(command, fund, { ...funding, target }),
-      );
+      ];
+      // An open funding stays open until its members have had time to withdraw.
+      const closesAt = funding.outcome ? undefined : timeToWithdraw(funding, command.now);
+      if (closesAt && closesAt > funding.closesAt)
+        events.push({ type: 'FundingDeadlineMoved', data: { ...ids, closesAt } });
+      return accept(...events, ...recalculationEvents(command, fund, { ...funding, target }));
     },
   }),
-  (fund) => fund.status !== 'ABSENT' && (currentFunding(fund).outcome ?? !currentFunding(fund).contributions.isEmpty()),
+  (fund) => fund.status !== 'ABSENT' && isClosedOrHasPledges(currentFunding(fund)),
 );
 
 const grantCanChange: FundRule<{ readonly grantId: string }> = (fund, { data }) => {
-  const found = findGrant(fund, data.grantId);
-  if (!found) return noSuch('grant', 'grantId');
-  const { bridge, settled } = found.grant;
-  return finalRefusal(fund, found.funding) ?? (bridge && !settled ? refusal('GRANT_ADVANCED') : undefined);
+  const foundGrant = findGrant(fund, data.grantId);
+  if (!foundGrant) return noSuch('grant', 'grantId');
+  const { bridge, settled } = foundGrant.grant;
+  const isStillAdvanced = bridge !== undefined && !settled;
+  return finalRefusal(fund, foundGrant.funding) ?? (isStillAdvanced ? refusal('GRANT_ADVANCED') : undefined);
 };
 
 export const CorrectGrant = needsSecondPerson(

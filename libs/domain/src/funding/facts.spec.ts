@@ -11,11 +11,11 @@ const facts = <Name extends NewFact['fact']>(story: AssetStory, name: Name) => {
   return story.world.facts(story.of(/^funding-/)).filter(isOfThatName);
 };
 
-describe('the facts of a funding record', () => {
+describe('the facts of a funding', () => {
   const opened = () => {
     return new AssetStory({ until: 'REGISTERED' }).opensFunding(1000, monday('18:00'));
   };
-  it('a member’s pledge, where a later one replaces the earlier', () => {
+  it('record a member’s pledge, and a later pledge replaces the earlier one', () => {
     const story = opened();
     for (const birr of [400, 600]) story.pledges(1, birr);
     const [made, replaced] = facts(story, 'committed');
@@ -24,7 +24,7 @@ describe('the facts of a funding record', () => {
     expect(facts(story, 'exposure').at(-1)).toMatchObject({ value: etb(600) });
   });
 
-  it('that a withdrawn pledge binds nobody', () => {
+  it('record that a withdrawn pledge binds nobody', () => {
     const story = opened();
     story.pledges(1, 400);
     story.does(WithdrawPledge, { enterpriseId: first }, delegateOf(first));
@@ -33,7 +33,7 @@ describe('the facts of a funding record', () => {
     expect(facts(story, 'exposure').at(-1)).toMatchObject({ value: etb(0) });
   });
 
-  it('a tie between the members who pledged, once the target is reached', () => {
+  it('record a tie between the members who pledged, once the target is reached', () => {
     const story = opened();
     story.pledges(1, 400);
     story.pledges(2, 600);
@@ -43,7 +43,7 @@ describe('the facts of a funding record', () => {
     expect(facts(story, 'committed').every(({ binding }) => binding)).toBe(true);
   });
 
-  it('no obligation and no tie below the target', () => {
+  it('record no obligation and no tie below the target', () => {
     const story = opened();
     story.pledges(1, 100);
     story.pledges(2, 200);
@@ -56,7 +56,7 @@ describe('the facts of a funding record', () => {
     expect(facts(story, 'tie')).toEqual([]);
   });
 
-  it('the pledge, then the lower amount called, then the member’s part of the loss if the funding is cancelled', () => {
+  it('record the pledge, then the lower amount called, then the member’s part of the loss if the funding is cancelled', () => {
     const story = opened();
     for (const member of [1, 2]) story.pledges(member, 1000);
     story.does(CloseFunding, {});

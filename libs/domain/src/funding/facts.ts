@@ -1,4 +1,5 @@
-// Members commit themselves by pledges. Each event about money replaces the earlier commitment.
+// The facts that fundings give the indicators. A pledge commits a member to an amount, and each later event about that
+// money replaces the commitment. A `tie` says that several members raised money together.
 import { xor } from 'es-toolkit';
 import { money, type EnterpriseId, type EventId, type Money, type NewFact } from '@jointly/kernel';
 import { getOrThrow } from '../framework/get-or-throw';
@@ -14,8 +15,8 @@ export const fundingFacts: FactTable<FundingState, FundingEvent> = {
     const { enterpriseId, amount } = data;
     const earlier = getFunding(before, data).contributions.get(enterpriseId)?.boundBy;
     const responded = { fact: 'responded', enterprise: enterpriseId, response: 'JOINED' } as const;
-    const first = earlier === undefined ? [{ ...responded, action: partOfAction(data) }] : [];
-    return [...first, ...commitmentFacts(data, enterpriseId, amount, eventId, earlier)];
+    const responseFacts = earlier === undefined ? [{ ...responded, action: partOfAction(data) }] : [];
+    return [...responseFacts, ...commitmentFacts(data, enterpriseId, amount, eventId, earlier)];
   },
   PledgeWithdrawn: endedPledgeFacts,
   PledgeLapsed: endedPledgeFacts,
@@ -72,7 +73,7 @@ const listPledgers = ({ contributions }: Funding): EnterpriseId[] => [
   ...contributions.filter(({ pledged }) => pledged.minor > 0).keys(),
 ];
 
-/** Who answered, and who raised the money together, once a called pledge was added, moved or withdrawn. */
+/** Corrects who joined, and who raised the money together, after a called pledge was added, moved or withdrawn. */
 function changedPledgersFacts(ids: OfFunding, before: Funding, after: Funding): NewFact[] {
   const earlier = listPledgers(before);
   const parties = listPledgers(after);

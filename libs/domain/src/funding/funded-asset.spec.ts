@@ -32,6 +32,6 @@ describe('A funding for the repair of a machine that the association paid for', 
   });
 });
 
-it('A funding that pays the whole price of a machine in service stays in the machine', () => {
+it('A funding that paid the whole price of a machine in service can’t be called off', () => {
   expect(callsOff(fundedInService(3_000)).refusal?.code).toBe('MONEY_IN_ASSET');
 });

@@ -11,7 +11,7 @@ interface Cost {
   readonly voided?: true;
 }
 
-/** Its status is ABSENT if something else is funded. */
+/** What a funding needs to know of a shared asset. Its status is ABSENT if something else is funded. */
 export type FundedAsset = {
   readonly status: string;
   readonly acquisition?: { readonly price: Money; readonly granted?: Money };
@@ -19,29 +19,33 @@ export type FundedAsset = {
   readonly costs?: { values(): Iterable<Cost> };
 };
 
-const priceOf = ({ acquisition }: FundedAsset): number =>
+const fullPrice = ({ acquisition }: FundedAsset): number =>
   (acquisition?.price.minor ?? 0) + (acquisition?.granted?.minor ?? 0);
 
 const otherFundings = ({ fundings }: FundingHistory, funding: Funding): Funding[] =>
-  [...fundings.values()].filter((other) => other !== funding && other.isRaised);
+  [...fundings.values()].filter((candidate) => candidate !== funding && candidate.isRaised);
 
 /** A funding that was opened for an asset in service is for its upkeep, unless it completed the money for its price. */
 export function isForUpkeep(fund: FundingHistory, funding: Funding, asset: FundedAsset): boolean {
   if (!asset.commissionedAt || funding.openedAt < asset.commissionedAt) return false;
   // Of a funding that was called off, only what its givers bore can have paid for the asset.
-  const unfunded =
-    priceOf(asset) - sumBy(otherFundings(fund, funding), (other) => other.lost?.minor ?? totalRaised(other));
+  const paidByOthers = sumBy(
+    otherFundings(fund, funding),
+    (otherFunding) => otherFunding.lost?.minor ?? totalRaised(otherFunding),
+  );
+  const unfunded = fullPrice(asset) - paidByOthers;
   return unfunded <= 0 || totalRaised(funding) < unfunded;
 }
 
 /** A funding paid for the asset unless it is for upkeep, or the other fundings cover the price. */
 export function paidForAsset(fund: FundingHistory, funding: Funding, asset: FundedAsset): boolean {
   const holding = otherFundings(fund, funding).filter(({ outcome }) => outcome === 'REACHED');
-  return !isForUpkeep(fund, funding, asset) && sumBy(holding, totalRaised) < priceOf(asset);
+  return !isForUpkeep(fund, funding, asset) && sumBy(holding, totalRaised) < fullPrice(asset);
 }
 
 /** The most that a funding for upkeep can have paid for: the costs that were not yet due when it was opened. */
-export const upkeepSince = ({ openedAt }: Funding, { costs }: FundedAsset): number =>
-  sumBy([...(costs?.values() ?? [])], ({ amount, dueAt, awaitsApproval, voided }) =>
-    awaitsApproval || voided || !dueAt || dueAt < openedAt ? 0 : amount.minor,
-  );
+export function upkeepSince({ openedAt }: Funding, { costs }: FundedAsset): number {
+  const validCosts = [...(costs?.values() ?? [])].filter(({ awaitsApproval, voided }) => !awaitsApproval && !voided);
+  const laterCosts = validCosts.filter(({ dueAt }) => dueAt !== undefined && dueAt >= openedAt);
+  return sumBy(laterCosts, ({ amount }) => amount.minor);
+}

@@ -27,7 +27,12 @@ export const {
 });
 
 /** The field with this name must be an amount above zero and not too large. */
-export const isAnAmount =
-  <Name extends string>(name: Name): ActionRule<Pick<FundingHistory, 'currency'>, Readonly<Record<Name, Money>>> =>
-  (funding, { data }) =>
-    data[name].minor <= 0 ? refusal('AMOUNT_NOT_POSITIVE', { field: name }) : moneyRefusal(funding, data[name], name);
+export function isAnAmount<Name extends string>(
+  name: Name,
+): ActionRule<Pick<FundingHistory, 'currency'>, Readonly<Record<Name, Money>>> {
+  return (funding, { data }) => {
+    const amount = data[name];
+    if (amount.minor <= 0) return refusal('AMOUNT_NOT_POSITIVE', { field: name });
+    return moneyRefusal(funding, amount, name);
+  };
+}

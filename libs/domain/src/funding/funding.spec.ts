@@ -47,7 +47,7 @@ describe('a pledge', () => {
     expect(story.funding.contributions.get(memberId(1))?.pledged).toEqual(etb(400));
   });
 
-  it('on paper lapses if the funding closes before another person has confirmed it', () => {
+  it('lapses if it is on paper and the funding closes before another person has confirmed it', () => {
     const story = opened();
     const onPaper = { enterpriseId: memberId(1), amount: etb(300), evidence: paper };
     const { events } = story.does(Pledge, onPaper, coordinator);
@@ -119,7 +119,7 @@ describe('a grant', () => {
     expect(code(etb(5))).toBe('FUNDING_CLOSED');
   });
 
-  it('that is withdrawn is no longer owed, and no longer counts towards the target', () => {
+  it('is no longer owed once it is withdrawn, and no longer counts towards the target', () => {
     const story = opened();
     story.pledges(1, 700);
     const grantId = idIn(story.grants(300, { grantorId: supplierId }), 'grantId');
@@ -258,7 +258,7 @@ describe('a member’s contribution to a funding', () => {
     expect(gets(open)).toEqual([undefined, undefined]);
   });
 
-  it('that bounced blocks the transfer of the member’s shares until it is paid', () => {
+  it('blocks the transfer of the member’s shares after it bounced, until it is paid', () => {
     const story = called();
     const paid = idIn(story.pay(memberId(1), 1000_00), 'itemId');
     story.does(IssueShare, { enterpriseId: memberId(1), shares: 30 });

@@ -1,15 +1,17 @@
-// Officers record grants from outside and who advances them.
+// Officers record and withdraw grants from outside. A member or supplier can "bridge" a grant: it advances the money
+// until the grantor pays.
 import { omit } from 'es-toolkit';
 import {
   accept,
   daysAfter,
   Decimal,
+  described,
   ifSet,
   money,
   newId,
   newIdOf,
   optional,
-  described,
+  orThrow,
   subtractMoney,
   type Command,
   type StreamState,
@@ -118,14 +120,16 @@ export const AddLateGrant = needsSecondPerson(
 );
 
 /** Finds a grant in any attempt to fund the joint action. */
-export const findGrant = ({ fundings }: FundingHistory, grantId: string) =>
-  [...fundings.values()].flatMap((funding) => {
+export function findGrant({ fundings }: FundingHistory, grantId: string) {
+  for (const funding of fundings.values()) {
     const grant = funding.grants.get(grantId);
-    return grant ? [{ funding, grant }] : [];
-  })[0];
+    if (grant) return { funding, grant };
+  }
+  return undefined;
+}
 
-/** For decisions, after a rule has checked that the grant exists. */
-export const getGrant = (fund: FundingHistory, grantId: string) => findGrant(fund, grantId)!;
+/** Decisions use this after a rule has checked that the grant exists. */
+export const getGrant = (fund: FundingHistory, grantId: string) => orThrow(findGrant(fund, grantId), 'the grant');
 
 const isStillOwed: FundRule<{ readonly grantId: string }> = (fund, { data }) => {
   const { party, settled } = findGrant(fund, data.grantId)?.grant ?? {};
@@ -139,10 +143,15 @@ const mayStillFail: FundRule<{ readonly grantId: string }> = (fund, { data }) =>
   return grant.settled ? refusal('GRANT_SETTLED') : undefined;
 };
 
+/** `own` is the book's own account. */
 type OwnLookups = AssociationLookups & { readonly own: StreamState<AccountState> };
 
 /** If the grantor has no account, the book's own account shows whether money came in. */
-const nothingCameIn: FundRule<{ readonly grantId: string }, OwnLookups> = (_fund, { data: { grantId } }, { own }) => {
+const hasReceivedNoPayment: FundRule<{ readonly grantId: string }, OwnLookups> = (
+  _fund,
+  { data: { grantId } },
+  { own },
+) => {
   const { state: account } = own;
   if (account.status === 'ABSENT' || !account.items.has(grantId)) return undefined;
   // A match says which credit settled a debt. That can also be a write-off.
@@ -163,7 +172,7 @@ const withdrawGrant = fundingCommand({
     own: ownAccountStream(association, bookOf(data.actionId)),
   }),
   allowed: coordinatorsAndTreasurers,
-  rules: [mayStillFail, nothingCameIn],
+  rules: [mayStillFail, hasReceivedNoPayment],
   allowedWhenClosed: true,
   decide: ({ id, now: dueAt, data: { grantId, reason } }, fund, _known: OwnLookups) => {
     const { funding, grant } = getGrant(fund, grantId);

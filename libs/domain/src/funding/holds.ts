@@ -4,14 +4,16 @@ import { refusal } from './refusals';
 import { currentFunding } from './rules';
 import type { Funding, FundingState } from './state';
 
-/** The contributions of one enterprise to all fundings. */
-const contributionsByMember = (state: FundingState, enterprise: EnterpriseId) =>
-  state.status === 'ABSENT'
-    ? []
-    : [...state.fundings.values()].flatMap(({ outcome, contributions }) => {
-        const own = contributions.get(enterprise);
-        return own ? [{ outcome, isUnpaid: outcome === 'REACHED' && own.called !== undefined && !own.settled }] : [];
-      });
+/** Lists the status of an enterprise's contribution to each funding in which it has one. */
+function contributionsByMember(state: FundingState, enterprise: EnterpriseId) {
+  if (state.status === 'ABSENT') return [];
+  return [...state.fundings.values()].flatMap(({ outcome, contributions }) => {
+    const contribution = contributions.get(enterprise);
+    if (!contribution) return [];
+    const isUnpaid = outcome === 'REACHED' && contribution.called !== undefined && !contribution.settled;
+    return [{ isOpen: !outcome, isUnpaid }];
+  });
+}
 
 /** The refusal if an enterprise wants to give away its share before its contribution is paid in full. */
 export const unpaidRefusal = (state: FundingState, enterprise: EnterpriseId, field: string): Refusal | undefined =>
@@ -20,15 +22,12 @@ export const unpaidRefusal = (state: FundingState, enterprise: EnterpriseId, fie
     : undefined;
 
 /** The refusal if an enterprise can't get a share yet: its contribution is not paid, or its pledge is still open. */
-export const contributionRefusal = (
-  state: FundingState,
-  enterprise: EnterpriseId,
-  field: string,
-): Refusal | undefined =>
-  unpaidRefusal(state, enterprise, field) ??
-  (contributionsByMember(state, enterprise).some(({ outcome }) => !outcome)
-    ? refusal('PLEDGE_OPEN', { field })
-    : undefined);
+export function contributionRefusal(state: FundingState, enterprise: EnterpriseId, field: string): Refusal | undefined {
+  const unpaid = unpaidRefusal(state, enterprise, field);
+  if (unpaid) return unpaid;
+  const hasOpenPledge = contributionsByMember(state, enterprise).some(({ isOpen }) => isOpen);
+  return hasOpenPledge ? refusal('PLEDGE_OPEN', { field }) : undefined;
+}
 
 /**
  * The refusal if the joint action can't be ended yet: its funding is open, or it holds money although the joint action
@@ -42,7 +41,7 @@ export function fundsHeldRefusal(state: FundingState, hasTakenPlace: boolean): R
 export const findOpenFunding = (state: FundingState): Funding | undefined =>
   state.status === 'ABSENT' || currentFunding(state).outcome ? undefined : currentFunding(state);
 
-/** After the money is returned, `isRaised` stays true, but the outcome is another one. */
+/** The refusal while a funding holds money. Its outcome is REACHED only until that money is returned. */
 export const moneyHeldRefusal = (state: FundingState): Refusal | undefined =>
   state.status !== 'ABSENT' && state.fundings.some(({ outcome }) => outcome === 'REACHED')
     ? refusal('FUNDING_HELD')

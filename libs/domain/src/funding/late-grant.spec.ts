@@ -23,7 +23,7 @@ describe('A grant that was left out before the call', () => {
   });
 
   it.each(['FIRST', 'ALIKE', 'NEVER'] as const)(
-    'counts after the end as if it had been there, if it goes back %s',
+    'gives the same debts after a campaign’s end as a grant that was recorded in time, if it goes back %s',
     (goesBack) => {
       const late = called();
       const inTime = new CampaignStory().budgets(900);
@@ -47,7 +47,7 @@ describe('A grant that was left out before the call', () => {
     });
   });
 
-  it('has its grantor only in a field that is sealed, like a corrected grant', () => {
+  it('stores its grantor’s name only in an encrypted field, as a corrected grant does', () => {
     const story = called();
     story.does(AddLateGrant, grant);
     const grantId = story.fund.fundings.last()?.grants.keySeq().first() ?? '';

@@ -1,12 +1,65 @@
 // Accounts tell a funding which of its contributions and grants are paid.
 import { Type } from '@sinclair/typebox';
 import { compact } from 'es-toolkit';
-import { accept, newId } from '@jointly/kernel';
+import { accept, newId, type CommandId, type EnterpriseId } from '@jointly/kernel';
 import { withCausingAccount, isStillTrue, type CausingAccountLookups } from '../accounts/commands/causing-account';
 import { idSchema, enterpriseIdSchema } from '../framework/schemas';
 import { systemOnly } from '../framework/system-only';
+import type { FundingEvent } from './events';
 import { fundingCommand } from './funding-command';
 import { fundingIds } from './rules';
+import type { Funding, FundingHistory } from './state';
+
+/** A contribution or a grant is paid once its first charge, and all increases by corrections, are settled. */
+const areAllSettled = (known: CausingAccountLookups, itemIds: readonly string[]): boolean =>
+  itemIds.every((id) => isStillTrue(known, id, { settled: true }));
+
+/** What the command reports on, and where to read its present status. */
+interface Report {
+  readonly fund: FundingHistory;
+  readonly funding: Funding;
+  /** The item on the account that was settled or opened again. */
+  readonly chargeId: string;
+  readonly known: CausingAccountLookups;
+}
+
+/** Returns undefined unless the item belongs to a grant whose grantor has an account. */
+function grantSettlementEvents(
+  { fund, funding, chargeId, known }: Report,
+  commandId: CommandId,
+): FundingEvent[] | undefined {
+  // A grant and its first item on the account have the same id.
+  const entry = funding.grants.findEntry(
+    ({ increaseIds = [] }, id) => id === chargeId || increaseIds.includes(chargeId),
+  );
+  if (!entry) return undefined;
+  const [grantId, grant] = entry;
+  if (!grant.party) return undefined;
+  const settled = areAllSettled(known, [grantId, ...(grant.increaseIds ?? [])]);
+  if (settled === grant.settled) return [];
+  // The party that advances the grant until its grantor pays, if there is one.
+  const { bridge: advancer } = grant;
+  const bridge = advancer && {
+    bridge: { party: advancer.party, undoes: advancer.itemId, itemId: newId('return', commandId) },
+  };
+  return [{ type: 'GrantSettlementRecorded', data: { ...fundingIds(fund, funding), grantId, settled, ...bridge } }];
+}
+
+function contributionSettlementEvents(
+  { fund, funding, chargeId, known }: Report,
+  enterpriseId: EnterpriseId,
+): FundingEvent[] {
+  const contribution = funding.contributions.get(enterpriseId);
+  if (funding.outcome !== 'REACHED' || !contribution) return [];
+  const chargeIds = compact([contribution.chargeId, ...(contribution.increaseIds ?? [])]);
+  if (!chargeIds.includes(chargeId)) return [];
+  const settled = areAllSettled(known, chargeIds);
+  if (settled === contribution.settled) return [];
+  const { pledgeId } = contribution;
+  return [
+    { type: 'ContributionSettlementRecorded', data: { ...fundingIds(fund, funding), pledgeId, enterpriseId, settled } },
+  ];
+}
 
 /** Ignores items of the account that are neither contributions nor grants. Repeating it changes nothing. */
 export const RecordContributionStanding = fundingCommand({
@@ -22,31 +75,9 @@ export const RecordContributionStanding = fundingCommand({
     const isOutdated = !isStillTrue(known, chargeId, data);
     if (isOutdated) return accept();
     const funding = fund.fundings.get(fundingId);
-    const areSettled = (itemIds: readonly string[]) => itemIds.every((id) => isStillTrue(known, id, { settled: true }));
-    // A grant and its item on the account have the same id.
-    const [grantId, grant] =
-      funding?.grants.findEntry(({ increaseIds }, id) => id === chargeId || increaseIds?.includes(chargeId) === true) ??
-      [];
-    if (funding && grantId && grant?.party) {
-      const settled = areSettled([grantId, ...(grant.increaseIds ?? [])]);
-      if (settled === grant.settled) return accept();
-      // The party that advances the grant until its grantor pays, if there is one.
-      const { bridge: advancer } = grant;
-      const bridge = advancer && {
-        bridge: { party: advancer.party, undoes: advancer.itemId, itemId: newId('return', id) },
-      };
-      const settlement = { ...fundingIds(fund, funding), grantId, settled, ...bridge };
-      return accept({ type: 'GrantSettlementRecorded', data: settlement });
-    }
-    const contribution = funding?.contributions.get(enterpriseId);
-    const chargeIds = compact([contribution?.chargeId, ...(contribution?.increaseIds ?? [])]);
-    const settled = areSettled(chargeIds);
-    const isNew = chargeIds.includes(chargeId) && contribution?.settled !== settled;
-    if (funding?.outcome !== 'REACHED' || !contribution || !isNew) return accept();
-    const { pledgeId } = contribution;
-    return accept({
-      type: 'ContributionSettlementRecorded',
-      data: { ...fundingIds(fund, funding), pledgeId, enterpriseId, settled },
-    });
+    if (!funding) return accept();
+    const report = { fund, funding, chargeId, known };
+    const events = grantSettlementEvents(report, id) ?? contributionSettlementEvents(report, enterpriseId);
+    return accept(...events);
   },
 });

@@ -44,10 +44,13 @@ const hasPledged: FundRule<ByEnterprise> = (fund, { data }) =>
     ? undefined
     : noSuch('pledge', 'enterpriseId');
 
-/** After the call, only people who never acted for the member can take back a pledge, which was then entered by mistake. */
+/**
+ * After the call, only people who never acted for the member can take back a pledge, which was then entered by mistake.
+ */
 const canBeWithdrawn: FundRule<unknown, MemberLookups> = (fund, command, known) => {
   const funding = currentFunding(fund);
-  const isRefused = funding.outcome && (finalRefusal(fund, funding) ?? notInOwnMatter(fund, command, known));
+  if (!funding.outcome) return undefined;
+  const isRefused = finalRefusal(fund, funding) ?? notInOwnMatter(fund, command, known);
   return isRefused ? refusal('FUNDING_CLOSED') : undefined;
 };
 

@@ -1,4 +1,5 @@
-// What the approver of a correction to a funding sees.
+// Says what the approver of a correction to a funding sees. For each command, `before` gives the present values, and
+// `effects` the values that follow from it. A field that is set to undefined is hidden.
 import { ifSet, money, sumMoney, type EnterpriseId, type JsonObject, type Money } from '@jointly/kernel';
 import type { Values } from '../framework/changes';
 import type { ByEnterprise } from '../framework/lookups';
@@ -13,10 +14,10 @@ import { withCorrectedPledge, withNewGrant, type Funding, type FundingHistory, t
 
 type Amounts = ReadonlyMap<EnterpriseId, Money | undefined>;
 
-const calledIn = ({ contributions }: Funding): Amounts => new Map(contributions.map(({ called }) => called));
+const calledAmounts = ({ contributions }: Funding): Amounts => new Map(contributions.map(({ called }) => called));
 
-/** Other members' own parts are left out, since the member whose pledge is corrected can see the proposal. */
-const totalOf = (amounts: Amounts, { currency }: FundingHistory): Money =>
+/** A proposal shows only the total of the contributions, since the member whose pledge is corrected can see it. */
+const sumContributions = (amounts: Amounts, { currency }: FundingHistory): Money =>
   sumMoney(
     [...amounts.values()].flatMap((amount) => amount ?? []),
     currency,
@@ -33,36 +34,35 @@ function presentPledge({ enterpriseId }: JsonObject, { fundings }: FundingHistor
 }
 
 /** What the approver of a corrected or withdrawn pledge sees. */
-function pledgeChanges(fund: FundingHistory, said: JsonObject): Record<'before' | 'after', Values> {
-  const {
-    enterpriseId,
-    amount = money(0, fund.currency),
-    ...named
-  } = said as unknown as Partial<CorrectedPledge> & ByEnterprise;
-  const { funding, inPlaceOf } = findCorrected(fund, { ...named, enterpriseId, amount }) ?? {};
-  if (!funding?.isRaised) return { before: presentPledge(said, fund), after: {} };
+function pledgeChanges(fund: FundingHistory, input: JsonObject): Record<'before' | 'after', Values> {
+  const pledgeInput = input as unknown as Partial<CorrectedPledge> & ByEnterprise;
+  // A withdrawal has no amount. It counts as a correction to zero.
+  const { enterpriseId, amount = money(0, fund.currency) } = pledgeInput;
+  const pledge = { ...pledgeInput, amount };
+  const { funding, inPlaceOf } = findCorrected(fund, pledge) ?? {};
+  if (!funding?.isRaised) return { before: presentPledge(input, fund), after: {} };
   const { pledged, called } = funding.contributions.get(enterpriseId) ?? {};
   const correction = { pledgeId: '', enterpriseId, amount, ...ifSet({ inPlaceOf }) };
   const amounts = amountsAfterCorrection(withCorrectedPledge(funding, correction));
   const contribution = amounts.get(enterpriseId) ?? money(0, fund.currency);
   return {
-    before: { amount: pledged, contribution: called, allContributions: totalOf(calledIn(funding), fund) },
+    before: { amount: pledged, contribution: called, allContributions: sumContributions(calledAmounts(funding), fund) },
     after: {
       corrects: undefined,
       wrongEnterpriseId: inPlaceOf,
       amount,
       contribution,
-      allContributions: totalOf(amounts, fund),
+      allContributions: sumContributions(amounts, fund),
       ...returnNote(funding),
       onlyPaid: undefined,
-      tookPart: findTookPart(fund, { ...named, enterpriseId, amount }),
+      tookPart: findTookPart(fund, pledge),
     },
   };
 }
 
 const changesOfPledge = {
-  effects: (said: JsonObject, fund: FundingHistory) => pledgeChanges(fund, said).after,
-  before: (said: JsonObject, fund: FundingHistory) => pledgeChanges(fund, said).before,
+  effects: (input: JsonObject, fund: FundingHistory) => pledgeChanges(fund, input).after,
+  before: (input: JsonObject, fund: FundingHistory) => pledgeChanges(fund, input).before,
 };
 
 export const fundingProposals: ProposalsOf<FundingEvent, FundingHistory> = {
@@ -77,23 +77,27 @@ export const fundingProposals: ProposalsOf<FundingEvent, FundingHistory> = {
       },
     },
     AddLateGrant: {
-      effects: (said, fund) => {
-        const grant = { ...(said as unknown as Pick<Grant, 'amount' | 'goesBack'>), grantId: 'new' };
+      effects: (input, fund) => {
+        const grant = { ...(input as unknown as Pick<Grant, 'amount' | 'goesBack'>), grantId: 'new' };
         const funding = withNewGrant(currentFunding(fund), grant);
-        return { allContributions: totalOf(amountsAfterCorrection(funding), fund), ...returnNote(funding) };
+        return { allContributions: sumContributions(amountsAfterCorrection(funding), fund), ...returnNote(funding) };
       },
-      before: (_, fund) => ({ allContributions: totalOf(calledIn(currentFunding(fund)), fund) }),
+      before: (_, fund) => ({ allContributions: sumContributions(calledAmounts(currentFunding(fund)), fund) }),
     },
     CorrectGrant: {
-      effects: (said, fund) => {
-        const { grantId, amount } = said as unknown as { grantId: string; amount: Money };
+      effects: (input, fund) => {
+        const { grantId, amount } = input as unknown as { grantId: string; amount: Money };
         const funding = findGrant(fund, grantId)?.funding;
         const amounts = funding && amountsAfterCorrection(withGranted(funding, grantId, { amount }));
-        return { grantId: undefined, allContributions: amounts && totalOf(amounts, fund), ...returnNote(funding) };
+        return {
+          grantId: undefined,
+          allContributions: amounts && sumContributions(amounts, fund),
+          ...returnNote(funding),
+        };
       },
       before: ({ grantId }, fund) => {
         const { funding, grant } = findGrant(fund, grantId as string) ?? {};
-        const allContributions = funding && totalOf(calledIn(funding), fund);
+        const allContributions = funding && sumContributions(calledAmounts(funding), fund);
         return { amount: grant?.amount, goesBack: grant?.goesBack, allContributions };
       },
     },
@@ -101,8 +105,8 @@ export const fundingProposals: ProposalsOf<FundingEvent, FundingHistory> = {
     CorrectPledge: changesOfPledge,
     WithdrawPledge: changesOfPledge,
     CancelFunding: {
-      effects: (said, fund) => {
-        const funding = namedFunding(fund, said);
+      effects: (input, fund) => {
+        const funding = namedFunding(fund, input);
         return { fundingId: undefined, raisedMoney: funding && money(totalRaised(funding), fund.currency) };
       },
     },

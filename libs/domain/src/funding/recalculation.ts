@@ -7,7 +7,7 @@ import { refusal } from './refusals';
 import { amountsAfterCorrection, fundingIds, shareLoss } from './rules';
 import { withCorrectedPledge, type Funding, type FundingHistory, type PledgeCorrection } from './state';
 
-type Sent = Pick<Command, 'id' | 'now'>;
+type SentCommand = Pick<Command, 'id' | 'now'>;
 
 /** The refusal if contributions can't change any more. What was called for a consortium has become shares. */
 export function finalRefusal({ action }: FundingHistory, { outcome, isRaised }: Funding): Refusal | undefined {
@@ -18,13 +18,14 @@ export function finalRefusal({ action }: FundingHistory, { outcome, isRaised }: 
 
 export const hasGoneBack = ({ outcome }: Funding): boolean => outcome === 'SPENT' || outcome === 'CANCELLED';
 
+/** Marks the event of a correction that comes after the money was returned. */
 export const returnMark = (funding: Funding) => hasGoneBack(funding) && { isAfterReturn: true as const };
 
 /**
- * The differences to what was called. There are none while the funding is open. Once the money has gone back, members
- * owe only their part of the loss, so only the change of that part is posted.
+ * Builds an event for each member whose contribution differs from what was called. There are none while the funding is
+ * open. Once the money has gone back, members owe only their part of the loss, so only the change of that is posted.
  */
-export function recalculationEvents(command: Sent, fund: FundingHistory, corrected: Funding): FundingEvent[] {
+export function recalculationEvents(command: SentCommand, fund: FundingHistory, corrected: Funding): FundingEvent[] {
   if (!corrected.outcome) return [];
   const amounts = amountsAfterCorrection(corrected);
   const nothing = money(0, fund.currency);
@@ -43,8 +44,11 @@ export function recalculationEvents(command: Sent, fund: FundingHistory, correct
   return [...events, ...lossSharedAgainEvents(command, fund, corrected)];
 }
 
-/** A campaign shares its costs among all its fundings, so it does this itself: see `RecountCampaign`. */
-function lossSharedAgainEvents({ id, now }: Sent, fund: FundingHistory, corrected: Funding): FundingEvent[] {
+/**
+ * Shares the loss of a cancelled funding again, by the corrected contributions. A campaign does this itself, because it
+ * shares its costs among all its fundings: see `RecountCampaign`.
+ */
+function lossSharedAgainEvents({ id, now }: SentCommand, fund: FundingHistory, corrected: Funding): FundingEvent[] {
   if (!corrected.lost || fund.action.kind === 'campaign') return [];
   const amounts = amountsAfterCorrection(corrected);
   const nothing = money(0, fund.currency);
@@ -59,13 +63,14 @@ function lossSharedAgainEvents({ id, now }: Sent, fund: FundingHistory, correcte
 }
 
 export function pledgeCorrectionEvents(
-  command: Sent,
+  command: SentCommand,
   fund: FundingHistory,
   funding: Funding,
-  said: Omit<PledgeCorrection, 'pledgeId'> & { readonly consent: Consent; readonly tookPart?: boolean },
+  correction: Omit<PledgeCorrection, 'pledgeId'> & { readonly consent: Consent; readonly tookPart?: boolean },
 ): FundingEvent[] {
-  const { pledgeId = newId('pledge', command.id), pledged: was = money(0, fund.currency) } =
-    funding.contributions.get(said.enterpriseId) ?? {};
-  const data = { ...said, ...fundingIds(fund, funding), pledgeId, was, ...returnMark(funding) };
+  const earlier = funding.contributions.get(correction.enterpriseId);
+  const pledgeId = earlier?.pledgeId ?? newId('pledge', command.id);
+  const was = earlier?.pledged ?? money(0, fund.currency);
+  const data = { ...correction, ...fundingIds(fund, funding), pledgeId, was, ...returnMark(funding) };
   return [{ type: 'PledgeCorrected', data }, ...recalculationEvents(command, fund, withCorrectedPledge(funding, data))];
 }

@@ -1,13 +1,26 @@
-// Calculates what each giver has to pay, gets back, or bears of a loss.
+// Calculates what each giver (a member or a grantor) has to pay, gets back, or bears of a loss.
+//
+// Example: the target is 1,000, a grant gives 400, and two members pledge 600 and 300. The missing 600 are "called" in
+// proportion to the pledges, so the members pay 400 and 200.
 import { sumBy } from 'es-toolkit';
-import { addMoney, allocate, Decimal, money, sumMoney, sumMinor, type EnterpriseId, type Money } from '@jointly/kernel';
+import {
+  addMoney,
+  allocate,
+  Decimal,
+  money,
+  orThrow,
+  sumMinor,
+  sumMoney,
+  type EnterpriseId,
+  type Money,
+} from '@jointly/kernel';
 import type { FundingHistory, Funding, FundingState, Grant } from './state';
 import { updateOrThrow } from '../framework/get-or-throw';
 
 /** The most pledges and the most grants of a funding, since all of them are recorded in one append. */
 export const maxContributions = 300;
 
-export const currentFunding = ({ fundings }: FundingHistory): Funding => fundings.last()!;
+export const currentFunding = ({ fundings }: FundingHistory): Funding => orThrow(fundings.last(), 'the latest funding');
 
 export const totalPledged = ({ contributions, target }: Funding): Money =>
   sumMoney(
@@ -30,7 +43,7 @@ export const totalRaised = (funding: Funding): number => totalCalled(funding) + 
 export const isReached = (funding: Funding): boolean =>
   addMoney(totalPledged(funding), totalGranted(funding)).minor >= funding.target.minor;
 
-type Given<Id extends string> = Iterable<readonly [Id, Money | undefined]>;
+type AmountsByGiver<Id extends string> = Iterable<readonly [Id, Money | undefined]>;
 
 /**
  * Shares an amount in proportion to what each party gives, and never more than it gives. Parties without a share are
@@ -39,29 +52,29 @@ type Given<Id extends string> = Iterable<readonly [Id, Money | undefined]>;
 function shareInProportion<Id extends string>(
   { fundingId, target }: Funding,
   minor: number,
-  given: Given<Id>,
+  amountsByGiver: AmountsByGiver<Id>,
 ): Map<Id, Money> {
-  const weights = [...given].map(([id, amount]) => ({ id, minor: amount?.minor ?? 0 }));
+  const weights = [...amountsByGiver].map(([id, amount]) => ({ id, minor: amount?.minor ?? 0 }));
   const total = Math.min(minor, sumMinor(weights));
   if (total <= 0) return new Map();
   const shares = weights.map((weight) => ({ id: weight.id, weight: new Decimal(weight.minor) }));
   // The last argument decides which of several equal claims gets a leftover cent.
   const parts = allocate(money(total, target.currency), shares, { action: fundingId, line: 'contributions' });
-  return new Map([...parts].flatMap(([id, part]) => (part.minor > 0 ? [[id as Id, part]] : [])));
+  const positiveParts = new Map<Id, Money>();
+  for (const [id, part] of parts) if (part.minor > 0) positiveParts.set(id as Id, part);
+  return positiveParts;
 }
 
 /**
  * The amount that each member would have to pay if the target is reached. Together they are at most the target minus
  * its grants.
  */
-export const amountsToCall = (funding: Funding): ReadonlyMap<EnterpriseId, Money> =>
-  isReached(funding)
-    ? shareInProportion(
-        funding,
-        funding.target.minor - totalGranted(funding).minor,
-        funding.contributions.map((contribution) => contribution.pledged),
-      )
-    : new Map<EnterpriseId, Money>();
+export function amountsToCall(funding: Funding): ReadonlyMap<EnterpriseId, Money> {
+  if (!isReached(funding)) return new Map();
+  const neededFromMembers = funding.target.minor - totalGranted(funding).minor;
+  const pledges = funding.contributions.map((contribution) => contribution.pledged);
+  return shareInProportion(funding, neededFromMembers, pledges);
+}
 
 /** Open fundings, and those that reached their target, even if what was left of the money was returned since. */
 export const openOrRaisedFundings = (state: FundingState): readonly Funding[] =>
@@ -73,24 +86,31 @@ export const openOrRaisedFundings = (state: FundingState): readonly Funding[] =>
  * target bear nothing.
  * @param isSpent whether the money was spent for its purpose. Only then do grants that are returned first bear a part.
  */
-export function shareLoss(all: readonly Funding[], lost: Money, { isSpent = false } = {}): ReadonlyMap<string, Money> {
-  const fundings = all.filter(({ isRaised }) => isRaised);
+export function shareLoss(
+  allFundings: readonly Funding[],
+  lost: Money,
+  { isSpent = false } = {},
+): ReadonlyMap<string, Money> {
+  const fundings = allFundings.filter(({ isRaised }) => isRaised);
   const [first] = fundings;
   if (!first) return new Map();
   // NEVER, ALIKE and FIRST say when a grant is repaid: not at all, together with members, or before them.
   const grantsRepaid = (when: Grant['goesBack']) =>
-    fundings.flatMap(({ grants }) =>
-      [...grants].flatMap(([id, { goesBack, amount }]) => (goesBack === when ? [[id, amount] as const] : [])),
-    );
+    fundings
+      .flatMap(({ grants }) => [...grants])
+      .filter(([, grant]) => grant.goesBack === when)
+      .map(([grantId, grant]) => [grantId, grant.amount] as const);
   // A member bears at most what it was asked to pay (`called`), whatever it pledged.
   const members = fundings.flatMap(({ contributions }) =>
     [...contributions.values()].map(({ pledgeId, called }) => [pledgeId, called] as const),
   );
+  // Each rank bears as much of the loss as it gave, before the next one bears any.
   const ranks = [grantsRepaid('NEVER'), [...grantsRepaid('ALIKE'), ...members], isSpent ? grantsRepaid('FIRST') : []];
   const parts = new Map<string, Money>();
   let rest = lost.minor;
   for (const givers of ranks)
-    // The givers of all fundings share the loss. The first funding only gives the currency, and an id for leftover cents.
+    // The givers of all fundings share the loss. The first funding only gives the currency, and an id for leftover
+    // cents.
     for (const [id, part] of shareInProportion(first, rest, givers)) {
       parts.set(id, part);
       rest -= part.minor;
@@ -113,16 +133,17 @@ export function lossesAlreadyCovered(state: FundingState, except?: string): numb
 
 /**
  * What each member has to pay after a pledge or a grant was corrected. If the target is no longer reached, nobody owes
- * more than was called, and what is missing can be raised again. A pledge that was added after the call is then owed in full.
+ * more than was called, and what is missing can be raised again. A pledge that was added after the call is then owed in
+ * full.
  */
-export const amountsAfterCorrection = (funding: Funding): ReadonlyMap<EnterpriseId, Money> =>
-  isReached(funding)
-    ? amountsToCall(funding)
-    : new Map(
-        funding.contributions.map(({ pledged, called, isLate }) =>
-          isLate ? pledged : money(Math.min(pledged.minor, called?.minor ?? 0), pledged.currency),
-        ),
-      );
+export function amountsAfterCorrection(funding: Funding): ReadonlyMap<EnterpriseId, Money> {
+  if (isReached(funding)) return amountsToCall(funding);
+  const amounts = funding.contributions.map(({ pledged, called, isLate }) => {
+    if (isLate) return pledged;
+    return money(Math.min(pledged.minor, called?.minor ?? 0), pledged.currency);
+  });
+  return new Map(amounts);
+}
 
 export const withGranted = (funding: Funding, grantId: string, change: Partial<Grant>): Funding => ({
   ...funding,

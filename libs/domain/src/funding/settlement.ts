@@ -1,7 +1,8 @@
+import type { RecordedEvent } from '@jointly/kernel';
 import type { AccountEvent } from '../accounts/events';
 import { creditor, memberParty, itemsWithNewStatus, postDebt, postCancellation } from '../accounts/settlement/postings';
 import { cancellationId } from '../accounts/state/item-ids';
-import { defineProcessManager } from '../framework/process-manager';
+import { defineProcessManager, type Reaction } from '../framework/process-manager';
 import type { FundingEvent, RecordedFundingEvent } from './events';
 import { partOfAction, type OfFunding } from './rules';
 import type { Grant } from './state';
@@ -68,16 +69,19 @@ export const fundingSettlementProcess = defineProcessManager<FundingEvent | Acco
       }),
   },
   // Tells the funding which contributions and grants were paid, or are open again.
-  (event) =>
-    itemsWithNewStatus(event)
-      .filter(({ action: { part } }) => part?.startsWith('funding_'))
-      .map(({ party, action: { id: actionId, part: fundingId }, itemId: chargeId, open }) => ({
-        type: 'RecordContributionStanding',
-        data: { actionId, fundingId: fundingId!, enterpriseId: party.id, chargeId, settled: open === 0 },
-      })),
+  reportPayments,
 );
 
-/** A campaign shares what it spent among the givers of all its fundings. */
+function reportPayments(event: RecordedEvent): Reaction[] {
+  return itemsWithNewStatus(event).flatMap(({ party, action, itemId: chargeId, open }) => {
+    const { id: actionId, part: fundingId } = action;
+    if (!fundingId?.startsWith('funding_')) return [];
+    const data = { actionId, fundingId, enterpriseId: party.id, chargeId, settled: open === 0 };
+    return [{ type: 'RecordContributionStanding', data }];
+  });
+}
+
+/** After a correction, a campaign that has ended shares what it spent among the givers of all its fundings again. */
 const recountCampaign = ({ action, isAfterReturn }: OfFunding & { readonly isAfterReturn?: true }, members = {}) =>
   isAfterReturn && action.kind === 'campaign'
     ? [{ type: 'RecountCampaign', data: { campaignId: action.id, ...members } }]

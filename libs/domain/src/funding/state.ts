@@ -1,4 +1,5 @@
-// All fundings of one joint action, with the pledges, grants and payments of each.
+// All fundings of one joint action, with the pledges, grants and payments of each. Members pledge while a funding is
+// open. If it reaches its target, their contributions are "called": each member is asked to pay its part.
 import { Map, OrderedMap } from 'immutable';
 import {
   addMoney,
@@ -170,7 +171,10 @@ export type PledgeCorrection = Pick<
   'pledgeId' | 'enterpriseId' | 'amount' | 'inPlaceOf'
 >;
 
-/** @param boundBy the event that commits a member that had no pledge. It has none while the correction is only decided. */
+/**
+ * Sets a member's pledge after the call. If it was entered for another member (`inPlaceOf`), that one's becomes zero.
+ * @param boundBy the event that commits a member that had no pledge. It is empty while the correction is being decided.
+ */
 export function withCorrectedPledge(
   funding: Funding,
   { pledgeId, enterpriseId, amount: pledged, inPlaceOf }: PledgeCorrection,

@@ -15,7 +15,7 @@ describe('A grant', () => {
     expect(code(story.withdrawsGrant())).toBe('GRANT_SETTLED');
   });
 
-  it('that is withdrawn is no longer owed, also after the campaign was ended twice with rising costs', () => {
+  it('is no longer owed once it is withdrawn, also after the campaign was ended twice with rising costs', () => {
     const story = new CampaignStory().budgets(2_100).raises(300, 1_200);
     for (const spent of [1_500, 300]) {
       story.spends(spent);
