@@ -1,24 +1,33 @@
-// A budget is one sum. Own expenses and joint actions use it up, as far as no meeting approved them separately.
+// The members of a consortium can approve a budget: one sum that its officers may spend. Own expenses and joint actions
+// use it up, as far as no meeting approved them separately.
 import { sumBy } from 'es-toolkit';
 import { money, type Money } from '@jointly/kernel';
 import type { BookOwner, Spent } from './state';
 
-/** In minor units: what all budgets have covered of one thing. An order, its advance and its bill count once. */
-export function coveredByBudgets({ spending, approved }: BookOwner, on: string): number {
-  const spent = spending?.byThing.get(on);
-  return spent ? Math.max(0, largestOf(spent) - (approved.get(on)?.minor ?? 0)) : 0;
+/** Calculates in minor units what all budgets so far have covered of one joint action or own expense. */
+export function coveredByBudgets({ spending, approved }: BookOwner, purposeId: string): number {
+  const spent = spending?.byThing.get(purposeId);
+  if (!spent) return 0;
+  const approvedSeparately = approved.get(purposeId)?.minor ?? 0;
+  return Math.max(0, countedAmount(spent) - approvedSeparately);
 }
 
-const largestOf = ({ ordered, advanced, billed, assumed }: Spent): number =>
+/** An order, its advance and its bill are the same money, so only the largest of them counts. */
+const countedAmount = ({ ordered, advanced, billed, assumed }: Spent): number =>
   Math.max(ordered, advanced, billed + assumed);
 
 /** What was spent since the present budget was approved. It can be more than the budget. */
 export function spentOfBudget(owner: BookOwner): Money {
-  const things = [...(owner.spending?.byThing ?? [])];
-  const minor = sumBy(things, ([on, { before }]) => Math.max(0, coveredByBudgets(owner, on) - before));
+  const spentByPurpose = [...(owner.spending?.byThing ?? [])];
+  // `before` is what earlier budgets covered.
+  const minor = sumBy(spentByPurpose, ([purposeId, { before }]) =>
+    Math.max(0, coveredByBudgets(owner, purposeId) - before),
+  );
   return money(minor, owner.currency);
 }
 
-/** Zero if there is no budget. */
-export const leftOfBudget = (owner: BookOwner): Money =>
-  money(owner.budget ? Math.max(0, owner.budget.amount.minor - spentOfBudget(owner).minor) : 0, owner.currency);
+/** What is left of the present budget. It is zero if there is no budget. */
+export function leftOfBudget(owner: BookOwner): Money {
+  if (!owner.budget) return money(0, owner.currency);
+  return money(Math.max(0, owner.budget.amount.minor - spentOfBudget(owner).minor), owner.currency);
+}

@@ -15,8 +15,8 @@ interface Spending {
 }
 
 /**
- * The refusal if the owner of the book may not spend this. Everything that makes a consortium owe or pay money uses this
- * rule. Associations have no such limit.
+ * The refusal if the owner of the book may not spend this. Everything that makes a consortium owe or pay money uses
+ * this rule. Associations have no such limit.
  */
 export function spendingRefusal({ owner }: OwnerLookups, { on, total }: Spending) {
   if (!owner) return undefined;
@@ -40,15 +40,19 @@ export function mostToSpend(consortium: BookOwner, on?: string): Money {
 /** A loan to a member has the consortium's own id. */
 const isLoan = (on = ''): boolean => on.startsWith('consortium_');
 
-/** In minor units. A limit for one subject can lower what officers may lend, but only the general limit lets them lend. */
+/**
+ * Calculates in minor units what the statutes let officers spend alone. A loan must also keep the general limit, so a
+ * limit for one subject can only lower what they may lend.
+ */
 function limitByStatutes(consortium: BookOwner, on?: string): number {
   const limitOn = (subject?: Subject): number => {
     const limit = ruleOn(consortium, 'OFFICERS_UP_TO', subject);
     return limit ? amountIn(limit, consortium).minor : 0;
   };
-  return Math.min(limitOn(subjectOf(on)), isLoan(on) ? limitOn() : Infinity);
+  return Math.min(limitOn(findDecisionSubject(on)), isLoan(on) ? limitOn() : Infinity);
 }
 
+/** The kind of decision that approves spending, by the prefix of the id of what the money is for. */
 const subjectsByPrefix: Readonly<Partial<Record<string, Subject>>> = {
   purchase: 'AWARD',
   round: 'AWARD',
@@ -58,4 +62,7 @@ const subjectsByPrefix: Readonly<Partial<Record<string, Subject>>> = {
   consortium: 'INVEST',
 };
 
-const subjectOf = (on = ''): Subject => subjectsByPrefix[on.split('_', 1).join()] ?? 'SPEND';
+function findDecisionSubject(on = ''): Subject {
+  const [prefix = ''] = on.split('_', 1);
+  return subjectsByPrefix[prefix] ?? 'SPEND';
+}

@@ -1,24 +1,26 @@
 // Finds a rule in statutes, and reads its value.
-import { Decimal, roundMoney, type Money } from '@jointly/kernel';
+import { Decimal, orThrow, roundMoney, type Money } from '@jointly/kernel';
 import { toBookCurrency } from '../parts/exchange';
 import type { Rule, RuleName, Subject } from './schemas';
 import type { BookOwner, Statutes } from './state';
 
-export const isOn =
-  (rule: RuleName, subject?: Subject) =>
-  (other: Rule): boolean =>
-    other.rule === rule && other.subject === subject;
+/** Makes a test for the rule with this name and subject. Without a subject, that is the rule for all subjects. */
+export function isOn(name: RuleName, subject?: Subject): (candidate: Rule) => boolean {
+  return (candidate) => candidate.rule === name && candidate.subject === subject;
+}
 
 /**
  * The rule for a subject: first the statutes' rule for this subject, then their rule for all subjects, then the law.
  */
-export const ruleOn = ({ rules, law }: Statutes, rule: RuleName, subject?: Subject): Rule | undefined =>
-  [rules, law].flatMap((all) => [all.find(isOn(rule, subject)), all.find(isOn(rule))]).find((found) => found);
+export function ruleOn({ rules, law }: Statutes, name: RuleName, subject?: Subject): Rule | undefined {
+  const findRule = (source: readonly Rule[]) => source.find(isOn(name, subject)) ?? source.find(isOn(name));
+  return findRule(rules) ?? findRule(law);
+}
 
 /** The value of a rule is a number or a fraction: "20000" or "2/3". */
 export const toFraction = ({ value }: Pick<Rule, 'value'>): readonly [numerator: Decimal, denominator: Decimal] => {
   const [numerator, denominator = '1'] = value.split('/');
-  return [new Decimal(numerator!), new Decimal(denominator)];
+  return [new Decimal(orThrow(numerator, 'the numerator of a rule’s value')), new Decimal(denominator)];
 };
 
 /** In major units. A larger amount in a rule counts as this one, so that it can be computed exactly. */

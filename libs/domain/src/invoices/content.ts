@@ -96,13 +96,15 @@ export type TaxedAmount = Pick<BilledLine, 'minor' | 'taxRate'>;
 
 /** The tax on these lines. It is rounded once for each rate, halves away from zero. The lowest rate comes first. */
 export function computeTaxes(lines: readonly TaxedAmount[]): BilledTax[] {
-  const taxed = lines.filter(({ taxRate }) => taxRate !== undefined);
-  const taxes = [...groupBy(taxed, ({ taxRate }) => new Decimal(taxRate!).toFixed())].map(([rate, atRate]) => {
-    const net = sumMinor(atRate);
+  const taxed = lines.filter((line): line is Required<TaxedAmount> => line.taxRate !== undefined);
+  // "0.2" and "0.20" are the same rate.
+  const linesByRate = groupBy(taxed, ({ taxRate }) => new Decimal(taxRate).toFixed());
+  const taxes = [...linesByRate].map(([rate, linesAtRate]) => {
+    const net = sumMinor(linesAtRate);
     // Adding zero turns -0 into 0.
     return { rate, net, tax: roundedPart(net, rate).toNumber() + 0 };
   });
-  return sortBy(taxes, [(one) => Number(one.rate)]);
+  return sortBy(taxes, [({ rate }) => Number(rate)]);
 }
 
 export const taxOnLines = (lines: readonly TaxedAmount[]): number => sumBy(computeTaxes(lines), ({ tax }) => tax);

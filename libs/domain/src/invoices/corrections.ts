@@ -1,4 +1,5 @@
-// Documents that follow an invoice without a new billing: its replacement, and the credit note for a dispute's decision.
+// Documents that follow an invoice without a new billing: its replacement, and the credit note for a dispute's
+// decision.
 import {
   accept,
   daysAfter,
@@ -42,6 +43,7 @@ export const ReplaceMemberInvoice = numbersCommand({
     const billingId = replacementId(data);
     return accept<InvoiceBookEvent>(
       { type: 'MemberInvoiceReplaced', data: { ...data, billingId } },
+      // The credit note and the new invoice each get a number.
       numbering({ action: data.action, billingId, count: 2 }, numbers, known),
     );
   },

@@ -1,4 +1,5 @@
-// A mediator lowers an amount with its tax. The document for that states the tax at the rates of the bill.
+// When mediators change a bill, they decide on an amount that includes tax. The credit note or invoice for it has to
+// state that tax, at the rates of the bill. So a reduction of 121 on a bill with 21 % tax is 100 net and 21 tax.
 import type { Map } from 'immutable';
 import { sumBy } from 'es-toolkit';
 import { allocate, Decimal, ifSet, partId, sumMinor, type Money } from '@jointly/kernel';
@@ -12,16 +13,19 @@ export type GrossAmounts = readonly TaxedAmount[];
 
 export function grossAmountsOf({ taxes, total }: Pick<MemberInvoice, 'taxes' | 'total'>): GrossAmounts {
   const taxed = taxes.map(({ rate, net, tax }) => ({ taxRate: rate, minor: net + tax }));
-  return [...taxed, { minor: total.minor - sumMinor(taxed) }]
+  const untaxed = { minor: total.minor - sumMinor(taxed) };
+  return [...taxed, untaxed]
     .map((amount) => ({ ...amount, minor: amount.minor * Math.sign(total.minor) }))
     .filter(({ minor }) => minor > 0);
 }
 
 /** What the state of a joint action says about the tax on its bills. */
 export interface TaxedAction {
-  /** Where a bill can have several rates: the documents that state tax, by the ids of their items. */
+  /**
+   * In a kind whose bills can have several rates, these are the documents that state tax, by the ids of their items.
+   */
   readonly taxedItems?: Map<string, GrossAmounts>;
-  /** Where each billing has one rate. */
+  /** In a kind with one rate for each billing, these are the billings, by their ids. */
   readonly allocations?: Map<string, { readonly taxRate?: string }>;
   readonly terms?: { readonly buyerOfRecord?: string };
 }
@@ -38,25 +42,26 @@ export function billedAmounts(
     allocations.find((_billing, id) => undoes.startsWith(partId('charge', id, enterpriseId))) ?? allocations.last();
   // The invoice for a prepayment may still be to come.
   const taxRate = !billing && isPrepayment(undoes) ? outputTax({ terms }, rules) : billing?.taxRate;
+  // The amounts serve only as weights, so any amount will do for a single rate.
   return taxRate === undefined ? [] : [{ minor: 1, taxRate }];
 }
 
-/** The lines and taxes of a document for this total. */
+/** Splits an amount that includes tax. The rate is empty for an amount without tax. */
+function splitOffTax(gross: number, rate: string) {
+  const exactNet = new Decimal(gross).div(Decimal.sum(1, rate || 0));
+  // Adding zero turns -0 into 0.
+  const net = exactNet.round().toNumber() + 0;
+  return { rate, net, tax: gross - net };
+}
+
+/** Builds the lines and taxes of a document for this total, which is shared among the rates as the bill was. */
 export function decisionContent(total: Money, billed: GrossAmounts): Pick<MemberInvoice, 'lines' | 'taxes'> {
   if (sumBy(billed, ({ minor }) => minor) === 0)
     return { lines: [{ kind: 'DECISION', minor: total.minor }], taxes: [] };
   const shares = billed.map(({ minor, taxRate = '' }) => ({ id: taxRate, weight: new Decimal(minor) }));
   const parts = [...allocate(total, shares, { action: 'decision', line: 'tax' })]
     .filter(([, gross]) => gross.minor !== 0)
-    .map(([rate, gross]) => {
-      // Adding zero turns -0 into 0.
-      const net =
-        new Decimal(gross.minor)
-          .div(Decimal.sum(1, rate || 0))
-          .round()
-          .toNumber() + 0;
-      return { rate, net, tax: gross.minor - net };
-    });
+    .map(([rate, gross]) => splitOffTax(gross.minor, rate));
   return {
     lines: parts.map(({ rate, net }) => ({ kind: 'DECISION', minor: net, ...ifSet({ taxRate: rate || undefined }) })),
     taxes: parts.filter(({ rate }) => rate !== ''),

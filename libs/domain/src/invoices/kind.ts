@@ -53,7 +53,9 @@ function invoiceDecision({ party, action, itemId, undoes, amount, byDispute }: P
 
 /** The whole reduction was booked as a loss. The association no longer owes the tax in it. */
 function bookTaxOfDecision({ action, itemId, memberInvoice }: Static<typeof DecisionInvoiced.schema>): Reaction[] {
-  const amount = money(0 - sumBy(memberInvoice.taxes, ({ tax }) => tax), memberInvoice.total.currency);
+  const taxTotal = sumBy(memberInvoice.taxes, ({ tax }) => tax);
+  // Subtracting from zero avoids -0.
+  const amount = money(0 - taxTotal, memberInvoice.total.currency);
   return postTransfer({ itemId: `${itemId}_tax`, action, amount, against: 'loss', to: 'tax' });
 }
 

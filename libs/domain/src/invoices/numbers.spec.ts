@@ -32,7 +32,7 @@ describe('The numbers of members’ invoices', () => {
     expect(number('d', 1)).toEqual(['1B-000001']);
   });
 
-  it('go on with two for a replaced invoice, which a treasurer can replace once', () => {
+  it('advance by two when a treasurer replaces an invoice, which is possible only once', () => {
     const story = new Story();
     const invoice = { action: { kind: 'bulkPurchase', id: 'purchase_1' }, enterpriseId: memberId(1), invoiceId: 'one' };
     const replace = (by = treasurer) => story.tries(ReplaceMemberInvoice, invoice, by).refusal?.code;

@@ -21,15 +21,22 @@ export interface InvoiceNumbers {
   /** The billings that have their numbers, and their joint actions. */
   readonly billings: Set<string>;
   readonly actions: Set<string>;
-  /** The documents for decisions on disputes, by their items. One that undoes such an item has the same rates of tax. */
+  /**
+   * The documents for decisions on disputes, by their items. One that undoes such an item has the same rates of tax.
+   */
   readonly decisions: Map<string, GrossAmounts>;
 }
 
 /** A number as it is printed: "000017", or "MJK3X9AB-000017" after a restore. */
-export const printedNumber = (series: string | undefined, number: number): string =>
-  `${series === undefined ? '' : `${series}-`}${String(number).padStart(6, '0')}`;
+export function printedNumber(series: string | undefined, number: number): string {
+  const digits = String(number).padStart(6, '0');
+  return series === undefined ? digits : `${series}-${digits}`;
+}
 
-/** Invoices that were lost with the end of the log may be on paper. No two restores have the same epoch. */
+/**
+ * Each restore from a backup begins a new series, because invoices that the backup lacks may exist on paper. The series
+ * is named after the restore's epoch, which no two restores share.
+ */
 const currentSeries = ({ epoch }: Restores): string | undefined =>
   epoch === 0 ? undefined : epoch.toString(36).toUpperCase();
 

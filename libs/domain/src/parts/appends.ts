@@ -9,12 +9,16 @@ export const partsSchema = positiveIntegerSchema;
 
 const linesPerAppend = 1500;
 
+/** An event without lines is as large as four lines. */
+const linesPerEmptyEvent = 4;
+
 /**
  * The number of members' events in one append, given the number of lines in each. A store accepts 900 KiB at once; an
  * event needs about 1 KiB, and each line less than a third of that. This must never change, since a sharing that is in
  * progress continues by it.
  */
-export const maxMembersPerAppend = (lines = 0): number => Math.max(1, Math.floor(linesPerAppend / (lines + 4)));
+export const maxMembersPerAppend = (lines = 0): number =>
+  Math.max(1, Math.floor(linesPerAppend / (lines + linesPerEmptyEvent)));
 
 /** The number of appends for these events. */
 export const appendCount = (events: readonly unknown[], size = maxMembersPerAppend()): number =>
@@ -26,7 +30,9 @@ export const appendCount = (events: readonly unknown[], size = maxMembersPerAppe
  */
 export function firstThatFit<Item>(items: readonly Item[], countLines: (item: Item) => number): Item[] {
   let lines = 0;
-  // An event without lines is as large as four lines.
-  const firstTooMany = items.findIndex((item) => (lines += countLines(item) + 4) > linesPerAppend);
-  return items.slice(0, firstTooMany < 0 ? undefined : Math.max(1, firstTooMany));
+  for (const [index, item] of items.entries()) {
+    lines += countLines(item) + linesPerEmptyEvent;
+    if (lines > linesPerAppend) return items.slice(0, Math.max(1, index));
+  }
+  return [...items];
 }

@@ -19,7 +19,7 @@ export const editedRowsSchema = described(
   'The rows of the file that were corrected or left out, 500 at most.',
 );
 
-/** The same in an event, for rows that name people. `subject` is the field with the id whose key seals them. */
+/** The edited rows in an event. They may name people, so they are encrypted for the id in the field `subject`. */
 export function editedRowsAbout(subject: string) {
   const text = personal(textSchema(200), subject);
   return Type.Array(objectSchema({ row: textSchema(70), inFile: text, corrected: optional(text) }));
@@ -30,7 +30,7 @@ export const listedAsSchema = described(
   'What the member’s row says in the file, if somebody corrected it. Whoever approves a change from this row sees it.',
 );
 
-/** The same in an event. `subject` is the field with the id whose key seals it. */
+/** A member's original row in an event. It is encrypted for the id in the field `subject`. */
 export const listedAsAbout = (subject: string) =>
   optional(personal(textSchema(1_000), subject), 'What its row of a list of members says, if somebody corrected it.');
 

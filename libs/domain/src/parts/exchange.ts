@@ -1,12 +1,12 @@
 // Amounts in another currency than the association's, and the rates by which they count in its books.
 import { Type, type Static } from '@sinclair/typebox';
-import { named, optional, described, type Decimal } from '@jointly/kernel';
+import { described, named, optional, orThrow, type Decimal } from '@jointly/kernel';
 import { unitPriceSchema } from '../framework/price';
 import { currencySchema, instantSchema, nameSchema, objectSchema } from '../framework/schemas';
 
 const rateSchema = Type.String({
   title: 'Decimal',
-  pattern: unitPriceSchema.properties.amount.pattern!,
+  pattern: orThrow(unitPriceSchema.properties.amount.pattern, 'the pattern of a unit price'),
   must: 'be a rate above zero, such as "57.25", with 6 decimals at most',
 });
 

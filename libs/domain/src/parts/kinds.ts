@@ -1,5 +1,12 @@
 // Which kinds of joint action can raise money from members, and when.
-import { streamId, type AssociationId, type EnterpriseId, type StreamState, type StreamId } from '@jointly/kernel';
+import {
+  orThrow,
+  streamId,
+  type AssociationId,
+  type EnterpriseId,
+  type StreamId,
+  type StreamState,
+} from '@jointly/kernel';
 import type { Map } from 'immutable';
 import { associationBook, bookOf } from '../framework/streams';
 
@@ -25,7 +32,7 @@ export const withActions = (association: AssociationId, id: string): Record<Kind
 
 /** The state of the joint action among the streams of `withActions`. Undefined if none exists. */
 export function actionIn(known: ActionsLookups): (ActionState & { readonly kind: Kind }) | undefined {
-  const kind = kinds.find((each) => known[each].state.status !== 'ABSENT');
+  const kind = kinds.find((candidate) => known[candidate].state.status !== 'ABSENT');
   return kind && { ...known[kind].state, kind };
 }
 
@@ -42,4 +49,7 @@ export const isFundedByMotion = (actionId: string): boolean =>
   bookOf(actionId) !== associationBook && !actionId.startsWith('campaign_');
 
 /** The joint action in the form that events use. */
-export const actionOf = (known: ActionsLookups, id: string) => ({ kind: actionIn(known)!.kind, id });
+export function actionOf(known: ActionsLookups, id: string) {
+  const { kind } = orThrow(actionIn(known), 'the joint action');
+  return { kind, id };
+}

@@ -1,4 +1,5 @@
-// Shows members how full a pool is, without revealing what any of them takes.
+// Shows members how full a pool is, without revealing what any of them takes. Here a pool is the quantity that members
+// want to buy or sell together, and a part is one member's quantity.
 import { Map } from 'immutable';
 import {
   daysAfter,
@@ -14,6 +15,7 @@ import {
   type Instant,
   type Quantity,
 } from '@jointly/kernel';
+import { getOrThrow } from '../framework/get-or-throw';
 import { integerBetween } from '../framework/schemas';
 import type { Consent } from './evidence';
 
@@ -63,18 +65,15 @@ export function withChangedPart(progress: Progress, { data, metadata, occurredAt
   const { enterpriseId, consent } = data as unknown as PartChange;
   const person = consent?.how === 'DELEGATE' ? metadata.actor : enterpriseId;
   const earlier = progress.changedBy.get(enterpriseId);
-  const persons = (earlier === undefined ? progress.persons : decrementCount(progress.persons, earlier)).update(
-    person,
-    0,
-    (count) => count + 1,
-  );
+  const withoutEarlier = earlier === undefined ? progress.persons : decrementCount(progress.persons, earlier);
+  const persons = withoutEarlier.update(person, 0, (count) => count + 1);
   const isDue = progress.dueAt === undefined && persons.size >= fewestFirms;
   const changedBy = progress.changedBy.set(enterpriseId, person);
   return { ...progress, changedBy, persons, ...(isDue && { dueAt: daysAfter(occurredAt, 1) }) };
 }
 
 function decrementCount(persons: Progress['persons'], person: string): Progress['persons'] {
-  const count = persons.get(person)!;
+  const count = getOrThrow(persons, person);
   return count === 1 ? persons.delete(person) : persons.set(person, count - 1);
 }
 
@@ -87,7 +86,9 @@ const steps = [800, 400, 200, 100, 75, 50, 25];
  * take.
  */
 export function stepOf(pool: Decimal, target: Decimal, secret: EventId): number {
-  const shift = 1 + (0.05 * Number.parseInt(secret.slice(0, 8), 16)) / 2 ** 32;
+  // Eight hexadecimal digits are a number below 2 ** 32, so the shift is between 1 and 1.05.
+  const secretNumber = Number.parseInt(secret.slice(0, 8), 16);
+  const shift = 1 + (0.05 * secretNumber) / 2 ** 32;
   return steps.find((step) => pool.gte(target.times(step / 100).times(shift))) ?? 0;
 }
 

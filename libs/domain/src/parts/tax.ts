@@ -1,7 +1,7 @@
 // Tax and fees as shares of an amount.
 import { Decimal, money, type Money } from '@jointly/kernel';
 
-/** In whole minor units, halves rounded away from zero. */
+/** Multiplies an amount by a rate, such as "0.21", and rounds to whole minor units. Halves go away from zero. */
 export const roundedPart = (minor: Decimal | number, rate = '0'): Decimal =>
   new Decimal(minor).times(rate).toDecimalPlaces(0, Decimal.ROUND_HALF_UP);
 

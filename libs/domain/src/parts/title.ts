@@ -12,7 +12,8 @@ export function withEditedText<Action extends { readonly item: Item }>(
   { data: { edited, text } }: { readonly data: { readonly edited: string; readonly text: string } },
 ): Action {
   if (edited === 'COLLECTION') return { ...action, collection: text };
-  return { ...action, item: { ...action.item, [edited === 'GOODS' ? 'name' : 'specification']: text } };
+  const field = edited === 'GOODS' ? 'name' : 'specification';
+  return { ...action, item: { ...action.item, [field]: text } };
 }
 
 /** Folds `ClusterCorrected`. */

@@ -24,6 +24,7 @@ const { command: systemCommand } = commandsIn<
   allowed: [systemOnly],
 });
 
+/** Advances and waivers are released when their joint action is over. */
 const endsWithAction = (total: string): boolean => total === 'advance' || total === 'waiver';
 
 export const CountTakings = systemCommand({
@@ -44,18 +45,17 @@ export const CountTakings = systemCommand({
     };
   },
   decide: ({ data }, state, accounts) => {
-    const { action, party, of } = data;
-    const minor = sumBy(Object.values(accounts), (account) => netReceived(account.state, action, of));
+    const { action, party, of: kind } = data;
+    const minor = sumBy(Object.values(accounts), (account) => netReceived(account.state, action, kind));
     const amount = money(minor, data.amount.currency);
-    const countedBefore = state.status === 'OPEN' ? state.takings.get(takingKey(of, party))?.minor : undefined;
-    if ((countedBefore ?? 0) === amount.minor) return accept();
+    const pool = state.status === 'OPEN' ? state : undefined;
+    const countedBefore = pool?.takings.get(takingKey(kind, party))?.minor ?? 0;
+    if (countedBefore === amount.minor) return accept();
+    const events: SharingOutEvent[] = [{ type: 'TakingsCounted', data: { ...data, amount } }];
     // An advance that is paid after the joint action has ended is released at once.
-    const isLate = state.status === 'OPEN' && state.isOver && endsWithAction(of) && amount.minor !== 0;
-    const released: SharingOutEvent = { type: 'AdvancesReleased', data: { action, parties: [party] } };
-    return accept<SharingOutEvent>(
-      { type: 'TakingsCounted', data: { ...data, amount } },
-      ...(isLate ? [released] : []),
-    );
+    const isLate = pool?.isOver && endsWithAction(kind) && amount.minor !== 0;
+    if (isLate) events.push({ type: 'AdvancesReleased', data: { action, parties: [party] } });
+    return accept(...events);
   },
 });
 

@@ -1,5 +1,15 @@
 // One person proposes a distribution of the surplus, and another one approves it.
-import { accept, ifSet, newIdOf, optional, partId, described, sumAmounts, type Instant } from '@jointly/kernel';
+import {
+  accept,
+  described,
+  ifSet,
+  newIdOf,
+  optional,
+  orThrow,
+  partId,
+  sumAmounts,
+  type Instant,
+} from '@jointly/kernel';
 import { isNotClusterAgent, requiresRole, mayKeepBooks, type AssociationLookups } from '../authority';
 import { requireExisting } from '../framework/existing';
 import { withAssociation } from '../framework/lookups';
@@ -53,7 +63,7 @@ const undoesOnlyTheLatest: ProposingRule = ({ distributions }, { data: { undoes 
  * The surplus and its parts, as they are now. The losses that funders bore are `covered`, and do not reduce the
  * surplus.
  */
-const presentFigures = (pool: Pool, known: AllLookups, now: Instant) => {
+const calculatePresentFigures = (pool: Pool, known: AllLookups, now: Instant) => {
   const { shares } = actionIn(known) ?? {};
   // Before any money came in, a pool has no currency of its own.
   const { currency } = requireExisting(known.association.state);
@@ -65,17 +75,18 @@ const presentFigures = (pool: Pool, known: AllLookups, now: Instant) => {
 
 const hasSurplusToShare: ProposingRule = (pool, { data, now }, known) => {
   if (data.undoes !== undefined) return undefined;
-  const { received, spent, carried, surplus, method, parts, putAside } = presentFigures(pool, known, now);
+  const { received, spent, carried, surplus, method, parts, putAside } = calculatePresentFigures(pool, known, now);
   if (surplus.minor <= 0) return refusal('NO_SURPLUS', { received, spent, carried });
   if (method === 'KEPT') return undefined;
   if (parts.length > mostParts) return refusal('TOO_MANY_PARTS', { parts: parts.length, most: mostParts });
   // The parts add up to less than the surplus if it is to be shared by a measure that nobody has yet, such as use.
   const shared = sumAmounts([...parts, ...putAside]);
-  // The sentence has no place for the method. Programs get it beside the sentence.
+  // The refusal's text does not use `by`. It is there for programs that read the refusal's values.
   const values = { by: method, first: firstStep[method] };
   return shared === surplus.minor ? undefined : refusal('NOBODY_TO_SHARE', values);
 };
 
+/** What has to happen before anybody has a part of the surplus, by the method of sharing. */
 const firstStep: Readonly<Record<Exclude<SharingMethod, 'KEPT'>, string>> = {
   SHARES: 'Issue shares first.',
   USE: 'Wait until a member has paid for use.',
@@ -96,7 +107,9 @@ export const ProposeDistribution = poolCommand<AllLookups, { undoes: typeof undo
   rules: [nothingIsProposed, undoesOnlyTheLatest, hasSurplusToShare],
   decide: ({ id, now, actor, data }, pool, known) => {
     const earlier = data.undoes === undefined ? undefined : pool.distributions.at(-1);
-    const proposal = earlier ? reverseDistribution(earlier.distribution, now) : presentFigures(pool, known, now);
+    const proposal = earlier
+      ? reverseDistribution(earlier.distribution, now)
+      : calculatePresentFigures(pool, known, now);
     const { action } = pool;
     const distributionId = newDistributionId(id);
     return accept({ type: 'DistributionProposed', data: { action, distributionId, ...proposal, proposedBy: actor } });
@@ -115,7 +128,7 @@ export const [ApproveDistribution, RejectDistribution] = poolApproval({
     description:
       'A second person approves a distribution. Each enterprise’s part is credited to its account. It takes two people.',
     decide: ({ data: { distributionId } }, { action, proposed }) => {
-      const { parts, surplus, putAside, undoes } = proposed!.distribution;
+      const { parts, surplus, putAside, undoes } = orThrow(proposed, 'the proposed distribution').distribution;
       const ids = { action, distributionId };
       const creditId = (distribution: string, id: string): string => partId('credit', distribution, id);
       const shared = parts.map(({ enterpriseId, amount }): SharingOutEvent => {

@@ -1,4 +1,7 @@
 // Calculates the surplus of a joint action, and each party's part of it.
+//
+// Example: of a surplus of 1,000, a reserve with a share of 20 % gets 200. Interest on members' capital takes another
+// 50. The remaining 750 are shared by the agreed method, such as in proportion to what each member paid for use.
 import { sum, uniq } from 'es-toolkit';
 import {
   allocate,
@@ -39,30 +42,34 @@ export function computeDistribution(pool: Pool, { shares, covered, now }: Circum
   const recent = takingsSinceDistribution(pool);
   const received = sumTakings(recent, ['use', 'income']);
   const costs = -sumTakings(recent, ['cost']);
-  const whole = unsharedSurplus(pool, covered);
-  const putAside = fillReserves(pool, whole);
-  const afterReserves = whole - sumAmounts(putAside);
+  const wholeSurplus = unsharedSurplus(pool, covered);
+  const putAside = fillReserves(pool, wholeSurplus);
+  const afterReserves = wholeSurplus - sumAmounts(putAside);
   const interestParts = computeInterest(pool, now, Math.max(0, afterReserves));
   const rest = afterReserves - sumParts(interestParts);
   const weights = agreedWeights(terms.rest, recent, shares);
   const restParts = allocateByWeight(toMoney(Math.max(0, rest)), weights, pool);
   const keptAmount = terms.rest === 'KEPT' ? rest : 0;
+
+  const parts: Part[] = [];
+  const recipients = uniq([...interestParts.keys(), ...restParts.keys()]).sort();
+  for (const enterpriseId of recipients) {
+    const interest = interestParts.get(enterpriseId) ?? 0;
+    const total = interest + (restParts.get(enterpriseId) ?? 0);
+    if (total === 0) continue;
+    const weight = weights.get(enterpriseId) ?? 0;
+    parts.push({ enterpriseId, weight, interest: toMoney(interest), amount: toMoney(total) });
+  }
+
   return {
     countedAt: now,
     received: toMoney(received),
     spent: toMoney(costs),
-    carried: toMoney(whole - received + costs),
-    surplus: toMoney(whole - keptAmount),
+    carried: toMoney(wholeSurplus - received + costs),
+    surplus: toMoney(wholeSurplus - keptAmount),
     method: terms.rest,
     putAside,
-    parts: uniq([...interestParts.keys(), ...restParts.keys()])
-      .sort()
-      .flatMap((enterpriseId): Part[] => {
-        const interest = interestParts.get(enterpriseId) ?? 0;
-        const total = interest + (restParts.get(enterpriseId) ?? 0);
-        const amounts = { interest: toMoney(interest), amount: toMoney(total) };
-        return total === 0 ? [] : [{ enterpriseId, weight: weights.get(enterpriseId) ?? 0, ...amounts }];
-      }),
+    parts,
   };
 }
 
@@ -99,11 +106,14 @@ function computeInterest(pool: Pool, now: Instant, available: number): Parts {
   const weights = new Map<EnterpriseId, number>();
   for (const [enterpriseId, balances] of capital) {
     // The member's capital in minor units, multiplied by the years for which it was paid.
-    const capitalYears = balances.reduce((total, { at, minor }, index) => {
+    let capitalYears = new Decimal(0);
+    for (const [index, { at, minor }] of balances.entries()) {
+      // Each balance counts until the next one, but not before the last distribution.
       const from = latest(at, closed.countedAt ?? at);
       const until = balances[index + 1]?.at ?? now;
-      return until > from ? total.plus(new Decimal(minor).times(millisecondsBetween(from, until)).div(yearMs)) : total;
-    }, new Decimal(0));
+      if (until <= from) continue;
+      capitalYears = capitalYears.plus(new Decimal(minor).times(millisecondsBetween(from, until)).div(yearMs));
+    }
     if (capitalYears.gte(1)) weights.set(enterpriseId, capitalYears.floor().toNumber());
   }
   const agreedInterest = new Decimal(sumParts(weights))
@@ -143,7 +153,7 @@ export const reverseDistribution = (
     carried: surplus,
     surplus,
     method: earlier.method,
-    putAside: putAside.map((one) => ({ ...one, amount: negateMoney(one.amount) })),
+    putAside: putAside.map((reservePart) => ({ ...reservePart, amount: negateMoney(reservePart.amount) })),
     parts: parts.map((part) => ({ ...part, interest: negateMoney(part.interest), amount: negateMoney(part.amount) })),
   };
 };

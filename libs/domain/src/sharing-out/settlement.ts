@@ -1,4 +1,4 @@
-import { parseStreamId, partId, type RecordedEvent } from '@jointly/kernel';
+import { orThrow, parseStreamId, partId, type RecordedEvent } from '@jointly/kernel';
 import type { AccountEvent, Posting } from '../accounts/events';
 import { defineProcessManager, type Reaction } from '../framework/process-manager';
 import { postCredit, memberParty, postTransfer } from '../accounts/settlement/postings';
@@ -55,6 +55,9 @@ export const sharingOutProcess = defineProcessManager<SharingOutEvent | AccountE
   // Any other event may post income or costs of joint actions, which are counted.
   ({ data }) => {
     const { party, takings = [] } = data as Partial<Posting>;
-    return takings.map((taking) => ({ type: 'CountTakings', data: { party: party!, ...taking } }));
+    return takings.map((taking) => ({
+      type: 'CountTakings',
+      data: { party: orThrow(party, 'the party of an account’s event'), ...taking },
+    }));
   },
 );

@@ -1,7 +1,8 @@
-// All income and costs of a joint action, and the distributions of its surplus.
+// The pool of a joint action: all its income and costs, and the distributions of its surplus. A taking is the total
+// that one party has paid so far for one kind of thing, such as use or capital.
 import { Map } from 'immutable';
 import { omit } from 'es-toolkit';
-import type { Currency, EnterpriseId, Instant } from '@jointly/kernel';
+import { orThrow, type Currency, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { Party, TakingKind } from '../accounts/events';
 import type { PoolTaking, PoolTotals } from '../accounts/pool';
 import { evolveByType, unchanged } from '../framework/fold-table';
@@ -85,34 +86,31 @@ export const evolvePool = evolveByType<SharingOutState, SharingOutEvent>({
 });
 
 function withTaking(pool: Pool, { data, occurredAt: at }: RecordedSharingOutEvent<'TakingsCounted'>): Pool {
-  const { party, of, amount } = data;
+  const { party, of: kind, amount } = data;
   const { minor, currency } = amount;
-  const takings = pool.takings.set(takingKey(of, party), { of, party, minor });
+  const takings = pool.takings.set(takingKey(kind, party), { of: kind, party, minor });
   const capital =
-    party.kind === 'MEMBER' && of === 'capital'
+    party.kind === 'MEMBER' && kind === 'capital'
       ? pool.capital.update(party.id as EnterpriseId, [], (balances) => [...balances, { at, minor }])
       : pool.capital;
   return { ...pool, currency, takings, capital };
 }
 
 function withApprovedDistribution({ proposed, next, ...pool }: Pool): Pool {
-  const { distribution, closing } = proposed!;
+  const { distribution, closing } = orThrow(proposed, 'the proposed distribution');
   // If the distribution takes back an earlier one, its amounts are negative.
-  const { undoes, surplus, putAside } = distribution;
-  const last = pool.distributions.at(-1);
-  return {
-    ...pool,
-    terms: next ?? pool.terms,
-    distributed: pool.distributed + surplus.minor,
-    putAside: putAside.reduce(
-      (all, { reserve = '', amount }) => all.update(reserve, 0, (sum) => sum + amount.minor),
-      pool.putAside,
-    ),
-    // When the last distribution is taken back, its money counts as not distributed again.
-    closed: undoes === undefined ? closing : last!.before,
-    distributions:
-      undoes === undefined
-        ? [...pool.distributions, { distribution, before: pool.closed }]
-        : pool.distributions.slice(0, -1),
-  };
+  const { undoes, surplus } = distribution;
+  let { putAside } = pool;
+  for (const { reserve = '', amount } of distribution.putAside)
+    putAside = putAside.update(reserve, 0, (balance) => balance + amount.minor);
+  const updated = { ...pool, terms: next ?? pool.terms, distributed: pool.distributed + surplus.minor, putAside };
+  if (undoes === undefined)
+    return {
+      ...updated,
+      closed: closing,
+      distributions: [...pool.distributions, { distribution, before: pool.closed }],
+    };
+  // When the last distribution is taken back, its money counts as not distributed again.
+  const last = orThrow(pool.distributions.at(-1), 'the distribution that is taken back');
+  return { ...updated, closed: last.before, distributions: pool.distributions.slice(0, -1) };
 }
