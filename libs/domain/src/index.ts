@@ -1,3 +1,4 @@
+// The public interface of the domain library. Other libraries and the apps import only from here.
 export * from './accounts';
 export * from './accounts/lender-record';
 export * from './accounts/member-record/allowance';

@@ -143,15 +143,15 @@ describe('a mandate to commit', () => {
     expect(answer(requiresMembership, asking(hawi), known)).toBe('ENTERPRISE_ERASED');
   });
 
-  it('is required by consentOf, which throws if there is neither a mandate nor a signed paper', () => {
+  it('is needed to record a consent without a signed paper, which throws otherwise', () => {
     expect(() => consentOf(asking(stranger), delegated, 'COMMIT')).toThrow(ConsentWithoutGround);
   });
 });
 
 const pick = ({ association }: Parties): AssociationLookups => ({ association });
 
-describe('a policy can require', () => {
-  it('that the actor holds one of several roles', () => {
+describe('a policy', () => {
+  it('can require that the actor holds one of several roles', () => {
     const known = parties({ association: associationWith(roleGranted(hawi, 'INSPECTOR')) });
     const inspect = requiresRole('INSPECTOR', 'COORDINATOR');
     expect([hawi, coordinator, stranger].map((actor) => answer(inspect, asking(actor), known))).toEqual([
@@ -161,13 +161,13 @@ describe('a policy can require', () => {
     ]);
   });
 
-  it('that the actor is not a cluster development agent', () => {
+  it('can require that the actor is not a cluster development agent', () => {
     const known = parties({ association: associationWith(roleGranted(hawi, 'CDA')) });
     expect(answer(isNotClusterAgent, asking(hawi), known)).toBe('CDA_IS_IMPARTIAL');
     expect(answer(isNotClusterAgent, asking(stranger), known)).toBeUndefined();
   });
 
-  it('that the enterprise is a member today', () => {
+  it('can require that the enterprise is a member today', () => {
     const ended = { type: 'MembershipEnded', data: { enterpriseId: press, reason: 'Moved away.' } };
     const of = (...enterprise: readonly DomainEvent[]) =>
       answer(requiresMembership, asking(hawi), parties({ enterprise }));
@@ -179,7 +179,7 @@ describe('a policy can require', () => {
     ]);
   });
 
-  it('that the supplier is active', () => {
+  it('can require that the supplier is active', () => {
     const registered = supplierRegistered('supplier_adama');
     const gone = { type: 'SupplierDeactivated', data: { supplierId: 'supplier_adama' } };
     const of = (...events: readonly DomainEvent[]) =>

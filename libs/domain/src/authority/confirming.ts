@@ -38,14 +38,14 @@ export const holdsOffice = (association: AssociationState, { actor, now }: Actor
 export const isDelegateOfAnother = (member: EnterpriseState, { actor, now }: ActorAndTime, proposer?: PersonId) =>
   isMember(member) && actsFor(member, actor, now) && !(proposer && everMandated(member, proposer));
 
-/** The refusal for a person who has no role and is no such delegate. */
+/** Refuses a person who has no role in the association and is not a delegate of another member either. */
 export const officerOrDelegateRefusal = (
   association: AssociationState,
   member: EnterpriseState,
-  by: ActorAndTime,
+  actorAndTime: ActorAndTime,
   proposer?: PersonId,
 ) =>
-  holdsOffice(association, by) || isDelegateOfAnother(member, by, proposer)
+  holdsOffice(association, actorAndTime) || isDelegateOfAnother(member, actorAndTime, proposer)
     ? undefined
     : refusal('NOT_PERMITTED', { who: 'somebody with a role in the association, or a delegate of another member' });
 
@@ -69,12 +69,19 @@ export const loginRefusal = (
     : hasThisLogin(command, undefined, known);
 
 /** The refusal for a person who may not confirm what a coordinator recorded about the enterprise. */
-export const confirmingRefusal = (association: AssociationState, enterprise: EnterpriseState, by: ActorAndTime) =>
-  holdsOffice(association, by) || actsFor(enterprise, by.actor, by.now)
+export const confirmingRefusal = (
+  association: AssociationState,
+  enterprise: EnterpriseState,
+  actorAndTime: ActorAndTime,
+) =>
+  holdsOffice(association, actorAndTime) || actsFor(enterprise, actorAndTime.actor, actorAndTime.now)
     ? undefined
     : refusal('NOT_PERMITTED', { who: 'somebody with a role in the association, or by the enterprise’s own delegate' });
 
-/** The actor must be allowed to confirm what was recorded about the enterprise. In a consortium's book, its officers are. */
+/**
+ * The actor must be allowed to confirm what was recorded about the enterprise. In a consortium's book, the consortium's
+ * officers are allowed too.
+ */
 export const mayConfirmRecorded: Policy<ByEnterprise, unknown, MemberLookups> = (
   command,
   _state,

@@ -64,7 +64,11 @@ export const witnessedBy =
     return data.evidence ? undefined : refusal('EVIDENCE_NEEDED');
   };
 
-/** A leader who acts for many members may commit each of them only up to an amount; `worth` is in minor units. */
+/**
+ * Checks that a command stays within the limit of the actor's mandate. A leader who acts for many members may commit
+ * each of them only up to an amount.
+ * @param worth calculates the amount that the command commits the member to, in minor units
+ */
 export const isWithinMandate =
   <Data, Action>(scope: MandateScope, worth: (data: Data, action: Action) => Decimal) =>
   (action: Action, { actor, now, data }: Command<Data>, { enterprise }: MemberLookups) => {

@@ -246,7 +246,7 @@ it('With a third treasurer, an officer has no part in their own firm’s payment
   const story = new SmallAssociation([coordinator, treasurer, secondTreasurer]);
   expect(codeOf(story.receives(coordinator))).toBe('OWN_PAYMENT');
   const entered = story.receives(treasurer);
-  expect([coordinator, outsider].map((one) => codeOf(story.decides(entered, one, other)))).toEqual([
+  expect([coordinator, outsider].map((person) => codeOf(story.decides(entered, person, other)))).toEqual([
     'OWN_PAYMENT',
     'NOT_PERMITTED',
   ]);

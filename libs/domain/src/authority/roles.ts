@@ -35,8 +35,9 @@ export function roleRefusal(
   if (association.status === 'ABSENT') return noSuch('association');
   // While nobody holds a role that checks the work of others, coordinators and treasurers do its work for each other.
   if (doesWorkOf(association.grants, actor, roles, now, place)) return undefined;
-  const wanted = roles.map((role) => role.toLowerCase().replaceAll('_', ' ')).join(' or ');
-  return refusal('NOT_PERMITTED', { who: `${others ? `${others} or ` : ''}somebody with the role ${wanted}` });
+  const roleNames = roles.map((role) => role.toLowerCase().replaceAll('_', ' ')).join(' or ');
+  const roleHolder = `somebody with the role ${roleNames}`;
+  return refusal('NOT_PERMITTED', { who: others ? `${others} or ${roleHolder}` : roleHolder });
 }
 
 /**
@@ -91,6 +92,7 @@ export function hasRoleOrOffice(
   return hasRole || hasOfficeFor({ association, owner }, { actor, now }, roles);
 }
 
+/** The fields of a state or of a command's input that say which cluster and joint action it belongs to. */
 interface Located {
   readonly status?: string;
   readonly action?: { readonly id: string };
@@ -98,18 +100,19 @@ interface Located {
 }
 
 /**
- * The joint action and the cluster that something belongs to, by its state. What does not exist yet belongs where the
- * command that creates it says.
+ * Returns the ids of the joint action and the cluster that a command is about, since a role can be limited to these.
+ * The ids come from the state. If the state does not exist yet, they come from the input of the command.
  */
 export function placeOf(state: unknown, data: unknown): Place {
-  const { status, clusterId, purchaseId, roundId, assetId, saleId, campaignId, consortiumId, action } = (state ??
-    {}) as Located;
   // A member has a cluster, but belongs to the whole association.
-  if (typeof state === 'object' && state !== null && 'mandates' in state) return [];
-  if (status !== 'ABSENT')
-    return [clusterId, purchaseId, roundId, assetId, saleId, campaignId, consortiumId, action?.id].flatMap(
-      (id) => id ?? [],
-    );
+  const isEnterprise = typeof state === 'object' && state !== null && 'mandates' in state;
+  if (isEnterprise) return [];
+  const located = (state ?? {}) as Located;
+  if (located.status !== 'ABSENT') {
+    const { clusterId, purchaseId, roundId, assetId, saleId, campaignId, consortiumId, action } = located;
+    const ids = [clusterId, purchaseId, roundId, assetId, saleId, campaignId, consortiumId, action?.id];
+    return ids.flatMap((id) => id ?? []);
+  }
   // For a form that is not filled in yet, the rules get data that throws an error when a missing field is read. The
   // copy returns undefined instead, so that the rule goes on.
   const input = { ...(data as Located) };
@@ -167,15 +170,16 @@ export const isBookkeeper = requiresRole('TREASURER', 'COORDINATOR');
 /** Treasurers and coordinators keep the books, unless they are cluster development agents. */
 export const mayKeepBooks = [isBookkeeper, isNotClusterAgent];
 
-/** A treasurer voids an invoice. While it waits for approval, so can whoever may approve it: that rejects it. */
+/** A treasurer can void any invoice. A coordinator can also void one that waits for approval, which rejects it. */
 export const mayVoidInvoice = <Action extends object>(
   findInvoice: (action: Action, id: string) => { readonly approval?: string } | undefined,
 ): PolicyOn<AssociationLookups>[] => [
   (command, state, known) => {
     const { invoiceId = '' } = { ...(command.data as Located) };
-    const { approval } = ('invoices' in (state as object) && findInvoice(state as Action, invoiceId)) || {};
-    const waits = approval === 'AWAITED' || approval === 'ASKED';
-    return (waits ? isBookkeeper : requiresRole('TREASURER'))(command, state, known);
+    const invoice = 'invoices' in (state as object) ? findInvoice(state as Action, invoiceId) : undefined;
+    const awaitsApproval = invoice?.approval === 'AWAITED' || invoice?.approval === 'ASKED';
+    const policy = awaitsApproval ? isBookkeeper : requiresRole('TREASURER');
+    return policy(command, state, known);
   },
   isNotClusterAgent,
 ];

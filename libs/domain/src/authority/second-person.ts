@@ -1,4 +1,5 @@
-// Makes a command wait for a second person.
+// Makes a command wait for a second person. The command is stored as a `ChangeProposed` event, and gets two further
+// commands, its "steps": `Approve…` decides the stored command, and `Reject…` drops it.
 import { isEqual, omit, pick, pickBy } from 'es-toolkit';
 import {
   accept,
@@ -6,6 +7,7 @@ import {
   ifSet,
   newIdOf,
   optional,
+  orThrow,
   recordAs,
   type AnyCommandDefinition,
   type Command,
@@ -19,23 +21,26 @@ import {
 } from '@jointly/kernel';
 import { commandsIn } from '../framework/commands-in';
 import { withAssociation, withEnterprise } from '../framework/lookups';
-import { changeFields, findSubjectOfText, type HasChanges } from '../framework/proposed-changes';
+import { changeFields, findSubjectOfText, requireWaitingChange, type HasChanges } from '../framework/proposed-changes';
 import { noSuch, refusal } from '../framework/refusals';
 import { reasonSchema } from '../framework/schemas';
 import { everMandated } from '../party-states/enterprise/state';
 import type { AssociationLookups, MemberLookups } from './parties';
 import { isBookkeeper } from './roles';
 
-type Deciding = {
+/** The input of the approving and of the rejecting command. */
+type StepInput = {
   readonly changeId: string;
+  /** The input of the proposed command, without its personal fields. */
   readonly said: JsonObject;
   readonly reason?: string;
+  /** The other personal fields of the proposed command, decrypted. */
   readonly opened?: JsonObject;
 };
 type Lookups = AssociationLookups & Partial<MemberLookups>;
 
 /**
- * Where `isNeeded`, the command is only proposed. Its `steps` approve and reject it.
+ * Wraps a command, so that it is only proposed whenever `isNeeded` returns a truthy value.
  * @param mayDecide who can be the second person, unless the change is about them or their enterprise
  */
 export const needsSecondPerson = <Data, State, Known extends Record<string, StreamState>, E extends DomainEvent>(
@@ -44,7 +49,7 @@ export const needsSecondPerson = <Data, State, Known extends Record<string, Stre
   mayDecide: Policy<Data, State, Known & AssociationLookups> = isBookkeeper,
 ): CommandDefinition<Data, State, Known> => ({
   ...definition,
-  steps: stepsOf(definition, mayDecide),
+  steps: defineSteps(definition, mayDecide),
   decide: (command, state, known) =>
     isNeeded(state, command, known)
       ? propose(command as Command, state as HasChanges, () => definition.decide(command, state, known))
@@ -52,60 +57,78 @@ export const needsSecondPerson = <Data, State, Known extends Record<string, Stre
 });
 
 /**
- * What a change is about. Prices that begin at different times are different things. So are different numbers of
- * shares, since shares add up.
+ * Picks the fields that say what a change is about: all ids, and `role`, `startsAt` and `shares`. Prices that begin at
+ * different times are different matters. So are different numbers of shares, since shares add up.
  */
-const matterOf = (said: JsonObject) => pickBy(said, (_value, field) => /Id$|^(role|startsAt|shares)$/.test(`${field}`));
+const pickMatter = (input: JsonObject) =>
+  pickBy(input, (_value, field) => /Id$|^(role|startsAt|shares)$/.test(`${field}`));
 
-/** Whom a change is about. A reason is sealed for somebody or something, so any other id serves where it names nobody. */
-function subjectOf(said: JsonObject, text: unknown) {
-  const partyId = (said['party'] as JsonObject | undefined)?.['id'];
-  const [anyId] = text === undefined ? [] : Object.values(pickBy(said, (_value, field) => `${field}`.endsWith('Id')));
-  return said['personId'] ?? said['enterpriseId'] ?? said['assetId'] ?? partyId ?? anyId;
+/**
+ * Finds the id of the person, firm or asset that an input is about. A personal text needs a key to be sealed with. So
+ * if there is such a text and the input names none of these, its first id serves.
+ */
+function findSubjectInInput(input: JsonObject, personalText: unknown) {
+  const partyId = (input['party'] as JsonObject | undefined)?.['id'];
+  const namedId = input['personId'] ?? input['enterpriseId'] ?? input['assetId'] ?? partyId;
+  if (personalText === undefined) return namedId;
+  const [firstId] = Object.values(pickBy(input, (_value, field) => `${field}`.endsWith('Id')));
+  return namedId ?? firstId;
 }
 
 /** A grantor may be a person. So its name and its letter are sealed beside the rest of the input, like a reason. */
-const grantorIn = (data: JsonObject = {}): JsonObject => ('grantor' in data ? pick(data, ['grantor', 'evidence']) : {});
+const pickGrantorFields = (data: JsonObject = {}): JsonObject =>
+  'grantor' in data ? pick(data, ['grantor', 'evidence']) : {};
 
-/** A change replaces those about the same thing that its proposer entered before, and that still wait. */
+/** Proposes the command. It replaces the waiting changes about the same matter that its proposer entered before. */
 function propose(sent: Command, { changes = {} }: HasChanges, decide: () => Decision) {
   const { id, actor, type: command, data } = sent;
   const { reason } = data;
-  const sealed = { ...ifSet({ reason }), ...grantorIn(data) };
-  const said: JsonObject = omit(data, Object.keys(sealed));
-  const subjectId = reason === undefined ? undefined : findSubjectOfText(decide().events);
-  const about = ifSet({ subjectId: said['personId'] ?? subjectId ?? subjectOf(said, reason ?? data['grantor']) });
+  const personalFields = { ...ifSet({ reason }), ...pickGrantorFields(data) };
+  const plainInput: JsonObject = omit(data, Object.keys(personalFields));
+
+  // The personal fields are sealed with the key of the subject.
+  const subjectOfReason = reason === undefined ? undefined : findSubjectOfText(decide().events);
+  const subjectId =
+    plainInput['personId'] ?? subjectOfReason ?? findSubjectInInput(plainInput, reason ?? data['grantor']);
+
   const replaced = Object.entries(changes).filter(
-    ([, change]) => change.by === actor && change.command === command && isEqual(matterOf(change.said), matterOf(said)),
+    ([, change]) =>
+      change.by === actor && change.command === command && isEqual(pickMatter(change.said), pickMatter(plainInput)),
   );
-  return accept<DomainEvent>(
-    ...replaced.map(([changeId, change]) => ({ type: 'ChangeRejected', data: { changeId, said: change.said } })),
-    { type: 'ChangeProposed', data: { changeId: newIdOf('change')(id), command, said, ...about, ...sealed } },
-  );
+  const rejections = replaced.map(([changeId, change]) => ({
+    type: 'ChangeRejected',
+    data: { changeId, said: change.said },
+  }));
+  return accept<DomainEvent>(...rejections, {
+    type: 'ChangeProposed',
+    data: { changeId: newIdOf('change')(id), command, said: plainInput, ...ifSet({ subjectId }), ...personalFields },
+  });
 }
 
-function stepsOf(definition: AnyCommandDefinition, mayDecide: AnyCommandDefinition['policies'][number]) {
+/** Nobody decides on a change that is about themselves, or about an enterprise that they ever acted for. */
+const isNotOwnMatter: Policy<StepInput, HasChanges, Lookups> = ({ actor, data }, _state, { enterprise }) =>
+  actor === data.said['personId'] || (enterprise && everMandated(enterprise.state, actor))
+    ? refusal('OWN_MATTER')
+    : undefined;
+
+/** Defines the two commands that approve and reject a proposed command of this definition. */
+function defineSteps(definition: AnyCommandDefinition, mayDecide: AnyCommandDefinition['policies'][number]) {
   const { type, input, policies, lookupsOf } = definition;
   // The reason is sealed into the proposal, and no decision can open it. So the approval brings it along.
-  const noReason = input.required?.includes('reason') ? 'The reason was erased.' : undefined;
-  const asSent = ({ data: { said, reason = noReason, opened }, ...command }: Command<Deciding>) => ({
-    ...command,
-    data: { ...said, ...ifSet({ reason }), ...grantorIn(opened) },
-  });
-  const { approval } = commandsIn<HasChanges, DomainEvent, Lookups, Deciding>({
-    stream: (command) => definition.stream(asSent(command)),
+  const fallbackReason = input.required?.includes('reason') ? 'The reason was erased.' : undefined;
+  const withProposedInput = ({ data, ...step }: Command<StepInput>) => {
+    const { said, reason = fallbackReason, opened } = data;
+    return { ...step, data: { ...said, ...ifSet({ reason }), ...pickGrantorFields(opened) } };
+  };
+  const { approval } = commandsIn<HasChanges, DomainEvent, Lookups, StepInput>({
+    stream: (command) => definition.stream(withProposedInput(command)),
     lookups(command) {
-      const sent = asSent(command) as Command<{ enterpriseId: EnterpriseId }>;
-      return { ...(sent.data.enterpriseId ? withEnterprise : withAssociation)(sent), ...definition.lookups?.(sent) };
+      const sent = withProposedInput(command) as Command<{ enterpriseId: EnterpriseId }>;
+      const parties = sent.data.enterpriseId ? withEnterprise(sent) : withAssociation(sent);
+      return { ...parties, ...definition.lookups?.(sent) };
     },
     lookupsOf,
-    allowed: [
-      ({ actor, data }, _state, { enterprise }) =>
-        actor === data.said['personId'] || (enterprise && everMandated(enterprise.state, actor))
-          ? refusal('OWN_MATTER')
-          : undefined,
-      (command, state, known) => mayDecide(asSent(command), state, known),
-    ],
+    allowed: [isNotOwnMatter, (command, state, known) => mayDecide(withProposedInput(command), state, known)],
   });
   return approval({
     fields: changeFields,
@@ -123,14 +146,15 @@ function stepsOf(definition: AnyCommandDefinition, mayDecide: AnyCommandDefiniti
       rules: [
         // The change must still be possible. Time alone does not make it impossible.
         (command, state, known) => {
-          const { by: actor, at: now } = state.changes![command.data.changeId]!;
-          return firstRefusal(policies, { ...asSent(command), actor, now }, state, known);
+          const { by: actor, at: now } = requireWaitingChange(state, command.data.changeId);
+          return firstRefusal(policies, { ...withProposedInput(command), actor, now }, state, known);
         },
       ],
       decide(command, state, known) {
         // What it creates gets the id that its proposer was told.
-        const { id, by: actor } = state.changes![command.data.changeId]!;
-        const { events } = definition.decide({ ...asSent(command), id, actor }, state, known);
+        const change = requireWaitingChange(state, command.data.changeId);
+        const id = orThrow(change.id, 'the id of the proposed command');
+        const { events } = definition.decide({ ...withProposedInput(command), id, actor: change.by }, state, known);
         return accept({ type: 'ChangeApproved', data: omit(command.data, ['reason', 'opened']) }, ...events);
       },
     },

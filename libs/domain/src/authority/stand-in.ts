@@ -1,6 +1,8 @@
-// In a small association every officer is a member. If an officer has an interest in a proposal, and no other officer
-// can decide on it, the delegate of another member is the second person. If nobody has an interest, and only the proposer has
-// the role that decides, another coordinator or treasurer is. All rules but those on roles apply to them.
+// Lets somebody stand in as the second person, when no officer can approve or reject a proposal. (A "step" is such an
+// approving or rejecting command.) This happens in a small association, where every officer is also a member:
+// - If an officer has an interest in the proposal, the delegate of another member stands in.
+// - If nobody has an interest, and only the proposer has the role that decides, another coordinator or treasurer does.
+// A stand-in needs no role for the step. All other rules apply to them.
 import { omit, uniq } from 'es-toolkit';
 import type { Set } from 'immutable';
 import {
@@ -40,9 +42,10 @@ export function listOfficers({ association, owner }: Governance, now: Instant): 
 export const byInterestedOfficer = { lookups: { withoutThirdOfficer: 'INTERESTED_OFFICER' } };
 
 type Lookups = AssociationLookups & Partial<EnterpriseLookups> & { readonly standIn?: StreamState<EnterpriseState> };
-type Deciding = Command<{ readonly memberId?: string; readonly reason?: string; readonly opened?: JsonObject }>;
+type StepCommand = Command<{ readonly memberId?: string; readonly reason?: string; readonly opened?: JsonObject }>;
 type State = { readonly custodians?: Set<PersonId> };
 
+/** The codes with which a person is refused because they have an interest in the matter. */
 export const refusalsForInterest = [
   'OWN_PAYMENT',
   'OWN_MATTER',
@@ -51,44 +54,52 @@ export const refusalsForInterest = [
   'SAME_ENTERPRISE',
 ];
 
-/** Who the actor stands in as, if no officer can take this step. */
-function findStandIn({ policies }: AnyCommandDefinition, command: Command, state: State, known: Lookups) {
+type StandIn = 'OFFICER' | 'DELEGATE';
+
+/** Finds the capacity in which the actor may stand in. Nobody may while another officer can take this step. */
+function findStandIn(step: AnyCommandDefinition, command: Command, state: State, known: Lookups): StandIn | undefined {
   const { actor, now } = command;
   const member = known.standIn?.state;
   const isDelegate = member && isDelegateOfAnother(member, command);
+  // A policy returns a refusal, so `!isBookkeeper(…)` means that the actor is a coordinator or a treasurer.
   const keepsBooks = known.association && !known.owner && !isBookkeeper(command, state, known);
   if (!isDelegate && !keepsBooks) return undefined;
-  const others = [...listOfficers(known, now), ...(state.custodians ?? [])].filter((one) => one !== actor);
-  const codes = others.map(
-    (one) => firstRefusal(policies, { ...command, actor: one, isSecond: true }, state, known)?.code,
+
+  const officers = [...listOfficers(known, now), ...(state.custodians ?? [])];
+  const otherOfficers = officers.filter((officer) => officer !== actor);
+  const refusalCodes = otherOfficers.map(
+    (officer) => firstRefusal(step.policies, { ...command, actor: officer, isSecond: true }, state, known)?.code,
   );
-  if (!codes.every(Boolean)) return undefined;
-  const hasOfficer = (firm?: EnterpriseState) => firm && others.some((officer) => everMandated(firm, officer));
-  if (!codes.some((code) => refusalsForInterest.includes(code!)) && !hasOfficer(known.enterprise?.state))
-    return keepsBooks && codes.includes('SAME_PERSON') && 'OFFICER';
-  return isDelegate && !hasOfficer(member) && 'DELEGATE';
+  if (!refusalCodes.every((code) => code !== undefined)) return undefined;
+
+  const isFirmOfOfficer = (firm?: EnterpriseState) =>
+    firm !== undefined && otherOfficers.some((officer) => everMandated(firm, officer));
+  const officerHasInterest =
+    refusalCodes.some((code) => refusalsForInterest.includes(code)) || isFirmOfOfficer(known.enterprise?.state);
+  if (officerHasInterest) return isDelegate && !isFirmOfOfficer(member) ? 'DELEGATE' : undefined;
+  return keepsBooks && refusalCodes.includes('SAME_PERSON') ? 'OFFICER' : undefined;
 }
 
-/** Opens a second person's step to a stand-in. Its events then say so, with the input by which it can be verified. */
+/** Opens a step to a stand-in. If a delegate stands in, the events say so and keep the input for later verification. */
 export function withStandIn(step: AnyCommandDefinition): AnyCommandDefinition {
   // A step with this field has rules of its own about members' delegates.
   if (!step.isStep || step.input.properties['memberId']) return step;
   return {
     ...step,
     input: objectSchema({ ...step.input.properties, ...memberIdField }),
-    lookups(command: Deciding) {
+    lookups(command: StepCommand) {
       const { association, data } = command;
-      const ofMember = data.memberId && {
+      const memberLookups = data.memberId && {
         association: associationStream(association),
         standIn: enterpriseStream(association, data.memberId),
       };
-      return { ...ofMember, ...(step.lookups?.(command) as object) };
+      return { ...memberLookups, ...(step.lookups?.(command) as object) };
     },
-    policies: step.policies.map((policy) => (command: Deciding, state: State, known: Lookups) => {
+    policies: step.policies.map((policy) => (command: StepCommand, state: State, known: Lookups) => {
       const refused = policy(command, state, known);
       return refused?.code === 'NOT_PERMITTED' && findStandIn(step, command, state, known) ? undefined : refused;
     }),
-    decide(command: Deciding, state: State, known: Lookups) {
+    decide(command: StepCommand, state: State, known: Lookups) {
       const decision = step.decide({ ...command, data: omit(command.data, ['memberId']) }, state, known);
       const lookups = { withoutThirdOfficer: 'DELEGATE', input: omit(command.data, ['reason', 'opened']) };
       const isDelegate =

@@ -52,7 +52,7 @@ export type PaperEvent = EventOf<typeof paperEvents>;
 /** The id of the record that this command creates. */
 export const newWordId = newIdOf('word');
 
-/** Makes the event that records a command from a signed paper. `said` is the command's data, with the enterprise. */
+/** Makes the event that records a command from a signed paper. `said` is the command's input, with `enterpriseId`. */
 export const paperRecordedEvent = (
   { id, type }: Pick<Command, 'id' | 'type'>,
   said: JsonObject,
@@ -95,7 +95,7 @@ const partFields = ['runId', 'bookingId', 'itemId', 'meetingId'];
 export const isSameMatter = ({ command, said }: UnconfirmedCommand, type: string, input: JsonObject): boolean =>
   command === type && partFields.every((field) => said[field] === input[field]);
 
-/** Rejects those of the member's unconfirmed records whose place a later answer takes. */
+/** Rejects the member's unconfirmed records that a later answer replaces. */
 export const rejectReplacedPapers = (
   action: unknown,
   enterprise: EnterpriseId,
@@ -103,7 +103,7 @@ export const rejectReplacedPapers = (
 ): PaperEvent[] =>
   [...((action as Partial<HasUnconfirmedCommands>).words?.values() ?? [])]
     .filter((paper) => paper.enterpriseId === enterprise && isReplaced(paper))
-    .map(turnedDown('Replaced by a later answer.'));
+    .map(rejectWith('Replaced by a later answer.'));
 
 /** Rejects those of a former member's records that can't be confirmed any more. */
 export const rejectPapersOfLeaver = (
@@ -113,36 +113,39 @@ export const rejectPapersOfLeaver = (
 ): PaperEvent[] =>
   [...((action as Partial<HasUnconfirmedCommands>).words?.values() ?? [])]
     .filter((paper) => paper.enterpriseId === enterprise && isRejected(paper))
-    .map(turnedDown('The membership ended.'));
+    .map(rejectWith('The membership ended.'));
 
-const turnedDown =
+const rejectWith =
   (reason: string) =>
   ({ enterpriseId, wordId }: UnconfirmedCommand): PaperEvent => ({
     type: 'WordTurnedDown',
     data: { wordId, enterpriseId, reason },
   });
 
-/** Adds the ends of the records that a decision replaces. A confirmed record without any effect ends too. */
+/**
+ * Puts the rejections of the `replaced` records before the events of a decision. If the decision is about a confirmed
+ * record and has no events, that record is rejected too. Otherwise it would go on waiting.
+ */
 export function withEndedPapers<E extends DomainEvent>(
   decision: Decision<E>,
   replaced: readonly PaperEvent[],
   confirmed: UnconfirmedCommand | undefined,
 ): Decision<E | PaperEvent> {
   if (decision.refusal) return decision;
-  const idle = confirmed && decision.events.length === 0 ? [turnedDown('It changes nothing.')(confirmed)] : [];
-  return { ...decision, events: [...replaced, ...idle, ...decision.events] };
+  const withoutEffect = confirmed && decision.events.length === 0 ? [rejectWith('It changes nothing.')(confirmed)] : [];
+  return { ...decision, events: [...replaced, ...withoutEffect, ...decision.events] };
 }
 
 /** Rejects all that is not confirmed yet, when it is too late to confirm it. */
 export const rejectLapsedPapers = ({ words: unconfirmed }: HasUnconfirmedCommands): PaperEvent[] =>
-  [...unconfirmed.values()].map(turnedDown('Nobody confirmed it in time.'));
+  [...unconfirmed.values()].map(rejectWith('Nobody confirmed it in time.'));
 
 /** Rejects the records that were signed for something that has changed since. */
 export const rejectOutdatedPapers = (
   { words: unconfirmed }: HasUnconfirmedCommands,
   isOutdated: (paper: UnconfirmedCommand) => boolean,
 ): PaperEvent[] =>
-  [...unconfirmed.values()].filter(isOutdated).map(turnedDown('What it was signed for has changed since.'));
+  [...unconfirmed.values()].filter(isOutdated).map(rejectWith('What it was signed for has changed since.'));
 
 /** Whether the member takes back what binds it, and does not commit itself. */
 export const isWithdrawal = ({ command }: UnconfirmedCommand): boolean => command.startsWith('Withdraw');

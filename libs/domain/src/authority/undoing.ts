@@ -5,7 +5,7 @@ import { needsSecondPerson } from './second-person';
 
 /**
  * Makes a command that takes something back wait for another coordinator or treasurer, where that thing took two people.
- * @param tookTwo is asked after the command's rules, so the stream exists
+ * @param tookTwo says whether it took two people. It is called after the command's rules, so the stream exists.
  */
 export const undoneByTwo = <
   Data,

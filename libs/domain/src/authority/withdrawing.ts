@@ -23,7 +23,7 @@ const refusalsOfPerson = [
 export const isRefusalOfPerson = ({ code }: Refusal): boolean => refusalsOfPerson.includes(code);
 
 /** Whether the proposer still has a role or an office, or the proposal is about them or their enterprise. */
-function isStillThere(proposer: PersonId, { now, data }: Command, state: State, known: Lookups): boolean {
+function isStillInvolved(proposer: PersonId, { now, data }: Command, state: State, known: Lookups): boolean {
   if (state.custodians?.has(proposer) || state.officers?.has(proposer)) return true;
   if (data['personId'] === proposer || data['subjectId'] === proposer) return true;
   if (known.enterprise && actsFor(known.enterprise.state, proposer, now)) return true;
@@ -37,13 +37,15 @@ function isStillThere(proposer: PersonId, { now, data }: Command, state: State, 
 export function withWithdrawal(reject: AnyCommandDefinition): AnyCommandDefinition {
   const { findProposer } = reject;
   if (!findProposer) return reject;
+  /** Whether this refusal does not apply to the sender. */
   function isWaived(refused: Refusal, sent: Command, state: State, known: Lookups): boolean {
     if (sent.isSecond || !isRefusalOfPerson(refused) || state.status === 'ABSENT' || !known.association) return false;
     // The input of a form that is not filled in throws when a missing field is read. Its copy does not.
     const command = { ...sent, data: { ...sent.data } };
     const proposer = findProposer?.(state, command.data);
     if (proposer === undefined || proposer === systemActor) return false;
-    if (isStillThere(proposer, command, state, known)) return proposer === command.actor;
+    if (isStillInvolved(proposer, command, state, known)) return proposer === command.actor;
+    // A policy returns a refusal, so `!isBookkeeper(…)` means that the sender is a coordinator or a treasurer.
     return refused.code === 'NOT_PERMITTED' && !isBookkeeper(command, state, known);
   }
   return {

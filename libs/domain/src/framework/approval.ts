@@ -16,17 +16,17 @@ export const replacedReason = 'Replaced by a corrected entry.';
 
 /**
  * The refusal if the actor can't be the second person.
- * @param found the proposal, or the refusal if it does not exist or is decided already
+ * @param proposal the proposal, or the refusal if it does not exist or is decided already
  */
-export function secondPersonRefusal(actor: PersonId, found: Proposed | Refusal): Refusal | undefined {
-  if (!('by' in found)) return found;
-  if (found.by === actor) return refusal('SAME_PERSON');
-  const isSameEnterprise = found.delegates?.some((people) => people.has(found.by) && people.has(actor));
+export function secondPersonRefusal(actor: PersonId, proposal: Proposed | Refusal): Refusal | undefined {
+  if (!('by' in proposal)) return proposal;
+  if (proposal.by === actor) return refusal('SAME_PERSON');
+  const isSameEnterprise = proposal.delegates?.some((people) => people.has(proposal.by) && people.has(actor));
   return isSameEnterprise ? refusal('SAME_ENTERPRISE') : undefined;
 }
 
 /**
- * Declares the two commands that decide on a proposal. Options that both have stand beside `approve` and `reject`.
+ * Declares the two commands that decide on a proposal. Their shared options are written next to `approve` and `reject`.
  * The proposer withdraws the proposal by the rejecting one; see `withWithdrawal`.
  * Refusals come in this order: the shared `rules`, `findProposal`, the second person, then the command's own `rules`.
  */
@@ -57,27 +57,29 @@ export function splitApproval<State, Data, Approve extends FieldsAndRules, Rejec
   const { findProposal, approve, reject, ...shared } = declaration;
   const isProposedByAnother: Check<State, Data> = (state, { actor, data }) =>
     secondPersonRefusal(actor, findProposal(state, data));
+  // The proposer may reject too, which withdraws the proposal. Only with `isSecond` must it be another person.
   const isWaiting: Check<State, Data> = (state, command) => {
-    const found = findProposal(state, command.data);
-    return 'by' in found && !command.isSecond ? undefined : secondPersonRefusal(command.actor, found);
+    const proposal = findProposal(state, command.data);
+    return 'by' in proposal && !command.isSecond ? undefined : secondPersonRefusal(command.actor, proposal);
   };
-  const withShared = <Own extends FieldsAndRules>(own: Own, check: Check<State, Data>): Own => ({
+  const withShared = <Own extends FieldsAndRules>(options: Own, check: Check<State, Data>): Own => ({
     ...shared,
-    ...own,
+    ...options,
     isStep: true,
-    fields: { ...shared.fields, ...own.fields },
-    rules: [...(shared.rules ?? []), asRule(check), ...(own.rules ?? [])],
+    fields: { ...shared.fields, ...options.fields },
+    rules: [...(shared.rules ?? []), asRule(check), ...(options.rules ?? [])],
   });
   const findProposer = (state: State, data: Data) => {
-    const found = findProposal(state, data);
-    return 'by' in found ? found.by : undefined;
+    const proposal = findProposal(state, data);
+    return 'by' in proposal ? proposal.by : undefined;
   };
   const rejecting = { ...withShared(reject, isWaiting), findProposer, approvedBy: approve.type };
   return [withShared(approve, isProposedByAnother), rejecting];
 }
 
 /**
- * The options of a command on a joint action that rejects a proposal, where its approval is declared apart.
+ * Returns the options of a command that rejects a proposal in a joint action. It is for proposals whose approving
+ * command is declared separately, and not with `approval`.
  * @param findProposer returns who entered the proposal, while it waits
  * @param rules are checked before the proposal is looked for
  */

@@ -1,8 +1,9 @@
-// What a proposal changes. Every field of the event that opens a proposal is listed, so a new field can't be forgotten.
+// Lists what a proposal changes, as old and new values that the approver is shown.
+// Every field of the event that opens a proposal is listed, so a new field can't be forgotten.
 // A kind declares only the rest: what takes no effect, the old values, and what follows from its state.
 import type { Static, TSchema } from '@sinclair/typebox';
 import { uniq } from 'es-toolkit';
-import { enumSchema, isSealed, type DataOfType, type DomainEvent, type Instant } from '@jointly/kernel';
+import { enumSchema, isSealed, orThrow, type DataOfType, type DomainEvent, type Instant } from '@jointly/kernel';
 import { shareSchema } from './schemas';
 
 /** Values by their field names. They may be lists and objects. What is undefined is left out. */
@@ -70,44 +71,49 @@ export interface FieldChange {
 /** The schemas of fields by their names. The type of a value without a schema is told from its form. */
 export type Schemas = Readonly<Record<string, TSchema | undefined>>;
 
-/** Pairs old and new values by field, and the rows of a list by their place. */
+/** A field as a table. A list of objects has one row for each object, and any other value has one row at most. */
+type FieldRows = [field: string, rows: TypedValue[][]];
+
+/** Pairs old and new values by field, and the rows of a list by their index. */
 export function listChanges(before: Values, after: Values, schemas: Schemas): FieldChange[] {
-  const old = new Map(rowsByField(before, schemas));
-  const proposed = new Map(rowsByField(after, schemas));
-  return uniq([...proposed.keys(), ...old.keys()]).flatMap((field) => {
-    const oldRows = old.get(field) ?? [];
-    const rows = proposed.get(field) ?? [];
-    return Array.from({ length: Math.max(oldRows.length, rows.length) }, (_, place) => {
-      return { field, before: oldRows[place] ?? [], after: rows[place] ?? [] };
-    });
+  const oldFields = new Map(splitIntoRows(before, schemas));
+  const newFields = new Map(splitIntoRows(after, schemas));
+  return uniq([...newFields.keys(), ...oldFields.keys()]).flatMap((field) => {
+    const oldRows = oldFields.get(field) ?? [];
+    const newRows = newFields.get(field) ?? [];
+    const length = Math.max(oldRows.length, newRows.length);
+    return Array.from({ length }, (_, index) => ({ field, before: oldRows[index] ?? [], after: newRows[index] ?? [] }));
   });
 }
 
-/** The values of one field. Of an object it gives the first field, and of a list of rows the first row. */
-export const listValues = (field: string, value: unknown, schemas: Schemas): TypedValue[] =>
-  rowsByField({ [field]: value }, schemas).find(([, rows]) => rows.length > 0)?.[1][0] ?? [];
+/** The values of one field. For an object, this is its first field with a value. For a list of rows, its first row. */
+export function listValues(field: string, value: unknown, schemas: Schemas): TypedValue[] {
+  const [firstRow = []] = splitIntoRows({ [field]: value }, schemas).flatMap(([, rows]) => rows);
+  return firstRow;
+}
 
-/** The fields of an inner object get a path, such as "scope.end". */
-function rowsByField(values: Values, schemas: Schemas, path = ''): [string, TypedValue[][]][] {
-  return Object.entries(values).flatMap(([name, value]): [string, TypedValue[][]][] => {
+/** Splits each field into rows. The fields of an inner object get a path, such as "scope.end". */
+function splitIntoRows(values: Values, schemas: Schemas, path = ''): FieldRows[] {
+  return Object.entries(values).flatMap(([name, value]): FieldRows[] => {
     const field = `${path}${name}`;
     const schema = schemas[name];
-    if (isGroup(value)) return rowsByField(value, (schema?.properties ?? {}) as Schemas, `${field}.`);
-    const areRows = Array.isArray(value) && value.some(isGroup);
-    const rows = areRows
-      ? value.map((row) => typedValues(field, row, schema?.items as TSchema))
-      : [typedValues(field, value, schema)];
+    if (isGroup(value)) return splitIntoRows(value, (schema?.properties ?? {}) as Schemas, `${field}.`);
+    const isListOfRows = Array.isArray(value) && value.some(isGroup);
+    const rows = isListOfRows
+      ? value.map((row) => toTypedValues(field, row, schema?.items as TSchema))
+      : [toTypedValues(field, value, schema)];
     return [[field, rows.filter((row) => row.length > 0)]];
   });
 }
 
-function typedValues(field: string, value: unknown, schema: TSchema | undefined): TypedValue[] {
+/** Flattens lists and objects into single values, each with its type. */
+function toTypedValues(field: string, value: unknown, schema: TSchema | undefined): TypedValue[] {
   if (value === undefined || value === null) return [];
-  if (Array.isArray(value)) return value.flatMap((one) => typedValues(field, one, schema?.items as TSchema));
-  if (isGroup(value))
-    return Object.entries(value).flatMap(([name, one]) =>
-      typedValues(name, one, (schema?.properties as Schemas)?.[name]),
-    );
+  if (Array.isArray(value)) return value.flatMap((item) => toTypedValues(field, item, schema?.items as TSchema));
+  if (isGroup(value)) {
+    const innerSchemas = schema?.properties as Schemas | undefined;
+    return Object.entries(value).flatMap(([name, inner]) => toTypedValues(name, inner, innerSchemas?.[name]));
+  }
   const plain = isReference(value) ? value.id : value;
   return [{ field, type: inferType(plain, schema), value: plain }];
 }
@@ -116,24 +122,41 @@ function typedValues(field: string, value: unknown, schema: TSchema | undefined)
 const isReference = (value: unknown): value is { readonly id: string } =>
   typeof value === 'object' && value !== null && 'kind' in value && 'id' in value;
 
+/** Whether this is an object with several values, unlike one that is a single value, such as an amount of money. */
 const isGroup = (value: unknown): value is Values =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !isReference(value) && !findObjectType(value);
 
+/** The objects that are single values, by the sorted names of their fields. */
+const typeByFieldNames: Readonly<Record<string, ValueType>> = {
+  'currency,minor': 'MONEY',
+  'amount,currency': 'UNIT_PRICE',
+  'unit,value': 'QUANTITY',
+};
+
 function findObjectType(value: object): ValueType | undefined {
   if (isSealed(value) || value instanceof EntryDetail) return 'TEXT';
-  const fields = Object.keys(value).sort().join();
-  return ({ 'currency,minor': 'MONEY', 'amount,currency': 'UNIT_PRICE', 'unit,value': 'QUANTITY' } as const)[fields];
+  return typeByFieldNames[Object.keys(value).sort().join()];
 }
 
+const instantPattern = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;
+const decimalPattern = /^-?\d+(\.\d+)?$/;
+/** A prefix, an underscore and the rest, such as "person_4f2a". */
+const idPattern = /^[a-z][A-Za-z]*_[\w-]+$/;
+/** One word that begins with a capital, such as "SetTariff" or "LAST_PAID". */
+const capitalisedWordPattern = /^[A-Z]\w+$/;
+/** Capitals with underscores, such as "LAST_PAID". */
+const enumValuePattern = /^[A-Z]+(_[A-Z\d]+)*$/;
+
 function inferType(value: unknown, schema: TSchema | undefined): ValueType {
-  if (typeof value === 'object') return findObjectType(value!)!;
+  if (typeof value === 'object' && value !== null) return orThrow(findObjectType(value), 'the type of the value');
   if (typeof value !== 'string') return typeof value === 'boolean' ? 'FLAG' : 'NUMBER';
   if (schema?.format === 'visible' || schema?.sealed) return 'TEXT';
   if (schema?.pattern === shareSchema.pattern) return 'SHARE';
-  if (/^\d{4}-\d\d-\d\dT[\d:.]+Z$/.test(value)) return 'TIME';
-  if (/^-?\d+(\.\d+)?$/.test(value)) return 'NUMBER';
-  if (/^[a-z][A-Za-z]*_[\w-]+$/.test(value)) return 'REFERENCE';
-  // Only what people type has a rule in words. Such a code, like MILL or ETB, stays as it is written.
+  if (instantPattern.test(value)) return 'TIME';
+  if (decimalPattern.test(value)) return 'NUMBER';
+  if (idPattern.test(value)) return 'REFERENCE';
+  // Only a field that people type has `must`, its rule in words. A typed code, like MILL or ETB, is shown as written.
   if (schema?.must) return 'TEXT';
-  return (schema ? /^[A-Z]\w+$/ : /^[A-Z]+(_[A-Z\d]+)*$/).test(value) ? 'CODE' : 'TEXT';
+  const codePattern = schema ? capitalisedWordPattern : enumValuePattern;
+  return codePattern.test(value) ? 'CODE' : 'TEXT';
 }

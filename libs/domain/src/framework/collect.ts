@@ -1,6 +1,7 @@
 // Finds the events and commands among the exports of modules, so that nobody has to list them.
 import type { AnyCommandDefinition, EventDefinitionsIn } from '@jointly/kernel';
 
+/** Keeps the objects that have this field. Only events have `upcasters`, and only commands have `policies`. */
 const withField = <Found>(values: unknown[], field: string): Found[] =>
   values.filter((value): value is Found => typeof value === 'object' && value !== null && field in value);
 

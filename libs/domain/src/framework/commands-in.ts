@@ -14,7 +14,10 @@ import { objectSchema, type FieldValues } from './schemas';
 
 type NoFields = Record<never, never>;
 
-/** `Common` is the part of the input that all these commands have. */
+/**
+ * Takes what the commands have in common, and returns the two functions that define them: `command` and `approval`.
+ * The type `Common` is the part of the input that all these commands have.
+ */
 export function commandsIn<
   State,
   E extends DomainEvent,
@@ -46,11 +49,11 @@ export function commandsIn<
   const define = <Input extends Common, Known extends Lookups>({
     fields = {},
     rules = [],
-    ...own
+    ...options
   }: Options<TProperties, Input, Known>) =>
     defineCommand<Input, State, Known, E>({
       ...(common as Pick<CommandDefinition<Input, State, Known, E>, 'stream'>),
-      ...own,
+      ...options,
       input: input(fields),
       policies: [...allowed, ...rules],
     });
@@ -69,12 +72,10 @@ export function commandsIn<
       declaration: Pick<Options<Fields, Data<Fields>>, 'fields' | 'rules'> &
         Approval<State, Data<Fields>, Options<Approve, Data<Fields & Approve>>, Options<Reject, Data<Fields & Reject>>>,
     ) => {
-      const [approve, reject] = splitApproval(
-        declaration,
-        (check): Policy<Data<Fields>, State, Lookups> =>
-          (command, state) =>
-            check(state, command),
-      );
+      // A check takes the state first, and a policy takes the command first.
+      const [approve, reject] = splitApproval(declaration, (check): Policy<Data<Fields>, State, Lookups> => {
+        return (command, state) => check(state, command);
+      });
       return [define(approve), define(reject)] as const;
     },
   };

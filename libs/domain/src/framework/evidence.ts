@@ -14,11 +14,14 @@ const sha256 = Type.String({
   must: 'be a SHA-256 as 64 hexadecimal digits in lower case',
 });
 
+const title = 'Evidence';
+const description = 'A document that serves as evidence.';
+
 /**
  * A document that supports a claim, as commands contain it: its address and its SHA-256, which reveals any later
  * change.
  */
-export const evidenceSchema = named('Evidence', 'A document that serves as evidence.', objectSchema({ uri, sha256 }));
+export const evidenceSchema = named(title, description, objectSchema({ uri, sha256 }));
 
 export type Evidence = Static<typeof evidenceSchema>;
 
@@ -28,4 +31,4 @@ export type Evidence = Static<typeof evidenceSchema>;
  * The hash is not sealed, since it proves the document without revealing anything.
  */
 export const evidenceAbout = (subject: string) =>
-  named(evidenceSchema.title!, evidenceSchema.description!, objectSchema({ uri: personal(uri, subject), sha256 }));
+  named(title, description, objectSchema({ uri: personal(uri, subject), sha256 }));

@@ -1,4 +1,4 @@
-import type { DomainEvent, RecordedEvent, RecordedEventOfType } from '@jointly/kernel';
+import { orThrow, type DomainEvent, type RecordedEvent, type RecordedEventOfType } from '@jointly/kernel';
 import { requireExisting, type Existing } from './existing';
 import { changeFolds } from './proposed-changes';
 
@@ -20,7 +20,7 @@ export function evolveByType<State extends object, E extends DomainEvent>(table:
   // A map finds the fold for an event that was just read three times as fast as an object does.
   const folds = new Map<string, Fold<State, never>>(Object.entries({ ...(changeFolds as object), ...table }));
   return (state: State, event: RecordedEvent<E>): Existing<State> => {
-    const fold = folds.get(event.type)!;
+    const fold = orThrow(folds.get(event.type), 'the fold of the event type');
     return typeof fold === 'function'
       ? fold(requireExisting(state), event as never)
       : fold.creates(event as never, state);

@@ -9,16 +9,19 @@ interface MapLike {
   get(key: never): unknown;
   set(key: never, value: never): unknown;
 }
-type KeyOf<All extends MapLike> = Parameters<All['get']>[0];
-type ValueOf<All extends MapLike> = NonNullable<ReturnType<All['get']>>;
+type KeyOf<AnyMap extends MapLike> = Parameters<AnyMap['get']>[0];
+type ValueOf<AnyMap extends MapLike> = NonNullable<ReturnType<AnyMap['get']>>;
 
 /** A value that a map must have, since an earlier event put it there. @throws ImpossibleHistory */
-export function getOrThrow<All extends MapLike>(map: All, key: KeyOf<All>): ValueOf<All> {
+export function getOrThrow<AnyMap extends MapLike>(map: AnyMap, key: KeyOf<AnyMap>): ValueOf<AnyMap> {
   const value = map.get(key);
   if (value === undefined) throw new ImpossibleHistory();
-  return value as ValueOf<All>;
+  return value as ValueOf<AnyMap>;
 }
 
 /** The map with a change to a value that it must have. @throws ImpossibleHistory */
-export const updateOrThrow = <All extends MapLike>(map: All, key: KeyOf<All>, change: Partial<ValueOf<All>>): All =>
-  map.set(key, { ...getOrThrow(map, key), ...change } as never) as All;
+export const updateOrThrow = <AnyMap extends MapLike>(
+  map: AnyMap,
+  key: KeyOf<AnyMap>,
+  change: Partial<ValueOf<AnyMap>>,
+): AnyMap => map.set(key, { ...getOrThrow(map, key), ...change } as never) as AnyMap;

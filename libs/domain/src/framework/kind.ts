@@ -27,5 +27,8 @@ export interface Kind {
 
 /** Declares a kind. It does not compile if an event type of its aggregate has no translation into facts. */
 export const defineKind = <State, E extends DomainEvent>(
-  its: Omit<Kind, 'facts' | 'proposals'> & { readonly facts: FactTable<State, E>; readonly proposals?: ProposalsOf<E> },
-): Kind => its;
+  kind: Omit<Kind, 'facts' | 'proposals'> & {
+    readonly facts: FactTable<State, E>;
+    readonly proposals?: ProposalsOf<E>;
+  },
+): Kind => kind;

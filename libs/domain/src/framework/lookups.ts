@@ -22,7 +22,10 @@ export interface ByEnterprise {
   readonly enterpriseId: EnterpriseId;
 }
 
-/** The fields by which a command names something whose id says its book. The first one that is given counts. */
+/**
+ * A book is a set of accounts: the association's or a consortium's. The ids in these fields say which book a command
+ * belongs to. The first field that is given counts.
+ */
 const ownedIdFields = [
   'purchaseId',
   'assetId',
@@ -59,10 +62,10 @@ export const bookField = {
 export function bookOfCommand(data: unknown): string {
   const fields = data as NamesBook;
   const { book, disputeId, line, action = line?.action, advanceFor } = fields;
-  // A draft throws when a required field is read that it does not have yet.
+  // The input of a form that is not filled in throws when a missing field is read, so `in` is checked first.
   const idField = ownedIdFields.find((field) => field in fields && fields[field] !== undefined);
-  const named = idField && fields[idField];
-  return book ?? bookOf(named ?? action?.id ?? advanceFor?.id ?? disputeId ?? associationBook);
+  const ownedId = idField && fields[idField];
+  return book ?? bookOf(ownedId ?? action?.id ?? advanceFor?.id ?? disputeId ?? associationBook);
 }
 
 /** Looks up the association and, if the book belongs to a consortium, the consortium as `owner`. */

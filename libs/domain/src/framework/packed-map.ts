@@ -2,6 +2,7 @@
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import { hash, type Map as PlainMap } from 'immutable';
 import { uniq } from 'es-toolkit';
+import { getOrThrow } from './get-or-throw';
 
 /** A map is a plain one until some of its entries are packed. */
 export type PackableMap<Value> = PlainMap<string, Value> | PackedMap<Value>;
@@ -13,7 +14,7 @@ export type Index<Value> = (value: Value) => string | undefined;
 class Pack<Value> {
   /** One character for each byte. */
   private readonly compressed: string;
-  /** Of all keys, and of the texts by which the values can be found. */
+  /** The hashes of all keys, and of the texts by which the values can be found. */
   private readonly hashes: readonly number[];
   /** An opened pack stays open until the memory is collected, since its neighbours are often needed next. */
   #opened: WeakRef<ReadonlyMap<string, Value>> | undefined;
@@ -30,9 +31,10 @@ class Pack<Value> {
   }
 
   open(): ReadonlyMap<string, Value> {
-    const known = this.#opened?.deref();
-    if (known) return known;
-    const entries = new Map(JSON.parse(strFromU8(inflateSync(strToU8(this.compressed, true)))) as [string, Value][]);
+    const cached = this.#opened?.deref();
+    if (cached) return cached;
+    const json = strFromU8(inflateSync(strToU8(this.compressed, true)));
+    const entries = new Map(JSON.parse(json) as [string, Value][]);
     this.#opened = new WeakRef(entries);
     return entries;
   }
@@ -51,7 +53,7 @@ export class PackedMap<Value> {
     const value = this.unpacked.get(key);
     if (value !== undefined) return value;
     const hashed = hash(key);
-    const pack = this.packs.find((one) => one.mayHave(hashed) && one.open().has(key));
+    const pack = this.packs.find((candidate) => candidate.mayHave(hashed) && candidate.open().has(key));
     return pack?.open().get(key);
   }
 
@@ -78,7 +80,7 @@ export function withPacked<Value>(
   const unpacked = unpackedOf(map);
   const entries = uniq(keys)
     .filter((key) => unpacked.has(key))
-    .map((key) => [key, unpacked.get(key)!] as const);
+    .map((key): [string, Value] => [key, getOrThrow(unpacked, key)]);
   if (entries.length === 0) return map;
   return new PackedMap(unpacked.deleteAll(keys), [new Pack(entries, indexes), ...packsOf(map)], map.size);
 }
@@ -97,10 +99,12 @@ export function allValues<Value>(map: PackableMap<Value>): Value[] {
  */
 export function valuesBy<Value>(map: PackableMap<Value>, index: Index<Value>, text: string): Value[] {
   const hashed = hash(text);
-  const opened = packsOf(map).flatMap((pack) => (pack.mayHave(hashed) ? [pack.open()] : []));
+  const opened = packsOf(map)
+    .filter((pack) => pack.mayHave(hashed))
+    .map((pack) => pack.open());
   const keys = new Set<string>();
   for (const entries of [unpackedOf(map), ...opened])
     for (const [key, value] of entries) if (index(value) === text) keys.add(key);
   // A pack may hold an earlier value of its key.
-  return [...keys].map((key) => map.get(key)!).filter((value) => index(value) === text);
+  return [...keys].map((key): Value => getOrThrow(map, key)).filter((value) => index(value) === text);
 }

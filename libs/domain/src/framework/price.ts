@@ -26,12 +26,14 @@ export const unitPriceSchema = Type.Object(
 export type UnitPrice = Static<typeof unitPriceSchema>;
 
 /**
- * "84.50", "ETB" → { amount: "84.5" }. @throws InvalidMoney when the amount is no positive decimal or the currency is
- * unknown
+ * Makes a price in canonical form: the amount "84.50" becomes "84.5".
+ * @throws InvalidMoney when the amount is no positive decimal or the currency is unknown
  */
 export function unitPrice(amount: string, currency: Currency): UnitPrice {
+  // This call throws for an unknown currency.
   currencyDigits(currency);
-  if (!/^\d{1,12}(\.\d{1,6})?$/.test(amount) || new Decimal(amount).isZero())
+  const isDecimal = /^\d{1,12}(\.\d{1,6})?$/.test(amount);
+  if (!isDecimal || new Decimal(amount).isZero())
     throw new InvalidMoney(
       `"${amount.slice(0, 40)}" is not a price: positive, with at most 6 decimals, such as "84.5".`,
     );

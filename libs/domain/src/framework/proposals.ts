@@ -4,20 +4,21 @@
 // and the audit are made from these declarations.
 import type { Static } from '@sinclair/typebox';
 import {
-  money,
   enumSchema,
   formatMoney,
+  money,
+  orThrow,
+  withUnit,
   type DataOfType,
   type DomainEvent,
   type EnterpriseId,
-  type RecordedEvent,
   type Instant,
   type JsonObject,
   type JsonValue,
   type Money,
   type PersonId,
   type Quantity,
-  withUnit,
+  type RecordedEvent,
   type RecordedEventOfType,
 } from '@jointly/kernel';
 import type { UnitPrice } from './price';
@@ -116,11 +117,11 @@ export type ByEvent<E extends DomainEvent, Answer> = {
 
 /** The value for an event; undefined if the table does not list its type. */
 export function lookUp<E extends DomainEvent, Answer>(
-  table: ByEvent<E, Answer>,
+  mergePart: ByEvent<E, Answer>,
   event: RecordedEvent<E>,
 ): Answer | undefined {
   // TypeScript can't relate the entry to the event for all types at once.
-  const entry = table[event.type as E['type']] as string | ((data: unknown, event: unknown) => Answer) | undefined;
+  const entry = mergePart[event.type as E['type']] as string | ((data: unknown, event: unknown) => Answer) | undefined;
   return typeof entry === 'string' ? (event.data as Record<string, Answer>)[entry] : entry?.(event.data, event);
 }
 
@@ -152,18 +153,20 @@ export interface ProposalsOf<E extends DomainEvent, State = never> {
 export type AnyProposals = { readonly [Part in keyof ProposalsOf<never>]?: object };
 
 /** Combines the tables of several kinds. */
-export function mergeProposals(all: readonly AnyProposals[]): Required<ProposalsOf<DomainEvent, unknown>> {
-  const tables = all as readonly Partial<ProposalsOf<DomainEvent>>[];
-  const table = <Part extends Exclude<keyof AnyProposals, 'byTwoPeople'>>(part: Part) =>
-    Object.assign({}, ...tables.map((one) => one[part])) as Required<ProposalsOf<DomainEvent, unknown>>[Part];
+export function mergeProposals(proposalsOfKinds: readonly AnyProposals[]): Required<ProposalsOf<DomainEvent, unknown>> {
+  const tables = proposalsOfKinds as readonly Partial<ProposalsOf<DomainEvent>>[];
+  const mergePart = <Part extends Exclude<keyof AnyProposals, 'byTwoPeople'>>(part: Part) =>
+    Object.assign({}, ...tables.map((proposals) => proposals[part])) as Required<
+      ProposalsOf<DomainEvent, unknown>
+    >[Part];
   return {
-    opened: table('opened'),
-    changes: table('changes'),
-    changesOfPapers: table('changesOfPapers'),
-    approved: table('approved'),
-    rejected: table('rejected'),
-    lapsed: table('lapsed'),
-    calledOff: table('calledOff'),
+    opened: mergePart('opened'),
+    changes: mergePart('changes'),
+    changesOfPapers: mergePart('changesOfPapers'),
+    approved: mergePart('approved'),
+    rejected: mergePart('rejected'),
+    lapsed: mergePart('lapsed'),
+    calledOff: mergePart('calledOff'),
     byTwoPeople: tables.flatMap(({ byTwoPeople = [] }) => byTwoPeople),
   };
 }
@@ -178,10 +181,14 @@ export const toTerms = (fields: { readonly [field: string]: JsonValue | undefine
 function toText(value: JsonValue): string {
   if (Array.isArray(value)) return value.map(toText).join(', ');
   if (typeof value !== 'object' || value === null) return String(value);
-  const { unit, currency, minor, amount, ...others } = value as Partial<Quantity & Money & UnitPrice>;
-  if (unit !== undefined) return withUnit(others.value!, unit);
-  if (currency !== undefined) return `${amount ?? formatMoney({ minor: minor!, currency })} ${currency}`;
+  const { unit, value: count, currency, minor, amount } = value as Partial<Quantity & Money & UnitPrice>;
+  if (unit !== undefined) return withUnit(orThrow(count, 'the value of the quantity'), unit);
+  if (currency !== undefined) {
+    // A unit price has `amount`, and money has `minor`.
+    const figure = amount ?? formatMoney({ minor: orThrow(minor, 'the amount of money'), currency });
+    return `${figure} ${currency}`;
+  }
   return Object.values(value as JsonObject)
-    .map((one) => toText(one))
+    .map((part) => toText(part))
     .join(': ');
 }

@@ -7,10 +7,11 @@ import {
   ifSet,
   moneySchema,
   optional,
+  orThrow,
   personal,
+  type DomainEvent,
   type EventOf,
   type JsonObject,
-  type DomainEvent,
   type RecordedEventOfType,
 } from '@jointly/kernel';
 import { evidenceAbout } from './evidence';
@@ -24,7 +25,7 @@ import {
   reasonSchema,
 } from './schemas';
 
-/** `said` is the command's input without its reason, which may name a person. */
+/** The fields that name a change. `said` is the command's input without the fields that may name a person. */
 export const changeFields = {
   changeId: idSchema,
   said: Type.Unsafe<JsonObject>(Type.Object({}, { additionalProperties: true })),
@@ -46,10 +47,14 @@ export const personalInput = Object.keys(personalFields) as (keyof typeof person
 
 const hasText = ({ data }: DomainEvent): boolean => personalInput.some((field) => field in data);
 
-/** The person or firm for which these events would seal their text. A waiting change is then erased with them too. */
+/**
+ * Finds the person or firm with whose key these events would seal their personal text. A waiting change seals its text
+ * with the same key, so that erasing that party erases the proposal's text too.
+ */
 export function findSubjectOfText(events: readonly DomainEvent[]): string | undefined {
   const data = events.findLast(hasText)?.data ?? {};
   const suppliers = 'purchaseId' in data || 'roundId' in data ? ['supplierId'] : [];
+  // The first of these fields that the event has names the subject.
   const fields = ['voidedBy', 'correctedBy', 'reportedBy', 'doneBy', 'enterpriseId', 'buyerId', ...suppliers];
   return fields.map((field) => data[field]).find((id) => typeof id === 'string');
 }
@@ -110,16 +115,20 @@ const toWaiting = ({ data, metadata: { actor, commandId }, recordedAt }: Propose
   ...pick(data, ['accountsDigest', 'happenedAt']),
   by: actor,
   at: recordedAt,
-  id: commandId!,
+  id: commandId,
 });
 
 export interface HasChanges {
   readonly changes?: Readonly<Record<string, ReturnType<typeof toWaiting>>>;
 }
 
+/** The waiting change with this id, after a rule has checked that it exists. */
+export const requireWaitingChange = ({ changes }: HasChanges, changeId: string) =>
+  orThrow(changes?.[changeId], 'the waiting change');
+
 const withoutChange = (state: HasChanges, { data }: ChangeEvent) => ({
   ...state,
-  changes: omit(state.changes!, [data.changeId]),
+  changes: omit({ ...state.changes }, [data.changeId]),
 });
 
 /** Part of every table of folds, since a change can wait in any stream. */

@@ -215,7 +215,7 @@ export const commonRefusals = {
   HAS_EVIDENCE: ['This payment has evidence already, or evidence that waits for approval.', 'itemId', 'REFRESH'],
 
   TOLD_OUT_OF_ORDER: ['The records show that this can’t have happened before {since}. Correct the time.', 'occurredAt'],
-  // Every proposal can be rejected now. The code stays for programs that name it.
+  // No command gives this refusal, since every proposal can be rejected. The code is kept for programs that name it.
   NOT_TURNED_DOWN: [
     'This can’t be rejected. If it is wrong, do not approve it, and ask the person who proposed it to correct it.',
     'verdict',
@@ -267,4 +267,5 @@ export const refusalsWith = <Table extends RefusalTable>(table: Table) =>
 export const refusal = refusalsWith({});
 
 /** The same refusal is used for things of another association, so that it does not reveal whether they exist. */
-export const noSuch = (thing: string, field?: string): Refusal => refusal('NOT_FOUND', { thing, ...ifSet({ field }) });
+export const noSuch = (subject: string, field?: string): Refusal =>
+  refusal('NOT_FOUND', { thing: subject, ...ifSet({ field }) });

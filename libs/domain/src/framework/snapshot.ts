@@ -7,43 +7,45 @@ import type { JsonValue, SnapshotForm } from '@jointly/kernel';
  */
 export const plainSnapshot = <State>(version: number): SnapshotForm<State> => ({
   version,
-  toJson: plain,
-  fromJson: (json) => restored(json) as State,
+  toJson: toPlainJson,
+  fromJson: (json) => fromPlainJson(json) as State,
 });
 
-function plain(value: unknown): JsonValue {
+function toPlainJson(value: unknown): JsonValue {
   if (typeof value !== 'object' || value === null) return value as JsonValue;
   if (isMap(value)) {
-    const $map = [...value].map(([key, item]) => [plain(key), plain(item)]);
+    const $map = [...value].map(([key, item]) => [toPlainJson(key), toPlainJson(item)]);
     return isOrdered(value) ? { $map, $ordered: true } : { $map };
   }
-  if (isList(value)) return { $list: [...value].map(plain) };
-  if (isSet(value)) return { $set: [...value].map(plain) };
-  return mapFields(value, plain) as JsonValue;
+  if (isList(value)) return { $list: [...value].map(toPlainJson) };
+  if (isSet(value)) return { $set: [...value].map(toPlainJson) };
+  return mapFields(value, toPlainJson) as JsonValue;
 }
 
-function restored(json: unknown): unknown {
+function fromPlainJson(json: unknown): unknown {
   if (typeof json !== 'object' || json === null) return json;
   const { $map, $ordered, $list, $set } = json as { readonly [mark: string]: readonly unknown[] | undefined };
   if ($map) {
     const entries = ($map as [unknown, unknown][]).map(([key, item]): [unknown, unknown] => [
-      restored(key),
-      restored(item),
+      fromPlainJson(key),
+      fromPlainJson(item),
     ]);
     return $ordered ? OrderedMap(entries) : Map(entries);
   }
-  if ($list) return List($list.map(restored));
-  if ($set) return Set($set.map(restored));
-  return mapFields(json, restored);
+  if ($list) return List($list.map(fromPlainJson));
+  if ($set) return Set($set.map(fromPlainJson));
+  return mapFields(json, fromPlainJson);
 }
 
-/** Returns the same object if nothing in it changes, which avoids copying hundreds of bookings. */
-function mapFields(value: object, change: (item: unknown) => unknown): unknown {
-  if (Array.isArray(value)) return value.map(change);
-  let changed: Record<string, unknown> | undefined;
+/** Converts each field. It returns the same object if no field changes, which avoids copying hundreds of bookings. */
+function mapFields(value: object, convert: (item: unknown) => unknown): unknown {
+  if (Array.isArray(value)) return value.map(convert);
+  let copy: Record<string, unknown> | undefined;
   for (const [name, item] of Object.entries(value)) {
-    const other = change(item);
-    if (other !== item) (changed ??= { ...value })[name] = other;
+    const converted = convert(item);
+    if (converted === item) continue;
+    copy ??= { ...value };
+    copy[name] = converted;
   }
-  return changed ?? value;
+  return copy ?? value;
 }

@@ -16,38 +16,38 @@ export const platformStream = (): StreamId => streamId('platform', platform, 'ma
 export const associationStream = (association: AssociationId): StreamId => streamId('association', association, 'main');
 
 /** Makes the function that returns the names of the streams of a category. */
-const named =
+const streamsOfCategory =
   (category: string) =>
   (association: AssociationId, id: string): StreamId =>
     streamId(category, association, id);
 
-export const clusterStream = named('cluster');
-export const enterpriseStream = named('enterprise');
-export const networkStream = named('network');
-export const supplierStream = named('supplier');
-export const bulkPurchaseStream = named('bulkPurchase');
-export const priceListStream = named('priceList');
-export const supplyAgreementStream = named('supplyAgreement');
-export const orderRoundStream = named('orderRound');
-export const sharedAssetStream = named('sharedAsset');
-export const consortiumStream = named('consortium');
-export const jointSaleStream = named('jointSale');
-export const qualityMarkStream = named('qualityMark');
-export const campaignStream = named('campaign');
-export const rulePackStream = named('rulePack');
+export const clusterStream = streamsOfCategory('cluster');
+export const enterpriseStream = streamsOfCategory('enterprise');
+export const networkStream = streamsOfCategory('network');
+export const supplierStream = streamsOfCategory('supplier');
+export const bulkPurchaseStream = streamsOfCategory('bulkPurchase');
+export const priceListStream = streamsOfCategory('priceList');
+export const supplyAgreementStream = streamsOfCategory('supplyAgreement');
+export const orderRoundStream = streamsOfCategory('orderRound');
+export const sharedAssetStream = streamsOfCategory('sharedAsset');
+export const consortiumStream = streamsOfCategory('consortium');
+export const jointSaleStream = streamsOfCategory('jointSale');
+export const qualityMarkStream = streamsOfCategory('qualityMark');
+export const campaignStream = streamsOfCategory('campaign');
+export const rulePackStream = streamsOfCategory('rulePack');
 /** The funding of one joint action, under the joint action's id. */
-export const fundingStream = named('funding');
+export const fundingStream = streamsOfCategory('funding');
 /** The permits of an auditor; `id` is the person's id. */
-export const auditPermitStream = named('auditPermit');
+export const auditPermitStream = streamsOfCategory('auditPermit');
 /** The notes on one finding of an audit. */
-export const findingStream = named('finding');
+export const findingStream = streamsOfCategory('finding');
 /** What was chosen for the imported lists of one book. */
-export const listChoicesStream = named('listChoices');
+export const listChoicesStream = streamsOfCategory('listChoices');
 
 /** The disputes about one line of a member's account, or about one obligation. */
-export const disputeStream = named('dispute');
+export const disputeStream = streamsOfCategory('dispute');
 /** The income and costs of one joint action, and how its surplus is shared. */
-export const sharingOutStream = named('sharingOut');
+export const sharingOutStream = streamsOfCategory('sharingOut');
 
 /** The book of the association. A registered consortium has a book of its own, named after its id. */
 export const associationBook = 'association';
@@ -65,7 +65,10 @@ export const newOwnedIdOf =
   (command: CommandId, book?: string): string =>
     ownedId(newId(prefix, command), book);
 
-/** The book of a joint action. A consortium is in its own book. */
+/**
+ * The book of a joint action, read from the end of its id: "sale_1_consortium_2" is in the book "consortium_2". A
+ * consortium is in its own book. Everything else is in the association's.
+ */
 export const bookOf = (actionId: string): string => /(?:^|_)(consortium_\w+)$/.exec(actionId)?.[1] ?? associationBook;
 
 /** The id of the dispute about a line of a member's account. There is only one for each line. */
@@ -81,7 +84,7 @@ export const ownAccountStream = (association: AssociationId, book = associationB
   accountStream(association, book, book);
 
 /** The closings of a book's years, under the book's id. */
-export const financialYearsStream = named('financialYears');
+export const financialYearsStream = streamsOfCategory('financialYears');
 
 /** The people who sign in by codes that officers hand out. */
 export const signInStream = (association: AssociationId): StreamId => streamId('signIn', association, 'main');
@@ -90,12 +93,12 @@ export const signInStream = (association: AssociationId): StreamId => streamId('
  * The messages to a person, under the person's id. The stream `main` of `platform` records that the installation has
  * begun to send messages.
  */
-export const messagesStream = named('messages');
+export const messagesStream = streamsOfCategory('messages');
 
 /** A login. `id` is the keyed hash of the issuer and the subject in the person's tokens. */
-export const identityStream = named('identity');
+export const identityStream = streamsOfCategory('identity');
 /** `id` is the keyed hash of the registration number. */
-export const legalIdentityStream = named('legalIdentity');
+export const legalIdentityStream = streamsOfCategory('legalIdentity');
 
 export const personStream = (association: AssociationId, person: PersonId): StreamId =>
   streamId('person', association, person);

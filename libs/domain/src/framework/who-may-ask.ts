@@ -1,4 +1,5 @@
-// Finds out from a command's rules who may send it, for the documentation of permissions.
+// Finds out from a command's rules who may send it, for the documentation of permissions. It runs the rules for a
+// person without any rights, and reads from the refusal who would have been allowed.
 import { Map, Set } from 'immutable';
 import type { AnyCommandDefinition, Command, Refusal } from '@jointly/kernel';
 
@@ -14,14 +15,14 @@ const known = new Proxy({}, { get: (_known, name) => (name === 'owner' ? undefin
  */
 export function whoMayAsk({ onBehalfOf, policies }: AnyCommandDefinition): string | undefined {
   for (const policy of policies) {
-    const who = refusalBy(() => policy(nobody, state, known))?.values?.['who'];
-    if (typeof who === 'string') return who.replace('somebody with the role ', '');
+    const permittedPeople = tryRule(() => policy(nobody, state, known))?.values?.['who'];
+    if (typeof permittedPeople === 'string') return permittedPeople.replace('somebody with the role ', '');
   }
   return onBehalfOf && 'delegate';
 }
 
 /** Rules that need more than the person are skipped. */
-function refusalBy(rule: () => Refusal | undefined): Refusal | undefined {
+function tryRule(rule: () => Refusal | undefined): Refusal | undefined {
   try {
     return rule();
   } catch {

@@ -1,4 +1,5 @@
-// Defines the commands on a joint action, so that each one states only what is special about it.
+// Defines the commands on a joint action, so that each one states only what is special about it. A kind of joint action
+// calls `commandsOn` once, and gets four functions: `command`, `approval`, `memberCommand` and `leavingCommand`.
 import type { TProperties } from '@sinclair/typebox';
 import {
   accept,
@@ -125,18 +126,28 @@ export function commandsOn<
   Named = unknown,
 >(kind: Kind<Action, Id>) {
   type State = Action | Absent;
-  type ItsId = Readonly<Record<Id, string>>;
-  type DataOf<Fields extends TProperties> = FieldValues<Fields> & ItsId;
+  type ActionIdField = Readonly<Record<Id, string>>;
+  type DataOf<Fields extends TProperties> = FieldValues<Fields> & ActionIdField;
 
-  const resolved = <Data>(command: Command<Data>, known: unknown): Command<Data> =>
+  const withResolvedInput = <Data>(command: Command<Data>, known: unknown): Command<Data> =>
     kind.resolve ? { ...command, data: kind.resolve(command.data, known) } : command;
 
   const asPolicy =
     <Data, Lookups>(rule: ActionRule<Action, Data, Lookups>): Policy<Data, State, Lookups> =>
     (command, state, known) =>
-      state.status === 'ABSENT' ? kind.notFound : rule(state as Action, resolved(command, known), known);
+      state.status === 'ABSENT' ? kind.notFound : rule(state as Action, withResolvedInput(command, known), known);
 
-  const define = <Data extends ItsId, Lookups extends Record<string, StreamState>>(
+  /** Combines the further streams that the kind and one command look up, once the joint action exists. */
+  function combineNamedStreams(commandStreams: NamedStreams<Action> | undefined) {
+    if (!kind.lookupsOf && !commandStreams) return undefined;
+    return (state: State, association: AssociationId, data?: JsonObject): Readonly<Record<string, StreamId>> => {
+      if (state.status === 'ABSENT') return {};
+      const action = state as Action;
+      return { ...kind.lookupsOf?.(action, association), ...commandStreams?.(action, association, data) };
+    };
+  }
+
+  const define = <Data extends ActionIdField, Lookups extends Record<string, StreamState>>(
     { type, description, mayBeRecordedLater, isStep, allowed = [], ...options }: Options<Action, E, Lookups, Data>,
     fields: TProperties | undefined,
   ): CommandDefinition<Data, State, Lookups, E | PaperEvent> =>
@@ -150,22 +161,14 @@ export function commandsOn<
       findProposer: options.findProposer && ((state, data) => options.findProposer?.(state as Action, data)),
       stream: ({ association, data }) => kind.stream(association, data[kind.id]),
       lookups: options.lookups ?? (withAssociation as NonNullable<typeof options.lookups>),
-      lookupsOf:
-        (kind.lookupsOf ?? options.lookupsOf) &&
-        ((state, association, data) =>
-          state.status === 'ABSENT'
-            ? {}
-            : {
-                ...kind.lookupsOf?.(state as Action, association),
-                ...options.lookupsOf?.(state as Action, association, data),
-              }),
+      lookupsOf: combineNamedStreams(options.lookupsOf),
       input: objectSchema({ ...fields, [kind.id]: described(idSchema, kind.idDescription) }),
       policies: [
         ...allowed,
         ...[options.allowedWhenClosed ? exists : kind.isUnderway, ...(options.rules ?? [])].map(asPolicy),
       ],
       decide: (command, state, known) =>
-        options.decide(resolved(command, known), requireExisting(state) as Action, known),
+        options.decide(withResolvedInput(command, known), requireExisting(state) as Action, known),
     });
 
   return {
@@ -234,7 +237,7 @@ export function commandsOn<
      * events name the member as `enterpriseId`.
      */
     leavingCommand: (leaving: Leaving<Action, E>) => ({
-      ...define<ItsId & ByEnterprise, MemberLookups>(
+      ...define<ActionIdField & ByEnterprise, MemberLookups>(
         {
           ...leaving,
           lookups: withEnterprise,
@@ -249,31 +252,32 @@ export function commandsOn<
   };
 }
 
+/** The options of a member's command that its decision depends on. */
+type ConsentOptions<Action, E extends DomainEvent, Lookups, Data> = WithFields<TProperties> &
+  Pick<ByMandate<Action, Data>, 'binds' | 'replacesUnconfirmed' | 'mandate'> &
+  Pick<Options<Action, E, Lookups, Data, Data & MemberData>, 'decide'>;
+
 /**
  * Decides a member's command with the member's consent in place of the evidence. A command that binds the member and
  * was recorded from a signed paper is not decided yet: it waits for another person. Events call it a `word`.
  */
-const withConsent =
-  <Action, E extends DomainEvent, Lookups extends MemberLookups, Data>({
-    binds,
-    replacesUnconfirmed,
-    mandate,
-    fields,
-    decide,
-  }: Pick<ByMandate<Action, Data>, 'binds' | 'replacesUnconfirmed' | 'mandate'> &
-    WithFields<TProperties> &
-    Pick<Options<Action, E, Lookups, Data, Data & MemberData>, 'decide'>) =>
-  (command: Command<Data & ByMember>, action: Action, known: Lookups): Decision<E | PaperEvent> => {
+function withConsent<Action, E extends DomainEvent, Lookups extends MemberLookups, Data>(
+  options: ConsentOptions<Action, E, Lookups, Data>,
+) {
+  const { binds, replacesUnconfirmed, mandate, fields, decide } = options;
+  const isBinding = (action: Action) => (typeof binds === 'function' ? binds(action) : binds);
+  return (command: Command<Data & ByMember>, action: Action, known: Lookups): Decision<E | PaperEvent> => {
     const { evidence: _, confirmed, ...input } = command.data as ByMember & OnBehalf;
     const consent = consentOf(command, known, mandate);
     const isReplaced = (paper: UnconfirmedCommand) =>
       paper.wordId !== confirmed?.wordId && (replacesUnconfirmed === true || isSameMatter(paper, command.type, input));
     const replaced = replacesUnconfirmed ? rejectReplacedPapers(action, input.enterpriseId, isReplaced) : [];
-    if (consent.how === 'RECORDED_ON_BEHALF' && (typeof binds === 'function' ? binds(action) : binds))
+    if (consent.how === 'RECORDED_ON_BEHALF' && isBinding(action))
       return accept(...replaced, paperRecordedEvent(command, withoutFreeText(input, fields), consent.evidence));
     const decision = decide({ ...command, data: { ...input, consent } as Data & MemberData }, action, known);
     return withEndedPapers(decision, replaced, confirmed);
   };
+}
 
 /** What the decision of a member's command gets beside its input. */
 type MemberData = { readonly enterpriseId: EnterpriseId; readonly consent: Consent };

@@ -198,7 +198,7 @@ describe('a pledge on paper', () => {
     expect(decides(story, 'ConfirmFundingWord', earlier, treasurer).refusal?.code).toBe('NOT_FOUND');
   });
 
-  it('that still waits after the funding closed can be rejected, but not confirmed', () => {
+  it('can be rejected, but not confirmed, if it still waits after the funding closed', () => {
     const story = opened();
     const recorded = story.does(Pledge, onPaper, coordinator);
     const [{ type, data, stream }] = recorded.events as [(typeof recorded.events)[0]];

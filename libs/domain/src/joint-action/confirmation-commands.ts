@@ -1,8 +1,9 @@
 import {
   accept,
-  firstRefusal,
   described,
+  firstRefusal,
   indexBy,
+  orThrow,
   type AnyCommandDefinition,
   type Command,
   type Decision,
@@ -23,7 +24,7 @@ const recordFields = {
     'The enterprise on whose behalf this is done. A delegate needs its mandate.',
   ),
 };
-type OfRecord = FieldValues<typeof recordFields>;
+type RecordIds = FieldValues<typeof recordFields>;
 
 interface HasUnconfirmedCommands {
   readonly status: string;
@@ -32,31 +33,32 @@ interface HasUnconfirmedCommands {
 
 /**
  * Makes the commands by which another person decides on a member's command that a coordinator recorded from a signed
- * paper. Once confirmed, the command is decided as if it were sent now. `kind` is the stream's category with a capital
- * letter, `approval` is the kind's, `definitions` are the commands that can be recorded from a paper, and
- * `lookups` are the streams that their rules need.
+ * paper. Once confirmed, the command is decided as if it were sent now.
+ * @param kind the stream's category with a capital letter, such as "BulkPurchase"
+ * @param approval the function of that name that `commandsOn` returned for the kind
+ * @param definitions the commands that can be recorded from a paper
+ * @param lookups the streams that their rules need
  */
 export function confirmationCommands<Action extends HasUnconfirmedCommands, E extends DomainEvent, Id extends string>(
   kind: string,
   approval: ReturnType<typeof commandsOn<Action, E, Id>>['approval'],
   definitions: readonly AnyCommandDefinition[],
   lookups: (
-    command: Command<OfRecord & Readonly<Record<Id, string>>>,
+    command: Command<RecordIds & Readonly<Record<Id, string>>>,
   ) => ReturnType<typeof withEnterprise> = withEnterprise,
 ): readonly AnyCommandDefinition[] {
   const byType = indexBy(definitions, 'type');
-  const recordedCommand = (
-    { words: unconfirmed }: Action,
-    command: Command<OfRecord>,
-  ): [AnyCommandDefinition, Command] => {
-    const confirmed = getOrThrow(unconfirmed, command.data.wordId);
+  /** Restores the command that was recorded, as if the confirming person sent it. */
+  function restoreCommand({ words: unconfirmed }: Action, confirmation: Command<RecordIds>) {
+    const confirmed = getOrThrow(unconfirmed, confirmation.data.wordId);
     // Because of `confirmed`, the command's rules ask for neither a mandate of the actor nor the paper.
     const data = { ...confirmed.said, confirmed } as unknown as Command['data'];
-    return [byType.get(confirmed.command)!, { ...command, data }];
-  };
-  const isStillPossible: ActionRule<Action, OfRecord, MemberLookups> = (action, confirmation, known) => {
-    const [{ policies }, command] = recordedCommand(action, confirmation);
-    return firstRefusal(policies, command, action, known);
+    const definition = orThrow(byType.get(confirmed.command), 'the definition of the recorded command');
+    return { definition, command: { ...confirmation, data } };
+  }
+  const isStillPossible: ActionRule<Action, RecordIds, MemberLookups> = (action, confirmation, known) => {
+    const { definition, command } = restoreCommand(action, confirmation);
+    return firstRefusal(definition.policies, command, action, known);
   };
   const commands = approval({
     fields: recordFields,
@@ -81,7 +83,7 @@ export function confirmationCommands<Action extends HasUnconfirmedCommands, E ex
         ),
       rules: [isStillPossible],
       decide: (confirmation, action, known: MemberLookups) => {
-        const [definition, command] = recordedCommand(action, confirmation);
+        const { definition, command } = restoreCommand(action, confirmation);
         return definition.decide(command, action, known) as Decision<E | PaperEvent>;
       },
     },

@@ -6,6 +6,7 @@ import { noSuch, refusal } from '../framework/refusals';
 import type { ActionRule } from '../joint-action/commands-on';
 
 interface WithConflicts {
+  /** The officers who have stated a conflict of interest. */
   readonly conflicts: readonly PersonId[];
 }
 

@@ -66,15 +66,18 @@ interface Replaced {
   readonly waiting: readonly string[];
 }
 
+/** Finds the costs that end when a new cost corrects the one with the id `corrects`. */
 export function findReplacedCosts({ costs }: Costing, corrects: string | undefined): Replaced {
   if (corrects === undefined) return { counted: undefined, waiting: [] };
   const standing = costs.filterNot(({ voided }) => voided === true);
-  const named = standing.get(corrects);
-  const original = named?.awaitsApproval ? named.corrects : corrects;
-  const counted = original !== undefined && standing.has(original) ? original : undefined;
-  const waiting = standing.filter(
-    (cost, costId) => cost.awaitsApproval && (costId === corrects || (counted && cost.corrects === counted)),
-  );
+  const correctedCost = standing.get(corrects);
+  // A cost that waits for approval does not count yet. If it is itself a correction, its original still counts.
+  const originalId = correctedCost?.awaitsApproval ? correctedCost.corrects : corrects;
+  const counted = originalId !== undefined && standing.has(originalId) ? originalId : undefined;
+  const waiting = standing.filter((cost, costId) => {
+    const correctsSameCost = counted !== undefined && cost.corrects === counted;
+    return cost.awaitsApproval && (costId === corrects || correctsSameCost);
+  });
   return { counted, waiting: [...waiting.keys()].sort() };
 }
 

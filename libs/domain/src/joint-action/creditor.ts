@@ -41,6 +41,6 @@ export const supplierDebt = (
   { association }: AssociationLookups,
 ) => {
   const { supplierId, dueAt } = data;
-  const usual = daysAfter(now, getRules(association).paymentDueDays);
-  return { ...ifSet({ supplierId }), dueAt: dueAt ?? usual };
+  const usualDueAt = daysAfter(now, getRules(association).paymentDueDays);
+  return { ...ifSet({ supplierId }), dueAt: dueAt ?? usualDueAt };
 };

@@ -34,8 +34,9 @@ const mayRecord = requiresRole('COORDINATOR', 'TREASURER');
 type MovePolicy = Policy<MovedBetween & OnBehalf, unknown, MemberLookups>;
 
 /**
- * Whoever confirms acts for neither member. A third member's delegate stands in if no such officer is left. Whoever
- * records the move may act for one of them only if all coordinators and treasurers do.
+ * The person who confirms a move must never have acted for either member. If there is no such officer, a third member's
+ * delegate stands in. The person who records the move may have acted for one of them only if all coordinators and
+ * treasurers have.
  */
 const isImpartialOfficer: MovePolicy = (command, state, known) => {
   const { association, actor, now, data } = command;
@@ -45,6 +46,7 @@ const isImpartialOfficer: MovePolicy = (command, state, known) => {
   const firms = [known.enterprise, ...Object.values(lookUpFurther<EnterpriseState>(known, { wrongMember }))];
   const actsForEither = (person: PersonId) => firms.some((firm) => everMandated(firm.state, person));
   if (!actsForEither(actor)) return undefined;
+  // A policy returns a refusal, so `!mayRecord(…)` means that the officer has the role.
   const couldRecord = (officer: PersonId) =>
     !actsForEither(officer) && !mayRecord({ ...command, actor: officer }, state, known);
   return data.confirmed || listOfficers(known, now).some(couldRecord) ? refusal('OWN_MATTER') : undefined;

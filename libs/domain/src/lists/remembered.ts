@@ -7,7 +7,7 @@ import { bookField, bookOfCommand, withAssociation } from '../framework/lookups'
 import { listSchema, objectSchema, textSchema } from '../framework/schemas';
 import { listChoicesStream } from '../framework/streams';
 
-const word = (description: string) => described(Type.String({ maxLength: 30 }), description);
+const shortText = (description: string) => described(Type.String({ maxLength: 30 }), description);
 
 /** From A to ZZ. */
 export const mostListColumns = 702;
@@ -20,7 +20,7 @@ export const columnChoiceSchema = named(
       Type.String({ pattern: '^[A-Z]{1,2}$', must: 'be the letters of a column, such as "C"' }),
       'Its letters in a spreadsheet, such as "C".',
     ),
-    meaning: word('One of the words for this kind of list, or "none" to leave it out.'),
+    meaning: shortText('One of the words for this kind of list, or "none" to leave it out.'),
   }),
 );
 
@@ -29,13 +29,13 @@ export const listAnswerSchema = named(
   'The answer to a question about a list that can be read in several ways.',
   objectSchema({
     question: described(Type.String({ maxLength: 100 }), 'Its code, such as "EXTRA_CELL".'),
-    answer: word('One of its options, such as "IGNORE".'),
+    answer: shortText('One of its options, such as "IGNORE".'),
   }),
 );
 
 export const rememberedFields = {
   list: described(textSchema(200), 'The kind of list and whose it is, such as "prices" and the supplier’s id.'),
-  layout: word('Identifies the headings of the list.'),
+  layout: shortText('Identifies the headings of the list.'),
   columns: described(listSchema(columnChoiceSchema, mostListColumns), 'The columns that were chosen.'),
   answers: described(listSchema(listAnswerSchema, 20), 'The answers that were given.'),
 };
@@ -50,7 +50,9 @@ export const ListChoicesRemembered = defineEvent(
 );
 type ChoicesEvent = EventOf<typeof ListChoicesRemembered>;
 
-/** The latest choices for each list and its headings, 500 at most. */
+const mostRememberedLists = 500;
+
+/** The latest choices for each list and its headings, the newest first. */
 export type RememberedLists = { readonly lists: readonly Choices[] };
 
 export const RememberListChoices = defineCommand<Choices, RememberedLists, AssociationLookups, ChoicesEvent>({
@@ -68,9 +70,10 @@ export const rememberedLists: Aggregate<RememberedLists, ChoicesEvent> = {
   category: 'listChoices',
   initial: { lists: [] },
   evolve: evolveByType<RememberedLists, ChoicesEvent>({
-    ListChoicesRemembered: ({ lists }, { data }) => ({
-      lists: [data, ...lists.filter(({ list, layout }) => list !== data.list || layout !== data.layout)].slice(0, 500),
-    }),
+    ListChoicesRemembered: ({ lists }, { data }) => {
+      const otherLists = lists.filter(({ list, layout }) => list !== data.list || layout !== data.layout);
+      return { lists: [data, ...otherLists].slice(0, mostRememberedLists) };
+    },
   }),
   commands: [RememberListChoices],
 };
