@@ -34,51 +34,57 @@ function commandOn({ world, proposal, now }: Case, type: string, actor: PersonId
 }
 
 /** Asks every rule, since the proposer in a story may lack the role too. */
-function refusesProposer(one: Case, type: string): boolean {
-  const [definition, command, at] = commandOn(one, type, one.proposer, one.before);
+function refusesProposer(proposalCase: Case, type: string): boolean {
+  const [definition, command, at] = commandOn(proposalCase, type, proposalCase.proposer, proposalCase.before);
   return withLookups(definition, command, at, (state, known) =>
     definition.policies.some((policy) => policy(command, state, known)?.code === 'SAME_PERSON'),
   );
 }
 
-const commandsOf = (all: readonly Case[], step: 'approve' | 'reject'): string[] =>
-  uniq(all.map(({ proposal }) => proposal[step])).sort();
+const commandsOf = (someCases: readonly Case[], step: 'approve' | 'reject'): string[] =>
+  uniq(someCases.map(({ proposal }) => proposal[step])).sort();
 
 describe('Every command that approves a proposal', () => {
   it('refuses the proposer, except for a member’s own request, where it refuses the member’s delegates', () => {
-    const unchecked = cases.filter((one) => !refusesProposer(one, one.proposal.approve));
+    const unchecked = cases.filter((proposalCase) => !refusesProposer(proposalCase, proposalCase.proposal.approve));
     expect(commandsOf(unchecked, 'approve')).toEqual(['ApproveBooking', 'VerifyCampaignSales']);
   });
 
   it('refuses a second approval by the same person', () => {
     const repeatable = cases.filter(
-      (one) => !decideOn(...commandOn(one, one.proposal.approve, one.approver, one.after)).refusal,
+      (proposalCase) =>
+        !decideOn(...commandOn(proposalCase, proposalCase.proposal.approve, proposalCase.approver, proposalCase.after))
+          .refusal,
     );
     expect(commandsOf(repeatable, 'approve')).toEqual([]);
   });
 });
 
 describe('Every command that rejects a proposal', () => {
-  function endsProposal(one: Case, actor: PersonId): boolean {
-    const { events } = decideOn(...commandOn(one, one.proposal.reject, actor, one.before));
+  function endsProposal(proposalCase: Case, actor: PersonId): boolean {
+    const { events } = decideOn(...commandOn(proposalCase, proposalCase.proposal.reject, actor, proposalCase.before));
     return events.some((event) =>
       [allProposals.rejected, allProposals.lapsed]
-        .flatMap((table) => lookUp(table, { ...one.opening, ...event }))
-        .includes(one.proposal.id),
+        .flatMap((table) => lookUp(table, { ...proposalCase.opening, ...event }))
+        .includes(proposalCase.proposal.id),
     );
   }
 
   it('records an event that ends the proposal', () => {
     const deciders = ({ approver }: Case) => [approver, ...officers.map(([person]) => person)];
-    const stillOpen = cases.filter((one) => !deciders(one).some((actor) => endsProposal(one, actor)));
+    const stillOpen = cases.filter(
+      (proposalCase) => !deciders(proposalCase).some((actor) => endsProposal(proposalCase, actor)),
+    );
     expect(commandsOf(stillOpen, 'reject')).toEqual([]);
   });
 
   it('is open to every officer who can approve the proposal', () => {
-    const refusalOf = (one: Case, step: 'approve' | 'reject', actor: PersonId) =>
-      decideOn(...commandOn(one, one.proposal[step], actor, one.before)).refusal;
-    const oneWay = cases.filter((one) =>
-      officers.some(([person]) => !refusalOf(one, 'approve', person) && refusalOf(one, 'reject', person)),
+    const refusalOf = (proposalCase: Case, step: 'approve' | 'reject', actor: PersonId) =>
+      decideOn(...commandOn(proposalCase, proposalCase.proposal[step], actor, proposalCase.before)).refusal;
+    const oneWay = cases.filter((proposalCase) =>
+      officers.some(
+        ([person]) => !refusalOf(proposalCase, 'approve', person) && refusalOf(proposalCase, 'reject', person),
+      ),
     );
     expect(commandsOf(oneWay, 'reject')).toEqual([]);
   });

@@ -79,10 +79,10 @@ const notListed = Object.values({
 
 /** The single values of an event by their paths. An amount, a price and a quantity are one value each. */
 function valuesIn(value: unknown, path = ''): [string, unknown][] {
-  if (Array.isArray(value)) return value.flatMap((one) => valuesIn(one, path));
+  if (Array.isArray(value)) return value.flatMap((inner) => valuesIn(inner, path));
   const isWhole = typeof value !== 'object' || value === null || 'currency' in value || 'unit' in value;
   if (isWhole) return [[path, value]];
-  return Object.entries(value).flatMap(([field, one]) => valuesIn(one, path ? `${path}.${field}` : field));
+  return Object.entries(value).flatMap(([field, inner]) => valuesIn(inner, path ? `${path}.${field}` : field));
 }
 
 /** Accounts give the direction of an amount by its sign, and name their places and categories in lower case. */
@@ -111,7 +111,7 @@ function unlisted({ opening, changes, effects }: Approval): string[] {
     !aboutRecording.test(path) &&
     !notListed.some((field) => `${type}.${path}.`.startsWith(`${field}.`));
   return [opening, ...effects].flatMap((event) =>
-    valuesIn(event.data).flatMap((one) => (isMissing(event, one) ? `${event.type}.${one[0]}` : [])),
+    valuesIn(event.data).flatMap((inner) => (isMissing(event, inner) ? `${event.type}.${inner[0]}` : [])),
   );
 }
 

@@ -1,6 +1,6 @@
 // Lists what a proposal changes, from the event that opened it and the declaration of its kind.
 import type { TObject } from '@sinclair/typebox';
-import { parseStreamId, type Instant, type JsonObject, type RecordedEvent } from '@jointly/kernel';
+import { orThrow, parseStreamId, type Instant, type JsonObject, type RecordedEvent } from '@jointly/kernel';
 import { listChanges, type FieldChange, type Schemas, type Values } from '../framework/changes';
 import { lookUp } from '../framework/proposals';
 import { allCommands, allEvents, allProposals } from './catalogue';
@@ -11,6 +11,7 @@ const recordingFields = ['awaitsApproval', 'awaitsConfirmation', 'consent', 'evi
 /** Ids of parties are listed as changes, with their names, even if the proposal is about that party. */
 const isShownByName = (id: string): boolean => /^(person|enterprise|supplier|cluster|network|consortium)_/.test(id);
 
+/** What holds at present, while a proposal waits. */
 interface Present {
   /** The state of the event's stream. */
   readonly state: unknown;
@@ -20,35 +21,42 @@ interface Present {
 }
 
 /**
- * What the approval of the proposal that this event opened changes.
+ * Lists the fields that an approval would change, each with its old and its new value.
+ * @param event the event that opened the proposal
  * @param present what holds while the proposal waits. Without it, there are no old values.
  */
 export function listProposalChanges(event: RecordedEvent, present?: Present): FieldChange[] {
   const { data } = event;
-  const paperChanges = allProposals.changesOfPapers[data['command'] as string];
-  const { leftOut = [], adds, effects, before } = { ...allProposals.changes[event.type], ...paperChanges };
+  // Some events record a whole command: `command` is its type, and `said` is its input.
+  const changesOfCommand = allProposals.changesOfPapers[data['command'] as string];
+  const { leftOut = [], adds, effects, before } = { ...allProposals.changes[event.type], ...changesOfCommand };
+
+  function readFromState(read: typeof before): Values {
+    if (!present || !read) return {};
+    const commandInput = changesOfCommand && (data['said'] as JsonObject);
+    return read({ ...data, ...commandInput }, present.state, present.now) ?? {};
+  }
+
   const fields = Object.entries(data).filter(([field]) => !leftOut.includes(field) && !recordingFields.includes(field));
-  const readFromState = (values: typeof before): Values =>
-    (present && values?.({ ...data, ...(paperChanges && (data['said'] as JsonObject)) }, present.state, present.now)) ??
-    {};
-  const after = { ...Object.fromEntries(fields), ...adds?.(data), ...readFromState(effects) };
-  const hiddenIds = proposalIds(event);
-  return listChanges({ ...readFromState(before), ...present?.formerValues }, after, fieldSchemas(event)).filter(
-    ({ after: [first] }) => first?.type !== 'REFERENCE' || !hiddenIds.has(first.value),
-  );
+  const newValues = { ...Object.fromEntries(fields), ...adds?.(data), ...readFromState(effects) };
+  const hiddenIds = collectHiddenIds(event);
+  const oldValues = { ...readFromState(before), ...present?.formerValues };
+  const isHidden = ({ after: [value] }: FieldChange) => value?.type === 'REFERENCE' && hiddenIds.has(value.value);
+  return listChanges(oldValues, newValues, collectFieldSchemas(event)).filter((change) => !isHidden(change));
 }
 
 /** The ids that only say which proposal it is, and in which joint action. */
-function proposalIds(event: RecordedEvent): ReadonlySet<unknown> {
-  const { id, data } = lookUp(allProposals.opened, event)!;
-  const ids = [id, parseStreamId(event.stream).id, ...Object.values(data)];
-  return new Set(ids.filter((one) => typeof one === 'string' && !isShownByName(one)));
+function collectHiddenIds(event: RecordedEvent): ReadonlySet<unknown> {
+  const proposal = orThrow(lookUp(allProposals.opened, event), 'the proposal that the event opened');
+  const values = [proposal.id, parseStreamId(event.stream).id, ...Object.values(proposal.data)];
+  return new Set(values.filter((value) => typeof value === 'string' && !isShownByName(value)));
 }
 
-/** The fields of the event, of its inner objects, and of the command that it recorded from a paper. */
-function fieldSchemas({ type, data }: RecordedEvent): Schemas {
-  const { properties } = allEvents.find((one) => one.type === type)!.schema as TObject;
-  const inner = Object.values(properties).map((schema) => schema.properties as Schemas | undefined);
-  const recorded = allCommands.find((one) => one.type === data['command'])?.input.properties;
-  return Object.assign({}, ...inner, recorded, properties) as Schemas;
+/** The schemas of the fields of the event, of its inner objects, and of the command that it recorded. */
+function collectFieldSchemas({ type, data }: RecordedEvent): Schemas {
+  const eventDefinition = allEvents.find((definition) => definition.type === type);
+  const eventFields = (orThrow(eventDefinition, 'the definition of the event').schema as TObject).properties;
+  const innerFields = Object.values(eventFields).map((schema) => schema.properties as Schemas | undefined);
+  const commandFields = allCommands.find((definition) => definition.type === data['command'])?.input.properties;
+  return Object.assign({}, ...innerFields, commandFields, eventFields) as Schemas;
 }

@@ -31,7 +31,7 @@ describe('the facts derived from events', () => {
     expect(factsOf(noEnterprise, happened(stream, 0, enterpriseRegistered()), undefined)).toEqual([]);
   });
 
-  it('of an unknown event type throw an error', () => {
+  it('can’t be derived from an unknown event type, which throws an error', () => {
     expect(() => factsOf(undefined, happened(stream, 0, { type: 'Rumour', data: {} }), undefined)).toThrow(
       UntranslatedEvent,
     );

@@ -33,7 +33,7 @@ type RegisterEvent =
   | SupplierEvent
   | AuditPermitEvent;
 
-/** Of the parties, only enterprises have facts. */
+/** The events of all parties except enterprises. None of them has facts. */
 const registerFacts: FactTable<unknown, RegisterEvent> = {
   ...forJoinEvents(noFacts),
   ...withoutFacts(

@@ -2,18 +2,27 @@ import { parseStreamId, type RecordedEvent } from '@jointly/kernel';
 import type { Consequence } from '../framework/process-manager';
 import { allAggregates } from './catalogue';
 
-/** The commands that `leavingCommand` made, by the category of their streams. */
-const leavingCommands = new Map(
-  allAggregates.flatMap(({ category, commands }) =>
-    commands.flatMap((command) =>
-      'leavingIdField' in command
-        ? [[category, { type: command.type, field: command.leavingIdField as string }] as const]
-        : [],
-    ),
-  ),
-);
+interface LeavingCommand {
+  readonly type: string;
+  /** The field of the command's input that names the joint action. */
+  readonly field: string;
+}
 
-/** The command for the event's stream, in case the enterprise that the event names leaves the association. */
+/** Finds the commands that `leavingCommand` made. Each ends a former member's open part in one kind of joint action. */
+function collectLeavingCommands(): ReadonlyMap<string, LeavingCommand> {
+  const byCategory = new Map<string, LeavingCommand>();
+  for (const { category, commands } of allAggregates) {
+    for (const command of commands) {
+      if ('leavingIdField' in command)
+        byCategory.set(category, { type: command.type, field: command.leavingIdField as string });
+    }
+  }
+  return byCategory;
+}
+
+const leavingCommands = collectLeavingCommands();
+
+/** The command to send to the event's stream if the enterprise that the event names leaves the association. */
 export function commandOnLeaving({ association, stream, data }: RecordedEvent): Consequence | undefined {
   const { enterpriseId } = data;
   if (typeof enterpriseId !== 'string') return undefined;

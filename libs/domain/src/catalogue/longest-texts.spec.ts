@@ -19,10 +19,10 @@ function stretch(schema: TSchema, value: unknown): unknown {
     format?: string;
     maxLength?: number;
   };
-  if (items && Array.isArray(value)) return value.map((each) => stretch(items, each));
+  if (items && Array.isArray(value)) return value.map((item) => stretch(items, item));
   if (properties && value)
-    return mapValues(value as Record<string, unknown>, (each, name) =>
-      fixedTexts.has(name) ? each : stretch(properties[name] ?? Type.Unknown(), each),
+    return mapValues(value as Record<string, unknown>, (item, name) =>
+      fixedTexts.has(name) ? item : stretch(properties[name] ?? Type.Unknown(), item),
     );
   if (format !== 'visible' || typeof value !== 'string') return value;
   const texts = [`\uFEFF${value}`, value].map((start) => `${start.padEnd(maxLength! - 1, 'x')} `);
@@ -34,8 +34,8 @@ const billed = (story: RoundStory) => story.opened().closedWith({ OATS: 2 }).ord
 describe('With the longest texts that commands accept, and blanks around them', () => {
   afterEach(() => jest.restoreAllMocks());
 
-  const all = { ...stories, 'a billed round': () => billed(new RoundStory().agreed([article('OATS', '5')])) };
-  it.each(Object.entries(all))('%s is recorded to its end', (_name, play) => {
+  const allStories = { ...stories, 'a billed round': () => billed(new RoundStory().agreed([article('OATS', '5')])) };
+  it.each(Object.entries(allStories))('%s is recorded to its end', (_name, play) => {
     const usualCount = play().world.log.length;
 
     const { ask } = World.prototype;

@@ -1,5 +1,5 @@
 // Says whether an order came as the members were promised: at the confirmed price, and in time.
-import { daysAfter, Decimal, latest, sumMinor, type Instant, type RecordedEvent } from '@jointly/kernel';
+import { daysAfter, Decimal, latest, orThrow, sumMinor, type Instant, type RecordedEvent } from '@jointly/kernel';
 import { onTime } from '../kinds/bulk-purchase/rules/supplier-record';
 import type { Purchase } from '../kinds/bulk-purchase/state/purchase';
 import { minorAt } from '../kinds/order-round/price-list/article';
@@ -9,6 +9,7 @@ export interface OrderOutcome {
   readonly actionId: string;
   /** Only for a round. */
   readonly supplierId?: string;
+  /** The promise that this outcome is about. */
   readonly of: 'pricesHeld' | 'delivered';
   /** When the goods arrived. A later correction changes the result, but not its quarter. */
   readonly at: Instant;
@@ -19,29 +20,34 @@ export interface OrderOutcome {
 /** A price has held if it is at most 2 % above the confirmed one. */
 const tolerance = '1.02';
 
+/**
+ * Compares what each member was charged with the confirmed cost of the quantity that it took. If 100 kg were confirmed
+ * for 5,000 and the member took 80 kg, the price held up to 4,000 × 1.02 = 4,080.
+ */
 function purchasePricesHeld({ memberCosts, confirmation, accepted, handOut }: Purchase): boolean | null {
   const heldPerMember = [...memberCosts].flatMap(([member, { charged, includesGoods }]) => {
     const share = confirmation?.shares.get(member);
     const taken = handOut?.taken.get(member) ?? accepted?.get(member);
     if (!includesGoods || charged.minor === 0 || !share || !taken || taken.value === '0') return [];
-    return new Decimal(share.cost.minor)
-      .div(share.quantity.value)
-      .times(taken.value)
-      .times(tolerance)
-      .gte(charged.minor);
+    const confirmedCost = new Decimal(share.cost.minor).div(share.quantity.value).times(taken.value);
+    return confirmedCost.times(tolerance).gte(charged.minor);
   });
   return heldPerMember.length === 0 ? null : heldPerMember.every(Boolean);
 }
 
 /** The order of a round confirms the price of each article, so the goods of each member are compared. */
 function roundPricesHeld({ bills, order }: Round): boolean | null {
+  const findOrderLine = (code: string | undefined) =>
+    code === undefined ? undefined : orThrow(order, 'the order of a billed round').lines.get(code);
   const heldPerMember = [...bills.values()].flatMap(({ lines }) => {
-    const goods = lines.filter(({ code }) => code !== undefined && order!.lines.has(code));
+    const goods = lines.filter(({ code }) => findOrderLine(code) !== undefined);
     if (goods.length === 0) return [];
-    const confirmed = goods.map(({ code, quantity }) => minorAt(order!.lines.get(code!)!.unitPrice, quantity!));
-    return Decimal.sum(...confirmed)
-      .times(tolerance)
-      .gte(sumMinor(goods));
+    const confirmedCosts = goods.map(({ code, quantity }) => {
+      const { unitPrice } = orThrow(findOrderLine(code), 'the order line of billed goods');
+      return minorAt(unitPrice, orThrow(quantity, 'the quantity of billed goods'));
+    });
+    const highestCost = Decimal.sum(...confirmedCosts).times(tolerance);
+    return highestCost.gte(sumMinor(goods));
   });
   return heldPerMember.length === 0 ? null : heldPerMember.every(Boolean);
 }
@@ -49,26 +55,36 @@ function roundPricesHeld({ bills, order }: Round): boolean | null {
 /** Goods are expected on a day, not at a minute. */
 const isOnTheDay = (arrivedAt: Instant, expectedAt: Instant): boolean => arrivedAt < daysAfter(expectedAt, 1);
 
-function purchaseOutcome(purchase: Purchase, of: OrderOutcome['of']): OrderOutcome {
+function purchaseOutcome(purchase: Purchase, promise: OrderOutcome['of']): OrderOutcome {
   const arrivals = [...purchase.deliveries.values()].map(({ arrivedAt }) => arrivedAt);
-  const at = arrivals.reduce(latest, purchase.confirmation!.orderedAt);
+  const { orderedAt } = orThrow(purchase.confirmation, 'the confirmation of the purchase');
+  const at = arrivals.reduce(latest, orderedAt);
   const wasOnTime = () => onTime(purchase).map(Boolean)[0] ?? null;
   return {
     actionId: purchase.purchaseId,
-    of,
+    of: promise,
     at,
-    isKept: of === 'delivered' ? wasOnTime : () => purchasePricesHeld(purchase),
+    isKept: promise === 'delivered' ? wasOnTime : () => purchasePricesHeld(purchase),
   };
 }
 
-function roundOutcome(round: Round, of: OrderOutcome['of']): OrderOutcome {
+function roundOutcome(round: Round, promise: OrderOutcome['of']): OrderOutcome {
   const { roundId: actionId, supplierId, deliveryAt } = round;
-  const at = round.receipt!.receivedAt;
+  const at = orThrow(round.receipt, 'the receipt of the round').receivedAt;
   const wasOnTime = () => (deliveryAt ? isOnTheDay(at, deliveryAt) : null);
-  return { actionId, supplierId, of, at, isKept: of === 'delivered' ? wasOnTime : () => roundPricesHeld(round) };
+  return {
+    actionId,
+    supplierId,
+    of: promise,
+    at,
+    isKept: promise === 'delivered' ? wasOnTime : () => roundPricesHeld(round),
+  };
 }
 
-/** @param after the state of the event's stream after it */
+/**
+ * The outcome that an event decides. Most events decide none.
+ * @param after the state of the event's stream after the event
+ */
 export function orderOutcomeIn({ type }: Pick<RecordedEvent, 'type'>, after: unknown): OrderOutcome | undefined {
   if (type === 'MemberCostAllocated') return purchaseOutcome(after as Purchase, 'pricesHeld');
   if (type === 'DeliveryCompleted') return purchaseOutcome(after as Purchase, 'delivered');

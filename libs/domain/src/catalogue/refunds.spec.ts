@@ -7,8 +7,8 @@ function calledOff() {
   story.spends(300);
   story.approvesChanges = false;
   const [proposed] = allCommands
-    .filter((one) => one.type === 'EndCampaign')
-    .map((one) => story.does(one, { reason: 'No fair.' }));
+    .filter((definition) => definition.type === 'EndCampaign')
+    .map((definition) => story.does(definition, { reason: 'No fair.' }));
   if (!proposed) throw new Error('The catalogue has no command EndCampaign.');
   return { story, proposed };
 }

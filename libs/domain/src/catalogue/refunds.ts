@@ -1,4 +1,5 @@
-// Whoever approves that raised money goes back sees each member's refund, and the approval posts nothing else.
+// Ending a campaign or cancelling a funding refunds the money that members raised. The proposal lists each member's
+// refund for the approver, and the approval is refused if the refunds have changed since.
 import { ifSet, type AnyCommandDefinition, type Command, type DomainEvent } from '@jointly/kernel';
 import type { HasChanges } from '../framework/proposed-changes';
 import { refusal } from '../framework/refusals';
@@ -6,7 +7,7 @@ import { describeAccounts, digestOfAccounts } from './own-firm/accounts';
 import { tryOut } from './own-firm/gains';
 import { billingCommands, lookUpFor, type Known } from './own-firm/trial';
 
-const refunding = new Set(['EndCampaign', 'CancelFunding']);
+const refundingCommands = new Set(['EndCampaign', 'CancelFunding']);
 
 /** What this approval would post to members' accounts. */
 function tryApproval(approve: AnyCommandDefinition, approval: Command, state: HasChanges, known: Known) {
@@ -14,19 +15,18 @@ function tryApproval(approve: AnyCommandDefinition, approval: Command, state: Ha
   return tryOut(approve, approval, state, known, decision);
 }
 
-const listingRefunds = (definition: AnyCommandDefinition, approve: AnyCommandDefinition): AnyCommandDefinition => ({
+/** Wraps a command, so that its proposal lists the refunds. It finds them by trying the approval of that proposal. */
+const withListedRefunds = (definition: AnyCommandDefinition, approve: AnyCommandDefinition): AnyCommandDefinition => ({
   ...definition,
   decide(command: Command, state: HasChanges, known: Known) {
     const withRefunds = (event: DomainEvent): DomainEvent => {
       if (event.type !== 'ChangeProposed' || 'ownFirmId' in event.data) return event;
       const { changeId, said = {}, reason } = event.data;
       const waiting = { command: command.type, said, by: command.actor, at: command.now, id: command.id };
-      const proposed = { ...state, changes: { [changeId as string]: waiting } } as HasChanges;
+      const stateWithProposal = { ...state, changes: { [changeId as string]: waiting } } as HasChanges;
       const approval = { ...command, type: approve.type, data: ifSet({ changeId, said, reason }) };
-      return {
-        ...event,
-        data: { ...event.data, ...describeAccounts(tryApproval(approve, approval, proposed, known)) },
-      };
+      const refunds = describeAccounts(tryApproval(approve, approval, stateWithProposal, known));
+      return { ...event, data: { ...event.data, ...refunds } };
     };
     const decision = definition.decide(command, state, known);
     return decision.refusal ? decision : { ...decision, events: decision.events.map(withRefunds) };
@@ -35,17 +35,18 @@ const listingRefunds = (definition: AnyCommandDefinition, approve: AnyCommandDef
 
 /** A cost that is recorded after the request changes the refunds. A form that is not filled in has no id. */
 const refundsAreAsShown = (approve: AnyCommandDefinition) => (approval: Command, state: HasChanges, known: Known) => {
-  const shown = state.changes?.[approval.data['changeId'] as string]?.accountsDigest;
-  if (!shown || !(approval as Partial<Command>).id) return undefined;
-  return digestOfAccounts(tryApproval(approve, approval, state, known)) === shown
+  const shownDigest = state.changes?.[approval.data['changeId'] as string]?.accountsDigest;
+  if (!shownDigest || !(approval as Partial<Command>).id) return undefined;
+  return digestOfAccounts(tryApproval(approve, approval, state, known)) === shownDigest
     ? undefined
     : refusal('AMOUNTS_CHANGED');
 };
 
+/** Extends a refunding command and its approval. All other commands are returned as they are. */
 export function withRefundsShown(definition: AnyCommandDefinition): AnyCommandDefinition {
-  const type = definition.type.replace(/^Approve/, '');
-  const approve = refunding.has(type) && billingCommands.get(`Approve${type}`);
+  const proposedType = definition.type.replace(/^Approve/, '');
+  const approve = refundingCommands.has(proposedType) && billingCommands.get(`Approve${proposedType}`);
   if (!approve) return definition;
-  if (type === definition.type) return listingRefunds(definition, approve);
+  if (definition.type === proposedType) return withListedRefunds(definition, approve);
   return { ...definition, policies: [...definition.policies, refundsAreAsShown(approve)] };
 }

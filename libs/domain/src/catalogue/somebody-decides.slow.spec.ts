@@ -93,8 +93,9 @@ function findDeciders({ world, proposal, log, proposer, now }: Case, { roles, fi
 
 const outcomes = fc
   .sample(boards, { seed: 67, numRuns: 15 })
-  .flatMap((board) => cases.map((one) => ({ ...one, board, ...findDeciders(one, board) })));
-const commandsOf = (all: typeof outcomes): string[] => uniq(all.map(({ proposal }) => proposal.approve)).sort();
+  .flatMap((board) => cases.map((proposalCase) => ({ ...proposalCase, board, ...findDeciders(proposalCase, board) })));
+const commandsOf = (someOutcomes: typeof outcomes): string[] =>
+  uniq(someOutcomes.map(({ proposal }) => proposal.approve)).sort();
 
 /** These need a person in a role that the association may lack. `Proposal.noApprover` then says so. */
 const needingRole: Readonly<Record<string, string>> = {

@@ -33,8 +33,8 @@ const lenderFigures = (story: Story, isStrict = true) =>
   computeAccountFigures(story.account(member), 'ETB', story.world.now, isStrict);
 
 function byPaymentsAlone(story: Story) {
-  const all = { ...defaultRules(etb(0).currency), version: 1, reliability: rules };
-  return computePaymentReliability(story.account(member), member, story.world.now, all);
+  const associationRules = { ...defaultRules(etb(0).currency), version: 1, reliability: rules };
+  return computePaymentReliability(story.account(member), member, story.world.now, associationRules);
 }
 
 describe.each([
@@ -53,7 +53,7 @@ describe.each([
     return story;
   }
 
-  it('has the figures of its unpaid bills alone', () => {
+  it('has the reliability that its unpaid bills alone would give', () => {
     const story = neverPaid();
     expect(figureOf(story)).toEqual(byPaymentsAlone(story));
     expect(figureOf(story)).toMatchObject({ expected, commitments: { k: 0, n: 3 } });
@@ -71,7 +71,7 @@ describe.each([
   });
 });
 
-describe('What a member kept of a booking or a run', () => {
+describe('A kept booking or run, in the member’s reliability,', () => {
   const weight = (story: Story) => Number(figureOf(story).kept);
 
   it('counts for nothing from the day on which its bill is overdue, until that is paid', () => {
@@ -104,7 +104,7 @@ describe('What a member kept of a booking or a run', () => {
   it.each([
     ['100.1', 0.02],
     ['105', 1],
-  ])('weighs twice its bill at most: with the reading %s, %d of the whole', (reading, share) => {
+  ])('has a weight that its bill limits: the meter reading %s gives %d of the full weight', (reading, share) => {
     const story = booksInArrears(reading);
     expect(weight(story) / weight(booksInArrears('110'))).toBeCloseTo(share, 4);
     expect(figureOf(story).commitments).toMatchObject({ k: 2, n: 3 });
@@ -134,13 +134,13 @@ describe('An owner that is billed 2,000.00 for using its own machine', () => {
   }
 
   it('clears no overdue bill with what it earns by that', () => {
-    const story = usesOwn((one) => bills(one, member, 300_00, -12));
+    const story = usesOwn((ownerStory) => bills(ownerStory, member, 300_00, -12));
     expect(figureOf(story)).toMatchObject({ overdue: 1, commitments: { k: 0, n: 1 } });
     expect(lenderFigures(story)).toMatchObject({ billed: '300.00', arrearsTo30: '300.00', daysLate: '20.0' });
   });
 
   it('earns nothing by paying ahead, since it gets the money back', () => {
-    const story = usesOwn((one) => one.pay(member, 2_000_00));
+    const story = usesOwn((ownerStory) => ownerStory.pay(member, 2_000_00));
     expect([story.owes(member), figureOf(story).n, lenderFigures(story).bills]).toEqual([-2_000_00, 0, []]);
     expect(byPaymentsAlone(story).n).toBe(0);
   });
@@ -154,15 +154,18 @@ describe('A credit that is set off against a bill', () => {
   it.each([
     [20, { k: 0, n: 0 }],
     [200, { k: 0, n: 1 }],
-  ])('%d days after the due date leaves %j, since a miss stays on the record', (dayCount, commitments) => {
-    const story = new PurchaseStory();
-    bills(story, member, 900_00, 0);
-    story.wait(dayCount).world.tick(accountStream(testAssociation, member));
-    const credit = { itemId: 'refund', action: { kind: 'orderRound', id: 'round_2' }, amount: story.money(-900_00) };
-    story.does(PostObligation, { party: { kind: 'MEMBER', id: member }, ...credit }, systemActor);
-    expect(figureOf(story)).toMatchObject({ commitments, overdue: 0, n: commitments.n });
-    expect(figureOf(story)).toEqual(byPaymentsAlone(story));
-  });
+  ])(
+    'does not clear a missed payment: set off %d days after the due date, it leaves the counts %j',
+    (dayCount, commitments) => {
+      const story = new PurchaseStory();
+      bills(story, member, 900_00, 0);
+      story.wait(dayCount).world.tick(accountStream(testAssociation, member));
+      const credit = { itemId: 'refund', action: { kind: 'orderRound', id: 'round_2' }, amount: story.money(-900_00) };
+      story.does(PostObligation, { party: { kind: 'MEMBER', id: member }, ...credit }, systemActor);
+      expect(figureOf(story)).toMatchObject({ commitments, overdue: 0, n: commitments.n });
+      expect(figureOf(story)).toEqual(byPaymentsAlone(story));
+    },
+  );
 });
 
 describe.each(['0.5', '1'])('A prepayment of the share %s', (share) => {
@@ -188,7 +191,7 @@ describe('The record for a lender', () => {
     return { paidAt: story.world.now, story: story.wait(48) };
   }
 
-  it('does not believe a date without evidence', () => {
+  it('ignores a payment date that has no evidence', () => {
     const { story, paidAt } = overdue();
     story.pay(member, 900_00, { paidAt });
     expect([lenderFigures(story).daysLate, lenderFigures(story, false).daysLate]).toEqual(['41.0', '0.0']);
@@ -202,7 +205,7 @@ describe('The record for a lender', () => {
     expect(lenderFigures(story)).toMatchObject({ owed: '0.00', writtenOff: '700.00', paidByOthers: '200.00' });
   });
 
-  it('is overdue only with what is not written off, and still rules out a good record', () => {
+  it('counts as overdue only what is not written off, but a write-off still rules out a good record', () => {
     const { story } = overdue();
     const writeOff = { party: { kind: 'MEMBER', id: member }, itemId: 'bill', reason: 'It has closed.' } as const;
     const recordNow = () => recordOf(stateOf(story)[member]!, story.world.now, rules);

@@ -78,7 +78,11 @@ const otherwiseByTwo = {
 
 it('A command that says it takes two people opens a proposal, or is one of a pair of steps', () => {
   const alone = saying(/It takes two people|once another person/i).filter(
-    (one) => !onePerson.test(one.description) && !proposes(one) && !inPairs.has(one.type) && !paperWaits(one),
+    (definition) =>
+      !onePerson.test(definition.description) &&
+      !proposes(definition) &&
+      !inPairs.has(definition.type) &&
+      !paperWaits(definition),
   );
   expect(typesOf(alone)).toEqual(Object.values(otherwiseByTwo).flat().sort());
 });

@@ -77,7 +77,7 @@ const openedBy = (events: readonly RecordedEvent[]) =>
 const where = (isSo: (example: Case) => unknown) => uniq(cases.filter(isSo).map(({ opening }) => opening.type)).sort();
 
 describe('Every kind of proposal', () => {
-  it('is in a story', () => {
+  it('is covered by one of the stories that these tests use', () => {
     const kinds = new Set<string>(cases.map(({ proposal }) => proposal.kind));
     const declared = JSON.stringify(proposalKindSchema).match(/(?<=")[A-Z_]{4,}(?=")/g) ?? [];
     expect(declared.length).toBeGreaterThan(30);

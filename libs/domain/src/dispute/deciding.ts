@@ -3,13 +3,14 @@ import { omit } from 'es-toolkit';
 import {
   accept,
   daysAfter,
+  described,
   ifSet,
   newId,
   optional,
-  described,
+  orThrow,
   streamId,
-  type StreamState,
   type Command,
+  type StreamState,
 } from '@jointly/kernel';
 import { isJointAction } from '../accounts/chart';
 import { batchStream } from '../accounts/dues-and-opening-lists/state';
@@ -29,7 +30,10 @@ import { isSameDispute, memberField, disputeCommand, disputeApproval, type Dispu
 import { refusal } from './refusals';
 import type { Dispute } from './state';
 
-/** The matter, and what the person who decides had to do with it. The API finds out the latter from the log. */
+/**
+ * These fields name the disputed matter, and say what the sender had to do with it. The API fills in `memberId` and
+ * `recorded` from the log.
+ */
 const matterFields = {
   ...memberField,
   action: described(DisputeOpened.schema.properties.action, 'The joint action.'),
@@ -71,6 +75,7 @@ const isNotErased: DisputeRule<unknown, MemberLookups> = (_dispute, _command, { 
 /** A proposal can't be replaced while it waits, so that a person who agrees to it agrees to what they read. */
 const noOutcomeWaits: DisputeRule = ({ proposed }) => (proposed ? refusal('OUTCOME_WAITS') : undefined);
 
+/** An outcome may change only a disputed amount, and must not raise what the disputing side owes. */
 const isPossibleAmount: DisputeRule<FieldValues<typeof outcomeFields>, MatterLookups> = (
   { amount: disputed, side, of: disputeIds },
   { data: { amount } },
@@ -96,13 +101,14 @@ const withAccount = (command: Pick<Command<Matter>, 'association' | 'data'>) => 
 });
 
 /** An amount that is decided while its bill is voided, or has become other bills, would have a wrong effect. */
-function changedBillRefusal({ of, amount, outcomeId: decisionId }: Dispute, { account: { state } }: AccountLookups) {
+function changedBillRefusal(dispute: Dispute, { account: { state } }: AccountLookups) {
+  const { of: disputeIds, amount, outcomeId: decisionId } = dispute;
   if (!amount || state.status !== 'OPEN') return undefined;
-  const disputed = { lineId: of.lineId, minor: Math.abs(amount.minor), decisionId };
+  const disputed = { lineId: disputeIds.lineId, minor: Math.abs(amount.minor), decisionId };
   return canDecideAmount(state, disputed) ? undefined : refusal('BILL_VOIDED');
 }
 
-/** A proposal can wait for a voided bill to be entered again. */
+/** An amount can be proposed while the bill is voided. If the bill was entered again, it must fit the dispute. */
 const fitsNewBill: DisputeRule<FieldValues<typeof outcomeFields>, MatterLookups & AccountLookups> = (
   dispute,
   { data },
@@ -136,7 +142,7 @@ export const ProposeDisputeOutcome = disputeCommand({
   },
 });
 
-const isOwed: DisputeRule<unknown, MatterLookups & AccountLookups> = (dispute, _command, known) =>
+const billIsUnchanged: DisputeRule<unknown, MatterLookups & AccountLookups> = (dispute, _command, known) =>
   dispute.proposed?.amount && changedBillRefusal(dispute, known);
 
 const isReductionInForce = ({ state }: AccountLookups['account'], outcomeId: string | undefined): boolean =>
@@ -154,9 +160,9 @@ export const [ApproveDisputeOutcome, TurnDownDisputeOutcome] = disputeApproval({
     type: 'ApproveDisputeOutcome',
     description: 'Another person who has no part in the matter agrees with the mediator. This decides the dispute.',
     lookups: withAccount,
-    rules: [isNotErased, isOwed],
+    rules: [isNotErased, billIsUnchanged],
     decide: ({ now }, { of: disputeIds, proposed, outcomeId: replaces }, { association, account }) => {
-      const outcome = omit(proposed!, ['by']);
+      const outcome = omit(orThrow(proposed, 'the proposed outcome'), ['by']);
       const dueAt = daysAfter(now, getRules(association).paymentDueDays);
       const liftsReduction = isReductionInForce(account, replaces) || undefined;
       const data = { ...disputeIds, ...outcome, ...ifSet({ replaces, liftsReduction }), dueAt };

@@ -36,7 +36,7 @@ export const disputeReasonSchema = enumSchema('DisputeReason', 'Why something is
   OTHER: 'Something else.',
 });
 
-const ofDispute = {
+const disputeIdFields = {
   disputeId: idSchema,
   enterpriseId: enterpriseIdSchema,
   action: actionSchema,
@@ -51,7 +51,7 @@ export const DisputeOpened = defineEvent(
   'DisputeOpened',
   'An item of a joint action was disputed. Until the dispute is over, only this item waits. It still counts for reliability.',
   {
-    ...ofDispute,
+    ...disputeIdFields,
     side: disputeSideSchema,
     reason: disputeReasonSchema,
     ...statementFields,
@@ -65,14 +65,14 @@ export const DisputeOpened = defineEvent(
 );
 
 export const DisputeStatementAdded = defineEvent('DisputeStatementAdded', 'One side added a statement to a dispute.', {
-  ...ofDispute,
+  ...disputeIdFields,
   ...statementFields,
 });
 
 export const DisputeWithdrawn = defineEvent(
   'DisputeWithdrawn',
   'The side that opened a dispute withdrew it. The disputed item stays as it was.',
-  { ...ofDispute, evidence },
+  { ...disputeIdFields, evidence },
 );
 
 /** The outcome for what is disputed. Without these fields it stays as it is. */
@@ -91,7 +91,7 @@ export const DisputeOutcomeProposed = defineEvent(
   'DisputeOutcomeProposed',
   'A mediator proposed the outcome of a dispute. Another person has to agree.',
   {
-    ...ofDispute,
+    ...disputeIdFields,
     outcomeId: idSchema,
     ...outcomeFields,
     grounds: personal(reasonSchema, 'enterpriseId'),
@@ -101,14 +101,14 @@ export const DisputeOutcomeProposed = defineEvent(
 export const DisputeOutcomeTurnedDown = defineEvent(
   'DisputeOutcomeTurnedDown',
   'Another person disagreed with the mediator. A mediator can propose another outcome.',
-  { ...ofDispute, outcomeId: idSchema, reason: personal(reasonSchema, 'enterpriseId') },
+  { ...disputeIdFields, outcomeId: idSchema, reason: personal(reasonSchema, 'enterpriseId') },
 );
 
 export const DisputeDecided = defineEvent(
   'DisputeDecided',
   'A dispute was decided, for the first time or again. The consequences are posted and reach the indicators.',
   {
-    ...ofDispute,
+    ...disputeIdFields,
     outcomeId: idSchema,
     ...outcomeFields,
     replaces: optional(idSchema, 'The earlier outcome, which this one replaces.'),
@@ -120,7 +120,7 @@ export const DisputeDecided = defineEvent(
 export const DisputeLapsed = defineEvent(
   'DisputeLapsed',
   'Nobody decided on a dispute in time. The disputed item stays as it was.',
-  ofDispute,
+  disputeIdFields,
 );
 export type DisputeEvent = EventOf<typeof import('./events')>;
 

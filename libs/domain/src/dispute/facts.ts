@@ -5,20 +5,24 @@ import type { DisputeState } from './state';
 /** What is excused counts neither for nor against the member. What is only disputed still counts. */
 export const disputeFacts: FactTable<DisputeState, DisputeEvent> = {
   // The association only disputes what it owes itself. That is no obligation of the member.
-  DisputeOpened: (_before, { data }) => (data.side === 'MEMBER' ? [{ ...setAside(data, false), disputed: true }] : []),
+  DisputeOpened: (_before, { data }) =>
+    data.side === 'MEMBER' ? [{ ...buildFact(data, { isExcused: false }), disputed: true }] : [],
   DisputeStatementAdded: noFacts,
-  DisputeWithdrawn: (_before, { data }) => [setAside(data, false)],
+  DisputeWithdrawn: (_before, { data }) => [buildFact(data, { isExcused: false })],
   DisputeOutcomeProposed: noFacts,
   DisputeOutcomeTurnedDown: noFacts,
-  DisputeDecided: (_before, { data }) => [setAside(data, data.excused === true)],
-  DisputeLapsed: (_before, { data }) => [setAside(data, false)],
+  DisputeDecided: (_before, { data }) => [buildFact(data, { isExcused: data.excused === true })],
+  DisputeLapsed: (_before, { data }) => [buildFact(data, { isExcused: false })],
 };
 
-const setAside = ({ action, lineId: obligation, enterpriseId: enterprise }: Data, aside: boolean) => ({
+/** The fields that every event of a dispute contains. */
+type DisputeIds = RecordedDisputeEvent<'DisputeLapsed'>['data'];
+
+/** Builds the fact that says whether the disputed obligation is set aside, and so ignored for reliability. */
+const buildFact = ({ action, lineId, enterpriseId }: DisputeIds, { isExcused }: { readonly isExcused: boolean }) => ({
   fact: 'obligationSetAside' as const,
   action,
-  obligation,
-  enterprise,
-  aside,
+  obligation: lineId,
+  enterprise: enterpriseId,
+  aside: isExcused,
 });
-type Data = RecordedDisputeEvent<'DisputeLapsed'>['data'];

@@ -5,11 +5,12 @@ import {
   canonicalJson,
   days,
   defineCommand,
+  described,
   ifSet,
   later,
   money,
   optional,
-  described,
+  orThrow,
   type Policy,
 } from '@jointly/kernel';
 import { findItem } from '../accounts/state/account';
@@ -78,17 +79,17 @@ type Rule = Policy<Opening, DisputeState, Lookups>;
 const scopes = Object.keys(mandateScopeSchema.words) as MandateScope[];
 
 /** A mandate of any scope is enough: a person who may book for a member may also dispute its bookings. */
-const speaksForMember: Policy<OnBehalf, unknown, MemberLookups> = (...asked) => {
-  const refusals = scopes.map((scope) => requiresMandate(scope)(...asked));
+const speaksForMember: Policy<OnBehalf, unknown, MemberLookups> = (...policyArguments) => {
+  const refusals = scopes.map((scope) => requiresMandate(scope)(...policyArguments));
   return refusals.includes(undefined) ? undefined : refusals[0];
 };
 
 const speaksFor = (side: Dispute['side'] = 'MEMBER'): Policy<OnBehalf, unknown, MemberLookups> =>
   side === 'MEMBER' ? speaksForMember : requiresRole('COORDINATOR', 'TREASURER');
 
-/** Refuses only people who speak for neither side. */
-const speaksInIt: Policy<OnBehalf, unknown, MemberLookups> = (...asked) =>
-  speaksForMember(...asked) && speaksFor('ASSOCIATION')(...asked);
+/** A policy returns a refusal, so `&&` refuses only people whom both sides refuse. */
+const speaksForEitherSide: Policy<OnBehalf, unknown, MemberLookups> = (...policyArguments) =>
+  speaksForMember(...policyArguments) && speaksFor('ASSOCIATION')(...policyArguments);
 
 /** The disputed item of the account; undefined if there is none, or if all of it was reversed. */
 const findDisputedItem = ({ account }: Lookups, id: string) => {
@@ -100,13 +101,13 @@ const findDisputedItem = ({ account }: Lookups, id: string) => {
  * The association can only dispute what it owes, which is below zero on the member's account. It can correct by itself
  * what it is owed.
  */
-const isThere: Rule = ({ data: { line, lineId, side } }, _state, known) => {
+const lineExists: Rule = ({ data: { line, lineId, side } }, _state, known) => {
   const maySideDispute = side !== 'ASSOCIATION' || (findDisputedItem(known, lineId)?.minor ?? 0) < 0;
   return line && maySideDispute ? undefined : noSuch('item or promise', 'lineId');
 };
 
 const isRecent: Rule = ({ data: { line }, now }) => {
-  const until = later(line!.dueAt, timeToDispute);
+  const until = later(orThrow(line, 'the disputed line').dueAt, timeToDispute);
   return now <= until ? undefined : refusal('DISPUTE_TOO_LATE', { until: until.slice(0, 10) });
 };
 
@@ -116,8 +117,8 @@ const isNotDisputed: Rule = ({ data }, { status }, { account: { state } }) => {
   return status === 'DECIDED' ? refusal('DISPUTED_ONCE') : undefined;
 };
 
-/** Without a `line`, the item does not exist. `isThere` then refuses the command, so a wrong id does no harm. */
-const disputeOn = ({ enterpriseId, lineId, line }: Pick<Opening, 'enterpriseId' | 'lineId' | 'line'>): string =>
+/** Without a `line`, the item does not exist. `lineExists` then refuses the command, so a wrong id does no harm. */
+const deriveDisputeId = ({ enterpriseId, lineId, line }: Pick<Opening, 'enterpriseId' | 'lineId' | 'line'>): string =>
   disputeIdOf(enterpriseId, lineId, line?.action.id ?? '');
 
 export const OpenDispute = defineCommand<Opening, DisputeState, Lookups, DisputeEvent>({
@@ -125,7 +126,7 @@ export const OpenDispute = defineCommand<Opening, DisputeState, Lookups, Dispute
   foundByServer: ['line'],
   description:
     'A member disputes what it owes, is owed, or is said not to have kept, or the association disputes what it owes a member. Until the dispute is decided, for 30 days at most, the disputed item is not overdue. It still counts for reliability, unless it is excused. A member that pays it in the meantime gets back what it paid too much. One person is enough: each side speaks for itself, and two others decide.',
-  stream: ({ association, data }) => disputeStream(association, disputeOn(data)),
+  stream: ({ association, data }) => disputeStream(association, deriveDisputeId(data)),
   onBehalfOf: enterpriseOfCommand,
   lookups: ({ association, data }) => ({
     ...withEnterprise({ association, data }),
@@ -134,18 +135,24 @@ export const OpenDispute = defineCommand<Opening, DisputeState, Lookups, Dispute
   input: opening,
   policies: [
     (command, state, known) => speaksFor(command.data.side)(command, state, known),
-    isThere,
+    lineExists,
     isRecent,
     isNotDisputed,
   ],
   decide: ({ now, data }, _state, known) => {
     const { line, side = 'MEMBER', ...statedFields } = data;
     const item = findDisputedItem(known, statedFields.lineId);
-    const { action, handledBy } = line!;
+    const { action, handledBy } = orThrow(line, 'the disputed line');
     // The price of a share can't be disputed, since a reduction would count as paid capital.
     const hasAmount = item && item.against !== 'capital';
     const amount = hasAmount && money(signedAmountLeft(item), requireExisting(known.account.state).currency);
-    const disputeFields = { disputeId: disputeOn(data), action, side, handledBy, endsAt: later(now, timeToDecide) };
+    const disputeFields = {
+      disputeId: deriveDisputeId(data),
+      action,
+      side,
+      handledBy,
+      endsAt: later(now, timeToDecide),
+    };
     return accept({ type: 'DisputeOpened', data: { ...statedFields, ...disputeFields, ...(amount && { amount }) } });
   },
 });
@@ -185,7 +192,7 @@ export const AddDisputeStatement = disputeCommand({
     'The member, or a coordinator or treasurer for the association, adds a statement to a dispute. A person who does so can’t decide on it. One person is enough: each side speaks for itself, and two others decide.',
   fields: { ...memberField, statement, evidence },
   lookups: withEnterprise,
-  allowed: [speaksInIt],
+  allowed: [speaksForEitherSide],
   rules: [isSameDispute, hasRoom],
   decide: ({ data: { statement, evidence } }, { of: disputeIds }) =>
     accept({ type: 'DisputeStatementAdded', data: { ...disputeIds, statement, ...ifSet({ evidence }) } }),

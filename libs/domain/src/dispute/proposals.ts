@@ -4,8 +4,10 @@ import type { DisputeEvent, outcomeFields } from './events';
 import type { Dispute } from './state';
 import type { FieldValues } from '../framework/schemas';
 
-const outcomeCode = ({ amount, excused }: FieldValues<typeof outcomeFields>) =>
-  excused ? 'EXCUSED' : amount ? 'CORRECTED' : 'STANDS';
+function outcomeCode({ amount, excused }: FieldValues<typeof outcomeFields>) {
+  if (excused) return 'EXCUSED';
+  return amount ? 'CORRECTED' : 'STANDS';
+}
 
 /** What a second person decides on in a dispute. */
 export const disputeProposals: ProposalsOf<DisputeEvent, Dispute> = {

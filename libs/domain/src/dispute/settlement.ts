@@ -13,11 +13,10 @@ export const disputeSettlementProcess = defineProcessManager<DisputeEvent | Acco
   DisputeOpened: ({ data }) => [markItem(data, { disputeId: data.disputeId })],
   DisputeWithdrawn: ({ data }) => [markItem(data)],
   DisputeLapsed: ({ data }) => [markItem(data)],
-  DisputeDecided: ({ data }) => [
-    ...cancelEarlierDecision(data),
-    ...reduceItem(data),
-    markItem(data, (data.amount ?? data.liftsReduction) && { dueAt: data.dueAt }),
-  ],
+  DisputeDecided: ({ data }) => {
+    const newDueDate = data.amount || data.liftsReduction ? { dueAt: data.dueAt } : undefined;
+    return [...cancelEarlierDecision(data), ...reduceItem(data), markItem(data, newDueDate)];
+  },
   ItemPosted: ({ data }) => bookLossOfSharedCost(data),
 });
 

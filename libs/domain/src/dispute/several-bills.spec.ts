@@ -39,8 +39,8 @@ function delivered(prepaidShare?: string) {
   return { story, disputes, bills, opens, lowers, voids, overdue, owed: () => story.owes(first) / 100 };
 }
 
-describe('A decision concerns only its own bill', () => {
-  it('if two decided invoices are credited, voided and entered again', () => {
+describe('A decision on a dispute', () => {
+  it('changes only its own bill if two decided invoices are credited, voided and entered again', () => {
     const { story, bills, lowers, voids, owed } = delivered();
     const invoices = [bills('A', 4_500), bills('B', 4_500)];
     lowers('A', 2_000);
@@ -56,7 +56,7 @@ describe('A decision concerns only its own bill', () => {
     expect(story.world.startOver()).toEqual([]);
   });
 
-  it('if decided freight is voided, and decided goods are credited', () => {
+  it('changes only its own bill if decided freight is voided, and decided goods are credited', () => {
     const { bills, lowers, voids, owed } = delivered();
     const goods = bills('A', 9_000);
     const freight = bills('F', 500);
@@ -67,7 +67,7 @@ describe('A decision concerns only its own bill', () => {
     expect(owed()).toBe(4_000);
   });
 
-  it('if a hand-out lowers the goods, and only the freight was disputed', () => {
+  it('changes only its own bill if a hand-out lowers the goods, and only the freight was disputed', () => {
     const { story, bills, lowers, owed } = delivered();
     bills('F', 500);
     bills('A', 9_000);
@@ -78,7 +78,7 @@ describe('A decision concerns only its own bill', () => {
     expect(owed()).toBe(9_500 * 0.9 - 300);
   });
 
-  it('if a further delivery is invoiced after a credit note', () => {
+  it('changes only its own bill if a further delivery is invoiced after a credit note', () => {
     const { bills, lowers, owed } = delivered();
     const goods = bills('A', 4_500);
     lowers('A', 2_000);
@@ -87,7 +87,7 @@ describe('A decision concerns only its own bill', () => {
     expect(owed()).toBe(6_500);
   });
 
-  it('if prepaid goods are credited, and the freight is decided again', () => {
+  it('changes only its own bill if prepaid goods are credited, and the freight is decided again', () => {
     const { disputes, bills, lowers, owed } = delivered('1');
     const goods = bills('A', 9_500);
     bills('F', 500);
@@ -101,7 +101,7 @@ describe('A decision concerns only its own bill', () => {
 it.each([
   ['stands', 6_000, 1_000],
   ['was lifted', 2_000, 2_000],
-])('A credit note that is voided late makes nobody late if the decision %s', (decision, credited, rest) => {
+])('Voiding a credit note late leaves nothing overdue if the decision %s', (decision, credited, rest) => {
   const { story, disputes, bills, lowers, voids, overdue, owed } = delivered();
   const goods = bills('A', 9_000);
   const dispute = lowers('A', 4_000);
@@ -116,12 +116,12 @@ it.each([
 describe.each([
   ['lifts the reduction', {}, 5_000],
   ['raises the amount', { amount: etb(6_000) }, 2_000],
-])('A later decision that %s makes nobody late', (_title, outcome, rest) => {
+])('A later decision that %s', (_title, outcome, rest) => {
   it.each([
     ['the same bill', undefined],
     ['a bill that was entered again', 'A'],
     ['a bill with another number', 'B'],
-  ])('on %s', (_bill, number) => {
+  ])('gives the member a new payment period for the rest of %s', (_bill, number) => {
     const { story, disputes, bills, lowers, voids, overdue, owed } = delivered();
     const goods = bills('A', 9_000);
     const dispute = lowers('A', 4_000);
@@ -157,31 +157,37 @@ it.each(['A', 'B'])('A decision reaches a bill that was entered again as %s duri
 describe.each([
   ['is open', undefined],
   ['was decided', 4_000],
-])('If a dispute %s, an amount is refused for a new bill that', (_state, decided) => {
+])('If a dispute %s and its bill is entered again,', (_state, decided) => {
   it.each([
     ['is higher', [9_400], 0],
     ['has two invoices', [4_500, 4_500], 0],
     ['is partly due anew', [9_000], 40],
-  ])('%s, and the member can dispute that bill', (_title, amounts, daysUntilEntry) => {
-    const { story, disputes, bills, opens, voids, owed } = delivered();
-    const goods = bills('A', 9_000);
-    const dispute = opens('A');
-    if (decided) disputes.decides(dispute, { amount: etb(decided) });
-    voids(goods);
-    story.wait(daysUntilEntry);
-    for (const [index, birr] of amounts.entries()) bills(`B${index}`, birr);
-    const before = owed();
-    const proposed = disputes.proposes(dispute, { amount: etb(3_000) });
-    expect([(proposed.refusal ?? disputes.approves(proposed).refusal)?.code, owed()]).toEqual(['BILL_VOIDED', before]);
-    if (!proposed.refusal) disputes.turnsDown(proposed);
-    disputes.decides(dispute);
-    const billed = owed();
-    expect(disputes.decides(opens('B0'), { amount: etb(0) }).refusal).toBeUndefined();
-    expect(owed()).toBeLessThan(billed);
-  });
+  ])(
+    'no amount can be decided if the new bill %s, but the member can dispute that bill',
+    (_title, amounts, daysUntilEntry) => {
+      const { story, disputes, bills, opens, voids, owed } = delivered();
+      const goods = bills('A', 9_000);
+      const dispute = opens('A');
+      if (decided) disputes.decides(dispute, { amount: etb(decided) });
+      voids(goods);
+      story.wait(daysUntilEntry);
+      for (const [index, birr] of amounts.entries()) bills(`B${index}`, birr);
+      const before = owed();
+      const proposed = disputes.proposes(dispute, { amount: etb(3_000) });
+      expect([(proposed.refusal ?? disputes.approves(proposed).refusal)?.code, owed()]).toEqual([
+        'BILL_VOIDED',
+        before,
+      ]);
+      if (!proposed.refusal) disputes.turnsDown(proposed);
+      disputes.decides(dispute);
+      const billed = owed();
+      expect(disputes.decides(opens('B0'), { amount: etb(0) }).refusal).toBeUndefined();
+      expect(owed()).toBeLessThan(billed);
+    },
+  );
 });
 
-it('A lifted reduction is due anew, although the new bill had a dispute of its own', () => {
+it('A lifted reduction gets a new due date, even if the new bill had a dispute of its own', () => {
   const { story, disputes, bills, opens, lowers, voids, overdue, owed } = delivered();
   const goods = bills('A', 9_000);
   const dispute = lowers('A', 4_000);

@@ -5,19 +5,17 @@ import { absoluteAmount } from '../../framework/proposals';
 import { mostAccountsShown } from '../../framework/proposed-changes';
 import type { Effects } from './gains';
 
-const listDifferences = (effects: Effects) =>
-  sortBy(
-    [...effects].flatMap(([enterpriseId, { owed }]) => (owed?.minor ? { enterpriseId, owed } : [])),
-    [({ owed }) => -Math.abs(owed.minor), 'enterpriseId'],
-  );
+/** The members whose debt would change, the largest difference first. */
+function listDifferences(effects: Effects) {
+  const differences = [...effects].flatMap(([enterpriseId, { owed }]) => (owed?.minor ? { enterpriseId, owed } : []));
+  return sortBy(differences, [({ owed }) => -Math.abs(owed.minor), 'enterpriseId']);
+}
 
-/** It stands for the differences of all members, which can be more than an event holds. */
-export const digestOfAccounts = (effects: Effects): string =>
-  partId(
-    'accounts',
-    'differences',
-    JSON.stringify(listDifferences(effects).map((one) => [one.enterpriseId, one.owed.minor])),
-  );
+/** A hash of the differences of all members. The whole list can be too long for an event. */
+export function digestOfAccounts(effects: Effects): string {
+  const rows = listDifferences(effects).map(({ enterpriseId, owed }) => [enterpriseId, owed.minor]);
+  return partId('accounts', 'differences', JSON.stringify(rows));
+}
 
 /** The largest differences come first. Undefined if no account would change yet. */
 export function describeAccounts(effects: Effects) {

@@ -66,7 +66,7 @@ describe('A joint run that the coordinator’s firm has joined', () => {
     return { story, runId };
   }
 
-  it('takes another person to record that her firm came', () => {
+  it('needs a second person if she records that her firm came', () => {
     const { story, runId } = joinedRun();
     const waiting = story.at(monday('18:00')).does(CompleteRun, { runId, cost: etb(300) });
     expect([typesOf(waiting), story.owes(first)]).toEqual([['ChangeProposed'], 0]);
@@ -110,15 +110,15 @@ describe('A billing that waits', () => {
   });
 });
 
-describe('The text of a change that waits is erased with the supplier', () => {
-  it('for a credit note', () => {
+describe('The text of a waiting change', () => {
+  it('is erased with the supplier if it is about a credit note', () => {
     const story = receivedRound().billed();
     const credits = story.round.invoices[0]?.owed.invoiceId ?? '';
     const note = { number: 'C-1', credits, lines: [{ article: 'MILK', unitPrice: price('1') }], total: etb(36) };
     expect(story.invoice(note).events).toMatchObject([{ data: { subjectId: cast.supplierId } }]);
   });
 
-  it('for voiding an approved invoice', () => {
+  it('is erased with the supplier if it is about voiding an approved invoice', () => {
     const story = new cast.PurchaseStory().order().deliver('600');
     story.invoice([{ kind: 'GOODS', minor: 58_000_00 }]);
     const [invoiceId = ''] = story.purchase.invoices.keys();

@@ -12,15 +12,22 @@ type FindInvoice<Action> = (
   id: string,
 ) => { readonly number: string; readonly total: Money } | undefined;
 
-const namingInvoices = <Action>(find: FindInvoice<Action>) => ({
+/** Shows the number and the total of the invoice that a credit note credits, or that a correction replaces. */
+const describeInvoices = <Action>(findInvoice: FindInvoice<Action>) => ({
   effects({ credits = '', corrects = '' }: JsonObject, action: Action) {
-    const wrong = find(action, corrects as string);
-    const { number: creditedNumber, total: creditedTotal } = find(action, credits as string) ?? {};
-    return { creditedNumber, creditedTotal, correctedNumber: wrong?.number, formerTotal: wrong?.total };
+    const corrected = findInvoice(action, corrects as string);
+    const credited = findInvoice(action, credits as string);
+    return {
+      creditedNumber: credited?.number,
+      creditedTotal: credited?.total,
+      correctedNumber: corrected?.number,
+      formerTotal: corrected?.total,
+    };
   },
 });
 
-const describingRun = {
+/** Shows a joint run by its start, its estimated cost and its participants. Setting `runId` to undefined hides it. */
+const runDescription = {
   effects({ runId }: JsonObject, { runs }: Asset) {
     const { start, estimatedCost, participants = [] } = runs.get(runId as string) ?? {};
     const sharedAmong = [...participants].map(([enterpriseId, { quantity }]) => ({ enterpriseId, quantity }));
@@ -30,17 +37,17 @@ const describingRun = {
 
 export const ownFirmProposals: AnyProposals = {
   changesOfPapers: {
-    CompleteRun: describingRun,
-    CancelRun: describingRun,
+    CompleteRun: runDescription,
+    CancelRun: runDescription,
     CorrectRunCost: {
-      ...describingRun,
+      ...runDescription,
       before: ({ runId }: JsonObject, { runs }: Asset) => ({ cost: runs.get(runId as string)?.bill?.cost }),
     },
-    RecordInvoice: namingInvoices(({ invoices }: Purchase, id) => invoices.get(id)),
+    RecordInvoice: describeInvoices(({ invoices }: Purchase, id) => invoices.get(id)),
     RecordRoundInvoice: {
-      ...namingInvoices(({ invoices }: Round, id) => invoices.find(({ owed }) => owed.invoiceId === id)?.owed),
+      ...describeInvoices(({ invoices }: Round, id) => invoices.find(({ owed }) => owed.invoiceId === id)?.owed),
       // The input has the freight only if it changes.
-      before: (said: JsonObject, round: Round) => pick(describeFormerPrices(said, round), Object.keys(said)),
+      before: (input: JsonObject, round: Round) => pick(describeFormerPrices(input, round), Object.keys(input)),
     },
   },
 };

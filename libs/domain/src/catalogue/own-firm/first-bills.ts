@@ -1,4 +1,5 @@
-// A first bill lowers no debt, so the accounts don't show who gains by it. Its figures are compared with what was agreed.
+// Finds the members who gain by a first bill that is too low. A first bill lowers no debt, so the accounts don't show
+// this gain. Its figures are compared with what was agreed instead.
 import { Decimal, lookUpFurther, type EnterpriseId } from '@jointly/kernel';
 import { getRules, type AssociationLookups } from '../../authority';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -24,18 +25,21 @@ function findBuyersBelowAgreed(purchase: Purchase, supplierId: unknown, known: K
   return invoiced.lt(lowest) ? [...confirmation.shares.keys()] : [];
 }
 
-/** The members that take an article which the last invoice has below its agreed price. All share a discount. */
+/**
+ * The members that take an article which the last invoice bills below its agreed price. If the invoice has a discount,
+ * all members gain, since they share it.
+ */
 function findTakersBelowAgreed(round: Round, { event }: TriedEvent, known: Known): EnterpriseId[] {
-  const paper = round.invoices.at(-1);
-  if (!paper) return [];
+  const invoice = round.invoices.at(-1);
+  if (!invoice) return [];
   const members = [...round.baskets.keys()];
-  if (sharedLinesOf(paper).some(({ amount }) => amount.minor < 0)) return members;
+  if (sharedLinesOf(invoice).some(({ amount }) => amount.minor < 0)) return members;
   const stream = priceListStream(event.association, round.priceListId);
   const articles = articlesIn(round, lookUpFurther(known, { priceList: stream }) as unknown as PriceListLookups);
-  const cheaper = paper.lines.filter(({ article, unitPrice }) =>
+  const cheaperLines = invoice.lines.filter(({ article, unitPrice }) =>
     isHigher(agreedLine(round, getOrThrow(articles, article)).unitPrice, unitPrice),
   );
-  return members.filter((id) => cheaper.some(({ article }) => new Decimal(takenOf(round, id, article)).gt(0)));
+  return members.filter((id) => cheaperLines.some(({ article }) => new Decimal(takenOf(round, id, article)).gt(0)));
 }
 
 /** The members that count as having come to a run, or that pay nothing for one that has begun. */
@@ -46,7 +50,11 @@ function findRunParticipants({ event: { type, data, recordedAt }, before }: Trie
   return [...participants.keys()].filter((id) => !absent.includes(id));
 }
 
-/** An invoice that waits for approval is seen by another person anyway. @throws LookupsMissing */
+/**
+ * The members who may gain by this event. An invoice that waits for approval is left out, since another person sees it
+ * anyway. A round's invoice waits if it has `grounds`.
+ * @throws LookupsMissing
+ */
 export function findGainersByFirstBill(tried: TriedEvent, known: Known): EnterpriseId[] {
   const { type, data } = tried.event;
   switch (type) {

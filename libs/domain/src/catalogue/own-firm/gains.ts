@@ -1,4 +1,5 @@
-// Who would gain by a decision that was tried: on their account, on their record, or by what is billed later.
+// Tries a decision without recording it, and finds the members who would gain by it: on their account, on their record
+// of reliability, or by what is billed later.
 import { difference } from 'es-toolkit';
 import {
   lookUpFurther,
@@ -34,7 +35,7 @@ export interface Effect {
   readonly clearsRecord?: true;
 }
 export type Effects = ReadonlyMap<EnterpriseId, Effect>;
-type Entry = readonly [EnterpriseId, Effect];
+type MemberEffect = readonly [EnterpriseId, Effect];
 
 /** The effects of a command's decision, and of all that would follow from it. @throws LookupsMissing */
 export function tryOut(
@@ -66,19 +67,24 @@ export function isShared(effects: Effects): boolean {
   return gaining > 1 && gaining > effects.size - gaining;
 }
 
-/** The next user of a machine can't wait for an approval of the last return. The user sees its bill and can dispute it. */
+/**
+ * Whether this is the owner's part of a charge for using a machine, and no reversal of it. It does not count as a gain,
+ * since the next user can't wait for an approval of the last return. The user sees its bill and can dispute it.
+ */
 const isOwnersFirstPart = ({ itemId, undoes }: Obligation): boolean =>
   chargeOfOwnersPart(itemId) !== undefined && undoes === undefined;
 
-function effectsOnAccounts(all: readonly Obligation[], association: AssociationId, known: Known): Entry[] {
-  const obligations = all.filter((one) => one.party.kind === 'MEMBER' && !isOwnersFirstPart(one));
-  const streamOf = (one: Obligation) => accountStream(association, one.party.id, bookOfCommand(one));
+/** Adds up for each member what the postings would add to its debt. */
+function effectsOnAccounts(postings: readonly Obligation[], association: AssociationId, known: Known): MemberEffect[] {
+  const obligations = postings.filter((posting) => posting.party.kind === 'MEMBER' && !isOwnersFirstPart(posting));
+  const accountStreamFor = (obligation: Obligation) =>
+    accountStream(association, obligation.party.id, bookOfCommand(obligation));
   // Only the account knows the amount of an item that is cancelled.
-  const streams = obligations.filter(({ amount }) => !amount).map(streamOf);
+  const streams = obligations.filter(({ amount }) => !amount).map(accountStreamFor);
   const accounts = lookUpFurther<AccountState>(known, Object.fromEntries(streams.map((stream) => [stream, stream])));
   const debts = new Map<EnterpriseId, Money>();
   for (const obligation of obligations) {
-    const account = accounts[streamOf(obligation)]?.state;
+    const account = accounts[accountStreamFor(obligation)]?.state;
     const owed = obligation.amount ?? (account?.status === 'OPEN' ? amountToCancel(account, obligation) : undefined);
     const id = obligation.party.id as EnterpriseId;
     if (owed) debts.set(id, money((debts.get(id)?.minor ?? 0) + owed.minor, owed.currency));
@@ -86,7 +92,7 @@ function effectsOnAccounts(all: readonly Obligation[], association: AssociationI
   return [...debts].map(([id, owed]) => [id, { isGain: owed.minor < 0, owed }]);
 }
 
-/** A sale states each member's result again whenever it changes, so its facts don't say what they replace. */
+/** The members that delivered too little to a sale that has ended, and were not released from their promise. */
 const findMissingDeliverers = (sale: Partial<Sale>): EnterpriseId[] =>
   sale.ended && sale.contract && sale.status !== 'CANCELLED'
     ? findShortMembers(sale as Sale).filter((id) => !isReleased(sale as Sale, id))
@@ -95,45 +101,54 @@ const findMissingDeliverers = (sale: Partial<Sale>): EnterpriseId[] =>
 /** The members for which a result that counted against them would be replaced. */
 function findClearedRecords({ event, before, after }: TriedEvent): EnterpriseId[] {
   const facts = factsOf(before, event, after);
+  // A sale states each member's result again whenever it changes, so its facts don't say what they replace.
   if (parseStreamId(event.stream).category === 'jointSale' && facts.some(({ fact }) => fact === 'obligationDue'))
     return difference(findMissingDeliverers(before as Sale), findMissingDeliverers(after as Sale));
-  return facts.flatMap((fact) =>
-    fact.fact === 'obligationDischarged' && fact.supersedes !== undefined && fact.outcome !== '0'
-      ? fact.enterprise
-      : [],
+  const members: EnterpriseId[] = [];
+  for (const fact of facts) {
+    if (fact.fact === 'obligationDischarged' && fact.supersedes !== undefined && fact.outcome !== '0')
+      members.push(fact.enterprise);
+  }
+  return members;
+}
+
+/** One effect for each member that is concerned. `gains` says which of them gain; by default, all do. */
+const listEffects = (
+  members: Iterable<EnterpriseId>,
+  gains: (member: EnterpriseId) => boolean = () => true,
+): MemberEffect[] => [...members].map((id) => [id, { isGain: gains(id) }]);
+
+/** A member that took less is billed for less. */
+function effectsOfHandOut(purchase: Purchase): MemberEffect[] {
+  if (!purchase.recordedHandOut) return [];
+  const { taken } = purchase.recordedHandOut;
+  const acceptedQuantity = ({ accepted }: Pick<Purchase, 'accepted'>, id: EnterpriseId) =>
+    Number(accepted?.get(id)?.value ?? 0);
+  const after = afterHandOut(purchase, taken);
+  return listEffects(
+    membersChangedBy(purchase, taken),
+    (id) => acceptedQuantity(after, id) < acceptedQuantity(purchase, id),
   );
 }
 
-const among = (members: Iterable<EnterpriseId>, gains: (member: EnterpriseId) => boolean = () => true): Entry[] =>
-  [...members].map((id) => [id, { isGain: gains(id) }]);
-
-/** A member that took less is billed for less. */
-function effectsOfHandOut(purchase: Purchase): Entry[] {
-  if (!purchase.recordedHandOut) return [];
-  const { taken } = purchase.recordedHandOut;
-  const valueIn = ({ accepted }: Pick<Purchase, 'accepted'>, id: EnterpriseId) => Number(accepted?.get(id)?.value ?? 0);
-  const after = afterHandOut(purchase, taken);
-  return among(membersChangedBy(purchase, taken), (id) => valueIn(after, id) < valueIn(purchase, id));
-}
-
 /** Some events post nothing yet, but change what will be billed, paid or demanded. */
-function effectsOnLaterBills({ event: { type, data }, before }: TriedEvent): Entry[] {
+function effectsOnLaterBills({ event: { type, data }, before }: TriedEvent): MemberEffect[] {
   switch (type) {
     case 'InvoiceRecorded':
-      return data['credits'] ? among((before as Purchase).confirmation?.shares.keys() ?? []) : [];
+      return data['credits'] ? listEffects((before as Purchase).confirmation?.shares.keys() ?? []) : [];
     case 'HandOutApproved':
       return effectsOfHandOut(before as Purchase);
     case 'RoundInvoiceRecorded':
-      return data['credits'] ? among((before as Round).baskets.keys()) : [];
+      return data['credits'] ? listEffects((before as Round).baskets.keys()) : [];
     case 'SaleDateMoved': {
       const short = new Set(findShortMembers(before as Sale));
-      return among(participants(before as Sale), (id) => short.has(id));
+      return listEffects(participants(before as Sale), (id) => short.has(id));
     }
     case 'ShareWithdrawn':
-      return among((before as Asset).shares.filter(Boolean).keys(), (id) => id !== data['enterpriseId']);
+      return listEffects((before as Asset).shares.filter(Boolean).keys(), (id) => id !== data['enterpriseId']);
     case 'TariffSet': {
       const { enterpriseId: ownerId } = (before as Asset).owner;
-      return among(ownerId ? [ownerId] : []);
+      return listEffects(ownerId ? [ownerId] : []);
     }
     default:
       return [];

@@ -93,19 +93,22 @@ describe('A credit note that lowers the bill of the treasurer’s firm', () => {
   });
 });
 
-describe('An officer can’t be the second person for', () => {
+describe('An officer whose firm would gain', () => {
   it.each([
     ['approve', true],
     ['reject', false],
-  ])('a new deadline after her firm has missed the old one, and a delegate can %s it', (_verdict, isFor) => {
-    const story = new cast.SaleStory().contracts(100, 100).ends();
-    appoint(story, committee, first);
-    const waiting = story.does(MoveSaleDate, { deliveryDueAt: later(story.world.now, days(5)) });
-    expect(decides(story, waiting, committee, undefined, isFor)).toBe('FAVOURS_OWN_FIRM');
-    expect(decides(story, waiting, delegateOf(third), third, isFor)).toBeUndefined();
-  });
+  ])(
+    'can’t decide on a new deadline after her firm has missed the old one, but a delegate can %s it',
+    (_verdict, isFor) => {
+      const story = new cast.SaleStory().contracts(100, 100).ends();
+      appoint(story, committee, first);
+      const waiting = story.does(MoveSaleDate, { deliveryDueAt: later(story.world.now, days(5)) });
+      expect(decides(story, waiting, committee, undefined, isFor)).toBe('FAVOURS_OWN_FIRM');
+      expect(decides(story, waiting, delegateOf(third), third, isFor)).toBeUndefined();
+    },
+  );
 
-  it('calling off a sale in which her firm has missed its delivery', () => {
+  it('can’t approve calling off a sale in which her firm has missed its delivery', () => {
     const story = new cast.SaleStory().contracts(100, 100).ends();
     appoint(story, treasurer, first);
     const waiting = story.does(CancelJointSale, { reason: 'Nobody delivered.' });
@@ -113,7 +116,7 @@ describe('An officer can’t be the second person for', () => {
     expect(decides(story, waiting, secondTreasurer)).toBeUndefined();
   });
 
-  it('a smaller hand-out to her firm, also before it is billed', () => {
+  it('can’t approve a smaller hand-out to her firm, even before it is billed', () => {
     const story = purchaseOf(2).order().deliver('1000');
     const waiting = story.does(RecordHandOut, { members: [{ enterpriseId: first, quantity: cast.kg(100) }] });
     expect(decides(story, waiting, treasurer)).toBe('FAVOURS_OWN_FIRM');
@@ -121,7 +124,7 @@ describe('An officer can’t be the second person for', () => {
   });
 
   it.each([false, true])(
-    'a corrected price that lowers only her firm’s bills (invoiced monthly: %s)',
+    'can’t approve a corrected price that lowers only her firm’s bills (invoiced monthly: %s)',
     (isInvoicedMonthly) => {
       const story = new cast.AssetStory({ rules: { isInvoicedMonthly } });
       story.uses(1, cast.tomorrow(8), cast.tomorrow(10));
@@ -133,7 +136,7 @@ describe('An officer can’t be the second person for', () => {
     },
   );
 
-  it('withdrawing the shares of her firm’s only partner', () => {
+  it('can’t approve withdrawing the shares of her firm’s only partner', () => {
     const story = new cast.AssetStory({ shareCapital: { shares: 100, capPercent: 100 } });
     for (const enterpriseId of [first, second]) story.does(IssueShare, { enterpriseId, shares: 10 });
     appoint(story, treasurer, first);
@@ -150,12 +153,14 @@ it('An officer approves a later deadline that all sellers get before it has pass
   expect(decides(story, waiting, committee)).toBeUndefined();
 });
 
-it('A change that waits seals each text that the events of a bill’s joint action seal', () => {
+it('A waiting change encrypts every field that the events of joint actions encrypt', () => {
   const ofJointActions = allEvents.filter(({ schema }) =>
     ['purchaseId', 'roundId', 'assetId', 'saleId', 'campaignId', 'fundingId'].some((id) => id in schema.properties),
   );
   const sealed = ofJointActions.flatMap(({ schema }) =>
-    Object.entries(schema.properties as object).flatMap(([field, one]) => ('sealed' in one ? field : [])),
+    Object.entries(schema.properties as object).flatMap(([field, fieldSchema]) =>
+      'sealed' in fieldSchema ? field : [],
+    ),
   );
   // The source of a hire rate is part of a baseline, which changes no bill.
   expect([...new Set(sealed)].filter((field) => !personalInput.includes(field as never))).toEqual(['source']);

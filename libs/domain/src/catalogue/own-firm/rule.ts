@@ -1,6 +1,7 @@
-// What favours an officer's own firm takes somebody else. No command declares this: each decision is tried, and its
-// effect on the members decides. A command that favours the sender's firm waits for another person. A step of a second
-// person is refused if it favours their firm, unless the members share the gain.
+// An officer can't decide alone on something that favours their own firm. No command declares this rule. Instead, each
+// decision is tried without being recorded, and its effects on the members are checked:
+// - A command that favours the sender's firm waits for another person.
+// - An approval (a "step") that favours the approver's firm is refused, unless the members share the gain.
 import { maxBy } from 'es-toolkit';
 import {
   firstRefusal,
@@ -52,6 +53,7 @@ const describeGain = (ownFirmId: EnterpriseId, { owed, clearsRecord }: Effect, e
   ...describeAccounts(effects),
 });
 
+/** Wraps a command, so that it is only proposed if it favours a firm of its sender. */
 const waitingIfFavoured = (definition: AnyCommandDefinition): AnyCommandDefinition => ({
   ...definition,
   decide(command: Command, state: State, known: Known) {
@@ -62,45 +64,52 @@ const waitingIfFavoured = (definition: AnyCommandDefinition): AnyCommandDefiniti
     const gains = findOwnGains(effects, command, state, known).filter(([id]) => id !== command.onBehalfOf);
     const largest = maxBy(gains, ([, { owed }]) => -(owed?.minor ?? 0));
     if (!largest) return decision;
-    const subjectId = findSubjectOfText(decision.events) ?? largest[0];
+    const [ownFirmId, effect] = largest;
+    const subjectId = findSubjectOfText(decision.events) ?? ownFirmId;
     return proposeOwnFirmChange(definition, command, state as object, {
       subjectId,
-      ...describeGain(...largest, effects),
+      ...describeGain(ownFirmId, effect, effects),
     });
   },
 });
 
-/** A command that is only asked about has no id. */
+/** Stands in for the id of a command that is only checked and not sent. */
 const draftId = '00000000-0000-4000-8000-000000000000' as CommandId;
 
-/** The refusal for an officer who could otherwise approve, and whose firm the approval would single out. */
-const isImpartial = (approve: AnyCommandDefinition) => (asked: Command, state: State, given: Known) => {
+/** Refuses an officer who could otherwise approve, if the approval would single out their firm. */
+function partialityRefusal(approve: AnyCommandDefinition, step: Command, state: State, known: Known) {
   // A form that is not filled in has no effect that could be tried.
-  const isComplete = (approve.input.required ?? []).every((field) => field in asked.data);
-  if (!isComplete || !isOfficer(asked, state, given)) return undefined;
+  const isComplete = (approve.input.required ?? []).every((field) => field in step.data);
+  if (!isComplete || !isOfficer(step, state, known)) return undefined;
   // Any member's delegate may confirm what was recorded for it, such as the weight of a delivery.
-  const member = approve.onBehalfOf && (given['enterprise']?.state as EnterpriseState | undefined);
-  if (member && actsFor(member, asked.actor, asked.now)) return undefined;
-  const command = {
-    ...asked,
-    type: approve.type,
-    id: (asked as Partial<Command>).id ?? draftId,
-    data: { ...asked.data },
-  };
-  const known = lookUpFor(approve, command, state, given);
-  if (firstRefusal(approve.policies, command, state, known)) return undefined;
-  const effects = tryOut(approve, command, state, given, approve.decide(command, state, known));
-  const singledOut = isShared(effects) ? new Map([...effects].filter(([, one]) => one.clearsRecord)) : effects;
-  return findOwnGains(singledOut, command, state, given).length > 0 ? refusal('FAVOURS_OWN_FIRM') : undefined;
-};
+  const member = approve.onBehalfOf && (known['enterprise']?.state as EnterpriseState | undefined);
+  if (member && actsFor(member, step.actor, step.now)) return undefined;
+
+  // The step may be a rejection, but it is always the approval that is tried.
+  const id = (step as Partial<Command>).id ?? draftId;
+  const approval = { ...step, type: approve.type, id, data: { ...step.data } };
+  const approvalLookups = lookUpFor(approve, approval, state, known);
+  if (firstRefusal(approve.policies, approval, state, approvalLookups)) return undefined;
+  const effects = tryOut(approve, approval, state, known, approve.decide(approval, state, approvalLookups));
+
+  // A cleared record singles a firm out even if the members share the gain.
+  const singledOut = isShared(effects) ? new Map([...effects].filter(([, effect]) => effect.clearsRecord)) : effects;
+  return findOwnGains(singledOut, approval, state, known).length > 0 ? refusal('FAVOURS_OWN_FIRM') : undefined;
+}
 
 const steps = new Map([ApproveOwnFirmChange, RejectOwnFirmChange].map((step) => [step.type, step]));
 const findCommand = (type = ''): AnyCommandDefinition | undefined => billingCommands.get(type) ?? steps.get(type);
 
-/** Whoever can't approve a proposal can't reject it either, so that one stand-in can do both. */
+/**
+ * Adds this rule to a command that can change members' bills. Whoever can't approve a proposal can't reject it either,
+ * so that one stand-in can do both.
+ */
 export function withOwnFirmRule(definition: AnyCommandDefinition): AnyCommandDefinition {
   if (!findCommand(definition.type)) return definition;
   if (!definition.isStep) return waitingIfFavoured(definition);
+  // Only a rejecting step has `findProposer`.
   const approve = definition.findProposer ? findCommand(definition.approvedBy) : definition;
-  return approve ? { ...definition, policies: [...definition.policies, isImpartial(approve)] } : definition;
+  if (!approve) return definition;
+  const isImpartial = (step: Command, state: State, known: Known) => partialityRefusal(approve, step, state, known);
+  return { ...definition, policies: [...definition.policies, isImpartial] };
 }

@@ -27,7 +27,16 @@ export type Known = Record<string, StreamState>;
  * The streams whose events lead to members' bills. Entries in accounts, runs of dues and disputes always take two
  * people, and have their own rules about who has an interest.
  */
-const categories = 'bulkPurchase orderRound sharedAsset jointSale campaign consortium funding sharingOut'.split(' ');
+const categories = [
+  'bulkPurchase',
+  'orderRound',
+  'sharedAsset',
+  'jointSale',
+  'campaign',
+  'consortium',
+  'funding',
+  'sharingOut',
+];
 
 const billingAggregates = indexBy(
   kinds.flatMap(({ aggregates }) => aggregates).filter(({ category }) => categories.includes(category)),
@@ -50,6 +59,7 @@ export const lookUpFor = (definition: AnyCommandDefinition, command: Command, st
     ...definition.lookupsOf?.(state, command.association, command.data),
   });
 
+/** An event of a trial, with the states of its stream before and after it. */
 export interface TriedEvent {
   readonly event: RecordedEvent;
   readonly before: unknown;
@@ -74,12 +84,14 @@ export class Trial {
       this.states.set(stream, after);
       this.events.push({ event, before, after });
     }
-    for (const event of events)
-      for (const [index, next] of processes.flatMap(({ react }) => react(asIfChargedAtOnce(event))).entries())
-        this.carryOut(next, index, event, command);
+    for (const event of events) {
+      const consequences = processes.flatMap(({ react }) => react(asIfChargedAtOnce(event)));
+      for (const [index, consequence] of consequences.entries()) this.carryOut(consequence, index, event, command);
+    }
     return this;
   }
 
+  /** Notes a posting to an account, or decides a further command and adds its events to the trial. */
   private carryOut({ type, association, data }: Consequence, index: number, cause: RecordedEvent, { now }: Command) {
     if (type === PostObligation.type) this.obligations.push(data as unknown as Obligation);
     const definition = billingCommands.get(type);
@@ -96,8 +108,10 @@ export class Trial {
 
   /** Streams that the trial has changed are looked up with these changes. */
   private asTried(known: Known): Known {
-    const tried = (one: StreamState) => ({ ...one, state: this.states.get(one.stream) ?? one.state });
-    return { ...known, ...Object.fromEntries(Object.entries(known).map(([name, one]) => [name, tried(one)])) };
+    const tried = { ...known };
+    for (const [name, lookup] of Object.entries(known))
+      tried[name] = { ...lookup, state: this.states.get(lookup.stream) ?? lookup.state };
+    return tried;
   }
 }
 

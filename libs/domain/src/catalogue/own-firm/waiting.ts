@@ -1,4 +1,5 @@
-// A command that favours its sender's firm waits as a proposed change. One pair of steps decides on all of them.
+// A command that favours its sender's firm waits as a proposed change. One pair of commands approves and rejects all
+// such changes. In their events, `said` is the input of the waiting command without its personal fields.
 import { isEqual, omit, pick } from 'es-toolkit';
 import {
   accept,
@@ -6,6 +7,7 @@ import {
   ifSet,
   newIdOf,
   optional,
+  orThrow,
   type AnyCommandDefinition,
   type Command,
   type Decision,
@@ -33,16 +35,19 @@ export function proposeOwnFirmChange(
     ([, change]) => change.by === actor && change.command === command && isEqual(change.said, said),
   );
   const details = { ...pick(data, personalInput), ...effects, ...(mayBeRecordedLater && { happenedAt: occurredAt }) };
-  return accept<DomainEvent>(...replaced.map(([changeId]) => ({ type: 'ChangeRejected', data: { changeId, said } })), {
+  const rejections = replaced.map(([changeId]) => ({ type: 'ChangeRejected', data: { changeId, said } }));
+  return accept<DomainEvent>(...rejections, {
     type: 'ChangeProposed',
     data: { changeId: newIdOf('change')(id), command, said, ...details },
   });
 }
 
-type Deciding = {
+type StepInput = {
   readonly changeId: string;
+  /** The type of the waiting command. */
   readonly command: string;
   readonly said: JsonObject;
+  /** The personal fields of its input, decrypted. */
   readonly opened?: JsonObject;
 };
 
@@ -52,43 +57,48 @@ function getDefinition(type: string): AnyCommandDefinition {
   return definition;
 }
 
-function findChange({ changes }: HasChanges, { changeId, said }: Deciding) {
+/** Finds the waiting change. Only changes of this kind have `withheld`: the placeholders for their personal fields. */
+function findChange({ changes }: HasChanges, { changeId, said }: StepInput) {
   const change = changes?.[changeId];
   return change?.withheld && isEqual(change.said, said) ? change : undefined;
 }
 
 /** The command as its proposer sent it. No decision can open its personal fields, so the approval brings them along. */
-function asSent(approval: Command<Deciding>, state: HasChanges, known: Known) {
+function restoreProposedCommand(approval: Command<StepInput>, state: HasChanges, known: Known) {
   const change = findChange(state, approval.data);
   if (!change) throw new RangeError(`The change ${approval.data.changeId} does not wait.`);
-  const { id, by: actor, command: type, said, withheld, happenedAt: occurredAt = approval.occurredAt } = change;
+  const { by: actor, command: type, said, withheld, happenedAt: occurredAt = approval.occurredAt } = change;
+  const id = orThrow(change.id, 'the id of the proposed command');
   const definition = getDefinition(type);
   const opened = pick(approval.data.opened ?? {}, Object.keys(withheld ?? {}));
   const command = { ...approval, type, id, actor, occurredAt, data: { ...said, ...withheld, ...opened } };
   return { definition, command, change, lookups: lookUpFor(definition, command, state, known) };
 }
 
-/** The sender or the approver could change the amounts afterwards, by changing what a bill is made from. */
-function amountsAreAsShown(approving: Command<Deciding>, state: HasChanges, known: Known) {
-  const { definition, command, change, lookups } = asSent(approving, state, known);
+/**
+ * The approval must post the amounts that the proposal shows. Otherwise the sender or the approver could change them
+ * afterwards, by changing what a bill is made from.
+ */
+function amountsAreAsShown(approving: Command<StepInput>, state: HasChanges, known: Known) {
+  const { definition, command, change, lookups } = restoreProposedCommand(approving, state, known);
   if (!change.accountsDigest) return undefined;
   const effects = tryOut(definition, command, state, known, definition.decide(command, state, lookups));
   return digestOfAccounts(effects) === change.accountsDigest ? undefined : refusal('AMOUNTS_CHANGED');
 }
 
-const withSaid = (command: Command<Deciding>): Command => ({ ...command, data: command.data.said });
+const withProposedInput = (command: Command<StepInput>): Command => ({ ...command, data: command.data.said });
 
-const { approval } = commandsIn<HasChanges, DomainEvent, AssociationLookups, Deciding>({
-  stream: (command) => getDefinition(command.data.command).stream(withSaid(command)),
-  lookups: (command) => withAssociation(withSaid(command)),
+const { approval } = commandsIn<HasChanges, DomainEvent, AssociationLookups, StepInput>({
+  stream: (command) => getDefinition(command.data.command).stream(withProposedInput(command)),
+  lookups: (command) => withAssociation(withProposedInput(command)),
   allowed: [
     // This refusal lets a member's delegate stand in where there is no other officer.
     ({ actor, data }, state) => (findChange(state, data)?.by === actor ? refusal('OWN_MATTER') : undefined),
-    (command, state, known) => firstRefusal(mayKeepBooks, withSaid(command), state, known),
+    (command, state, known) => firstRefusal(mayKeepBooks, withProposedInput(command), state, known),
   ],
 });
 
-const recorded = ({ changeId, said }: Deciding) => ({ changeId, said });
+const toEventData = ({ changeId, said }: StepInput) => ({ changeId, said });
 
 export const [ApproveOwnFirmChange, RejectOwnFirmChange]: readonly [AnyCommandDefinition, AnyCommandDefinition] =
   approval({
@@ -101,24 +111,24 @@ export const [ApproveOwnFirmChange, RejectOwnFirmChange]: readonly [AnyCommandDe
       rules: [
         // The change must still be possible. Time alone does not make it impossible.
         (approving, state, known) => {
-          const { definition, command, change, lookups } = asSent(approving, state, known);
+          const { definition, command, change, lookups } = restoreProposedCommand(approving, state, known);
           const asProposed = { ...command, now: change.at, occurredAt: change.happenedAt ?? change.at };
           return firstRefusal(definition.policies, asProposed, state, lookups);
         },
         amountsAreAsShown,
       ],
       decide(approving, state, known) {
-        const { definition, command, change, lookups } = asSent(approving, state, known);
+        const { definition, command, change, lookups } = restoreProposedCommand(approving, state, known);
         const decision = definition.decide(command, state, lookups);
         if (decision.refusal) return { events: [], refusal: decision.refusal };
         const time = ifSet({ occurredAt: change.happenedAt });
         const events = decision.events.map(({ type, data }) => ({ type, data, ...time }));
-        return { ...decision, events: [{ type: 'ChangeApproved', data: recorded(approving.data) }, ...events] };
+        return { ...decision, events: [{ type: 'ChangeApproved', data: toEventData(approving.data) }, ...events] };
       },
     },
     reject: {
       type: 'RejectOwnFirmChange',
       description: 'Another person rejects what favours an officer’s own firm, or that officer takes it back.',
-      decide: ({ data }) => accept({ type: 'ChangeRejected', data: recorded(data) }),
+      decide: ({ data }) => accept({ type: 'ChangeRejected', data: toEventData(data) }),
     },
   });
