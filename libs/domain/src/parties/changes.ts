@@ -1,4 +1,6 @@
-// What the proposals about people, enterprises, networks, clusters and rules change.
+// Says what the approver is shown for proposals about people, enterprises, networks, clusters and rules. By default,
+// these are the fields of the event. `leftOut` hides fields, `adds` and `effects` add new values, and `before` gives
+// the old values. A value that is set to undefined is hidden too.
 import { pick } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
 import type { PaperEvent } from '../authority/unconfirmed-commands';
@@ -21,13 +23,13 @@ const presentValues = (proposed: Values, present: Values): Values =>
 
 /** The same role of the same person, if it is in force. */
 function heldRole({ personId, role }: Values, { grants }: ActiveAssociation, now: Instant): Values {
-  const held = grants.find((grant) => grant.personId === personId && grant.role === role && isInForce(grant, now));
+  const heldGrant = grants.find((grant) => grant.personId === personId && grant.role === role && isInForce(grant, now));
   // The purpose of an audit is sealed into an earlier event, and can't be opened here.
-  const { purpose: _, ...scope } = held?.scope ?? {};
-  return { scope, end: held?.end, clusterIds: held?.clusterIds, actionIds: held?.actionIds };
+  const { purpose: _, ...scope } = heldGrant?.scope ?? {};
+  return { scope, end: heldGrant?.end, clusterIds: heldGrant?.clusterIds, actionIds: heldGrant?.actionIds };
 }
 
-const ofAssociation: ChangesByEvent<AssociationEvent, ActiveAssociation> = {
+const associationChanges: ChangesByEvent<AssociationEvent, ActiveAssociation> = {
   // Whoever confirms a role or a mandate also confirms where its holder's sign-in codes go.
   RoleGranted: { adds: ({ personId }) => presentContacts(personId), before: heldRole },
   RulesProposed: {
@@ -38,7 +40,7 @@ const ofAssociation: ChangesByEvent<AssociationEvent, ActiveAssociation> = {
   PaymentAccountProposed: { before: (_, { paymentAccount }) => ({ ...paymentAccount }) },
 };
 
-const ofCluster: ChangesByEvent<ClusterEvent, Cluster> = {
+const clusterChanges: ChangesByEvent<ClusterEvent, Cluster> = {
   ClusterStageProposed: {
     leftOut: ['to'],
     adds: ({ to }) => ({ stage: to }),
@@ -51,30 +53,33 @@ const unconfirmedEnterprises = (_: unknown, { enterprises, awaits }: Network): V
   enterpriseIds: [...enterprises].filter((id) => awaits.has(id)).sort(),
 });
 
-const ofNetwork: ChangesByEvent<NetworkEvent, Network> = {
+const networkChanges: ChangesByEvent<NetworkEvent, Network> = {
   NetworkJoined: {
     leftOut: ['enterpriseId', 'leadership'],
     effects: (data, network) => {
       const { leadership, previous, awaits } = network;
       // The present leader gets a mandate of these enterprises.
-      const { electionId: _, ...terms } =
-        (leadership && awaits.has(leadership.electionId) ? previous : leadership) ?? {};
+      const presentLeader = leadership && awaits.has(leadership.electionId) ? previous : leadership;
+      const { electionId: _, ...terms } = presentLeader ?? {};
       return { ...unconfirmedEnterprises(data, network), leader: terms };
     },
   },
   LeaderElected: {
     leftOut: ['leadership'],
     adds: ({ leadership }) => leadership,
-    effects: (data, network) =>
-      unconfirmedEnterprises(data, { ...network, awaits: network.awaits.deleteAll(network.afterElection ?? []) }),
+    effects: (data, network) => {
+      // Confirming an election does not cover the lists that were recorded after it.
+      const awaits = network.awaits.deleteAll(network.afterElection ?? []);
+      return unconfirmedEnterprises(data, { ...network, awaits });
+    },
     before: (_, { previous }) => ({ ...previous, electionId: undefined }),
   },
 };
 
-/** In the order in which the approver reads them. */
+/** The fields that say what the proposer's own firm gains, in the order in which the approver reads them. */
 const ownFirmGains = ['ownFirmId', 'ownFirmGain', 'clearsRecord', 'memberCount', 'accounts'] as const;
 
-const ofOthers: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent | ChangeEvent, unknown> = {
+const otherChanges: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent | ChangeEvent, unknown> = {
   // Only the login waits. It is stored as a hash, and the person who confirms it enters it again.
   EntryCorrected: {
     leftOut: [
@@ -126,4 +131,4 @@ const ofOthers: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent | Chan
   },
 };
 
-export const partyChanges = { ...ofAssociation, ...ofCluster, ...ofNetwork, ...ofOthers };
+export const partyChanges = { ...associationChanges, ...clusterChanges, ...networkChanges, ...otherChanges };

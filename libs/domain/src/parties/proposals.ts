@@ -1,16 +1,7 @@
-import {
-  parseStreamId,
-  type DomainEvent,
-  type EnterpriseId,
-  type RecordedEvent,
-  type JsonObject,
-  type JsonValue,
-  type PersonId,
-  ifSet,
-} from '@jointly/kernel';
+// Declares the proposals about parties: the events that open and end them, and the commands that decide on them.
+import type { DomainEvent, JsonObject, PersonId, RecordedEvent } from '@jointly/kernel';
 import type { PaperEvent } from '../authority/unconfirmed-commands';
 import { toTerms, type ProposalsOf } from '../framework/proposals';
-import { actionOfEdit } from './entry/binding-texts';
 import { partyChanges } from './changes';
 import type { ClusterEvent } from '../programme/state';
 import { contactIn, type Contact } from '../party-states/contact/state';
@@ -21,7 +12,7 @@ import type { EnterpriseEvent } from '../party-states/enterprise/events';
 import type { NetworkEvent } from './network/events';
 import type { PersonEvent } from '../party-states/person/events';
 import { type ChangeEvent } from '../framework/proposed-changes';
-import { pick } from 'es-toolkit';
+import { describeProposedChange, describeRecordedPaper } from './waiting-commands';
 
 type PartyEvent =
   | AssociationEvent
@@ -151,48 +142,8 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
             reject: 'EndMandate',
             data: { enterpriseId, mandateId: id, personId },
           },
-    ChangeProposed: ({ changeId, command, said, ownFirmId }) => ({
-      id: changeId,
-      kind: 'CHANGE',
-      ...(pick(said, [
-        'assetId',
-        'campaignId',
-        'consortiumId',
-        'enterpriseId',
-        'markId',
-        'networkId',
-        'personId',
-        'purchaseId',
-        'roundId',
-        'saleId',
-      ]) as object),
-      ...ifSet({ subjectId: (said['actionId'] ?? said['roundId']) as string | undefined }),
-      ...ifSet({ enterpriseId: (said['party'] as { readonly id: EnterpriseId } | undefined)?.id }),
-      ...actionOfEdit(said),
-      ...(command === 'CorrectCluster' && asNamedId(said['actionId'] as string)),
-      terms: toTerms({ command }),
-      ...(ownFirmId
-        ? { approve: 'ApproveOwnFirmChange', reject: 'RejectOwnFirmChange', data: { changeId, command, said } }
-        : { approve: `Approve${command}`, reject: `Reject${command}`, data: { changeId, said } }),
-    }),
-    WordRecorded: ({ wordId: id, enterpriseId, command, said: fields }, { stream }) => {
-      const { category, id: actionId } = parseStreamId(stream);
-      const kind = category.charAt(0).toUpperCase() + category.slice(1);
-      // Each kind names its joint action by a field of its own: `purchaseId`, `assetId`.
-      const actionField = Object.fromEntries(Object.entries(fields).filter(([, value]) => value === actionId));
-      const others = Object.entries(fields).filter(([field]) => field !== 'enterpriseId' && !(field in actionField));
-      return {
-        id,
-        kind: 'WORD',
-        subjectId: actionId,
-        enterpriseId,
-        ...actionField,
-        terms: toTerms({ command, ...Object.fromEntries<JsonValue>(others) }),
-        approve: `Confirm${kind}Word`,
-        reject: `TurnDown${kind}Word`,
-        data: { ...actionField, enterpriseId, wordId: id },
-      };
-    },
+    ChangeProposed: describeProposedChange,
+    WordRecorded: describeRecordedPaper,
   },
   changes: partyChanges,
   changesOfPapers: {

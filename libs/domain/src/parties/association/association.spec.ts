@@ -134,7 +134,7 @@ describe('the rules of an association', () => {
       .refuses('INVALID_INPUT');
   });
 
-  it('of an association that does not exist can’t be changed', () => {
+  it('can’t be changed for an association that does not exist', () => {
     given().when(ChangeRules, { costLimit }).refuses('NOT_FOUND');
   });
 });
@@ -169,7 +169,7 @@ describe('a role', () => {
       .refuses('NOT_FOUND');
   });
 
-  it('that has ended gives no more authority', () => {
+  it('gives no authority after its end', () => {
     const before = [founded(), roleGranted(hawi, 'COORDINATOR', { end: tomorrow })];
     const grant = { personId: hawi, role: 'TREASURER' as const };
     const start = given(...before).known(known);
@@ -205,7 +205,7 @@ describe('a role', () => {
       .refuses('NOT_PERMITTED');
   });
 
-  it('of an erased person is revoked without recording anything personal', () => {
+  it('is revoked without recording anything personal if its holder was erased', () => {
     const erased = { type: 'EntryErased', data: { subjectId: hawi, reason: 'OBJECTION' } };
     const revocation = { personId: hawi, role: 'TREASURER' as const };
     const start = given(...associationWith(roleGranted(hawi, 'TREASURER'))).known({
@@ -215,7 +215,7 @@ describe('a role', () => {
     expect(start.when(RevokeRole, revocation).events).toMatchObject([{ data: { said: revocation } }]);
   });
 
-  it('that was revoked gives no more authority', () => {
+  it('gives no authority once it is revoked', () => {
     given(...associationWith(roleGranted(hawi, 'COORDINATOR')))
       .when(RevokeRole, { personId: hawi, role: 'COORDINATOR' }, { actor: hawi })
       .next.known(known)
@@ -265,7 +265,7 @@ describe('an auditor', () => {
     grant({ scope, end: tomorrow }).then(roleGranted(hawi, 'AUDITOR', given));
   });
 
-  it('without scope or without end is not appointed', () => {
+  it('is not appointed without a scope or without an end', () => {
     grant({ scope }).refuses('AUDIT_NOT_BOUNDED');
     grant({ end: tomorrow }).refuses('AUDIT_NOT_BOUNDED');
   });

@@ -3,14 +3,15 @@ import { Type } from '@sinclair/typebox';
 import {
   accept,
   currencyDigits,
-  optional,
-  platform,
   described,
   isCurrency,
+  optional,
+  orThrow,
+  platform,
   type Aggregate,
-  type StreamState,
   type Policy,
   type StreamId,
+  type StreamState,
 } from '@jointly/kernel';
 import { personIsKnown, requiresOperator, type PersonLookups, type PlatformLookups } from '../../authority';
 import { refusal, noSuch } from '../../framework/refusals';
@@ -57,16 +58,18 @@ const idIsFree: CreateAssociationRule = ({ association }, { status }) =>
   status === 'ACTIVE' || association === platform ? refusal('ASSOCIATION_EXISTS') : undefined;
 
 /** The currency, time zone and language must exist, and no rule may be in another currency. */
-const profileIsValid: CreateAssociationRule = ({ data: { currency, timeZone, locale = 'en', rules } }) =>
-  (isCurrency(currency) ? undefined : refusal('UNKNOWN_CURRENCY')) ??
-  timeZoneRefusal(timeZone) ??
-  localeRefusal(locale) ??
-  (rules && foreignAmount(rules, currency, 'rules.'));
+const profileIsValid: CreateAssociationRule = ({ data: { currency, timeZone, locale = 'en', rules } }) => {
+  if (!isCurrency(currency)) return refusal('UNKNOWN_CURRENCY');
+  const refused = timeZoneRefusal(timeZone) ?? localeRefusal(locale);
+  if (refused) return refused;
+  return rules && foreignAmount(rules, currency, 'rules.');
+};
 
 const officersAreKnown: CreateAssociationRule = ({ data }, _state, known) => {
-  const unknownIndex = data.officers.findIndex(
-    ({ personId }) => known[`officer:${personId}`]!.state.status !== 'REGISTERED',
-  );
+  const unknownIndex = data.officers.findIndex(({ personId }) => {
+    const officer = orThrow(known[`officer:${personId}`], 'the lookup of an officer');
+    return officer.state.status !== 'REGISTERED';
+  });
   return unknownIndex < 0 ? undefined : noSuch('person', `officers.${unknownIndex}`);
 };
 

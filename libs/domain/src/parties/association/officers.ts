@@ -1,5 +1,5 @@
 // Roles in an association. A coordinator grants a role, and it takes effect once another person has confirmed it.
-import { accept, optional, recordAs, type Command, type PersonId, type Policy } from '@jointly/kernel';
+import { accept, optional, orThrow, recordAs, type Command, type PersonId, type Policy } from '@jointly/kernel';
 import {
   holdsOffice,
   personIsKnown,
@@ -26,9 +26,10 @@ import {
   isLimited,
   limitedRoles,
   limitFields,
+  roleField,
   rolesWithInterests,
   waitingGrant,
-  roleField,
+  type Role,
   type RoleGrant,
 } from '../../party-states/association/roles';
 import type { AssociationState } from '../../party-states/association/state';
@@ -79,12 +80,17 @@ const endsInTheFuture: GrantRoleRule = ({ now, data: { end } }) =>
  * A cluster development agent (CDA) must be impartial. So an agent can't get one of the `rolesWithInterests`, and a
  * person who has one can't become an agent.
  */
+function listConflictingRoles(role: Role): readonly Role[] {
+  if (role === 'CDA') return rolesWithInterests;
+  return rolesWithInterests.includes(role) ? ['CDA'] : [];
+}
+
+/** The person must hold no role that conflicts with the new one. */
 const staysImpartial: Policy<Pick<GrantRoleInput, 'personId' | 'role'>, AssociationState, unknown> = (
   { now, data: { personId, role } },
   association,
 ) => {
-  const conflictingRoles =
-    role === 'CDA' ? rolesWithInterests : rolesWithInterests.includes(role) ? (['CDA'] as const) : [];
+  const conflictingRoles = listConflictingRoles(role);
   return holdsRole(requireExisting(association).grants, personId, conflictingRoles, now, 'ANYWHERE')
     ? refusal('CDA_IS_IMPARTIAL')
     : undefined;
@@ -96,21 +102,22 @@ type GrantTerms = Omit<RoleGrant, 'scope' | 'awaits'>;
  * The association must keep a coordinator without an end date or limits. So the last one's role can't be replaced or
  * taken over by a role that has them.
  */
-const aLastingCoordinatorStays: Policy<GrantTerms, AssociationState, unknown> = (
-  { data: { personId, role, end, predecessorId = personId, ...limits } },
-  association,
-) =>
-  role === 'COORDINATOR' &&
-  (end !== undefined || isLimited(limits)) &&
-  [personId, predecessorId].some((one) => isLastCoordinator(requireExisting(association).grants, one))
-    ? refusal('LAST_COORDINATOR')
-    : undefined;
+const aLastingCoordinatorStays: Policy<GrantTerms, AssociationState, unknown> = ({ data }, association) => {
+  const { personId, role, end, predecessorId = personId, ...limits } = data;
+  const isRestricted = end !== undefined || isLimited(limits);
+  if (role !== 'COORDINATOR' || !isRestricted) return undefined;
+  const { grants } = requireExisting(association);
+  const replacesLastOne = isLastCoordinator(grants, personId) || isLastCoordinator(grants, predecessorId);
+  return replacesLastOne ? refusal('LAST_COORDINATOR') : undefined;
+};
 
-const predecessorHoldsRole: GrantRoleRule = ({ now, data: { personId, role, predecessorId } }, association) =>
-  predecessorId === undefined ||
-  (predecessorId !== personId && holdsRole(requireExisting(association).grants, predecessorId, [role], now, 'ANYWHERE'))
-    ? undefined
-    : refusal('ROLE_NOT_HELD', { field: 'predecessorId' });
+const predecessorHoldsRole: GrantRoleRule = ({ now, data: { personId, role, predecessorId } }, association) => {
+  if (predecessorId === undefined) return undefined;
+  const isHeldByAnother =
+    predecessorId !== personId &&
+    holdsRole(requireExisting(association).grants, predecessorId, [role], now, 'ANYWHERE');
+  return isHeldByAnother ? undefined : refusal('ROLE_NOT_HELD', { field: 'predecessorId' });
+};
 
 export const GrantRole = associationCommand({
   type: 'GrantRole',
@@ -162,7 +169,7 @@ const isProposedByAnother: ConfirmRoleRule = ({ actor, data }, association) => {
 
 /** Other coordinators may have left since the role was granted. */
 const aCoordinatorStillStays: ConfirmRoleRule = (command, association, known) => {
-  const data = waitingGrant(requireExisting(association).grants, command.data)!;
+  const data = orThrow(waitingGrant(requireExisting(association).grants, command.data), 'the waiting grant');
   return aLastingCoordinatorStays({ ...command, data }, association, known);
 };
 
@@ -200,13 +207,14 @@ const endsRole = (association: AssociationState, { now, data }: Command<RevokeRo
   !data.onlyProposed && holdsRole(requireExisting(association).grants, data.personId, [data.role], now, 'ANYWHERE');
 
 /** Everybody can resign. An unconfirmed role can be rejected by every officer. */
-const mayRevoke: RevokeRoleRule = (command, association, known) =>
-  command.actor === command.data.personId ||
-  (holdsOffice(association, command) &&
-    waitingGrant(requireExisting(association).grants, command.data) &&
-    !endsRole(association, command))
-    ? undefined
-    : byCoordinator(command, association, known);
+const mayRevoke: RevokeRoleRule = (command, association, known) => {
+  if (command.actor === command.data.personId) return undefined;
+  const isRejectionByOfficer =
+    holdsOffice(association, command) &&
+    waitingGrant(requireExisting(association).grants, command.data) !== undefined &&
+    !endsRole(association, command);
+  return isRejectionByOfficer ? undefined : byCoordinator(command, association, known);
+};
 
 const roleIsHeld: RevokeRoleRule = ({ data }, association) => {
   const { grants } = requireExisting(association);

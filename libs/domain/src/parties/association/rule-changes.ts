@@ -1,7 +1,17 @@
 // Changes of an association's rules. Somebody who could loosen a rule alone could act under it and tighten it again, so
 // a change needs a second person unless it is stricter or declared harmless here.
 import { pick } from 'es-toolkit';
-import { accept, canonicalJson, Decimal, defineCommand, ifSet, newIdOf, optional, type Policy } from '@jointly/kernel';
+import {
+  accept,
+  canonicalJson,
+  Decimal,
+  defineCommand,
+  ifSet,
+  newIdOf,
+  optional,
+  orThrow,
+  type Policy,
+} from '@jointly/kernel';
 import { officerOrDelegateRefusal, roleRefusal, type EnterpriseLookups, memberIdField } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { requireExisting } from '../../framework/existing';
@@ -40,25 +50,28 @@ const mayChangeAlone: { readonly [Name in RuleName]?: MayChange<Name> } = {
 };
 
 /** Decimals are compared as numbers, so "0.10" equals "0.1". A fee or a tax that is absent is zero. */
-const isSameValue = (one: StatedRules[RuleName] = '0', other: StatedRules[RuleName] = '0'): boolean =>
-  typeof one === 'string' && /^\d/.test(one)
-    ? new Decimal(one).eq(other as string)
-    : canonicalJson(one) === canonicalJson(other);
+function isSameValue(proposed: StatedRules[RuleName] = '0', present: StatedRules[RuleName] = '0'): boolean {
+  const isDecimal = typeof proposed === 'string' && /^\d/.test(proposed);
+  return isDecimal ? new Decimal(proposed).eq(present as string) : canonicalJson(proposed) === canonicalJson(present);
+}
 
-/** The rules that have other values than the present ones. Without a setting, the year starts in January. */
-export const changedRules = (rules: SomeRules, present: StatedRules): RuleName[] =>
-  (Object.keys(rules) as RuleName[]).filter(
-    (name) =>
-      !isSameValue(
-        rules[name],
-        { financialYearStartMonth: 1, reliabilityMinimumMonths: 1, networkNames: 'BOOKKEEPERS', ...present }[name],
-      ),
-  );
+/** What these optional rules mean while they are not set. */
+const impliedRules = { financialYearStartMonth: 1, reliabilityMinimumMonths: 1, networkNames: 'BOOKKEEPERS' } as const;
+
+/** The names of the rules that have other values than the present ones. */
+export function changedRules(rules: SomeRules, present: StatedRules): RuleName[] {
+  const rulesInEffect = { ...impliedRules, ...present };
+  return (Object.keys(rules) as RuleName[]).filter((name) => !isSameValue(rules[name], rulesInEffect[name]));
+}
 
 const mayBeChangedAlone = <Name extends RuleName>(name: Name, rules: SomeRules, present: StatedRules): boolean =>
   mayChangeAlone[name]?.(rules[name] as Required<StatedRules>[Name], present[name]) ?? false;
 
-function rulesChangedEvent({ rules: before }: ActiveAssociation, data: SomeRules, confirmed?: true): AssociationEvent {
+function rulesChangedEvent(
+  { rules: before }: ActiveAssociation,
+  data: SomeRules,
+  { confirmed }: { readonly confirmed?: true } = {},
+): AssociationEvent {
   const rules = { ...withRules(before, data), version: before.version + 1 };
   return { type: 'RulesChanged', data: { rules, ...ifSet({ confirmed }) } };
 }
@@ -80,8 +93,9 @@ export const ChangeRules = defineCommand<SomeRules, AssociationState, Record<nev
     const waiting = changed.filter((name) => !mayBeChangedAlone(name, data, present));
     if (waiting.length === 0) return accept(rulesChangedEvent(association, data));
     const atOnce = changed.filter((name) => !waiting.includes(name));
+    const immediateChange = atOnce.length > 0 ? [rulesChangedEvent(association, pick(data, atOnce))] : [];
     // The proposal comes last, because RulesChanged ends the one that waits.
-    return accept(...(atOnce.length > 0 ? [rulesChangedEvent(association, pick(data, atOnce))] : []), {
+    return accept(...immediateChange, {
       type: 'RulesProposed',
       data: { ruleChangeId: newIdOf('ruleChange')(id), rules: pick(data, waiting) },
     });
@@ -129,8 +143,10 @@ export const [ConfirmRules, RejectRules] = approval({
   approve: {
     type: 'ConfirmRules',
     description: 'Another person confirms proposed rules.',
-    decide: ({ data }, association) =>
-      accept(rulesChangedEvent(requireExisting(association), waitingChange(association, data)!.rules, true)),
+    decide({ data }, association) {
+      const { rules } = orThrow(waitingChange(association, data), 'the proposed rules');
+      return accept(rulesChangedEvent(requireExisting(association), rules, { confirmed: true }));
+    },
   },
   reject: {
     type: 'RejectRules',

@@ -25,7 +25,10 @@ type Decision = FieldValues<typeof thisContactFields>;
 const deciderDidNotRecordLogin: Policy<Decision, PersonState, AssociationLookups> = (
   { actor, data },
   { contacts, login },
-) => (contacts?.proposed[data.contact]?.signInBy === actor && login?.by === actor ? refusal('SAME_PERSON') : undefined);
+) => {
+  const recordedLogin = contacts?.proposed[data.contact]?.signInBy === actor && login?.by === actor;
+  return recordedLogin ? refusal('SAME_PERSON') : undefined;
+};
 
 export const [ConfirmContact, RejectContact] = personApproval({
   rules: [requiresOffice],
@@ -56,13 +59,13 @@ export const ConfirmFirstContacts = personCommand({
     'The person who confirms a role or a mandate also confirms the telephone number and the e-mail address with which its holder was entered. It takes two people.',
   fields: { personId: personIdSchema },
   rules: [requiresOffice],
-  decide: ({ actor, data: { personId } }, { contacts }) =>
-    accept(
-      ...contactKinds
-        .filter((contact) => {
-          const known = contacts?.known[contact];
-          return known && !known.isConfirmed && known.by !== actor;
-        })
-        .map((contact) => ({ type: 'ContactConfirmed' as const, data: { personId, contact } })),
-    ),
+  decide: ({ actor, data: { personId } }, { contacts }) => {
+    const confirmable = contactKinds.filter((contact) => {
+      const recorded = contacts?.known[contact];
+      return recorded && !recorded.isConfirmed && recorded.by !== actor;
+    });
+    return accept(
+      ...confirmable.map((contact) => ({ type: 'ContactConfirmed' as const, data: { personId, contact } })),
+    );
+  },
 });

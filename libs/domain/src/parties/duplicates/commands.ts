@@ -1,15 +1,17 @@
-// Two officers join two entries of one enterprise or person.
+// An enterprise or a person can be entered twice by mistake. Two officers then join the entries: the "original" stays,
+// and the "duplicate" leaves all lists. The commands are decided on the stream of the duplicate.
 import {
   accept,
   newIdOf,
   optional,
+  orThrow,
   recordAs,
+  type Command,
   type Instant,
   type PersonId,
   type Policy,
   type Refusal,
   type StreamState,
-  type Command,
 } from '@jointly/kernel';
 import { holdsOffice, isClusterAgent, requiresOffice, requiresRole, type AssociationLookups } from '../../authority';
 import type { AccountState } from '../../accounts/state/account';
@@ -53,6 +55,8 @@ const lookups = ({ association, data }: Command<Pair>) => ({
 });
 
 const findJoin = (entry: Entry): MayBeDuplicate['join'] => ('join' in entry ? entry.join : undefined);
+const requireJoinTerms = (entry: Entry): Join => orThrow(findJoin(entry), 'the joining of the entries').terms;
+/** "enterprise" or "person", from the beginning of the id. Other entries can't be joined. */
 const entryKind = (id: string) => /^(enterprise|person)_/.exec(id)?.[1];
 const isMemberEntry = (entry: Entry): boolean => 'membership' in entry && isMember(entry);
 
@@ -146,11 +150,14 @@ function findWaitingJoin(duplicate: Entry, joinId: string) {
 function eventsThatEndDuplicate(duplicate: Entry): EnterpriseEvent[] {
   if (!('mandates' in duplicate)) return [];
   const { enterpriseId, mandates } = duplicate;
-  const running = [...mandates.filter(({ endedAt }) => !endedAt).keys()].sort();
-  const ended = { type: 'MembershipEnded', data: { enterpriseId, reason: 'It was a duplicate entry.' } } as const;
+  const runningMandateIds = [...mandates.filter(({ endedAt }) => !endedAt).keys()].sort();
+  const membershipEnded = {
+    type: 'MembershipEnded',
+    data: { enterpriseId, reason: 'It was a duplicate entry.' },
+  } as const;
   return [
-    ...running.map((mandateId) => ({ type: 'MandateEnded' as const, data: { enterpriseId, mandateId } })),
-    ...(isMember(duplicate) ? [ended] : []),
+    ...runningMandateIds.map((mandateId) => ({ type: 'MandateEnded' as const, data: { enterpriseId, mandateId } })),
+    ...(isMember(duplicate) ? [membershipEnded] : []),
   ];
 }
 
@@ -167,11 +174,11 @@ export const ConfirmJoin = joinCommand({
       return secondPersonRefusal(actor, join?.terms.originalId === data.originalId ? join : noSuch('proposal'));
     },
     ...joiningRules,
-    ({ now }, duplicate, known) => holderRefusal(findJoin(duplicate)!.terms, now, known),
+    ({ now }, duplicate, known) => holderRefusal(requireJoinTerms(duplicate), now, known),
   ],
   decide: (_command, duplicate) =>
     accept<JoinEvent | EnterpriseEvent>(
-      { type: 'EntriesJoined', data: findJoin(duplicate)!.terms },
+      { type: 'EntriesJoined', data: requireJoinTerms(duplicate) },
       ...eventsThatEndDuplicate(duplicate),
     ),
 });
@@ -198,7 +205,7 @@ export const SeparateEntries = joinCommand({
     requiresRole('COORDINATOR'),
     (_command, duplicate) => (findJoin(duplicate)?.isConfirmed ? undefined : noSuch('joined entry', 'duplicateId')),
   ],
-  decide: (_command, duplicate) => accept({ type: 'EntriesSeparated', data: findJoin(duplicate)!.terms }),
+  decide: (_command, duplicate) => accept({ type: 'EntriesSeparated', data: requireJoinTerms(duplicate) }),
 });
 
 export const joinCommands = [JoinEntries, ConfirmJoin, RejectJoin, SeparateEntries];

@@ -13,7 +13,7 @@ import * as signInEvents from '../sign-in/events';
 import { collectEvents } from '../../framework/collect';
 import * as joinEvents from '../../party-states/duplicates/events';
 
-const aboutTheEntry = collectEvents(
+const registerEvents = collectEvents(
   enterpriseEvents,
   personEvents,
   contactEvents,
@@ -28,7 +28,7 @@ const aboutTheEntry = collectEvents(
 ).filter((event) => event !== PlotLocated);
 
 const typesWithoutHistory = new Set<string>([
-  ...aboutTheEntry.map(({ type }) => type),
+  ...registerEvents.map(({ type }) => type),
   'EnterpriseInvited',
   'LogInspected',
   'BillingDetailsSet',

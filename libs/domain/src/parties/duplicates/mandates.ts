@@ -14,11 +14,14 @@ type Lookups = { readonly duplicate: StreamState<EnterpriseState | PersonState> 
 const movedMandateId = (joinId: string, enterpriseId: string, personId: string) =>
   partId('mandate', joinId, `${enterpriseId} ${personId}`);
 
-/** Whether the mandate was confirmed and had not ended when the entries were joined. Elected mandates never move. */
+/** A mandate moves if it was confirmed and had not ended when the entries were joined. Elected mandates never move. */
 const canMove = ({ awaits, isElected, endedAt, end }: Mandate, joinedAt: Instant): boolean =>
   !awaits && !isElected && (!endedAt || endedAt >= joinedAt) && (!end || end > joinedAt);
 
-/** No mandate moves to a person who has or once had one of this enterprise: a join must not give back what was taken away. */
+/**
+ * No mandate moves to a person who has or once had one of this enterprise, since a join must not give back what was
+ * taken away.
+ */
 export const MoveMandate = enterpriseSystemCommand({
   type: 'MoveMandate',
   description: 'The system passes the mandate of a duplicate entry to the original.',
@@ -34,24 +37,28 @@ export const MoveMandate = enterpriseSystemCommand({
   decide: (
     { data: { joinId, duplicateId, joinedAt, enterpriseId, personId } },
     enterprise,
-    { duplicate: { state } }: Lookups,
+    { duplicate: { state: duplicate } }: Lookups,
   ) => {
-    const join = 'join' in state ? state.join : undefined;
+    const join = 'join' in duplicate ? duplicate.join : undefined;
     if (enterprise.status !== 'REGISTERED' || join?.terms.joinId !== joinId) return accept();
     // A duplicate enterprise has the mandates itself. Those of a duplicate person are in this enterprise.
-    const [source, holder] = 'mandates' in state ? [state, personId] : [enterprise, duplicateId];
-    const held = [...source.mandates.values()].filter((mandate) => mandate.personId === holder && !mandate.isElected);
+    const isDuplicateEnterprise = 'mandates' in duplicate;
+    const source = isDuplicateEnterprise ? duplicate : enterprise;
+    const holder = isDuplicateEnterprise ? personId : duplicateId;
+    const heldMandates = [...source.mandates.values()].filter(
+      (mandate) => mandate.personId === holder && !mandate.isElected,
+    );
     // A duplicate person's mandates end here. Those of a duplicate enterprise were ended by `ConfirmJoin`.
-    const ended = (source === enterprise ? held : [])
+    const endEvents = (source === enterprise ? heldMandates : [])
       .filter(({ endedAt }) => !endedAt)
       .map(({ mandateId }) => ({ type: 'MandateEnded' as const, data: { enterpriseId, mandateId } }));
-    const movable = held.find((one) => canMove(one, joinedAt));
-    if (!movable || everMandated(enterprise, personId)) return accept(...ended);
+    const movable = heldMandates.find((mandate) => canMove(mandate, joinedAt));
+    if (!movable || everMandated(enterprise, personId)) return accept(...endEvents);
     const { scopes, most, start, end } = movable;
     const terms = { scopes: [...scopes], start, ...ifSet({ most, end }) };
     const mandateId = movedMandateId(joinId, enterpriseId, personId);
     const moved = { enterpriseId, mandateId, personId, ...terms, joinId, recordedBy: join.by };
-    return accept<EnterpriseEvent>({ type: 'MandateMoved', data: moved }, ...ended);
+    return accept<EnterpriseEvent>({ type: 'MandateMoved', data: moved }, ...endEvents);
   },
 });
 

@@ -116,15 +116,14 @@ export const EndMembership = needsSecondPerson(
 
 const isKnownCluster: Policy<unknown, EnterpriseState, AssociationLookups & ClusterLookups> = clusterExists;
 
-/** A consortium counts as no member in any figure, and may own a book. */
+/** No enterprise becomes or ceases to be a consortium, since a consortium counts as no member and may own a book. */
 const keepsConsortiumApart: Policy<{ readonly kind?: EnterpriseKind }, EnterpriseState, unknown> = (
-  { data },
+  { data: { kind: newKind } },
   state,
 ) => {
-  const kinds = [data.kind, requireExisting(state).kind];
-  return data.kind && kinds[0] !== kinds[1] && kinds.includes('CONSORTIUM')
-    ? refusal('CONSORTIUM_KEEPS_KIND')
-    : undefined;
+  const presentKind = requireExisting(state).kind;
+  if (!newKind || newKind === presentKind) return undefined;
+  return newKind === 'CONSORTIUM' || presentKind === 'CONSORTIUM' ? refusal('CONSORTIUM_KEEPS_KIND') : undefined;
 };
 
 export const ReclassifyEnterprise = needsSecondPerson(

@@ -8,11 +8,16 @@ import { systemOnly } from '../../framework/system-only';
 import type { EnterpriseEvent } from '../../party-states/enterprise/events';
 import type { EnterpriseState } from '../../party-states/enterprise/state';
 
-type Named = { readonly enterpriseId: EnterpriseId };
+type NamesEnterprise = { readonly enterpriseId: EnterpriseId };
 
-const stream = ({ association, data }: Command<Named>) => enterpriseStream(association, data.enterpriseId);
+const stream = ({ association, data }: Command<NamesEnterprise>) => enterpriseStream(association, data.enterpriseId);
 
-export const { command: enterpriseCommand } = commandsIn<EnterpriseState, EnterpriseEvent, AssociationLookups, Named>({
+export const { command: enterpriseCommand } = commandsIn<
+  EnterpriseState,
+  EnterpriseEvent,
+  AssociationLookups,
+  NamesEnterprise
+>({
   stream,
   lookups: withAssociation,
 });
@@ -21,7 +26,7 @@ export const { command: enterpriseSystemCommand } = commandsIn<
   EnterpriseState,
   EnterpriseEvent,
   Record<never, never>,
-  Named
+  NamesEnterprise
 >({
   stream,
   allowed: [systemOnly],

@@ -76,7 +76,7 @@ describe('registering an enterprise', () => {
     ['name', { name: 'x'.repeat(201) }],
     ['size', { size: 'HUGE' as 'MICRO' }],
     ['sector', { sector: '' }],
-  ])('with an invalid %s is refused', (field, change) => {
+  ])('is refused with an invalid %s', (field, change) => {
     const { refusal } = given()
       .known(known)
       .when(RegisterEnterprise, { ...registration, ...change });
@@ -136,7 +136,7 @@ describe('a mandate', () => {
     start.when(EndMandate, ending, { actor: stranger }).refuses('NOT_PERMITTED');
   });
 
-  it('of an unknown enterprise can’t be ended', () => {
+  it('can’t be ended for an unknown enterprise', () => {
     given().known({ association }).when(EndMandate, ending).refuses('NOT_FOUND');
   });
 
@@ -144,7 +144,7 @@ describe('a mandate', () => {
     start.when(EndMandate, ending).next.when(EndMandate, ending, { key: 'again' }).refuses('NOT_FOUND');
   });
 
-  it('that has ended gives no right to act, but stays on record', () => {
+  it('gives no right to act once it has ended, but stays on record', () => {
     const end = later(anHourLater, days(1));
     const state = (...more: readonly DomainEvent[]) =>
       given(...memberPress(delegateAppointed(hawi, { end }), ...more))
@@ -196,7 +196,7 @@ describe('erasing an enterprise', () => {
     expect(code((story) => story.reject(story.enter(member, 1000_00)))).toBeUndefined();
   });
 
-  it('a second time changes nothing, even after a new charge', () => {
+  it('changes nothing the second time, even after a new charge', () => {
     const story = leaves(new PurchaseStory().order().deliver('600'));
     const nothing = { refusal: undefined, events: [] };
     expect([erases(story).events.length, erases(story)]).toEqual([1, nothing]);

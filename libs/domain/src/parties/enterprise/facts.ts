@@ -9,11 +9,11 @@ import { mapValues } from 'es-toolkit';
 
 /** Who was a member, and when. Participation is measured against the members. */
 export const enterpriseFacts: FactTable<EnterpriseState, EnterpriseEvent> = {
-  MemberAdmitted: (before, { data }) => membershipFacts(before, data.enterpriseId, true),
-  MembershipEnded: (before, { data }) => membershipFacts(before, data.enterpriseId, false),
+  MemberAdmitted: (before, { data }) => membershipFacts(before, data.enterpriseId, { active: true }),
+  MembershipEnded: (before, { data }) => membershipFacts(before, data.enterpriseId, { active: false }),
   ...forJoinEvents(noFacts),
-  EntriesJoined: (_before, { data }) => duplicateFacts(data.duplicateId, true),
-  EntriesSeparated: (_before, { data }) => duplicateFacts(data.duplicateId, false),
+  EntriesJoined: (_before, { data }) => duplicateFacts(data.duplicateId, { isJoined: true }),
+  EntriesSeparated: (_before, { data }) => duplicateFacts(data.duplicateId, { isJoined: false }),
   ...mapValues(correctionFolds, () => noFacts),
   ...withoutFacts(
     'EnterpriseRegistered',
@@ -29,7 +29,7 @@ export const enterpriseFacts: FactTable<EnterpriseState, EnterpriseEvent> = {
 };
 
 /** People are joined by the same events, and are in no figure. */
-const duplicateFacts = (id: string, isJoined: boolean): NewFact[] =>
+const duplicateFacts = (id: string, { isJoined }: { readonly isJoined: boolean }): NewFact[] =>
   id.startsWith('enterprise_')
     ? [{ fact: 'duplicate', enterprise: id as EnterpriseId, isJoined, action: { kind: 'enterprise', id } }]
     : [];
@@ -38,7 +38,11 @@ const duplicateFacts = (id: string, isJoined: boolean): NewFact[] =>
  * A consortium itself is not counted as a member, since its members are. Membership belongs to no joint action, so
  * `action` names the enterprise.
  */
-const membershipFacts = (before: EnterpriseState, enterprise: EnterpriseId, active: boolean): NewFact[] =>
+const membershipFacts = (
+  before: EnterpriseState,
+  enterprise: EnterpriseId,
+  { active }: { readonly active: boolean },
+): NewFact[] =>
   requireExisting(before).kind === 'CONSORTIUM'
     ? []
     : [{ fact: 'membership', enterprise, active, action: { kind: 'enterprise', id: enterprise } }];

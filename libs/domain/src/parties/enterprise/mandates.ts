@@ -2,13 +2,14 @@
 // person confirmed.
 import {
   accept,
+  described,
   newIdOf,
   optional,
-  described,
+  orThrow,
   recordAs,
   type Command,
-  type Policy,
   type PersonId,
+  type Policy,
 } from '@jointly/kernel';
 import {
   enterpriseRefusal,
@@ -68,12 +69,12 @@ const isNoAgent: AppointDelegateRule = ({ now, data }, _state, { association }) 
  */
 const findAppointingMandate = (enterprise: EnterpriseState, { actor, now, data }: Command<AppointDelegateInput>) =>
   requireExisting(enterprise).mandates.find(
-    (held) =>
-      held.personId === actor &&
-      !held.isElected &&
-      isMandateInForce(held, now) &&
-      data.scopes.every((scope) => held.scopes.includes(scope)) &&
-      (held.end === undefined || (data.end !== undefined && data.end <= held.end)),
+    (mandate) =>
+      mandate.personId === actor &&
+      !mandate.isElected &&
+      isMandateInForce(mandate, now) &&
+      data.scopes.every((scope) => mandate.scopes.includes(scope)) &&
+      (mandate.end === undefined || (data.end !== undefined && data.end <= mandate.end)),
   );
 
 /**
@@ -81,12 +82,12 @@ const findAppointingMandate = (enterprise: EnterpriseState, { actor, now, data }
  * could bind any enterprise without its consent.
  */
 const isAuthorised: AppointDelegateRule = (command, enterprise, known) => {
-  const refused = roleRefusal(known.association.state, command, ['COORDINATOR'], 'the enterprise’s own delegate');
-  if (!findAppointingMandate(enterprise, command))
-    return refused ?? (command.data.evidence ? undefined : refusal('EVIDENCE_NEEDED'));
-  // A delegate's word needs no confirmation, so the login is checked now. Without it, a coordinator can still use a paper.
-  const wrongLogin = hasThisLogin(command, enterprise, known);
-  return wrongLogin && !refused && command.data.evidence ? undefined : wrongLogin;
+  const lacksRole = roleRefusal(known.association.state, command, ['COORDINATOR'], 'the enterprise’s own delegate');
+  const isRecordedFromPaper = !lacksRole && command.data.evidence !== undefined;
+  if (isRecordedFromPaper) return undefined;
+  if (!findAppointingMandate(enterprise, command)) return lacksRole ?? refusal('EVIDENCE_NEEDED');
+  // Nobody confirms what a delegate gives, so the login of the new holder is checked now.
+  return hasThisLogin(command, enterprise, known);
 };
 
 const endsInTheFuture: AppointDelegateRule = ({ now, data: { start = now, end } }) =>
@@ -98,8 +99,8 @@ const replacedMandates = (
   { enterpriseId, personId, scopes }: FieldValues<typeof appointDelegateFields>,
 ): EnterpriseEvent[] =>
   [...requireExisting(enterprise).mandates.values()]
-    .filter((held) => held.personId === personId && held.awaits !== undefined && !held.endedAt)
-    .filter((held) => held.scopes.some((scope) => scopes.includes(scope)))
+    .filter((mandate) => mandate.personId === personId && mandate.awaits !== undefined && !mandate.endedAt)
+    .filter((mandate) => mandate.scopes.some((scope) => scopes.includes(scope)))
     .map(({ mandateId }) => ({ type: 'MandateEnded', data: { enterpriseId, mandateId } }));
 
 /** The id of the mandate that this command gives. */
@@ -114,10 +115,11 @@ export const AppointDelegate = enterpriseCommand({
   rules: [isRegistered, isAuthorised, personIsKnown, personIsNoDuplicate, isNoAgent, endsInTheFuture],
   decide: (command, enterprise, known) => {
     const { identity: _, evidence, ...mandate } = command.data;
-    const actorsMandate = !hasThisLogin(command, enterprise, known) && findAppointingMandate(enterprise, command);
+    const isLoginRight = hasThisLogin(command, enterprise, known) === undefined;
+    const actorsMandate = isLoginRight && findAppointingMandate(enterprise, command);
     const consent = actorsMandate
       ? { how: 'DELEGATE' as const, mandateId: actorsMandate.mandateId }
-      : { how: 'RECORDED_ON_BEHALF' as const, evidence: evidence! };
+      : { how: 'RECORDED_ON_BEHALF' as const, evidence: orThrow(evidence, 'the signed mandate') };
     const data = { start: command.now, ...mandate, mandateId: newMandateId(command.id), consent };
     return accept({ type: 'DelegateAppointed', data }, ...replacedMandates(enterprise, command.data));
   },
@@ -138,10 +140,10 @@ const isProposedByAnother: ConfirmMandateRule = ({ actor, now, data }, enterpris
   if (!isWaiting) return noSuch('proposal');
   // Officers confirm their own mandate only if there is no third officer, and the other one has no interest in it.
   const by = mandate.awaits;
-  const isThird = (officer: PersonId) =>
+  const isThirdOfficer = (officer: PersonId) =>
     officer !== by && officer !== actor && holdsOffice(known.association.state, { actor: officer, now });
   const isOwnMatter =
-    data.personId === actor && (everMandated(enterprise, by) || listOfficers(known, now).some(isThird));
+    data.personId === actor && (everMandated(enterprise, by) || listOfficers(known, now).some(isThirdOfficer));
   return secondPersonRefusal(actor, { by }) ?? (isOwnMatter ? refusal('OWN_MATTER') : undefined);
 };
 

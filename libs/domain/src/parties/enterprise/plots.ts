@@ -1,5 +1,5 @@
 // Where the plots of an enterprise are, so that a buyer can see where a harvest grew.
-import { accept, optional, described, type Policy } from '@jointly/kernel';
+import { accept, described, optional, orThrow, type Policy } from '@jointly/kernel';
 import { roleRefusal, type AssociationLookups } from '../../authority';
 import { requireExisting } from '../../framework/existing';
 import { refusal } from '../../framework/refusals';
@@ -18,7 +18,7 @@ const locatingFields = {
 };
 type Rule = Policy<FieldValues<typeof locatingFields>, EnterpriseState, AssociationLookups>;
 
-/** Degrees with a point and an ordinary minus. Undefined if the text is no number up to `maxDegrees`. */
+/** Normalises degrees: "−13,74°" becomes "-13.74". Returns undefined if the text is no number up to `maxDegrees`. */
 function readDegrees(text: string, maxDegrees: number): string | undefined {
   const plain = text.trim().replace(',', '.').replace('−', '-').replace(/°$/, '');
   return /^-?\d{1,3}(\.\d{1,10})?$/.test(plain) && Math.abs(Number(plain)) <= maxDegrees ? plain : undefined;
@@ -43,10 +43,11 @@ export const LocatePlot = enterpriseCommand({
   fields: locatingFields,
   rules: [isRegistered, mayLocate, isOnEarth],
   decide: ({ data: { latitude, longitude, ...plotIds } }) => {
-    const place = latitude !== undefined && {
-      latitude: readDegrees(latitude, 90)!,
-      longitude: readDegrees(longitude!, 180)!,
+    if (latitude === undefined) return accept({ type: 'PlotLocated', data: plotIds });
+    const coordinates = {
+      latitude: orThrow(readDegrees(latitude, 90), 'a valid latitude'),
+      longitude: orThrow(readDegrees(orThrow(longitude, 'the longitude'), 180), 'a valid longitude'),
     };
-    return accept({ type: 'PlotLocated', data: { ...plotIds, ...place } });
+    return accept({ type: 'PlotLocated', data: { ...plotIds, ...coordinates } });
   },
 });

@@ -15,20 +15,27 @@ interface Binding {
 export const withFundingOfCampaign = ({ association, data: { id } }: EntryCommand) =>
   id.startsWith('campaign_') ? { funding: fundingStream(association, id) } : {};
 
-/** Whether it edits the required quality under a sale's contract, or the rule for sales of a campaign that members pay for. */
+/**
+ * Whether the command edits a text that binds members:
+ * - the required quality of a sale that has a contract, or
+ * - the rule for sales of a campaign that has reported sales, or for which members have raised money.
+ */
 export function editsBindingText(state: object, { data }: Command<Edit>, known: object): boolean {
-  const edited = textEvents(data).map((event) => 'edited' in event.data && event.data.edited);
+  const editedTexts = textEvents(data).map((event) => 'edited' in event.data && event.data.edited);
   const { contract, sales } = state as Binding;
-  if (data.id.startsWith('sale_')) return edited.includes('SPECIFICATION') && contract !== undefined;
-  if (!edited.includes('SALES_RULE')) return false;
-  const { fundings } = (known as { readonly funding?: StreamState<Binding> }).funding?.state ?? {};
-  return sales?.isEmpty() === false || fundings?.some(({ isRaised }) => isRaised) === true;
+  if (data.id.startsWith('sale_')) return editedTexts.includes('SPECIFICATION') && contract !== undefined;
+  if (!editedTexts.includes('SALES_RULE')) return false;
+  if (sales && !sales.isEmpty()) return true;
+  const { funding } = known as { readonly funding?: StreamState<Binding> };
+  return funding?.state.fundings?.some(({ isRaised }) => isRaised) === true;
 }
 
-/** The joint action that an edit which waits is about. */
+/** Names the joint action that a waiting edit is about, such as `{ saleId }`. */
 export function actionOfEdit({ id }: JsonObject) {
   if (typeof id !== 'string') return {};
   if (id.startsWith('purchase_')) return { purchaseId: id };
   if (id.startsWith('consortium_')) return { consortiumId: id };
-  return id.startsWith('sale_') ? { saleId: id } : id.startsWith('campaign_') ? { campaignId: id } : {};
+  if (id.startsWith('sale_')) return { saleId: id };
+  if (id.startsWith('campaign_')) return { campaignId: id };
+  return {};
 }

@@ -20,14 +20,14 @@ type Action = { readonly status: string; readonly clusterId?: string };
 type Lookups = AssociationLookups & ClusterLookups;
 type Rule = Policy<Input, Action, Lookups>;
 
-/** Undefined for anything but a joint action. */
+/** The stream of the joint action that the command names. It is undefined if the id is not that of a joint action. */
 export const actionStream = (command: EntryCommand): StreamId | undefined =>
   /^(purchase|round|asset|sale|campaign|consortium)_/.test(command.data.id) ? titledStream(command) : undefined;
 
 const actionExists: Rule = (_command, { clusterId }) => (clusterId ? undefined : noSuch('joint action', 'actionId'));
 
 /** Clusters are the association's. So its officers can also move a consortium, which may have none of its own yet. */
-const holds =
+const requiresRoleOrOffice =
   (...roles: readonly Role[]): Policy<Input, object, AssociationLookups> =>
   (command, action, known) => {
     const place = placeOf(action, command.data);
@@ -37,7 +37,7 @@ const holds =
 
 /** The sender needs the right to start a joint action in the new cluster. */
 const coordinatesNewCluster: Rule = (command, _action, known) =>
-  holds('COORDINATOR')(command, { clusterId: command.data.clusterId }, known);
+  requiresRoleOrOffice('COORDINATOR')(command, { clusterId: command.data.clusterId }, known);
 
 /** Roles can be limited to a cluster, so the move changes who sees the joint action and who decides in it. */
 export const CorrectCluster = needsSecondPerson(
@@ -45,17 +45,17 @@ export const CorrectCluster = needsSecondPerson(
     type: 'CorrectCluster',
     description:
       'A coordinator of both clusters moves a joint action to the right one, at any stage. All its figures then count there, and roles that are limited to a cluster follow. Nothing that members agreed to changes. It takes two people.',
-    // No campaign has the id of something else, so that stream is empty.
+    // Any other id is sent to a campaign's stream. That stream is empty, so `actionExists` refuses the command.
     stream: ({ association, data: { actionId: id } }) =>
       actionStream({ association, data: { id } }) ?? campaignStream(association, id),
     lookups: withCluster,
     input,
-    policies: [holds('COORDINATOR'), actionExists, clusterExists, coordinatesNewCluster],
+    policies: [requiresRoleOrOffice('COORDINATOR'), actionExists, clusterExists, coordinatesNewCluster],
     decide: ({ data }, { clusterId: formerClusterId = data.clusterId }) =>
       formerClusterId === data.clusterId
         ? accept()
         : accept({ type: 'ClusterCorrected', data: { ...data, formerClusterId } }),
   }),
   ({ clusterId }, { data }) => clusterId !== data.clusterId,
-  holds('TREASURER', 'COORDINATOR'),
+  requiresRoleOrOffice('TREASURER', 'COORDINATOR'),
 );

@@ -1,18 +1,21 @@
-// Corrects names and titles, and erases personal data.
+// Two commands that work on any "entry" of the register, such as a person, an enterprise or a supplier. `CorrectEntry`
+// corrects names, titles and contacts, and `EraseEntry` erases personal data. The beginning of the id says which kind
+// of entry it is.
 import { omit, omitBy } from 'es-toolkit';
 import { Type, type Static } from '@sinclair/typebox';
 import {
   accept,
   defineCommand,
-  optional,
   described,
+  optional,
+  orThrow,
   streamId,
   type Command,
   type EnterpriseId,
-  type StreamState,
   type PersonId,
   type Policy,
   type StreamId,
+  type StreamState,
 } from '@jointly/kernel';
 import { administersPeople, needsSecondPerson, type AssociationLookups, type PlatformLookups } from '../../authority';
 import { isSettled } from '../../accounts/state/balances';
@@ -65,20 +68,22 @@ import {
 } from './texts';
 
 type Entry = PersonState | EnterpriseState | SupplierState;
-interface OfEntry {
+interface NamesEntry {
   readonly id: string;
 }
 
 /** The ids of enterprises and suppliers begin with the category of their stream. All others are people's. */
-export const partyStream = ({ association, data: { id } }: EntryCommand): StreamId =>
-  streamId(/^(enterprise|supplier)(?=_)/.exec(id)?.[0] ?? 'person', association, id);
+export function partyStream({ association, data: { id } }: EntryCommand): StreamId {
+  const category = /^(enterprise|supplier)_/.exec(id)?.[1] ?? 'person';
+  return streamId(category, association, id);
+}
 
 const notFound = noSuch('entry', 'id');
 
 interface HasStatus {
   readonly status: string;
 }
-const exists: Policy<OfEntry, HasStatus, unknown> = (_command, { status }) =>
+const exists: Policy<NamesEntry, HasStatus, unknown> = (_command, { status }) =>
   status === 'ABSENT' ? notFound : undefined;
 
 const correction = objectSchema({
@@ -118,9 +123,10 @@ const onlyPeopleHaveContacts: CorrectionRule = ({ data }) => {
 const prefixByField = { institution: 'supplier_', isBuyer: 'supplier_', registrationNumber: 'enterprise_' };
 
 const hasTheseDetails: CorrectionRule = ({ data }) => {
-  const [field] =
-    Object.entries(prefixByField).find(([name, prefix]) => name in data && !data.id.startsWith(prefix)) ?? [];
-  return field === undefined ? undefined : refusal('NO_SUCH_TEXT', { field });
+  for (const [field, prefix] of Object.entries(prefixByField)) {
+    if (field in data && !data.id.startsWith(prefix)) return refusal('NO_SUCH_TEXT', { field });
+  }
+  return undefined;
 };
 
 type IdentityLookups = { readonly identity: StreamState<IdentityState> };
@@ -133,12 +139,12 @@ type CorrectionEvents = (EntryEvent | ContactEvent | CorrectionEvent)[];
 const correctedAtOnce = (subjectId: string, fields: Omit<Correction, 'id' | 'removes'>): CorrectionEvents =>
   Object.keys(fields).length > 0 ? [{ type: 'EntryCorrected', data: { subjectId, ...fields } }] : [];
 
-/** An enterprise or a supplier. Only suppliers have contacts. What stays the same needs no second person. */
+/** The corrections of an enterprise or a supplier. Values that equal the `former` ones are left out. */
 function firmCorrections(command: Command<Correction>): CorrectionEvents {
-  const { id, former = {}, ...given } = omit(command.data, ['registrationNumber', 'legalIdentity']);
+  const { id, former = {}, ...values } = omit(command.data, ['registrationNumber', 'legalIdentity']);
   const isUnchanged = (value: unknown, field: string) => String(value) === (former as Record<string, unknown>)[field];
-  const { name, phone, email, ...others } = omitBy(given, isUnchanged);
-  return [...correctedAtOnce(id, others), ...proposedCorrections(command, { name, phone, email })];
+  const { name, phone, email, ...otherValues } = omitBy(values, isUnchanged);
+  return [...correctedAtOnce(id, otherValues), ...proposedCorrections(command, { name, phone, email })];
 }
 
 function personCorrections(command: Command<Correction>): CorrectionEvents {
@@ -189,13 +195,13 @@ const correctEntry = defineCommand<
     loginIsFree,
     numberIsFree,
   ],
-  decide: (given, state, known) => {
-    const command = { ...given, data: omit(given.data, ['listedAs']) };
+  decide: (sent, state, known) => {
+    const command = { ...sent, data: omit(sent.data, ['listedAs']) };
     if (titledStream(command)) return accept(...textEvents(withPresentQuestion(state, command.data)));
     const events = command.data.id.startsWith('person_')
       ? personCorrections(command)
       : [...firmCorrections(command), ...proposedNumber(command, state as EnterpriseState, known)];
-    return accept(...events.map((event) => withListedRow(event, given.data)));
+    return accept(...events.map((event) => withListedRow(event, sent.data)));
   },
 });
 
@@ -227,7 +233,7 @@ const hasLeft: ErasureRule = (_command, entry) => {
   return 'membership' in entry && isMember(entry) ? refusal('STILL_A_MEMBER') : undefined;
 };
 
-/** Otherwise the association could depend on somebody who can no longer sign in. */
+/** A person with a role can't be erased, since the association could then depend on somebody who can't sign in. */
 const holdsNoRole: ErasureRule = ({ data, now }, _entry, { association }) => {
   const heldGrants = grantsIn(association.state).filter((grant) => grant.personId === data.id && isInForce(grant, now));
   if (heldGrants.length === 0) return undefined;
@@ -241,9 +247,10 @@ const booksToCheck = ({ books = [] }: Erasure): readonly string[] => [associatio
 const isSettledEverywhere: ErasureRule = ({ data }, { status }, known) => {
   // A repeated erasure records nothing, so it needs no check.
   if (status === 'ERASED') return undefined;
-  const accounts = booksToCheck(data).map((book) => known[`account ${book}`]!.state as AccountState);
+  const getState = (name: string) => orThrow(known[name], 'the lookup of a book').state;
+  const accounts = booksToCheck(data).map((book) => getState(`account ${book}`) as AccountState);
   if (!accounts.every(isSettled)) return refusal('ACCOUNT_OPEN');
-  const consortia = (data.books ?? []).map((book) => known[book]!.state as BookOwnerState);
+  const consortia = (data.books ?? []).map((book) => getState(book) as BookOwnerState);
   const holdsShares = consortia.some(
     (consortium) => consortium.status !== 'ABSENT' && consortium.shares.has(data.id as EnterpriseId),
   );

@@ -30,7 +30,7 @@ describe('a wrong entry in the register', () => {
   const correctionId = expect.stringMatching(/^correction_/) as string;
   const erased = { type: 'EntryErased', data: { subjectId: hawi, reason: 'OBJECTION' } };
 
-  it('of a person is corrected by a coordinator, and the new name and number wait for confirmation', () => {
+  it('is corrected by a coordinator, and a person’s new name and number wait for confirmation', () => {
     const { id: subjectId, name, phone } = correction;
     const corrected = { type: 'CorrectionProposed', data: { subjectId, detail: 'NAME', correctionId, name } };
     const contactId = expect.stringMatching(/^contact_/) as string;
@@ -48,7 +48,7 @@ describe('a wrong entry in the register', () => {
     given(personRegistered(hawi), erased).known(known).when(CorrectEntry, correction).refuses('NOT_FOUND');
   });
 
-  it('of a supplier is corrected after approval', () => {
+  it('is corrected for a supplier only after approval', () => {
     const supplier = given(supplierRegistered(supplierId)).known(known);
     const { name, phone } = correction;
     supplier
@@ -80,7 +80,7 @@ describe('a wrong entry in the register', () => {
     expect(confirms(rejected, treasurer)).toBe('NOT_FOUND');
   });
 
-  it('of a joint action can have its title corrected, but can’t be erased', () => {
+  it('can have its title corrected if it is a joint action, but can’t be erased then', () => {
     const title = 'Niger seed for the rainy season';
     const story = new PurchaseStory().open();
     const { world } = story;

@@ -41,7 +41,7 @@ describe('The question on an agenda', () => {
     expect(changes).toMatchObject([{ before: [{ value: 'Open on Sundys?' }], after: [{ value: 'Open on Sundays?' }] }]);
   });
 
-  it('takes a second person at a second call, and stays at the first meeting', () => {
+  it('can’t be edited for a meeting that has ended, and takes a second person if that meeting is called again', () => {
     const { story, called, partId, itemId, edits } = calledMeeting();
     story.begins(called);
     story.ends(itemId);
@@ -50,7 +50,7 @@ describe('The question on an agenda', () => {
     expect(edits({ partId: secondId, itemId: `${secondId}_01` }).events).toMatchObject([{ type: 'ChangeProposed' }]);
   });
 
-  it('stays once a member has voted, even if an edit waits', () => {
+  it('can’t be changed once a member has voted, even by an edit that already waits', () => {
     const { story, called, itemId, edits, question } = calledMeeting();
     story.begins(called);
     const proposed = edits();
@@ -61,7 +61,7 @@ describe('The question on an agenda', () => {
     expect(question()).toBe('Open on Sundys?');
   });
 
-  it('stays while a ballot on paper waits, and once tellers may be counting', () => {
+  it('can’t be edited while a ballot on paper waits, or once tellers may be counting', () => {
     const online = calledMeeting();
     const inRoom = calledMeeting({ byTellers: true });
     for (const { story, called } of [online, inRoom]) story.begins(called);

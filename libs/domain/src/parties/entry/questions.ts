@@ -35,7 +35,10 @@ function findQuestion(state: object, { partId = '', itemId = '' }: Edit) {
   return { meeting, item, question: item?.motion.text };
 }
 
-/** Jointly does not see the votes that tellers count, so these may be cast as soon as the meeting begins. */
+/**
+ * A question can be edited only until voting on it begins. Jointly does not see the votes that tellers count, so it
+ * assumes that these are cast as soon as the meeting begins.
+ */
 export const questionIsOpen: Policy<Edit, object, unknown> = ({ data }, state) => {
   if (data.question === undefined)
     return data.itemId === undefined ? undefined : refusal('NO_SUCH_TEXT', { field: 'itemId' });
@@ -47,13 +50,16 @@ export const questionIsOpen: Policy<Edit, object, unknown> = ({ data }, state) =
   return hasVotes ? refusal('VOTING_BEGAN') : undefined;
 };
 
-/** The edit with the present words of its question as the former ones. Another edit may have come in between. */
+/** Takes the `former` question from the state, since another edit may have changed it after the API read it. */
 export function withPresentQuestion(state: object, edit: Edit): Edit {
   const { question } = findQuestion(state, edit);
   return question === undefined ? edit : { ...edit, former: { ...edit.former, question } };
 }
 
-/** Whether it is too late to call the meeting with the new words. A second call repeats what was called before. */
+/**
+ * Whether the command edits a question when it is too late to give members notice of the new words. For a meeting that
+ * is called a second time, it is always too late, since that meeting repeats the first agenda.
+ */
 export function editsCalledQuestion(state: object, { data, now }: Command<Edit>, known: AssociationLookups): boolean {
   const { meeting, question } = findQuestion(state, data);
   if (!meeting || question === undefined || data.question === question) return false;
@@ -77,7 +83,7 @@ export const mayApproveEdit: Policy<Edit, object, AssociationLookups> = (command
   );
 };
 
-/** For whoever approves: the meeting by its title, in place of the ids. */
+/** Shows the approver the title of the meeting, and hides the ids. */
 export function nameMeeting(state: object, edit: Edit) {
   const { meeting } = findQuestion(state, edit);
   return meeting && { partId: undefined, itemId: undefined, meeting: meeting.title };

@@ -36,7 +36,7 @@ function register() {
     entry,
     reserve,
     propose,
-    numbers: () => [wrong, right].filter((one) => hasReservedNumber(entry(), one)),
+    numbers: () => [wrong, right].filter((number) => hasReservedNumber(entry(), number)),
   };
 }
 

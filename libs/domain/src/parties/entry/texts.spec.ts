@@ -48,7 +48,7 @@ describe('Editing texts', () => {
     ]);
   });
 
-  it('reaches the title of a quality mark', () => {
+  it('can change the title of a quality mark', () => {
     const story = new MarkStory();
     story.does(CorrectEntry, { id: story.id, name: 'Made in Adama' });
     expect(story.world.state<{ title: string }>(story.stream).title).toBe('Made in Adama');

@@ -114,12 +114,19 @@ export const mayEdit: Policy<Edit, unknown, AssociationLookups> = (command, stat
   return roleRefusal(known.association.state, command, roles, undefined, place);
 };
 
+/** The texts that the edited entry has. An agenda item has only a question, and a part has only a title. */
+function listEditableTexts(association: string, { id, partId, itemId }: Edit): readonly EditedText[] {
+  if (itemId !== undefined) return ['QUESTION'];
+  if (id === association || partId !== undefined) return ['TITLE'];
+  return ['TITLE', ...(otherTextsByPrefix.get(prefixOf(id)) ?? [])];
+}
+
 export const hasTheseTexts: Policy<Edit, unknown, unknown> = ({ association, data }) => {
-  const hasOnlyTitle = data.id === association || data.partId !== undefined;
-  const others = (!hasOnlyTitle && otherTextsByPrefix.get(prefixOf(data.id))) || [];
-  const ownTexts = data.itemId === undefined ? ['TITLE', ...others] : ['QUESTION'];
-  const foreign = editedTexts.find((text) => data[fieldOfText[text]] !== undefined && !ownTexts.includes(text));
-  return foreign && refusal('NO_SUCH_TEXT', { field: fieldOfText[foreign] });
+  const editableTexts = listEditableTexts(association, data);
+  const unknownText = editedTexts.find(
+    (text) => data[fieldOfText[text]] !== undefined && !editableTexts.includes(text),
+  );
+  return unknownText && refusal('NO_SUCH_TEXT', { field: fieldOfText[unknownText] });
 };
 
 /** Members of a purchase are bound to goods of the quality that they read when they committed. */
@@ -128,10 +135,10 @@ export function changesBindingQuality(state: object, { data: { specification } }
   return Boolean(commitments?.size) && specification !== undefined && specification !== item?.specification;
 }
 
-/** For whoever approves: the texts that change, as they were and as they will be. */
-export function describeEdit({ former = {}, ...given }: Edit) {
-  const fields = Object.values(fieldOfText).filter((field) => given[field] !== undefined);
-  const [unchanged, changed] = partition(fields, (field) => given[field] === former[field]);
+/** Prepares an edit for its approver: `before` has the old texts, and `leftOut` hides those that stay the same. */
+export function describeEdit({ former = {}, ...texts }: Edit) {
+  const fields = Object.values(fieldOfText).filter((field) => texts[field] !== undefined);
+  const [unchanged, changed] = partition(fields, (field) => texts[field] === former[field]);
   return { before: pick(former, changed), leftOut: Object.fromEntries(unchanged.map((field) => [field, undefined])) };
 }
 
@@ -144,9 +151,9 @@ export const partExists: Policy<Edit, object, unknown> = ({ data: { partId } }, 
 };
 
 /** One event for each text that is given and differs from the former one. */
-export const textEvents = ({ id: subjectId, partId, itemId, former, ...given }: Edit): TitleEvent[] =>
+export const textEvents = ({ id: subjectId, partId, itemId, former, ...texts }: Edit): TitleEvent[] =>
   editedTexts.flatMap((edited): TitleEvent[] => {
-    const text = given[fieldOfText[edited]];
+    const text = texts[fieldOfText[edited]];
     const formerText = former?.[fieldOfText[edited]];
     if (text === undefined || text === formerText) return [];
     if (edited === 'TITLE' && partId === undefined)

@@ -3,13 +3,14 @@ import type { Static } from '@sinclair/typebox';
 import {
   accept,
   defineCommand,
-  refuse,
   described,
+  orThrow,
+  refuse,
   type Aggregate,
   type Command,
   type EventOf,
-  type StreamState,
   type Policy,
+  type StreamState,
 } from '@jointly/kernel';
 import { lookUpPerson } from '../../framework/lookups';
 import { personIsKnown, type PersonLookups } from '../../authority';
@@ -56,7 +57,7 @@ export const LinkIdentity = defineCommand<Static<typeof input>, IdentityState, P
  */
 export const loginProcess = defineProcessManager<EventOf<typeof LoginConfirmed>>('logins', {
   LoginConfirmed: ({ data: { personId, identity, formerly = identity } }) =>
-    [formerly, identity].map((one) => ({ type: 'LinkIdentity', data: { identity: one, personId } })),
+    [formerly, identity].map((login) => ({ type: 'LinkIdentity', data: { identity: login, personId } })),
 });
 
 const signInInput = objectSchema({ ...input.properties, sheetId: described(idSchema, 'The sheet with the code.') });
@@ -88,7 +89,7 @@ export const SignIn = defineCommand<SigningIn, IdentityState, SheetsLookups, Ide
   decide: (command, login, known) => {
     if (login.personId !== undefined) return refuse(refusal('CODE_USED'));
     const { personId, sheetId } = command.data;
-    const codeFrom = findSheet(command, known)!.handedOut!.by;
+    const { by: codeFrom } = orThrow(findSheet(command, known)?.handedOut, 'the handed-out sheet of the code');
     return accept({ type: 'SignedIn', data: { personId, sheetId, codeFrom } });
   },
 });

@@ -20,10 +20,10 @@ export const newReportId = newIdOf('report');
 const reportFields = {
   personId: described(personIdSchema, 'The person whose sessions and contacts can no longer be trusted.'),
 };
-type OfPerson = FieldValues<typeof reportFields>;
+type ReportInput = FieldValues<typeof reportFields>;
 
 /** Whoever has the lost phone could be acting in the name of its owner. */
-const isNotThePhoneOwner: Policy<OfPerson, PersonState, unknown> = ({ actor, data }) =>
+const isNotThePhoneOwner: Policy<ReportInput, PersonState, unknown> = ({ actor, data }) =>
   actor === data.personId ? refusal('NOT_PERMITTED', { who: 'somebody other than the owner of the phone' }) : undefined;
 
 const isRegistered: Policy<unknown, PersonState, unknown> = (_command, { status }) =>
@@ -90,7 +90,9 @@ const mayCancel: Rule = (command, person, known) => {
   if (command.actor === command.data.personId)
     return lostPhone?.confirmed ? undefined : isNotThePhoneOwner(command, person, known);
   const isOver = lostPhone && lostPhoneStatus(lostPhone, command.now) === 'OVER';
-  return officerOrDelegateRefusal(known.association.state, isOver ? noEnterprise : known.enterprise.state, command);
+  // Without a member, nobody counts as a delegate.
+  const member = isOver ? noEnterprise : known.enterprise.state;
+  return officerOrDelegateRefusal(known.association.state, member, command);
 };
 
 const isReported: Rule = ({ data }, { lostPhone }) => (lostPhone?.reportId === data.reportId ? undefined : noReport);

@@ -28,7 +28,7 @@ export const BeginMessages = serverCommand({
 
 const { messageId: _, ...claimFields } = MessageClaimed.schema.properties;
 
-/** Changes whenever a server claims or sends a message to the person. */
+/** A text that changes whenever a server claims or sends a message to the person. */
 export const sendingMark = ({ last }: MessagesState): string =>
   last ? `${last.messageId} ${last.triedAt} ${last.isDone}` : 'none';
 

@@ -9,13 +9,22 @@ export interface Task {
   readonly dueAt: string | null;
 }
 
+/** The first and the last hour of the day in which messages are sent. */
+const firstHour = 7;
+const lastHour = 20;
+/** The hour of the daily message, for a person who has chosen none. */
+const defaultHour = 8;
+const millisecondsBetweenMessages = 3_600_000;
+
 /**
  * Whether a person can get any message now: not between 21 and 7 o'clock, and at most one an hour. A message that could
  * not be sent is tried again earlier. `hour` is the hour in the association's time zone.
  */
 export function isTimeForMessage({ last }: MessagesState, now: Instant, hour: number): boolean {
-  if (hour < 7 || hour > 20) return false;
-  return !last || now >= (isOpen(last, now) ? nextTry(last) : later(last.triedAt, 3_600_000));
+  if (hour < firstHour || hour > lastHour) return false;
+  if (!last) return true;
+  const earliestTime = isOpen(last, now) ? nextTry(last) : later(last.triedAt, millisecondsBetweenMessages);
+  return now >= earliestTime;
 }
 
 /**
@@ -29,13 +38,18 @@ export function isMessageDue(state: MessagesState, tasks: readonly Task[], now: 
   if (tasks.length === 0 || !isTimeForMessage(state, now, hour)) return false;
   // The last message could not be sent yet.
   if (last && isOpen(last, now)) return true;
-  return newAmong(tasks, state, now).some((task) => hour === (choice.hour ?? 8) || isUrgent(task, now));
+  const isChosenHour = hour === (choice.hour ?? defaultHour);
+  return newAmong(tasks, state, now).some((task) => isChosenHour || isUrgent(task, now));
 }
 
 const isUrgent = ({ dueAt }: Task, at: Instant): boolean => dueAt === null || dueAt < daysAfter(at, 1);
 
 /** The tasks that a message names: those that the person was not told of, and those that have become urgent since. */
-export function newAmong<Each extends Task>(tasks: readonly Each[], state: MessagesState, now: Instant): Each[] {
+export function newAmong<SomeTask extends Task>(
+  tasks: readonly SomeTask[],
+  state: MessagesState,
+  now: Instant,
+): SomeTask[] {
   const lastMessage = lastTold(state);
   return tasks.filter(
     (task) => !lastMessage?.about.includes(task.key) || (isUrgent(task, now) && !isUrgent(task, lastMessage.triedAt)),

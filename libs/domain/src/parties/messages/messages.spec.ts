@@ -16,7 +16,7 @@ describe('a notification message', () => {
     claimed.next.when(ClaimMessage, claim, by(morning, minutes(1))).then();
   });
 
-  it('that was not sent is tried again under its id, after growing pauses', () => {
+  it('is tried again under its id, after growing pauses, until it is sent', () => {
     const again = { type: 'MessageClaimed', data: { ...claim, messageId } };
     claimed.next.when(ClaimMessage, claim, by(later(morning, 59_999))).then();
     const second = claimed.next.when(ClaimMessage, claim, by(minutes(1)));
@@ -25,7 +25,7 @@ describe('a notification message', () => {
     second.next.when(ClaimMessage, claim, by(minutes(4))).then(again);
   });
 
-  it('that was sent gets a successor with a new id at the next claim', () => {
+  it('is followed by a message with a new id once it was sent', () => {
     const { events } = sent.next.when(ClaimMessage, claim, by(minutes(1)));
     expect(events).toEqual([
       { type: 'MessageClaimed', data: { ...claim, messageId: expect.not.stringMatching(messageId) } },
@@ -56,7 +56,7 @@ it('BeginMessages records the log for which messages have begun', () => {
   expect(begun.state<MessagesState>().begun).toBe('log_0');
 });
 
-describe('A person gets a message', () => {
+describe('A message to a person', () => {
   const task = (dueAt: Instant | null, key = String(dueAt)): Task => ({ key, dueAt });
   const nothing = given()
     .when(ClaimMessage, { ...claim, isOld: true }, by(morning))
@@ -71,26 +71,26 @@ describe('A person gets a message', () => {
       .state<MessagesState>();
   const noon = minutes(240);
 
-  it('at once for a task that is due within a day or has no deadline', () => {
+  it('is sent at once for a task that is due within a day or has no deadline', () => {
     expect(isMessageDue(nothing, [task(later(noon, days(1) - 1))], noon, 12)).toBe(true);
     expect(isMessageDue(nothing, [task(null)], noon, 12)).toBe(true);
     expect(isMessageDue(nothing, [task(later(noon, days(1)))], noon, 12)).toBe(false);
   });
 
-  it('for other tasks at the hour of the daily message, which they can choose', () => {
+  it('is sent for other tasks at the daily hour, which the person can choose', () => {
     const far = [task(later(noon, days(9)))];
     expect([8, 17].map((hour) => isMessageDue(nothing, far, noon, hour))).toEqual([true, false]);
     expect([8, 17].map((hour) => isMessageDue(chosen, far, noon, hour))).toEqual([false, true]);
   });
 
-  it('once for a task, and again on the day before its deadline', () => {
+  it('is sent once for a task, and again on the day before its deadline', () => {
     const due = later(noon, days(3));
     expect(isMessageDue(afterMessage(due), [task(due)], noon, 8)).toBe(false);
     expect(isMessageDue(afterMessage(due), [task(due)], later(due, 1 - days(1)), 12)).toBe(true);
     expect(isMessageDue(afterMessage(due, later(due, 1 - days(1))), [task(due)], later(due, -1), 12)).toBe(false);
   });
 
-  it('never at night, and at most once an hour', () => {
+  it('is never sent at night, and at most once an hour', () => {
     const hours = Array.from({ length: 24 }, (_, hour) => hour);
     expect(hours.filter((hour) => isMessageDue(nothing, [task(null)], noon, hour))).toEqual(hours.slice(7, 21));
     expect([59, 60].map((at) => isMessageDue(afterMessage('other'), [task(null)], minutes(at), 12))).toEqual([

@@ -8,6 +8,7 @@ import type { FieldValues } from '../../framework/schemas';
 /** The newest message to a person. */
 export interface Message {
   readonly messageId: string;
+  /** The keys of the tasks that it names. */
   readonly about: readonly string[];
   /** When a server first tried to send it, and when one tried last. */
   readonly since: Instant;
@@ -65,7 +66,11 @@ export const evolveMessages = evolveByType<MessagesState, MessageEvent>({
       ...(link && { links: [link, ...links].slice(0, linksKept) }),
     };
   },
-  MessageSent: ({ last, lastDone: _, ...state }) => ({ ...state, last: { ...last!, isDone: true } }),
+  MessageSent: ({ last, lastDone: _, ...state }) => ({
+    ...state,
+    // The claim is missing if the log was restored while the message was being sent.
+    ...(last && { last: { ...last, isDone: true } }),
+  }),
   MessageRefused: ({ last, ...state }, { data: { channel, isFinal }, occurredAt }) => ({
     ...state,
     // A code to sign in can be refused before the first message.

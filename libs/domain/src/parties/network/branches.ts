@@ -1,4 +1,5 @@
-// The leader of a larger network acts for the enterprises of the networks in it, as far as their own leaders can.
+// A branch is a network within a larger one, its parent. The parent's leader acts for the enterprises of a branch, as
+// far as the branch's own leader can. The parent "follows" a branch by recording its enterprises and its leader.
 import { sortBy } from 'es-toolkit';
 import { accept, defineCommand, earliest, ifSet, partId, type StreamState } from '@jointly/kernel';
 import { idSchema, objectSchema } from '../../framework/schemas';
@@ -17,22 +18,25 @@ export const confirmedLeader = (network: Network): Leadership | undefined =>
   waitingElection(network) ? network.previous : network.leadership;
 
 /**
- * What the leader of the larger network may do for a branch: only what the branch's `own` leader may do too. Undefined
+ * What the leader of the larger network may do for a branch: only what the branch's leader may do too. Undefined
  * if that is nothing.
  */
-function sharedLeadership(parentLeader: Leadership | undefined, own: Leadership | undefined): Leadership | undefined {
-  const scopes = parentLeader?.scopes.filter((scope) => own?.scopes.includes(scope)) ?? [];
-  if (!parentLeader || !own || scopes.length === 0) return undefined;
+function sharedLeadership(
+  parentLeader: Leadership | undefined,
+  branchLeader: Leadership | undefined,
+): Leadership | undefined {
+  const scopes = parentLeader?.scopes.filter((scope) => branchLeader?.scopes.includes(scope)) ?? [];
+  if (!parentLeader || !branchLeader || scopes.length === 0) return undefined;
   // The largest amount that a leader can commit an enterprise to. The lower one of the two applies.
-  const limits = [parentLeader.most, own.most].flatMap((one) => one ?? []);
+  const limits = [parentLeader.most, branchLeader.most].flatMap((limit) => limit ?? []);
   const [lowerLimit] = sortBy(limits, ['minor']);
   return {
-    electionId: partId('election', parentLeader.electionId, own.electionId),
+    electionId: partId('election', parentLeader.electionId, branchLeader.electionId),
     personId: parentLeader.personId,
     start: parentLeader.start,
     scopes,
     ...ifSet({ most: lowerLimit }),
-    end: earliest(parentLeader.end, own.end),
+    end: earliest(parentLeader.end, branchLeader.end),
   };
 }
 
@@ -43,23 +47,23 @@ function sharedLeadership(parentLeader: Leadership | undefined, own: Leadership 
 function branchFollowedEvent(
   { networkId, parentId, branches }: Network,
   branchId: string,
-  { own, enterpriseIds }: Pick<Branch, 'own' | 'enterpriseIds'>,
+  { own: branchLeader, enterpriseIds }: Pick<Branch, 'own' | 'enterpriseIds'>,
   parentLeader: Leadership | undefined,
 ): NetworkEvent {
   const before = branches.get(branchId);
-  const leadership = sharedLeadership(parentLeader, own);
+  const leadership = sharedLeadership(parentLeader, branchLeader);
   const hasSameLeaders = leadership?.electionId === before?.leadership?.electionId;
   // Under the same two leaders, only the mandates of enterprises that left the branch end. Otherwise all of them end.
   const ended = before?.leadership && {
     electionId: before.leadership.electionId,
     enterpriseIds: before.enterpriseIds.filter((id) => !hasSameLeaders || !enterpriseIds.includes(id)),
   };
-  const leaders = ifSet({ own, leadership, ended });
+  const leaders = ifSet({ own: branchLeader, leadership, ended });
   const ids = { networkId, branchId, ...ifSet({ parentId }) };
   return { type: 'BranchFollowed', data: { ...ids, enterpriseIds: [...enterpriseIds], ...leaders } };
 }
 
-/** The same for all branches, when the leader of the larger network changes. */
+/** Builds that event for all branches, when the leader of the larger network changes. */
 export const branchFollowedEvents = (network: Network, parentLeader: Leadership | undefined): NetworkEvent[] =>
   [...network.branches].map(([id, branch]) => branchFollowedEvent(network, id, branch, parentLeader));
 
@@ -77,13 +81,14 @@ export const FollowBranch = defineCommand<
   lookups: ({ association, data }) => ({ branch: networkStream(association, data.branchId) }),
   input,
   policies: [systemOnly],
-  decide: ({ data: { branchId } }, network, { branch: { state } }) => {
-    if (network.status === 'ABSENT' || state.status === 'ABSENT') return accept();
-    const own = confirmedLeader(state);
-    const enterpriseIds = [...state.enterprises.filter((id) => !state.awaits.has(id))].sort();
+  decide: ({ data: { branchId } }, network, { branch: { state: branch } }) => {
+    if (network.status === 'ABSENT' || branch.status === 'ABSENT') return accept();
+    const branchLeader = confirmedLeader(branch);
+    const enterpriseIds = [...branch.enterprises.filter((id) => !branch.awaits.has(id))].sort();
     const before = network.branches.get(branchId);
-    const isSame = before?.own?.electionId === own?.electionId && before?.enterpriseIds.join() === enterpriseIds.join();
-    const current = { enterpriseIds, ...ifSet({ own }) };
+    const isSame =
+      before?.own?.electionId === branchLeader?.electionId && before?.enterpriseIds.join() === enterpriseIds.join();
+    const current = { enterpriseIds, ...ifSet({ own: branchLeader }) };
     return isSame ? accept() : accept(branchFollowedEvent(network, branchId, current, confirmedLeader(network)));
   },
 });

@@ -3,16 +3,17 @@ import type { Static } from '@sinclair/typebox';
 import {
   accept,
   defineCommand,
+  described,
   ifSet,
   newId,
   newIdOf,
   optional,
-  described,
   recordWithId,
   type Aggregate,
+  type Command,
+  type PersonId,
   type Policy,
   type StreamState,
-  type PersonId,
 } from '@jointly/kernel';
 import {
   isClusterAgent,
@@ -36,7 +37,13 @@ import { commandsOn, type ActionRule } from '../../joint-action/commands-on';
 import { moneyRefusal } from '../../joint-action/amounts';
 import { evidenceSchema } from '../../parts/evidence';
 import { branchFollowedEvents, confirmedLeader, FollowBranch, waitingElection } from './branches';
-import { isLastToConfirm, listsRejectedEvent, parentIdField, waitingEnterprises } from './signed-lists';
+import {
+  coveredByConfirmation,
+  isLastToConfirm,
+  listsRejectedEvent,
+  parentIdField,
+  waitingEnterprises,
+} from './signed-lists';
 import { evolveNetwork, type Network, type NetworkState } from './state';
 import { leadershipFields, maxEnterprisesOfLeader, type Leadership, type NetworkEvent } from './events';
 
@@ -78,8 +85,6 @@ const { command: networkCommand, memberCommand: memberNetworkCommand } = command
     isUnderway: () => undefined,
   },
 );
-
-/** Names the larger network, if there is one, in events that it has to learn of. */
 
 export const JoinNetwork = memberNetworkCommand({
   type: 'JoinNetwork',
@@ -174,18 +179,6 @@ const confirmationFields = {
 type Confirming = FieldValues<typeof confirmationFields>;
 
 /**
- * What a confirmation covers: what was recorded from signed lists, and the election only if its leader is named. An
- * election does not cover lists that were recorded after it, since whoever confirms it may not have seen them.
- */
-function coveredByConfirmation(network: Network, { personId }: Confirming) {
-  const election = waitingElection(network);
-  if (!election) return network.awaits;
-  return network.awaits.deleteAll(
-    election.personId === personId ? (network.afterElection ?? []) : [election.electionId],
-  );
-}
-
-/**
  * The actor can't confirm an election that they recorded. Without an election, at least one of the waiting lists must
  * have been recorded by somebody else.
  */
@@ -211,14 +204,13 @@ export const ConfirmNetwork = networkCommand({
   rules: [isProposedByAnother, (network, command, known: LeaderLookups) => hasThisLogin(command, network, known)],
   decide: ({ data, actor }, network) => {
     const { networkId, leadership: elected, enterprises, awaits } = network;
-    const waitingLists = coveredByConfirmation(network, data).filter((recorder) => recorder !== actor);
-    const isElection = elected !== undefined && waitingLists.has(elected.electionId);
+    const confirmed = coveredByConfirmation(network, data).filter((recorder) => recorder !== actor);
+    const isElection = elected !== undefined && confirmed.has(elected.electionId);
     const leadership = isElection ? elected : confirmedLeader(network);
+    const unconfirmed = enterprises.filter((id) => awaits.has(id) && !confirmed.has(id));
     // A new leader gets mandates of all enterprises, and the present one only of those that are confirmed now.
-    const unconfirmed = enterprises.filter((id) => awaits.has(id) && !waitingLists.has(id));
-    const enterpriseIds = [
-      ...(isElection ? enterprises.subtract(unconfirmed) : enterprises.filter((id) => waitingLists.has(id))),
-    ];
+    const mandating = isElection ? enterprises.subtract(unconfirmed) : enterprises.filter((id) => confirmed.has(id));
+    const enterpriseIds = [...mandating];
     const othersWait = unconfirmed.size > 0 && { othersWait: true as const };
     const leader = ifSet({ leadership });
     const confirmation = { networkId, enterpriseIds, ...parentIdField(network), ...leader, ...othersWait };
@@ -246,8 +238,13 @@ const byCoordinator = requiresRole('COORDINATOR');
 const mayDismiss: Policy<{ readonly electionId?: string }, unknown, AssociationLookups> = (command, state, known) =>
   command.data.electionId === undefined ? byCoordinator(command, state, known) : requiresOffice(command, state, known);
 
-const leaderOf = (network: NetworkState) =>
+const findLeaderId = (network: NetworkState) =>
   network.status === 'ABSENT' ? undefined : confirmedLeader(network)?.personId;
+
+function dismissesAnotherPerson(network: NetworkState, { actor, data }: Command<{ readonly electionId?: string }>) {
+  const leaderId = findLeaderId(network);
+  return !data.electionId && leaderId !== undefined && leaderId !== actor;
+}
 
 export const DismissLeader = needsSecondPerson(
   networkCommand({
@@ -274,9 +271,9 @@ export const DismissLeader = needsSecondPerson(
       return accept(...rejected, ...dismissed, ...branchFollowedEvents(network, undefined));
     },
   }),
-  (network, { actor, data }) => !data.electionId && (leaderOf(network) ?? actor) !== actor,
+  dismissesAnotherPerson,
   (command, network, known) =>
-    leaderOf(network) === command.actor ? refusal('OWN_MATTER') : requiresOffice(command, network, known),
+    findLeaderId(network) === command.actor ? refusal('OWN_MATTER') : requiresOffice(command, network, known),
 );
 
 export const network: Aggregate<NetworkState, NetworkEvent> = {

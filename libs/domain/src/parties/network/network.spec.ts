@@ -213,7 +213,7 @@ describe('The leader of a larger network', () => {
   const led = (story: Story, by = upper) => [first, second].map((member) => mandate(story, member, by) !== undefined);
 
   it.each(['country', 'regional'] as const)(
-    'of a %s can promise for a family only within the limit of the family’s own leader',
+    'can promise for a family only within the limit of the family’s own leader (%s network)',
     (where) => {
       const { story, [where]: networkId } = region();
       const promises = (quantity: number) => {

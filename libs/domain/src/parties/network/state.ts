@@ -17,7 +17,7 @@ export interface Network {
   readonly leadership?: Leadership;
   /** Who still leads it, while the election of the next leader waits for confirmation. */
   readonly previous?: Leadership;
-  /** What was recorded from signed lists and nobody else has confirmed yet: enterprises, and an election by its id. */
+  /** The ids of the enterprises and of the election that wait for confirmation, each with the person who recorded it. */
   readonly awaits: Map<string, PersonId>;
   /** The enterprises that were recorded from signed lists while the last election waited. */
   readonly afterElection?: Set<EnterpriseId>;
@@ -35,15 +35,14 @@ export const evolveNetwork = evolveByType<NetworkState, NetworkEvent>({
       awaits: Map(),
     }),
   },
-  NetworkJoined: ({ enterprises, awaits, ...network }, { data: { enterpriseId, consent }, metadata }) => ({
-    ...network,
-    enterprises: enterprises.add(enterpriseId),
-    awaits: consent.how === 'RECORDED_ON_BEHALF' ? awaits.set(enterpriseId, metadata.actor) : awaits,
-    ...(consent.how === 'RECORDED_ON_BEHALF' &&
-      awaits.has(network.leadership?.electionId ?? '') && {
-        afterElection: (network.afterElection ?? Set<EnterpriseId>()).add(enterpriseId),
-      }),
-  }),
+  NetworkJoined: ({ enterprises, awaits, ...network }, { data: { enterpriseId, consent }, metadata }) => {
+    const joined = { ...network, enterprises: enterprises.add(enterpriseId), awaits };
+    if (consent.how !== 'RECORDED_ON_BEHALF') return joined;
+    const waiting = { ...joined, awaits: awaits.set(enterpriseId, metadata.actor) };
+    const electionWaits = network.leadership !== undefined && awaits.has(network.leadership.electionId);
+    if (!electionWaits) return waiting;
+    return { ...waiting, afterElection: (network.afterElection ?? Set<EnterpriseId>()).add(enterpriseId) };
+  },
   TitleCorrected: unchanged,
   TextEdited: unchanged,
   NetworkLeft: ({ enterprises, awaits, ...network }, { data: { enterpriseId } }) => ({
@@ -67,7 +66,7 @@ export const evolveNetwork = evolveByType<NetworkState, NetworkEvent>({
     awaits: network.awaits.deleteAll([...enterpriseIds, ...(leadership ? [leadership.electionId] : [])]),
   }),
   LeaderDismissed: ({ leadership, previous, ...network }, { data: { electionId } }) => {
-    const remaining = [leadership, previous].find((one) => one && one.electionId !== electionId);
+    const remaining = [leadership, previous].find((leader) => leader && leader.electionId !== electionId);
     return { ...network, ...ifSet({ leadership: remaining }), awaits: network.awaits.delete(electionId) };
   },
   BranchFollowed: ({ branches, ...network }, { data: { branchId, enterpriseIds, own, leadership } }) => ({

@@ -1,17 +1,18 @@
 // Enters people, confirms their corrected logins, and signs them out.
 import {
   accept,
+  described,
   ifSet,
   newId,
   optional,
-  described,
+  orThrow,
   recordAs,
   type Aggregate,
+  type Command,
   type CommandId,
+  type Decision,
   type PersonId,
   type Policy,
-  type Command,
-  type Decision,
 } from '@jointly/kernel';
 import {
   administersPeople,
@@ -136,7 +137,7 @@ const isProposedByAnother: ConfirmsLogin = ({ actor }, { corrected }) =>
  * in as the owner.
  */
 const matchesCorrectedLogin: ConfirmsLogin = ({ data }, { corrected }) =>
-  corrected!.identity === data.identity ? undefined : refusal('SIGNS_IN_OTHERWISE');
+  orThrow(corrected, 'the corrected login').identity === data.identity ? undefined : refusal('SIGNS_IN_OTHERWISE');
 
 export const RejectLogin = personCommand({
   type: 'RejectLogin',

@@ -8,21 +8,23 @@ import type { PersonEvent } from '../../party-states/person/events';
 import type { PersonState } from '../../party-states/person/state';
 import { systemOnly } from '../../framework/system-only';
 
-type Named = { readonly personId: PersonId };
+type NamesPerson = { readonly personId: PersonId };
 
-const stream = ({ association, data }: Command<Named>) => personStream(association, data.personId);
+const stream = ({ association, data }: Command<NamesPerson>) => personStream(association, data.personId);
 
 export const { command: personCommand, approval: personApproval } = commandsIn<
   PersonState,
   PersonEvent,
   AssociationLookups,
-  Named
+  NamesPerson
 >({
   stream,
   lookups: withAssociation,
 });
 
-export const { command: personSystemCommand } = commandsIn<PersonState, PersonEvent, Record<never, never>, Named>({
-  stream,
-  allowed: [systemOnly],
-});
+export const { command: personSystemCommand } = commandsIn<PersonState, PersonEvent, Record<never, never>, NamesPerson>(
+  {
+    stream,
+    allowed: [systemOnly],
+  },
+);

@@ -51,7 +51,7 @@ describe('registering a person', () => {
     ['name', { ...contact, name: '\u200b\u2060' }],
     ['name', { ...contact, name: '\u3164' }],
     ['name', { ...contact, name: '\u{e0041}' }],
-  ])('with an invalid %s is refused with the field’s name, without echoing the value', (field, data) => {
+  ])('refuses an invalid %s by the field’s name, without echoing the value', (field, data) => {
     const { refusal } = given().known(known).when(RegisterPerson, data);
     expect(refusal).toMatchObject({ code: 'INVALID_INPUT', field });
     expect(refusal!.message).not.toContain('0911');
@@ -72,7 +72,7 @@ describe('erasing a person', () => {
     start.when(EraseEntry, erasure, { actor: stranger }).refuses('NOT_PERMITTED');
   });
 
-  it('a second time changes nothing', () => {
+  it('changes nothing the second time', () => {
     start.when(EraseEntry, erasure).next.when(EraseEntry, erasure, { key: 'again' }).then();
   });
 

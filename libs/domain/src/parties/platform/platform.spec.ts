@@ -34,7 +34,7 @@ describe('an operator', () => {
       .refuses('NOT_FOUND');
   });
 
-  it('who is one already is not appointed again', () => {
+  it('is not appointed a second time', () => {
     given(operatorAppointed)
       .known({ person: [personRegistered(operator)] })
       .when(AppointOperator, { personId: operator }, { ...at, actor: operator })

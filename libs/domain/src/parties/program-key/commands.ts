@@ -5,6 +5,7 @@ import {
   later,
   logStream,
   newIdOf,
+  orThrow,
   recordAs,
   type Policy,
   type RefusalTable,
@@ -66,18 +67,20 @@ export const CreateProgramKey = keyCommand({
     }),
 });
 
-interface OfKey {
+interface NamesKey {
   readonly programKeyId: string;
 }
 
-const findKey = ({ keys }: KeysState, { programKeyId: id }: OfKey) => keys.find((key) => key.programKeyId === id);
+const findKey = ({ keys }: KeysState, { programKeyId: id }: NamesKey) => keys.find((key) => key.programKeyId === id);
 
-const exists: Rule<OfKey> = ({ data }, state) => (findKey(state, data) ? undefined : noSuch('key', 'programKeyId'));
+const requireKey = (state: KeysState, data: NamesKey) => orThrow(findKey(state, data), 'the program’s key');
 
-const hasNotEnded: Rule<OfKey> = ({ data, now }, state, known) =>
-  hasKeyEnded(keyStatusOf(findKey(state, data)!, known, now)) ? refusal('KEY_ENDED') : undefined;
+const exists: Rule<NamesKey> = ({ data }, state) => (findKey(state, data) ? undefined : noSuch('key', 'programKeyId'));
 
-const isProposedByAnother: Rule<OfKey> = ({ actor, data }, state) => {
+const hasNotEnded: Rule<NamesKey> = ({ data, now }, state, known) =>
+  hasKeyEnded(keyStatusOf(requireKey(state, data), known, now)) ? refusal('KEY_ENDED') : undefined;
+
+const isProposedByAnother: Rule<NamesKey> = ({ actor, data }, state) => {
   const by = findKey(state, data)?.proposedBy;
   return secondPersonRefusal(actor, by ? { by } : noSuch('proposal'));
 };
@@ -91,8 +94,8 @@ export const ApproveProgramKey = keyCommand({
     accept({ type: 'ProgramKeyApproved', data: { ...data, epoch: restores.state.epoch } }),
 });
 
-const isSuspended: Rule<OfKey> = ({ data, now }, state, known) =>
-  keyStatusOf(findKey(state, data)!, known, now) === 'SUSPENDED' ? undefined : refusal('KEY_NOT_SUSPENDED');
+const isSuspended: Rule<NamesKey> = ({ data, now }, state, known) =>
+  keyStatusOf(requireKey(state, data), known, now) === 'SUSPENDED' ? undefined : refusal('KEY_NOT_SUSPENDED');
 
 export const ResumeProgramKey = keyCommand({
   type: 'ResumeProgramKey',
@@ -101,12 +104,12 @@ export const ResumeProgramKey = keyCommand({
   fields: { programKeyId },
   rules: [exists, hasNotEnded, isSuspended],
   decide: ({ data }, state) => {
-    const { name, scopes, endsAt } = findKey(state, data)!;
+    const { name, scopes, endsAt } = requireKey(state, data);
     return accept({ type: 'ProgramKeyResumptionProposed', data: { ...data, name, scopes, endsAt } });
   },
 });
 
-const resumptionWaits: Rule<OfKey> = ({ data }, state) => {
+const resumptionWaits: Rule<NamesKey> = ({ data }, state) => {
   const key = findKey(state, data);
   return key?.proposedBy && key.approval ? undefined : noSuch('proposal');
 };
@@ -120,11 +123,14 @@ export const RejectKeyResumption = keyCommand({
   decide: recordAs('ProgramKeyResumptionRejected'),
 });
 
+const isNotRevoked: Rule<NamesKey> = ({ data }, state) =>
+  requireKey(state, data).isRevoked ? refusal('KEY_ENDED') : undefined;
+
 export const RevokeProgramKey = keyCommand({
   type: 'RevokeProgramKey',
   description:
     'A coordinator or treasurer revokes a program’s key. It stops working at once, and for good. One person is enough: protection can’t wait.',
   fields: { programKeyId },
-  rules: [exists, ({ data }, state) => findKey(state, data)!.isRevoked && refusal('KEY_ENDED')],
+  rules: [exists, isNotRevoked],
   decide: recordAs('ProgramKeyRevoked'),
 });

@@ -37,10 +37,11 @@ export interface FeedReaderState {
   readonly lastLookAt?: Instant;
 }
 
-const dayOf = (at: Instant, timeZone: string) => Temporal.Instant.from(at).toZonedDateTimeISO(timeZone).toPlainDate();
+const toLocalDate = (at: Instant, timeZone: string) =>
+  Temporal.Instant.from(at).toZonedDateTimeISO(timeZone).toPlainDate();
 
 export const hasLookedToday = ({ lastLookAt }: FeedReaderState, now: Instant, timeZone: string): boolean =>
-  lastLookAt !== undefined && dayOf(lastLookAt, timeZone).equals(dayOf(now, timeZone));
+  lastLookAt !== undefined && toLocalDate(lastLookAt, timeZone).equals(toLocalDate(now, timeZone));
 
 type Input = FeedReadEvent['data'];
 

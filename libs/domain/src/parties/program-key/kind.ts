@@ -24,7 +24,7 @@ const programKeys: Aggregate<KeysState, KeyEvent> = {
   commands: [CreateProgramKey, ApproveProgramKey, ResumeProgramKey, RejectKeyResumption, RevokeProgramKey],
 };
 
-const proposalOf =
+const describeProposal =
   (kind: Proposal['kind'], reject: string) =>
   ({ programKeyId }: { readonly programKeyId: string }): Proposal => ({
     id: programKeyId,
@@ -36,8 +36,8 @@ const proposalOf =
 
 const proposals: ProposalsOf<KeyEvent, KeysState> = {
   opened: {
-    ProgramKeyProposed: proposalOf('PROGRAM_KEY', RevokeProgramKey.type),
-    ProgramKeyResumptionProposed: proposalOf('KEY_RESUMPTION', RejectKeyResumption.type),
+    ProgramKeyProposed: describeProposal('PROGRAM_KEY', RevokeProgramKey.type),
+    ProgramKeyResumptionProposed: describeProposal('KEY_RESUMPTION', RejectKeyResumption.type),
   },
   changes: { ProgramKeyProposed: { leftOut: ['secretHash', 'associationRevision'] } },
   approved: { ProgramKeyApproved: 'programKeyId' },

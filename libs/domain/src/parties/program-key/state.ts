@@ -21,6 +21,7 @@ export type ProgramKey = EventOf<typeof ProgramKeyProposed>['data'] & {
   readonly madeAt: Instant;
   /** The person who proposed it or its resumption, until a second person has approved. */
   readonly proposedBy?: PersonId;
+  /** `epoch` is that of the latest restore from a backup when it was approved. A later restore suspends the key. */
   readonly approval?: { readonly by: PersonId; readonly epoch: number };
   readonly isRevoked?: true;
 };
@@ -34,12 +35,12 @@ export function evolveKeys({ keys }: KeysState, event: RecordedEvent<KeyEvent>):
   const { actor } = event.metadata;
   if (event.type === 'ProgramKeyProposed')
     return { keys: [...keys, { ...event.data, madeBy: actor, madeAt: event.recordedAt, proposedBy: actor }] };
-  const changed = ({ proposedBy: _, ...key }: ProgramKey): ProgramKey => {
+  const applyEvent = ({ proposedBy: _, ...key }: ProgramKey): ProgramKey => {
     if (event.type === 'ProgramKeyApproved') return { ...key, approval: { by: actor, epoch: event.data.epoch } };
     if (event.type === 'ProgramKeyResumptionRejected') return key;
     return event.type === 'ProgramKeyRevoked' ? { ...key, isRevoked: true } : { ...key, proposedBy: actor };
   };
-  return { keys: keys.map((key) => (key.programKeyId === event.data.programKeyId ? changed(key) : key)) };
+  return { keys: keys.map((key) => (key.programKeyId === event.data.programKeyId ? applyEvent(key) : key)) };
 }
 
 export const keyStatusSchema = enumSchema('KeyStatus', 'Whether a program’s key works, and why not.', {

@@ -5,13 +5,14 @@ import {
   days,
   daysAfter,
   defineCommand,
+  described,
   later,
+  latest,
   newIdOf,
   optional,
-  described,
+  orThrow,
   recordAs,
   recordWithId,
-  latest,
   type Aggregate,
   type Policy,
 } from '@jointly/kernel';
@@ -45,13 +46,14 @@ const preparationFields = {
   ),
 };
 
-const meetingIsNear: Policy<FieldValues<typeof preparationFields>, SignInState, unknown> = ({
-  now,
-  data: { expiresAt },
-}) =>
-  expiresAt !== undefined && (expiresAt <= now || expiresAt > daysAfter(now, 32))
-    ? refusal('MEETING_NOT_NEAR')
-    : undefined;
+/** A meeting within 31 days ends within this many days from now. */
+const mostDaysToMeetingEnd = 32;
+
+const meetingIsNear: Policy<FieldValues<typeof preparationFields>, SignInState, unknown> = ({ now, data }) => {
+  if (data.expiresAt === undefined) return undefined;
+  const isNear = now < data.expiresAt && data.expiresAt <= daysAfter(now, mostDaysToMeetingEnd);
+  return isNear ? undefined : refusal('MEETING_NOT_NEAR');
+};
 
 const { command: sheetCommand, approval } = commandsIn<SignInState, SignInEvent, AssociationLookups>({
   stream: ({ association }) => signInStream(association),
@@ -94,7 +96,8 @@ export const [ApproveSignInSheet, RejectSignInSheet] = approval({
       'Another person approves a sheet. Each code can be used once, within three days or until the end of the meeting that the sheet is for.',
     decide: ({ now, data }, { sheets }) => {
       const usualEnd = later(now, validFor);
-      const { expiresAt: meetingEnd = usualEnd } = sheets.find(({ sheetId }) => sheetId === data.sheetId)!;
+      const sheet = sheets.find(({ sheetId }) => sheetId === data.sheetId);
+      const meetingEnd = orThrow(sheet, 'the sheet').expiresAt ?? usualEnd;
       return accept({
         type: 'SignInSheetApproved',
         data: { ...data, expiresAt: latest(meetingEnd, usualEnd) },
@@ -124,6 +127,9 @@ export const GiveOwnSignInCode = defineCommand<Record<string, never>, SignInStat
     }),
 });
 
+/** Each message costs money. A person who has this many valid codes is sent no other, and gets no error. */
+const mostValidCodes = 5;
+
 const sendCodeInput = objectSchema({ personId: personIdSchema, contact: contactSchema });
 type Sending = Static<typeof sendCodeInput>;
 
@@ -146,9 +152,8 @@ export const SendSignInCode = defineCommand<Sending, SignInState, PersonLookups,
     const validCodes = sheets
       .filter((sheet) => sheet.isOwn && hasValidCodes(sheet, now) && sheet.preparedBy === personId)
       .filter((sheet) => !sheet.hasFailed && isStillTheirs(sheet, person.state));
-    // Each message costs money. A person who was sent five valid codes gets no other, and no error.
-    if (validCodes.length >= 5) return accept();
-    const { by: codeFrom } = person.state.contacts!.known[sentTo]!;
+    if (validCodes.length >= mostValidCodes) return accept();
+    const { by: codeFrom } = orThrow(person.state.contacts?.known[sentTo], 'the confirmed contact');
     const expiresAt = daysAfter(now, 1);
     return accept({
       type: 'OwnSignInCodeGiven',

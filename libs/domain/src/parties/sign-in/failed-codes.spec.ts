@@ -28,7 +28,7 @@ describe('A code that could not be sent', () => {
     expect(failedCodes()).toEqual([]);
   });
 
-  it('is not among the five that a person gets in a day', () => {
+  it('does not count towards the limit of five codes a day', () => {
     const { story, sendCode } = withPhone();
     for (let count = 0; count < 5; count++) story.does(RecordSignInCodeFailed, sendCode(), systemActor);
     expect(sendCode().sheetId).toMatch(/^sheet_/);

@@ -51,9 +51,8 @@ export function sheetAfterLoss(personId: PersonId, { lostPhone }: PersonState, n
   if (!lostPhone?.confirmed) return [];
   const { reportId: sheetId, reportedBy: preparedBy, confirmed } = lostPhone;
   const { start: at, end: expiresAt } = codePeriodAfter(confirmed.at);
-  return now < at
-    ? []
-    : [{ sheetId, personIds: [personId], preparedBy, handedOut: { by: confirmed.by, at, expiresAt } }];
+  if (now < at) return [];
+  return [{ sheetId, personIds: [personId], preparedBy, handedOut: { by: confirmed.by, at, expiresAt } }];
 }
 
 /**
@@ -92,6 +91,7 @@ function withOwnCode(state: SignInState, code: OwnCode, at: Instant): SignInStat
   return { ...state, sheets: [...withoutRenewed(state, at, [personId]), ownSheet] };
 }
 
+/** Marks the sheet of a code that could not be sent. The code is listed as failed only if it is the person's newest. */
 function withFailedCode(state: SignInState, code: FailedCode): SignInState {
   const { sheetId, personId } = code;
   const newest = state.sheets.findLast(({ sentTo, preparedBy }) => sentTo && preparedBy === personId);
@@ -123,8 +123,8 @@ export const evolveSignIns = evolveByType<SignInState, SignInEvent>({
   SignInLinkPrinted: (state, { data, occurredAt: printedAt }) => {
     const { sheetId, personId, isFirst } = data;
     const withCode = withOwnCode(state, { ...data, codeFrom: personId }, printedAt);
-    const ofOthers = (state.printedLinks ?? []).filter((link) => link.personId !== personId);
-    return isFirst ? withCode : { ...withCode, printedLinks: [...ofOthers, { sheetId, personId, printedAt }] };
+    const linksOfOthers = (state.printedLinks ?? []).filter((link) => link.personId !== personId);
+    return isFirst ? withCode : { ...withCode, printedLinks: [...linksOfOthers, { sheetId, personId, printedAt }] };
   },
   SignInSheetApproved: (state, { data: { sheetId, expiresAt }, metadata: { actor: by }, occurredAt }) => {
     const { personIds = [] } = state.sheets.find((sheet) => sheet.sheetId === sheetId) ?? {};

@@ -25,7 +25,7 @@ describe('a supplier', () => {
     outcome.next.when(DeactivateSupplier, data, { key: 'again' }).then();
   });
 
-  it('that is unknown can’t be deactivated', () => {
+  it('can’t be deactivated if it is not registered', () => {
     given().known(known).when(DeactivateSupplier, { supplierId: 'supplier_x' }).refuses('NOT_FOUND');
   });
 

@@ -20,20 +20,25 @@ export function withGrants<State extends WithGrants>(
   { revision, recordedAt }: Pick<RecordedEvent, 'revision' | 'recordedAt'>,
 ): State {
   // Somebody stays in office only if they hold such a role now by both the old grants and the new ones.
+  const staysInOffice = (person: PersonId) =>
+    holdsRole(state.grants, person, bookkeepingRoles, recordedAt) &&
+    holdsRole(grants, person, bookkeepingRoles, recordedAt);
   const leavers = state.grants
     .filter((grant) => bookkeepingRoles.includes(grant.role) && !grant.awaits && !isLimited(grant))
-    .filter(
-      ({ personId }) => ![state.grants, grants].every((all) => holdsRole(all, personId, bookkeepingRoles, recordedAt)),
-    )
+    .filter(({ personId }) => !staysInOffice(personId))
     .map(({ personId }) => [personId, revision] as const);
   if (leavers.length === 0) return { ...state, grants };
   return { ...state, grants, leftOffice: { ...state.leftOffice, ...Object.fromEntries(leavers) } };
 }
 
 /** Whether the person has been a coordinator or treasurer without a break since this revision. */
-export const keepsBooksSince = (
+export function keepsBooksSince(
   { grants = [], leftOffice }: Partial<WithGrants> & { readonly status: string },
   person: PersonId,
   revision: number,
   now: Instant,
-): boolean => holdsRole(grants, person, bookkeepingRoles, now) && (leftOffice?.[person] ?? -1) <= revision;
+): boolean {
+  const leftAtRevision = leftOffice?.[person];
+  const hasLeftSince = leftAtRevision !== undefined && leftAtRevision > revision;
+  return holdsRole(grants, person, bookkeepingRoles, now) && !hasLeftSince;
+}

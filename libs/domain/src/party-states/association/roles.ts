@@ -1,6 +1,15 @@
 // The roles that people can have in an association, and when a role is in force.
 import { Type, type Static } from '@sinclair/typebox';
-import { named, optional, personal, described, enumSchema, type Instant, type PersonId } from '@jointly/kernel';
+import {
+  described,
+  enumSchema,
+  named,
+  optional,
+  orThrow,
+  personal,
+  type Instant,
+  type PersonId,
+} from '@jointly/kernel';
 import { idSchema, instantSchema, reasonSchema, objectSchema, type FieldValues } from '../../framework/schemas';
 
 export const roleSchema = enumSchema('Role', 'What a person may do in an association.', {
@@ -103,13 +112,12 @@ export const isWithin = ({ start, end }: Pick<Permit['scope'], 'start' | 'end'>,
 export const holdsRole = (
   grants: readonly RoleGrant[],
   person: PersonId,
-  wanted: readonly Role[],
+  roles: readonly Role[],
   now: Instant,
   place: Place = [],
 ): boolean =>
   grants.some(
-    (grant) =>
-      grant.personId === person && wanted.includes(grant.role) && isInForce(grant, now) && covers(grant, place),
+    (grant) => grant.personId === person && roles.includes(grant.role) && isInForce(grant, now) && covers(grant, place),
   );
 
 /** Roles that check what somebody else did. */
@@ -125,12 +133,12 @@ export const isVacant = (grants: readonly RoleGrant[], role: Role, now: Instant)
 export function doesWorkOf(
   grants: readonly RoleGrant[],
   person: PersonId,
-  wanted: readonly Role[],
+  roles: readonly Role[],
   now: Instant,
   place?: Place,
 ): boolean {
-  const isTakenOver = checkingRoles.some((role) => wanted.includes(role) && isVacant(grants, role, now));
-  return holdsRole(grants, person, isTakenOver ? [...wanted, 'COORDINATOR', 'TREASURER'] : wanted, now, place);
+  const isTakenOver = checkingRoles.some((role) => roles.includes(role) && isVacant(grants, role, now));
+  return holdsRole(grants, person, isTakenOver ? [...roles, 'COORDINATOR', 'TREASURER'] : roles, now, place);
 }
 
 type Grants = readonly RoleGrant[];
@@ -142,8 +150,8 @@ const isSameRole =
     grant.personId === personId && grant.role === role;
 
 /** With `onlyProposed`, removes only the version that nobody has confirmed yet. The existing role stays. */
-export const withoutRole = (grants: Grants, held: HeldRole & { readonly onlyProposed?: true }): Grants =>
-  grants.filter((grant) => !isSameRole(held)(grant) || (held.onlyProposed && grant.awaits === undefined));
+export const withoutRole = (grants: Grants, heldRole: HeldRole & { readonly onlyProposed?: true }): Grants =>
+  grants.filter((grant) => !isSameRole(heldRole)(grant) || (heldRole.onlyProposed && grant.awaits === undefined));
 
 /**
  * An unconfirmed role is kept beside the existing one, which applies until another person has confirmed the new one.
@@ -157,11 +165,12 @@ export function withRole(
   return [...withoutRole(grants, { ...grant, onlyProposed: true }), { ...grant, awaits: grantedBy }];
 }
 
-export const waitingGrant = (grants: Grants, held: HeldRole): RoleGrant | undefined =>
-  grants.find((grant) => grant.awaits !== undefined && isSameRole(held)(grant));
+export const waitingGrant = (grants: Grants, heldRole: HeldRole): RoleGrant | undefined =>
+  grants.find((grant) => grant.awaits !== undefined && isSameRole(heldRole)(grant));
 
-export function withConfirmedRole(grants: Grants, held: HeldRole): Grants {
-  const { awaits: _, predecessorId: personId, ...grant } = waitingGrant(grants, held)!;
-  const others = personId ? withoutRole(grants, { personId, role: held.role }) : grants;
-  return [...withoutRole(others, held), grant];
+/** The confirmed role replaces the person's earlier grant of that role, and the predecessor's, if there is one. */
+export function withConfirmedRole(grants: Grants, heldRole: HeldRole): Grants {
+  const { awaits: _, predecessorId, ...grant } = orThrow(waitingGrant(grants, heldRole), 'the waiting grant');
+  const others = predecessorId ? withoutRole(grants, { personId: predecessorId, role: heldRole.role }) : grants;
+  return [...withoutRole(others, heldRole), grant];
 }

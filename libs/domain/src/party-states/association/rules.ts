@@ -118,12 +118,12 @@ const {
   reliabilityMinimumObservations,
   reliabilityMinimumMonths,
   minimumMembershipShare,
-  ...others
+  ...ungroupedRules
 } = statedRulesSchema.properties;
 
 /** The rules of an association. A change makes a new version, and earlier decisions keep the version that they used. */
 const ruleSettingsSchemaFields = {
-  ...others,
+  ...ungroupedRules,
   reliability: objectSchema({
     halfLifeDays: reliabilityHalfLifeDays,
     minimumObservations: reliabilityMinimumObservations,
@@ -138,21 +138,21 @@ export type RuleSettings = FieldValues<typeof ruleSettingsSchemaFields>;
 export type AssociationRules = Static<typeof rulesSchema>;
 
 /** Converts rules that somebody entered to the groups that the log stores. */
-const settingsOf = ({
+const toRuleSettings = ({
   reliabilityHalfLifeDays: halfLifeDays,
   reliabilityMinimumObservations: minimumObservations,
   reliabilityMinimumMonths: minimumMonths,
   minimumMembershipShare,
-  ...others
+  ...ungroupedRules
 }: StatedRules): RuleSettings => ({
-  ...others,
+  ...ungroupedRules,
   reliability: { halfLifeDays, minimumObservations, ...ifSet({ minimumMonths }) },
   participation: { minimumMembershipShare },
 });
 
 /** Converts them back to a flat list. */
-export const statedRulesOf = ({ reliability, participation, ...others }: RuleSettings): StatedRules => ({
-  ...others,
+export const statedRulesOf = ({ reliability, participation, ...ungroupedRules }: RuleSettings): StatedRules => ({
+  ...ungroupedRules,
   reliabilityHalfLifeDays: reliability.halfLifeDays,
   reliabilityMinimumObservations: reliability.minimumObservations,
   ...ifSet({ reliabilityMinimumMonths: reliability.minimumMonths }),
@@ -173,14 +173,17 @@ export const defaultRules = (currency: Currency): RuleSettings => ({
   participation: { minimumMembershipShare: '0.5' },
 });
 
-export const withRules = (rules: RuleSettings, some: SomeRules): RuleSettings =>
-  settingsOf({ ...statedRulesOf(rules), ...some });
+export const withRules = (rules: RuleSettings, changes: SomeRules): RuleSettings =>
+  toRuleSettings({ ...statedRulesOf(rules), ...changes });
 
-/** Whoever states a minimum of observations gets no minimum of months that they did not ask for. */
-export const foundingRules = (currency: Currency, some: SomeRules = {}): RuleSettings =>
+/**
+ * The default rules with the founder's changes. Reliability needs three months by default, unless the founder states a
+ * minimum of observations.
+ */
+export const foundingRules = (currency: Currency, changes: SomeRules = {}): RuleSettings =>
   withRules(defaultRules(currency), {
-    ...(!some.reliabilityMinimumObservations && { reliabilityMinimumMonths: 3 }),
-    ...some,
+    ...(!changes.reliabilityMinimumObservations && { reliabilityMinimumMonths: 3 }),
+    ...changes,
   });
 
 /** The refusal if a rule names an amount in another currency than the association's. */

@@ -1,5 +1,5 @@
 // The state of an association.
-import type { Currency, Instant, PersonId } from '@jointly/kernel';
+import { orThrow, type Currency, type Instant, type PersonId } from '@jointly/kernel';
 import { evolveByType, unchanged } from '../../framework/fold-table';
 import { withGrants, type WithGrants } from './leaving-office';
 import { withConfirmedRole, withRole, withoutRole, type RoleGrant } from './roles';
@@ -69,7 +69,7 @@ export const evolveAssociation = evolveByType<AssociationState, AssociationEvent
     proposedAccount: { ...data, proposedBy: metadata.actor },
   }),
   PaymentAccountConfirmed: ({ proposedAccount, ...association }) => {
-    const { provider, number, holder } = proposedAccount!;
+    const { provider, number, holder } = orThrow(proposedAccount, 'the proposed payment account');
     return { ...association, paymentAccount: { provider, number, holder } };
   },
   PaymentAccountRejected: ({ proposedAccount: _, ...association }) => association,

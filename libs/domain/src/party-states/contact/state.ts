@@ -1,7 +1,7 @@
 // The telephone number and e-mail address of a person. Sign-in codes are sent there. Somebody who could change one
 // alone could sign in as its owner, so each change needs a second person.
 import type { Static } from '@sinclair/typebox';
-import type { RecordedEvent, Instant, PersonId } from '@jointly/kernel';
+import { orThrow, type Instant, type PersonId, type RecordedEvent } from '@jointly/kernel';
 import { contactSchema, type ContactEvent } from './events';
 export type Contact = Static<typeof contactSchema>;
 
@@ -38,7 +38,7 @@ export const ownProposalsRejected = (personId: PersonId, { proposed }: Contacts 
     return [{ type: 'ContactRejected', data: { personId, contact, contactId: proposal.contactId } }];
   });
 
-/** Whether an event contains a telephone number or an e-mail address. */
+/** Says which of the two an event contains: a telephone number or an e-mail address. */
 export const contactIn = (data: object): Contact => ('phone' in data ? 'PHONE' : 'EMAIL');
 
 /**
@@ -54,19 +54,23 @@ export function evolveContacts({ known, proposed }: Contacts, event: RecordedEve
   if (event.type === 'ContactProposed') {
     const { data, metadata } = event;
     const { actor: by, command, signInBy } = metadata;
-    const entered = { contactId: data.contactId, by, ...(command === 'ChangeOwnContacts' && signInBy && { signInBy }) };
-    return { known, proposed: { ...proposed, [contactIn(data)]: entered } };
+    const isOwnEntry = command === 'ChangeOwnContacts';
+    const proposal = { contactId: data.contactId, by, ...(isOwnEntry && signInBy && { signInBy }) };
+    return { known, proposed: { ...proposed, [contactIn(data)]: proposal } };
   }
   const { contact } = event.data;
-  const { [contact]: proposal, ...others } = proposed;
-  if (event.type === 'ContactRejected') return { known, proposed: others };
+  const { [contact]: proposal, ...otherProposals } = proposed;
+  if (event.type === 'ContactRejected') return { known, proposed: otherProposals };
   if (event.type === 'ContactRemoved') {
-    const { [contact]: _removed, ...kept } = known;
-    return { known: kept, proposed: others };
+    const { [contact]: _removed, ...otherContacts } = known;
+    return { known: otherContacts, proposed: otherProposals };
   }
-  // Without a `contactId`, the contact from the person's registration is confirmed.
-  const isNew = event.data.contactId !== undefined;
-  const by = isNew ? (proposal!.signInBy ?? proposal!.by) : known[contact]!.by;
-  const confirmedContact = { by, isConfirmed: true, ...(isNew && { since: event.occurredAt }) };
-  return { known: { ...known, [contact]: confirmedContact }, proposed: isNew ? others : proposed };
+  // The event is `ContactConfirmed`. Without a `contactId`, it confirms the contact from the person's registration.
+  if (event.data.contactId === undefined) {
+    const { by } = orThrow(known[contact], 'the registered contact');
+    return { known: { ...known, [contact]: { by, isConfirmed: true } }, proposed };
+  }
+  const { signInBy, by } = orThrow(proposal, 'the proposed contact');
+  const confirmedContact = { by: signInBy ?? by, isConfirmed: true, since: event.occurredAt };
+  return { known: { ...known, [contact]: confirmedContact }, proposed: otherProposals };
 }

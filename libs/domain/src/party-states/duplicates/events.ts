@@ -17,18 +17,18 @@ export const joinFields = {
   ),
 };
 
-const ofJoin = { joinId: idSchema, ...joinFields };
+const joinEventFields = { joinId: idSchema, ...joinFields };
 
 export const JoinProposed = defineEvent(
   'JoinProposed',
   'A coordinator found that two entries are one enterprise or person. They are joined once another officer confirms it.',
-  ofJoin,
+  joinEventFields,
 );
 
 export const EntriesJoined = defineEvent(
   'EntriesJoined',
   'Another officer confirmed that two entries are one. The duplicate’s confirmed mandates pass to the original.',
-  ofJoin,
+  joinEventFields,
 );
 
 export const JoinRejected = defineEvent('JoinRejected', 'The joining of two entries was rejected. Both stay.', {
@@ -39,7 +39,7 @@ export const JoinRejected = defineEvent('JoinRejected', 'The joining of two entr
 export const EntriesSeparated = defineEvent(
   'EntriesSeparated',
   'The joining of two entries was taken back. The duplicate is listed again, and the mandates that had passed end.',
-  ofJoin,
+  joinEventFields,
 );
 export type JoinEvent = EventOf<typeof import('./events')>;
 export type Join = EventOf<typeof JoinProposed>['data'];

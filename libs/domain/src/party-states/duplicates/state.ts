@@ -9,8 +9,10 @@ export interface MayBeDuplicate {
 
 function withJoin<Entry extends MayBeDuplicate>(entry: Entry, event: RecordedEvent<JoinEvent>): Entry {
   if (event.type === 'JoinRejected' || event.type === 'EntriesSeparated') return { ...entry, join: undefined };
-  const by = entry.join && event.type === 'EntriesJoined' ? entry.join.by : event.metadata.actor;
-  return { ...entry, join: { terms: event.data, by, isConfirmed: event.type === 'EntriesJoined' } };
+  const isConfirmed = event.type === 'EntriesJoined';
+  // `by` names the proposer, also after the confirmation.
+  const by = isConfirmed && entry.join ? entry.join.by : event.metadata.actor;
+  return { ...entry, join: { terms: event.data, by, isConfirmed } };
 }
 
 /** One value for each of these events, for the tables of enterprises and of people. */

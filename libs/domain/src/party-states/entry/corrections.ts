@@ -39,7 +39,7 @@ export const fieldOfDetail = {
 } as const;
 export const correctedDetails = Object.keys(fieldOfDetail) as CorrectedDetail[];
 
-/** The id under the name of its field, such as `supplierId`. */
+/** Puts an id under the name of its field: "supplier_1" becomes `{ supplierId: 'supplier_1' }`. */
 export const asNamedId = (id: string) => ({ [`${id.split('_')[0]}Id`]: id });
 
 export const correctionFields = { subjectId: idSchema, detail: detailSchema, correctionId: idSchema };
@@ -78,13 +78,13 @@ export const proposedCorrections = (
   { id, data }: Command<{ readonly id: string }>,
   values: { readonly [Field in (typeof fieldOfDetail)[CorrectedDetail]]?: string | undefined },
 ): CorrectionEvent[] =>
-  correctedDetails.flatMap((detail) => {
-    const field = fieldOfDetail[detail];
-    const correction = { subjectId: data.id, detail, correctionId: newIdOf('correction')(id) };
-    return values[field] === undefined
-      ? []
-      : { type: 'CorrectionProposed', data: { ...correction, [field]: values[field] } };
-  });
+  correctedDetails
+    .filter((detail) => values[fieldOfDetail[detail]] !== undefined)
+    .map((detail) => {
+      const field = fieldOfDetail[detail];
+      const correction = { subjectId: data.id, detail, correctionId: newIdOf('correction')(id) };
+      return { type: 'CorrectionProposed', data: { ...correction, [field]: values[field] } };
+    });
 
 export interface HasCorrections {
   /** What waits for another person. A later correction of the same detail replaces the earlier one. */
@@ -95,9 +95,9 @@ export interface HasCorrections {
 
 function withCorrection<Entry extends HasCorrections>(entry: Entry, event: RecordedEvent<CorrectionEvent>): Entry {
   const { detail, correctionId } = event.data;
-  const { [detail]: _, ...others } = entry.corrections ?? {};
+  const { [detail]: _, ...otherCorrections } = entry.corrections ?? {};
   const waiting = event.type === 'CorrectionProposed' && { [detail]: { correctionId, by: event.metadata.actor } };
-  return { ...entry, corrections: { ...others, ...waiting } };
+  return { ...entry, corrections: { ...otherCorrections, ...waiting } };
 }
 
 export const correctionFolds = {

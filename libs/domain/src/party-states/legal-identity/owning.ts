@@ -1,4 +1,5 @@
-// Says whether a registration number that was reserved for an enterprise still belongs to it.
+// Says whether a registration number that was reserved for an enterprise still belongs to it. A `legalIdentity` is the
+// keyed hash of such a number.
 import { lookUpFurther, type AssociationId, type StreamState } from '@jointly/kernel';
 import { enterpriseStream } from '../../framework/streams';
 import type { EnterpriseState } from '../enterprise/state';
@@ -6,16 +7,19 @@ import type { LegalIdentityState } from './state';
 
 /** Whether the reserved number is the enterprise's: no correction has replaced it, and it is not only a proposed one. */
 export function hasReservedNumber(enterprise: EnterpriseState, legalIdentity: string): boolean {
-  const { confirmed, proposed = [] } = (enterprise.status !== 'ABSENT' && enterprise.numbers) || {};
+  // Without any correction, an enterprise has the number that was reserved at its registration.
+  if (enterprise.status === 'ABSENT' || !enterprise.numbers) return true;
+  const { confirmed, proposed } = enterprise.numbers;
   return confirmed === undefined ? !proposed.includes(legalIdentity) : confirmed === legalIdentity;
 }
 
 /** A number is also kept for an enterprise while it waits for approval. */
-export const keepsReservedNumber = (enterprise: EnterpriseState, legalIdentity: string): boolean =>
-  hasReservedNumber(enterprise, legalIdentity) ||
-  (enterprise.status === 'REGISTERED' &&
-    enterprise.corrections?.REGISTRATION_NUMBER !== undefined &&
-    enterprise.numbers?.proposed.at(-1) === legalIdentity);
+export function keepsReservedNumber(enterprise: EnterpriseState, legalIdentity: string): boolean {
+  if (hasReservedNumber(enterprise, legalIdentity)) return true;
+  if (enterprise.status !== 'REGISTERED') return false;
+  const correctionWaits = enterprise.corrections?.REGISTRATION_NUMBER !== undefined;
+  return correctionWaits && enterprise.numbers?.proposed.at(-1) === legalIdentity;
+}
 
 interface Claim {
   readonly association: AssociationId;

@@ -21,5 +21,6 @@ export type LostPhoneStatus = 'REPORTED' | 'CONFIRMED' | 'CODE_READY' | 'OVER';
 export function lostPhoneStatus({ reportedAt, confirmed }: LostPhone, now: Instant): LostPhoneStatus {
   if (!confirmed) return now < daysAfter(reportedAt, 3) ? 'REPORTED' : 'OVER';
   const { start, end } = codePeriodAfter(confirmed.at);
-  return now < start ? 'CONFIRMED' : now < end ? 'CODE_READY' : 'OVER';
+  if (now < start) return 'CONFIRMED';
+  return now < end ? 'CODE_READY' : 'OVER';
 }

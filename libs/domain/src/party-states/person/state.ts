@@ -1,5 +1,5 @@
 // The state of a person: their login and their contacts.
-import { ifSet, type RecordedEvent, type Instant, type PersonId } from '@jointly/kernel';
+import { ifSet, orThrow, type Instant, type PersonId, type RecordedEvent } from '@jointly/kernel';
 import { evolveByType } from '../../framework/fold-table';
 import { evolveContacts, noContacts, recordedAlone, type Contact, type Contacts } from '../contact/state';
 import { correctionFolds, type HasCorrections } from '../entry/corrections';
@@ -75,10 +75,13 @@ export const evolvePerson = evolveByType<PersonState, PersonEvent>({
   EntryCorrected: (person, { data, metadata: { actor: by } }) => ({
     ...person,
     ...(data.identity !== undefined && { corrected: { identity: data.identity, by } }),
-    // Only corrections by an earlier version contain contacts. Now a correction makes a `ContactProposed` event.
+    // Only corrections by an earlier version contain contacts. This version records `ContactProposed` instead.
     ...(hasContact(data) && { contacts: recordedAlone(person.contacts ?? noContacts, data, by) }),
   }),
-  LoginConfirmed: ({ corrected, ...person }) => ({ ...person, login: { ...corrected!, isConfirmed: true as const } }),
+  LoginConfirmed: ({ corrected, ...person }) => ({
+    ...person,
+    login: { ...orThrow(corrected, 'the corrected login'), isConfirmed: true as const },
+  }),
   LoginRejected: ({ corrected: _, ...person }) => person,
   EntryErased: () => ({ status: 'ERASED' }),
   SignedOutEverywhere: ({ endedSessions: _, ...person }, { data, metadata, occurredAt: signedOutAt }) => {
@@ -92,7 +95,7 @@ export const evolvePerson = evolveByType<PersonState, PersonEvent>({
   }),
   LostPhoneConfirmed: (person, { metadata: { actor: by }, occurredAt: at }) => ({
     ...person,
-    lostPhone: { ...person.lostPhone!, confirmed: { by, at } },
+    lostPhone: { ...orThrow(person.lostPhone, 'the report of the lost phone'), confirmed: { by, at } },
     contactsLostAt: at,
   }),
   // `contactsLostAt` is removed only with a confirmed report. If this one is unconfirmed, the time is from an earlier
