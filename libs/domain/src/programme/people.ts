@@ -1,5 +1,5 @@
 // People whom a cluster's records name: who reports a target, who came to a training, and who led it.
-import type { AssociationId, PersonId, Refusal, StreamState } from '@jointly/kernel';
+import { orThrow, type AssociationId, type PersonId, type Refusal, type StreamState } from '@jointly/kernel';
 import type { AssociationLookups } from '../authority';
 import { withAssociation } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
@@ -8,19 +8,22 @@ import type { PersonState } from '../party-states/person/state';
 
 export type PeopleLookups = AssociationLookups & Readonly<Record<string, StreamState>>;
 
-/** The lookups and the rule of a command that names people. */
-export function naming<Data>(peopleIn: (data: Data) => readonly (PersonId | undefined)[]) {
+/**
+ * For a command that names people, returns the `lookups` that load them and the rule `areKnown`, that they all exist.
+ * @param listPeople returns the people that the command's input names
+ */
+export function naming<Data>(listPeople: (data: Data) => readonly (PersonId | undefined)[]) {
   // When a form is checked before it is filled in, reading a field of `data` throws. A copy of it has no such fields,
   // so it names nobody.
-  const namedPeople = (data: Data) => peopleIn({ ...data }).filter((id) => id !== undefined);
+  const namedPeople = (data: Data) => listPeople({ ...data }).filter((id) => id !== undefined);
   return {
     lookups: ({ association, data }: { readonly association: AssociationId; readonly data: Data }) => ({
       ...Object.fromEntries(namedPeople(data).map((id) => [`person ${id}`, personStream(association, id)])),
       ...withAssociation({ association, data }),
     }),
-    areKnown: (_cluster: unknown, { data }: { readonly data: Data }, known: PeopleLookups): Refusal | undefined =>
-      namedPeople(data).some((id) => (known[`person ${id}`]!.state as PersonState).status === 'ABSENT')
-        ? noSuch('person')
-        : undefined,
+    areKnown: (_cluster: unknown, { data }: { readonly data: Data }, known: PeopleLookups): Refusal | undefined => {
+      const getPerson = (id: PersonId) => orThrow(known[`person ${id}`], 'the lookup of a person').state as PersonState;
+      return namedPeople(data).some((id) => getPerson(id).status === 'ABSENT') ? noSuch('person') : undefined;
+    },
   };
 }

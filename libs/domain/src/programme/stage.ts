@@ -1,5 +1,5 @@
 // Changes a cluster's stage. With evidence, a change waits for a second person.
-import { accept, newIdOf, optional, described, recordAs } from '@jointly/kernel';
+import { accept, described, newIdOf, optional, orThrow, recordAs } from '@jointly/kernel';
 import { requiresOffice, requiresRole } from '../authority';
 import { refusal, noSuch } from '../framework/refusals';
 import { idSchema } from '../framework/schemas';
@@ -37,8 +37,10 @@ export const [ConfirmClusterStage, RejectClusterStage] = clusterApproval({
   approve: {
     type: 'ConfirmClusterStage',
     description: 'Another person confirms by the evidence that a cluster has reached another stage.',
-    decide: ({ data }, { stage: from, proposedStage }) =>
-      accept({ type: 'ClusterStageChanged', data: { ...data, from, to: proposedStage!.to } }),
+    decide({ data }, { stage: from, proposedStage }) {
+      const { to } = orThrow(proposedStage, 'the proposed stage');
+      return accept({ type: 'ClusterStageChanged', data: { ...data, from, to } });
+    },
   },
   reject: {
     type: 'RejectClusterStage',

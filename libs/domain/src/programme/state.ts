@@ -44,7 +44,7 @@ export interface Cluster {
   readonly activities: readonly string[];
   /** The targets of its latest plan that name who reports them. Absent if there never was one. */
   readonly reporters?: readonly { readonly name: string; readonly reporterId: PersonId }[];
-  /** Who would take part in what, see `readinessOf`. */
+  /** Which members would take part in which activities. Each entry is an enterprise's id and an activity's name. */
   readonly ready: Set<string>;
 }
 
@@ -54,8 +54,10 @@ interface Readiness {
   readonly enterpriseId: string;
   readonly activity: string;
 }
+/** The entry of `ready` which says that this member would take part in this activity. */
 export const readinessOf = ({ enterpriseId, activity }: Readiness): string => `${enterpriseId} ${activity}`;
 
+/** The entry of `records` which says that the totals of this year are published. */
 export const publishedYear = (year: number): string => `year_${year}`;
 
 const withRecord = (cluster: Cluster, id: string): Cluster => ({ ...cluster, records: cluster.records.add(id) });
@@ -89,8 +91,8 @@ export const evolveCluster = evolveByType<ClusterState, ClusterEvent>({
   ClusterPlanAdopted: (cluster, { data: { version: plans, activities, targets } }) => {
     const reporters = targets.flatMap(({ name, reporterId }) => (reporterId ? { name, reporterId } : []));
     // `reporters` stays absent until a plan names one. From then on, each plan replaces it.
-    const named = (reporters.length > 0 || cluster.reporters) && { reporters };
-    return { ...cluster, plans, activities: activities.map(({ name }) => name), ...named };
+    const reportersField = (reporters.length > 0 || cluster.reporters) && { reporters };
+    return { ...cluster, plans, activities: activities.map(({ name }) => name), ...reportersField };
   },
   ClusterReadinessStated: (cluster, { data }) => ({ ...cluster, ready: cluster.ready.add(readinessOf(data)) }),
   ClusterReadinessWithdrawn: (cluster, { data }) => ({ ...cluster, ready: cluster.ready.delete(readinessOf(data)) }),

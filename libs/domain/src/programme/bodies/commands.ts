@@ -34,11 +34,10 @@ export const RecordClusterMinutes = clusterCommand({
       present > invited ? refusal('PART_ABOVE_WHOLE', { field: 'present' }) : undefined,
   ],
   decide: ({ id, data: { corrects, ...data } }) => {
-    const voided = corrects ? [{ clusterId: data.clusterId, minutesId: corrects, reason: correctionReason }] : [];
-    return accept<ClusterEvent>(...voided.map((wrong) => ({ type: 'ClusterMinutesVoided' as const, data: wrong })), {
-      type: 'ClusterMinutesRecorded',
-      data: { minutesId: newMinutesId(id), ...data },
-    });
+    const recorded: ClusterEvent = { type: 'ClusterMinutesRecorded', data: { minutesId: newMinutesId(id), ...data } };
+    if (!corrects) return accept(recorded);
+    const voided = { clusterId: data.clusterId, minutesId: corrects, reason: correctionReason };
+    return accept<ClusterEvent>({ type: 'ClusterMinutesVoided', data: voided }, recorded);
   },
 });
 

@@ -37,13 +37,13 @@ const category = 'firmReport';
 type Years = readonly number[];
 type Lookups = MemberLookups & ClusterLookups;
 
-const ofReport = {
+const reportFields = {
   clusterId: described(clusterIdSchema, 'The cluster of the enterprise.'),
   enterpriseId: enterpriseIdSchema,
   year: reportYearSchema,
   evidence: optional(evidenceSchema, 'The enterprise’s signed paper, if a coordinator records this on its behalf.'),
 };
-type About = FieldValues<typeof ofReport>;
+type ReportInput = FieldValues<typeof reportFields>;
 
 /**
  * The year must be over, and its totals not published yet. With a second total, subtracting the first would reveal the
@@ -59,16 +59,16 @@ function yearRefusal(
   return records.has(publishedYear(year)) ? refusal('REPORTS_CLOSED', { year: String(year) }) : undefined;
 }
 
-const reportsAreOpen: Policy<About, Years, Lookups> = (command, _years, known) =>
+const reportsAreOpen: Policy<ReportInput, Years, Lookups> = (command, _years, known) =>
   requireExisting(known.enterprise.state).clusterId === command.data.clusterId
     ? yearRefusal(requireExisting(known.cluster.state), command, known)
     : noSuch('member of this cluster', 'enterpriseId');
 
-const { command: reportCommand } = commandsIn<Years, FirmReportEvent, Lookups, About>({
+const { command: reportCommand } = commandsIn<Years, FirmReportEvent, Lookups, ReportInput>({
   stream: ({ association, data }) => streamId(category, association, data.enterpriseId),
   onBehalfOf: enterpriseOfCommand,
   lookups: (command) => ({ ...withEnterprise(command), ...withCluster(command) }),
-  input: (fields) => objectSchema({ ...ofReport, ...fields }),
+  input: (fields) => objectSchema({ ...reportFields, ...fields }),
   // The mandate to commit also covers statements that bind nobody.
   allowed: [requiresMandate('COMMIT'), clusterExists, reportsAreOpen],
 });
@@ -82,12 +82,12 @@ function figuresRefusal(
     if (amount && amount.minor < 0) return refusal('AMOUNT_NOT_POSITIVE', { field });
   }
   const parts = [
-    ['women', women, jobs],
-    ['young', young, jobs],
-    ['exports', exports?.minor, sales?.minor],
-  ] as const;
-  const [field] = parts.find(([, part = 0, all = 0]) => part > all) ?? [];
-  return field && refusal('PART_ABOVE_WHOLE', { field });
+    { field: 'women', part: women, whole: jobs },
+    { field: 'young', part: young, whole: jobs },
+    { field: 'exports', part: exports?.minor, whole: sales?.minor },
+  ];
+  const tooLarge = parts.find(({ part = 0, whole = 0 }) => part > whole);
+  return tooLarge && refusal('PART_ABOVE_WHOLE', { field: tooLarge.field });
 }
 
 export const ReportFirmFigures = reportCommand({
@@ -119,10 +119,10 @@ export const WithdrawFirmReport = reportCommand({
 export const firmReports: Aggregate<Years, FirmReportEvent> = {
   category,
   initial: [],
-  evolve: (years, { type, data: { year } }) => [
-    ...years.filter((one) => one !== year),
-    ...(type === 'FirmFiguresReported' ? [year] : []),
-  ],
+  evolve: (years, { type, data: { year } }) => {
+    const otherYears = years.filter((reportedYear) => reportedYear !== year);
+    return type === 'FirmFiguresReported' ? [...otherYears, year] : otherYears;
+  },
   commands: [ReportFirmFigures, WithdrawFirmReport],
 };
 

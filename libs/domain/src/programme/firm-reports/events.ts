@@ -22,12 +22,12 @@ export const practiceSchema = enumSchema(
 
 export const reportYearSchema = described(integerBetween(2000, 2200), 'The calendar year, such as 2025.');
 
-const people = (text: string) => optional(integerBetween(0, 100_000), text);
+const headcountField = (text: string) => optional(integerBetween(0, 100_000), text);
 
 export const firmFigureFields = {
-  jobs: people('The people who worked in it at the end of the year, including owners.'),
-  women: people('The women among them.'),
-  young: people('Those under 35 among them.'),
+  jobs: headcountField('The people who worked in it at the end of the year, including owners.'),
+  women: headcountField('The women among them.'),
+  young: headcountField('Those under 35 among them.'),
   sales: optional(moneySchema, 'Its sales in the year, in the association’s currency.'),
   exports: optional(moneySchema, 'The part of the sales that went abroad.'),
   practices: described(
@@ -36,7 +36,7 @@ export const firmFigureFields = {
   ),
 };
 
-const ofReport = {
+const reportFields = {
   clusterId: idSchema,
   enterpriseId: enterpriseIdSchema,
   year: reportYearSchema,
@@ -48,11 +48,11 @@ export const firmReportEvents = [
     'FirmFiguresReported',
     'A member reported its figures of a year. They replace its earlier report of that year.',
     {
-      ...ofReport,
+      ...reportFields,
       ...firmFigureFields,
     },
   ),
-  defineEvent('FirmReportWithdrawn', 'A member withdrew its report of a year.', ofReport),
+  defineEvent('FirmReportWithdrawn', 'A member withdrew its report of a year.', reportFields),
 ] as const;
 export type FirmReportEvent = EventOf<typeof firmReportEvents>;
 

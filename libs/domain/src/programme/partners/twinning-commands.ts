@@ -12,7 +12,7 @@ import { twinFields, twinningResultFields } from './twinning-events';
 export const newTwinId = newIdOf('twin');
 export const newTwinningResultId = newIdOf('twinResult');
 
-const namesTwin = ({ records }: Cluster, { data: { twinId } }: { readonly data: { readonly twinId?: string } }) =>
+const namedTwinExists = ({ records }: Cluster, { data: { twinId } }: { readonly data: { readonly twinId?: string } }) =>
   twinId === undefined || (twinId.startsWith('twin_') && records.has(twinId))
     ? undefined
     : noSuch('partner cluster', 'twinId');
@@ -26,7 +26,7 @@ export const TwinCluster = clusterCommand({
     twinId: optional(idSchema, 'The partner cluster that is edited. Its results stay. Absent for a new one.'),
   },
   allowed: plannersOnly,
-  rules: [namesTwin],
+  rules: [namedTwinExists],
   decide: ({ id, data }) =>
     accept({
       type: 'ClusterTwinned',
@@ -44,13 +44,13 @@ export const RecordTwinningResult = clusterCommand({
     ...correctsField,
   },
   allowed: plannersOnly,
-  rules: [namesTwin, isPast('happenedAt'), correctsRecorded('twinResult')],
+  rules: [namedTwinExists, isPast('happenedAt'), correctsRecorded('twinResult')],
   decide: ({ id, data: { corrects, ...data } }) => {
-    const voided = corrects ? [{ clusterId: data.clusterId, twinningId: corrects, reason: correctionReason }] : [];
-    return accept<ClusterEvent>(...voided.map((wrong) => ({ type: 'TwinningRecordRemoved' as const, data: wrong })), {
-      type: 'TwinningResultRecorded',
-      data: { resultId: newTwinningResultId(id), ...data },
-    });
+    const resultId = newTwinningResultId(id);
+    const recorded: ClusterEvent = { type: 'TwinningResultRecorded', data: { resultId, ...data } };
+    if (!corrects) return accept(recorded);
+    const removed = { clusterId: data.clusterId, twinningId: corrects, reason: correctionReason };
+    return accept<ClusterEvent>({ type: 'TwinningRecordRemoved', data: removed }, recorded);
   },
 });
 

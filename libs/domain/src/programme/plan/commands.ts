@@ -70,11 +70,10 @@ export const ReportClusterFigure = clusterCommand({
   allowed: [isReporterOrPlanner],
   rules: [isPast('countedAt'), correctsRecorded('figure')],
   decide: ({ id, data: { corrects, ...data } }) => {
-    const voided = corrects ? [{ clusterId: data.clusterId, figureId: corrects, reason: correctionReason }] : [];
-    return accept<ClusterEvent>(...voided.map((wrong) => ({ type: 'ClusterFigureVoided' as const, data: wrong })), {
-      type: 'ClusterFigureReported',
-      data: { figureId: newFigureId(id), ...data },
-    });
+    const reported: ClusterEvent = { type: 'ClusterFigureReported', data: { figureId: newFigureId(id), ...data } };
+    if (!corrects) return accept(reported);
+    const voided = { clusterId: data.clusterId, figureId: corrects, reason: correctionReason };
+    return accept<ClusterEvent>({ type: 'ClusterFigureVoided', data: voided }, reported);
   },
 });
 

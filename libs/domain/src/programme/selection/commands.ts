@@ -3,10 +3,12 @@ import {
   accept,
   described,
   optional,
+  orThrow,
   recordAs,
   streamId,
   type Aggregate,
   type AssociationId,
+  type Policy,
   type Refusal,
   type StreamState,
 } from '@jointly/kernel';
@@ -18,6 +20,7 @@ import { clusterStream } from '../../framework/streams';
 import { evidenceSchema } from '../../parts/evidence';
 import { plannerRoles } from '../plan/commands';
 import { refusal } from '../refusals';
+import type { ClusterState } from '../state';
 import {
   clusterIdsSchema,
   criteriaSchema,
@@ -42,6 +45,11 @@ interface NamesClusters {
 
 const namedClusterIds = ({ clusterId, clusterIds = [] }: NamesClusters) => (clusterId ? [clusterId] : clusterIds);
 
+const namedClustersExist: Policy<NamesClusters, Programme, Lookups> = ({ data }, _programme, known) => {
+  const getCluster = (id: string) => orThrow(known[`cluster ${id}`], 'the lookup of a cluster').state as ClusterState;
+  return namedClusterIds(data).some((id) => getCluster(id).status === 'ABSENT') ? noSuch('cluster') : undefined;
+};
+
 /** Defines a command on the programme. It concerns all clusters, so a role that is limited to some is not enough. */
 const { command: programmeCommand } = commandsIn<Programme, ProgrammeEvent, Lookups, NamesClusters>({
   stream: ({ association }) => programmeStream(association),
@@ -51,16 +59,13 @@ const { command: programmeCommand } = commandsIn<Programme, ProgrammeEvent, Look
   }),
   allowed: [
     (sent, _programme, { association }) => roleRefusal(association.state, sent, plannerRoles),
-    ({ data }, _programme, known) =>
-      namedClusterIds(data).some((id) => (known[`cluster ${id}`]!.state as { status: string }).status === 'ABSENT')
-        ? noSuch('cluster')
-        : undefined,
+    namedClustersExist,
   ],
 });
 
 function repeatedNameRefusal(names: readonly string[], field: string): Refusal | undefined {
-  const name = names.find((one, place) => names.indexOf(one) < place);
-  return name === undefined ? undefined : refusal('NAME_REPEATED', { name, field });
+  const repeated = names.find((name, index) => names.indexOf(name) < index);
+  return repeated === undefined ? undefined : refusal('NAME_REPEATED', { name: repeated, field });
 }
 
 export const SetSelectionCriteria = programmeCommand({
@@ -115,7 +120,9 @@ export const SelectClusters = programmeCommand({
       if (chosen.length === 0) return undefined;
       const [criterion] = ranking.flatMap(({ missing }) => missing);
       if (criterion !== undefined) return refusal('MARKS_MISSING', { criterion });
-      const isPassedOver = ranking.some((one) => !chosen.includes(one) && one.rank < chosen.at(-1)!.rank);
+      // Rank 1 is the best.
+      const worstChosenRank = Math.max(...chosen.map(({ rank }) => rank));
+      const isPassedOver = ranking.some((candidate) => !chosen.includes(candidate) && candidate.rank < worstChosenRank);
       return isPassedOver && !reason ? refusal('DEPARTS_FROM_RANKING') : undefined;
     },
   ],

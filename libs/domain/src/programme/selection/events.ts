@@ -139,18 +139,26 @@ export function evolveProgramme(programme: Programme, event: RecordedEvent<Progr
   }
 }
 
-/** The candidates by the weighted average of their marks, the best first. A missing mark counts as 0. */
+/**
+ * A candidate's score is the weighted average of its marks. A missing mark counts as 0. The marks 8 and 4 with the
+ * weights 3 and 1 give 28 points, and a score of 28 / 4 = 7.
+ */
+function scoreCandidate(candidate: Programme['candidates'][number], criteria: Programme['criteria']) {
+  const findMark = (name: string) => candidate.marks.find(({ criterion }) => criterion === name);
+  const marks = criteria.flatMap(({ name }) => findMark(name) ?? []);
+  const missing = criteria.map(({ name }) => name).filter((name) => !findMark(name));
+  const points = sumBy(criteria, ({ name, weight }) => weight * (findMark(name)?.mark ?? 0));
+  const totalWeight = sumBy(criteria, ({ weight }) => weight);
+  const score = new Decimal(points).div(totalWeight || 1).toFixed(2);
+  return { clusterId: candidate.clusterId, marks, missing, points, score };
+}
+
+/** The candidates with their scores, the best first. Candidates with equal points share a rank. */
 export function rankingOf({ criteria, candidates }: Programme) {
-  const weights = sumBy(criteria, ({ weight }) => weight);
-  const scored = candidates.map(({ clusterId, marks: all }) => {
-    const marks = criteria.flatMap(({ name }) => all.find(({ criterion }) => criterion === name) ?? []);
-    const points = sumBy(
-      criteria,
-      ({ name, weight }) => weight * (marks.find(({ criterion }) => criterion === name)?.mark ?? 0),
-    );
-    const missing = criteria.flatMap(({ name }) => (marks.some(({ criterion }) => criterion === name) ? [] : name));
-    return { clusterId, marks, missing, points, score: new Decimal(points).div(weights || 1).toFixed(2) };
+  const scored = candidates.map((candidate) => scoreCandidate(candidate, criteria));
+  const ranked = scored.map((candidate) => {
+    const betterCandidates = scored.filter(({ points }) => points > candidate.points);
+    return { ...candidate, rank: 1 + betterCandidates.length };
   });
-  const ranked = scored.map((one) => ({ ...one, rank: 1 + scored.filter(({ points }) => points > one.points).length }));
   return sortBy(ranked, ['rank']);
 }
