@@ -1,4 +1,5 @@
-// Shares invoices among the members, by the methods in the terms of the purchase.
+// Shares invoices among the members, by the methods in the terms of the purchase. Example: two members received 30 kg
+// and 70 kg. Freight of 50.00 costs them 15.00 and 35.00 if it is shared by quantity, and 25.00 each if shared equally.
 import {
   addMoney,
   allocate,
@@ -6,6 +7,7 @@ import {
   getOrAdd,
   groupBy,
   money,
+  orThrow,
   quantityOf,
   quantityToDecimal,
   subtractMoney,
@@ -78,7 +80,7 @@ export function changesWhoPays({ invoices }: Purchase, accepted: Decimal): boole
 export const isSharedAgain = ({ voided, sharedBefore }: Invoice): boolean => !voided && sharedBefore !== undefined;
 
 /** The change of the tax on a member's total charge. The total is rounded once, however often costs were shared. */
-function taxAdded(purchase: Purchase, { enterpriseId, amount }: MemberAllocation, rate: string): Money {
+function calculateAddedTax(purchase: Purchase, { enterpriseId, amount }: MemberAllocation, rate: string): Money {
   const before = memberCostOf(purchase, enterpriseId);
   return subtractMoney(taxOn(addMoney(before.charged, amount), rate), before.tax);
 }
@@ -86,40 +88,48 @@ function taxAdded(purchase: Purchase, { enterpriseId, amount }: MemberAllocation
 /** Each member's part of these invoices, or of all invoices that are not shared yet. */
 export function allocateInvoices(
   purchase: Purchase,
-  chosen: readonly string[] = unallocatedInvoices(purchase),
+  invoiceIds: readonly string[] = unallocatedInvoices(purchase),
   taxRate?: string,
 ): Allocation {
   const { currency } = purchase;
-  const passes = chosen.flatMap((invoiceId) => planPasses(purchase, invoiceId));
-  const lines = new Map<EnterpriseId, AllocatedLine[]>();
-  for (const pass of passes)
-    for (const [id, line] of invoiceLines(purchase, pass)) getOrAdd(lines, id, () => []).push(line);
-  const isCorrection = chosen.every((id) => isSharedAgain(getOrThrow(purchase.invoices, id)));
+  const passes = invoiceIds.flatMap((invoiceId) => planPasses(purchase, invoiceId));
+  const linesByMember = new Map<EnterpriseId, AllocatedLine[]>();
+  for (const pass of passes) {
+    for (const [id, line] of shareInvoiceLines(purchase, pass)) getOrAdd(linesByMember, id, () => []).push(line);
+  }
+  const isCorrection = invoiceIds.every((id) => isSharedAgain(getOrThrow(purchase.invoices, id)));
   // If invoices are only shared again, members whose part stays the same get no bill.
-  const billed = sortedById(lines).filter(([, memberLines]) => !isCorrection || changesPart(memberLines));
+  const billed = sortedById(linesByMember).filter(([, memberLines]) => !isCorrection || changesPart(memberLines));
   const members = billed.map(([id, memberLines]) => {
-    const member = memberAllocation(purchase, id, memberLines);
-    return taxRate === undefined ? member : { ...member, tax: taxAdded(purchase, member, taxRate) };
+    const member = calculateMemberAllocation(purchase, id, memberLines);
+    return taxRate === undefined ? member : { ...member, tax: calculateAddedTax(purchase, member, taxRate) };
   });
   const sum = (amounts: Money[]): Money => sumMoney(amounts, currency);
   const shared = passes.flatMap((pass) => pass.lines);
   const total = sum(shared.map(({ lineAmount }) => lineAmount));
-  const fee = sum(shared.flatMap(({ lineId, lineAmount }) => (lineId === feeLine ? [lineAmount] : [])));
+  const fee = sum(shared.filter(({ lineId }) => lineId === feeLineId).map(({ lineAmount }) => lineAmount));
   const charged = sum(members.map(({ amount }) => amount));
   const excess = members.length > 0 ? sum(members.map(({ relief }) => relief)) : total;
-  return { invoiceIds: [...chosen], total, fee, members, excess, borneByAssociation: subtractMoney(total, charged) };
+  return {
+    invoiceIds: [...invoiceIds],
+    total,
+    fee,
+    members,
+    excess,
+    borneByAssociation: subtractMoney(total, charged),
+  };
 }
 
 /** Whether the lines that take back a member's old part differ from those of its new part. */
 function changesPart(lines: readonly AllocatedLine[]): boolean {
   const byLine = groupBy(lines, ({ invoiceId, lineId }) => `${invoiceId}/${lineId}`);
-  return [...byLine.values()].some(
-    ([takenBack, charged]) =>
-      !charged || takenBack!.weight !== charged.weight || takenBack!.amount.minor + charged.amount.minor !== 0,
-  );
+  return [...byLine.values()].some(([takenBack, charged]) => {
+    if (!takenBack || !charged) return true;
+    return takenBack.weight !== charged.weight || takenBack.amount.minor + charged.amount.minor !== 0;
+  });
 }
 
-const feeLine = 'fee';
+const feeLineId = 'fee';
 
 /**
  * The passes over one invoice: a voided one is reversed, one that is shared again is reversed and then shared, and any
@@ -152,15 +162,16 @@ function linesToShare(purchase: Purchase, invoiceId: string, { accepted, surplus
   const fee = taxOn(cost, purchase.fee);
   // An invoice of the association itself already is its fee.
   const hasNoFee = fee.minor === 0 || takers.length === 0 || invoice.supplierId === associationBook;
-  const feeLines = hasNoFee ? [] : [{ lineId: feeLine, kind: 'FEE' as const, lineAmount: fee }];
+  const feeLines = hasNoFee ? [] : [{ lineId: feeLineId, kind: 'FEE' as const, lineAmount: fee }];
   return { invoiceId, takers, surplus, lines: [...lines, ...feeLines] };
 }
 
 /** The part of each member in each line of an invoice. */
-function* invoiceLines(purchase: Purchase, pass: Pass): Generator<[EnterpriseId, AllocatedLine]> {
+function* shareInvoiceLines(purchase: Purchase, pass: Pass): Generator<[EnterpriseId, AllocatedLine]> {
   const { purchaseId: action, terms } = purchase;
   const { invoiceId, takers, surplus, lines } = pass;
-  for (const { lineId, kind, lineAmount } of takers.length > 0 ? lines : []) {
+  if (takers.length === 0) return;
+  for (const { lineId, kind, lineAmount } of lines) {
     const method = terms.allocation[kind];
     const weights = new Map<string, Decimal>(
       takers.map(([id, quantity]) => [id, new Decimal(method === 'EQUAL' ? 1 : quantity.value)]),
@@ -177,19 +188,26 @@ function* invoiceLines(purchase: Purchase, pass: Pass): Generator<[EnterpriseId,
     const driver = method === 'EQUAL' ? ('MEMBER' as const) : ('ACCEPTED_QUANTITY' as const);
     const totalWeight = weightAsText(Decimal.sum(0, ...weights.values()));
     const shared = { invoiceId, lineId, kind, method, driver, totalWeight, lineAmount };
-    for (const [id] of takers)
-      yield [id, { ...shared, weight: weightAsText(weights.get(id)!), amount: shares.get(id)! }];
+    for (const [id] of takers) {
+      const weight = weightAsText(orThrow(weights.get(id), 'the weight of a member'));
+      const amount = orThrow(shares.get(id), 'the share of a member');
+      yield [id, { ...shared, weight, amount }];
+    }
   }
 }
 
-/** The number alone, so the unit is left empty. */
+/** Writes a weight like the value of a quantity. The unit is not used, so it is left empty. */
 const weightAsText = (weight: Decimal): string => quantityOf(weight, '').value;
 
 /**
  * Over all allocations, no member pays more than its maximum price times the quantity that it received. The total is
  * calculated again each time, and what was charged before is deducted.
  */
-function memberAllocation(purchase: Purchase, enterpriseId: EnterpriseId, lines: AllocatedLine[]): MemberAllocation {
+function calculateMemberAllocation(
+  purchase: Purchase,
+  enterpriseId: EnterpriseId,
+  lines: AllocatedLine[],
+): MemberAllocation {
   const { currency, commitments, accepted, item } = purchase;
   const acceptedQuantity = accepted?.get(enterpriseId) ?? { value: '0', unit: item.unit };
   const cost = netOfAll(lines, currency);

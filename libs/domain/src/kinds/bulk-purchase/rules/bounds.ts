@@ -28,8 +28,8 @@ export function highestTotal({ tiers, charges }: Priced, { currency }: Purchase,
 
 /** The highest price that this quantity could cost alone, by any baseline that was not rejected, in minor units. */
 export function highestCostAlone({ baselines, currency }: Purchase, quantity: Decimal): Decimal {
-  const highestIn = ({ schedule, memberPrices }: Baseline) => highestPrice([...schedule, ...memberPrices]);
-  const dearest = Decimal.max(0, ...[...baselines.values()].map(highestIn));
+  const highestBaselinePrice = ({ schedule, memberPrices }: Baseline) => highestPrice([...schedule, ...memberPrices]);
+  const dearest = Decimal.max(0, ...[...baselines.values()].map(highestBaselinePrice));
   return inMinor(dearest.times(quantity), currency);
 }
 

@@ -54,7 +54,7 @@ export function compareOffers(purchase: Purchase): OfferComparison | undefined {
   const { quantity } = demandPool(purchase);
   if (quantity.isZero()) return undefined;
   const priceAt = (offer: Offer, ordered: Decimal): UnitPrice => landedPrice(offer, purchase, ordered);
-  const cost = (offer: Offer): ComparedOffer => {
+  const calculateCosts = (offer: Offer): ComparedOffer => {
     const half = quantity.div(2);
     const double = quantity.times(2);
     return {
@@ -66,7 +66,7 @@ export function compareOffers(purchase: Purchase): OfferComparison | undefined {
       canBeOrdered: canBeOrdered(offer, quantity),
     };
   };
-  const offers = openOffers(purchase).map(cost).sort(cheapestFirst);
+  const offers = openOffers(purchase).map(calculateCosts).sort(cheapestFirst);
   return { quantity: quantityOf(quantity, purchase.item.unit), offers, ...costAlone(purchase, quantity) };
 }
 
@@ -74,11 +74,16 @@ export function compareOffers(purchase: Purchase): OfferComparison | undefined {
 export function isBestOffer(purchase: Purchase, offerId: string): boolean {
   const offers = compareOffers(purchase)?.offers ?? [];
   const chosenOffer = offers.find((offer) => offer.offerId === offerId);
-  return chosenOffer === undefined || cheapestFirst(offers[0]!, chosenOffer) === 0;
+  const [bestOffer] = offers;
+  if (!chosenOffer || !bestOffer) return true;
+  return cheapestFirst(bestOffer, chosenOffer) === 0;
 }
 
-const cheapestFirst = (a: ComparedOffer, b: ComparedOffer): number =>
-  Number(b.canBeOrdered) - Number(a.canBeOrdered) || a.total.minor - b.total.minor;
+/** Sorts offers by their total. Those that can't be ordered come last. */
+function cheapestFirst(first: ComparedOffer, second: ComparedOffer): number {
+  if (first.canBeOrdered !== second.canBeOrdered) return first.canBeOrdered ? -1 : 1;
+  return first.total.minor - second.total.minor;
+}
 
 /** What the members would pay alone. Left out if the price is not known for one of them. */
 function costAlone(purchase: Purchase, totalQuantity: Decimal): Pick<OfferComparison, 'alone' | 'aloneUnitPrice'> {

@@ -1,9 +1,10 @@
 // Compares a supplier's invoices with what was agreed.
-import { Decimal, money, quantityToDecimal, sumDecimalsBy, groupBy, type Money } from '@jointly/kernel';
+import { Decimal, groupBy, money, orThrow, quantityToDecimal, sumDecimalsBy, type Money } from '@jointly/kernel';
 import { exactAmount } from '../../../framework/price';
 import { atRate } from '../state/exchange';
 import type { Invoice, Purchase } from '../state/purchase';
-import { awardedOffer } from './pool';
+import { requireConfirmation } from '../state/required-parts';
+import { requireAwardedOffer } from './pool';
 import { estimatedUnitPrice } from './pricing';
 import { totalAccepted } from './sharing';
 import { findStandingOriginal, isWaiting } from './waiting-invoices';
@@ -11,9 +12,9 @@ import { type CostKind, type InvoiceLine } from '../events/schemas';
 
 /** The price of the accepted goods, or of the ordered ones while more are expected, and the charges in the offer. */
 function agreedLines(purchase: Purchase): { readonly kind: CostKind; readonly minor: Decimal }[] {
-  const { confirmation, accepted, item } = purchase;
-  const { tiers, charges } = awardedOffer(purchase)!;
-  const ordered = quantityToDecimal(confirmation!.quantity);
+  const { accepted, item } = purchase;
+  const { tiers, charges } = requireAwardedOffer(purchase);
+  const ordered = quantityToDecimal(requireConfirmation(purchase).quantity);
   const value = (accepted ? totalAccepted(purchase) : ordered).toFixed();
   const goods = exactAmount(estimatedUnitPrice(tiers, ordered), { value, unit: item.unit });
   return [
@@ -22,12 +23,11 @@ function agreedLines(purchase: Purchase): { readonly kind: CostKind; readonly mi
   ];
 }
 
-/** A correction or a credit note that waits leaves the invoice that stands as it is. */
+/** A correction or a credit note does not count while it waits for approval and the invoice that it changes stands. */
 function changesNothingYet(purchase: Purchase, invoice: Invoice, invoiceId: string): boolean {
-  const lowersStanding = invoice.credits !== undefined && !isWaiting(purchase.invoices.get(invoice.credits));
-  return (
-    isWaiting(invoice) && (lowersStanding || findStandingOriginal(purchase, invoice.credits ?? invoiceId) !== undefined)
-  );
+  if (!isWaiting(invoice)) return false;
+  const creditsStandingInvoice = invoice.credits !== undefined && !isWaiting(purchase.invoices.get(invoice.credits));
+  return creditsStandingInvoice || findStandingOriginal(purchase, invoice.credits ?? invoiceId) !== undefined;
 }
 
 function invoicedLines(purchase: Purchase): InvoiceLine[] {
@@ -47,33 +47,36 @@ export const agreedAndInvoiced = (purchase: Purchase): { readonly agreed: Decima
 export function uninvoicedLines(purchase: Purchase): { readonly kind: CostKind; readonly amount: Money }[] {
   if (!purchase.confirmation || isInvoicedInFull(purchase)) return [];
   const invoiced = invoicedLines(purchase).map(({ kind, amount }) => ({ kind, minor: new Decimal(-amount.minor) }));
-  return [...groupBy([...agreedLines(purchase), ...invoiced], ({ kind }) => kind)]
-    .map(([kind, lines]) => ({
-      kind,
-      amount: money(
-        sumDecimalsBy(lines, ({ minor }) => minor)
-          .round()
-          .toNumber(),
-        purchase.currency,
-      ),
-    }))
+  // The invoiced lines are negated, so the sum for each kind is what is left to invoice.
+  const linesByKind = groupBy([...agreedLines(purchase), ...invoiced], ({ kind }) => kind);
+  return [...linesByKind]
+    .map(([kind, lines]) => {
+      const remaining = sumDecimalsBy(lines, ({ minor }) => minor);
+      return { kind, amount: money(remaining.round().toNumber(), purchase.currency) };
+    })
     .filter(({ amount }) => amount.minor > 0);
 }
 
 /**
- * Whether the awarded supplier asks for more than was agreed, beyond the association's tolerance. `more` is an
- * additional amount in minor units.
+ * Whether the awarded supplier asks for more than was agreed, beyond the association's tolerance. `newAmount` is
+ * the amount of an invoice that is not recorded yet, in minor units.
  */
-export function isAboveContract(purchase: Purchase, tolerance: string, more = new Decimal(0)): boolean {
+export function isAboveContract(purchase: Purchase, tolerance: string, newAmount = new Decimal(0)): boolean {
   const { agreed, invoiced } = agreedAndInvoiced(purchase);
-  return invoiced.plus(more).gt(agreed.times(new Decimal(1).plus(tolerance)));
+  return invoiced.plus(newAmount).gt(agreed.times(new Decimal(1).plus(tolerance)));
 }
 
 /** Whether the awarded supplier has invoiced all that was agreed, so that no more invoices are expected from it. */
 export function isInvoicedInFull(purchase: Purchase): boolean {
   const { agreed, invoiced } = agreedAndInvoiced(purchase);
   // The agreed amount can have a fraction of a minor unit, also of the offer's currency, which an invoice can't have.
-  const { quotedCurrency, exchange } = awardedOffer(purchase)!;
-  const rounding = quotedCurrency ? atRate(money(1, quotedCurrency), exchange!.rate, purchase.currency).minor : 0;
-  return invoiced.plus(rounding).gte(agreed.floor());
+  return invoiced.plus(calculateExchangeRounding(purchase)).gte(agreed.floor());
+}
+
+/** One minor unit of the awarded offer's foreign currency, in minor units of the purchase. It is zero without one. */
+function calculateExchangeRounding(purchase: Purchase): number {
+  const { quotedCurrency, exchange } = requireAwardedOffer(purchase);
+  if (!quotedCurrency) return 0;
+  const { rate } = orThrow(exchange, 'the exchange rate of the awarded offer');
+  return atRate(money(1, quotedCurrency), rate, purchase.currency).minor;
 }

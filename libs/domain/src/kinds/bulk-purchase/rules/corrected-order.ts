@@ -1,4 +1,5 @@
-// What a corrected commitment changes in the order, and for whoever confirms it.
+// Calculates the order again after a member's quantity is corrected, and describes the effects for the person who
+// confirms the correction.
 import { Map as ImmutableMap } from 'immutable';
 import { Decimal, quantityOf, sumDecimalsBy, type EnterpriseId, type Money, type Quantity } from '@jointly/kernel';
 import type { Values } from '../../../framework/changes';
@@ -20,8 +21,8 @@ export interface CorrectedQuantity {
 
 /** The ordered goods that have arrived and were not rejected. They can't be taken out of the order any more. */
 function keptQuantity({ deliveries, confirmation }: Purchase): Decimal {
-  const kept = [...deliveries.values()].map(({ quantity, inspection }) => inspection?.accepted ?? quantity);
-  return Decimal.min(sumQuantities(kept), confirmation?.quantity.value ?? 0);
+  const keptQuantities = [...deliveries.values()].map(({ quantity, inspection }) => inspection?.accepted ?? quantity);
+  return Decimal.min(sumQuantities(keptQuantities), confirmation?.quantity.value ?? 0);
 }
 
 /** The order that follows from changed commitments, at the tier that it reaches. Undefined before the order. */
@@ -55,7 +56,10 @@ function uncoveredCost(purchase: Purchase, { landedCost, shares }: NonNullable<P
   return toMoney(new Decimal(landedCost.minor).minus(paid), purchase);
 }
 
-/** The total of the order is left out, since the member can see the proposal and must not learn what others take. */
+/**
+ * Describes a member's quantity, price and cost. The total of the order is left out, since the member can see the
+ * proposal and must not learn what others take.
+ */
 export function describeCommitment(purchase: Purchase, member: EnterpriseId): Values {
   const { commitments, confirmation } = purchase;
   const offer = awardedOffer(purchase);
@@ -69,7 +73,7 @@ export function describeCommitment(purchase: Purchase, member: EnterpriseId): Va
   };
 }
 
-/** Once the delivery is complete: the goods that nobody takes, and how the bills change without tax. */
+/** Describes the goods that nobody takes, and how the member's bill changes without tax. The delivery is complete. */
 export function describeSharing(purchase: Purchase, member: EnterpriseId): Values {
   const total = totalAccepted(purchase);
   const goods = { accepted: ImmutableMap(memberQuantities(purchase, total)), surplus: surplusGoods(purchase, total) };
@@ -81,9 +85,11 @@ export function describeSharing(purchase: Purchase, member: EnterpriseId): Value
   return { surplus: goods.surplus, difference, borneByAssociation };
 }
 
+/** What the confirming person is shown. It is empty if the correction can't be carried out at present. */
 export function correctionEffects(correction: CorrectedQuantity, purchase: Purchase): Values {
   const { enterpriseId: member } = correction;
-  if ((!findOrder(purchase, member) && !isTakenOut(purchase, member)) || purchase.sharing) return {};
+  const isCorrectable = findOrder(purchase, member) !== undefined || isTakenOut(purchase, member);
+  if (!isCorrectable || purchase.sharing) return {};
   const changed = withQuantity(purchase, correction);
   if (committedPool(changed).members === 0) return {};
   const corrected = withFollowingOrder(changed);

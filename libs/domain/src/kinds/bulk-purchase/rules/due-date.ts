@@ -2,6 +2,7 @@
 import { daysAfter, latest, type Instant } from '@jointly/kernel';
 import { dueByTerms } from '../../../accounts/rules/supplier-invoice';
 import type { Offer, Purchase } from '../state/purchase';
+import { requireConfirmation } from '../state/required-parts';
 import { awardedOffer } from './pool';
 
 /** The due date by the awarded offer. Undefined for other suppliers, and if the offer does not say when to pay. */
@@ -14,5 +15,5 @@ export function dueByOffer(purchase: Purchase, supplierId: string, now: Instant)
 const lastArrival = ({ deliveries }: Purchase): Instant | undefined =>
   deliveries.map(({ arrivedAt }) => arrivedAt).max();
 
-const expectedArrival = ({ confirmation }: Purchase, { deliveryDays = 0 }: Offer, now: Instant): Instant =>
-  latest(now, daysAfter(confirmation!.orderedAt, deliveryDays));
+const expectedArrival = (purchase: Purchase, { deliveryDays = 0 }: Offer, now: Instant): Instant =>
+  latest(now, daysAfter(requireConfirmation(purchase).orderedAt, deliveryDays));

@@ -1,7 +1,7 @@
 import { quantityToDecimal, type EnterpriseId, type Money, type Quantity } from '@jointly/kernel';
 import type { Purchase } from '../state/purchase';
 import { toMoney } from './bounds';
-import { awardedOffer, isBanded, quotedPool } from './pool';
+import { isBanded, quotedPool, requireAwardedOffer } from './pool';
 import { highestShare, poolCost } from './pricing';
 
 /**
@@ -11,5 +11,6 @@ import { highestShare, poolCost } from './pricing';
 export function estimatedCost(purchase: Purchase, enterprise: EnterpriseId, quantity: Quantity): Money {
   const wanted = quantityToDecimal(quantity);
   const pool = quotedPool(purchase, enterprise, wanted, isBanded(purchase));
-  return toMoney(highestShare(poolCost(awardedOffer(purchase)!, purchase, pool.quantity), pool, wanted), purchase);
+  const costOfPool = poolCost(requireAwardedOffer(purchase), purchase, pool.quantity);
+  return toMoney(highestShare(costOfPool, pool, wanted), purchase);
 }

@@ -30,16 +30,17 @@ export const commitmentFor = (purchase: Purchase, { enterpriseId, quantity, maxi
 });
 
 /** The purchase with the member's new commitment, before the order follows it. */
-export function withLeftoverGiven(purchase: Purchase, given: Leftover): Purchase {
-  const commitment: Commitment = { ...commitmentFor(purchase, given), madeBy: '' as Commitment['madeBy'] };
-  return withCommitment(withRoomFor(purchase, given.enterpriseId), given.enterpriseId, commitment);
+export function withLeftoverGiven(purchase: Purchase, leftover: Leftover): Purchase {
+  // No event has made this commitment yet, so `madeBy` is empty.
+  const commitment: Commitment = { ...commitmentFor(purchase, leftover), madeBy: '' as Commitment['madeBy'] };
+  return withCommitment(withRoomFor(purchase, leftover.enterpriseId), leftover.enterpriseId, commitment);
 }
 
-/** For whoever confirms: what the member pays, and what then stays with the association. */
-export function leftoverEffects(given: Leftover, purchase: Purchase): Values {
-  const { enterpriseId, quantity } = given;
-  const isOutdated = findOrder(purchase, enterpriseId) ?? countUnordered(purchase).lt(quantity.value);
+/** Shows the confirming person what the member pays, and what then stays with the association. */
+export function leftoverEffects(leftover: Leftover, purchase: Purchase): Values {
+  const { enterpriseId, quantity } = leftover;
+  const isOutdated = findOrder(purchase, enterpriseId) !== undefined || countUnordered(purchase).lt(quantity.value);
   if (isOutdated || !purchase.accepted || purchase.sharing || !awardedOffer(purchase)) return {};
-  const after = withFollowingOrder(withLeftoverGiven(purchase, given));
+  const after = withFollowingOrder(withLeftoverGiven(purchase, leftover));
   return { ...describeCommitment(after, enterpriseId), ...describeSharing(after, enterpriseId) };
 }

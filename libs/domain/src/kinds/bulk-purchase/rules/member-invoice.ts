@@ -1,12 +1,23 @@
-// The content of the numbered invoice for a member's part of an allocation.
+// When suppliers' invoices are shared (an allocation, or "billing"), each member gets a numbered invoice for its part.
+// This file builds the content of that invoice.
 import type { Static } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
-import { currencyDigits, Decimal, money, type EnterpriseId, type Money, type Instant, latest } from '@jointly/kernel';
+import {
+  currencyDigits,
+  Decimal,
+  latest,
+  money,
+  orThrow,
+  type EnterpriseId,
+  type Instant,
+  type Money,
+} from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { invoiceTotal, type BilledLine, type MemberInvoice } from '../../../invoices/content';
 import { costKindSchema } from '../events/schemas';
 import { memberCostOf } from '../state/evolve/settlement';
 import type { CostAllocation, Purchase } from '../state/purchase';
+import { requireConfirmation } from '../state/required-parts';
 import type { MemberAllocation } from './allocation';
 import { isTakenBack } from './corrected-invoices';
 
@@ -20,8 +31,9 @@ export function memberInvoiceMaker(
   billingId: string,
   { invoiceIds, dueAt, taxRate }: CostAllocation,
 ) {
-  const { currency, memberCosts, invoices, deliveries, confirmation } = purchase;
-  const deliveredAt = deliveries.reduce<Instant>((last, one) => latest(last, one.arrivedAt), confirmation!.orderedAt);
+  const { currency, memberCosts, invoices, deliveries } = purchase;
+  const { orderedAt } = requireConfirmation(purchase);
+  const deliveredAt = deliveries.reduce<Instant>((last, delivery) => latest(last, delivery.arrivedAt), orderedAt);
   const billsGoods = invoices.some(
     ({ voided, allocationId, lines }, id) =>
       !voided && (allocationId !== undefined || invoiceIds.includes(id)) && lines.some(({ kind }) => kind === 'GOODS'),
@@ -31,10 +43,11 @@ export function memberInvoiceMaker(
     // All of a member's invoices together state the quantity that it took, however many the supplier sends.
     const quantity = new Decimal(billsGoods ? member.acceptedQuantity.value : 0).minus(invoicedQuantity);
     const lines = billedLines(purchase, member, quantity).map((line) => ({ ...line, ...(taxRate && { taxRate }) }));
-    const taxes = taxRate ? [{ rate: taxRate, net: member.amount.minor, tax: member.tax!.minor }] : [];
+    const taxes = taxRate ? [describeTax(member, taxRate)] : [];
     const total = invoiceTotal(lines, taxes, currency);
+    // A credit note that corrects no particular billing names the member's latest one.
     const corrects =
-      correctedBilling(purchase, invoiceIds, billings) ?? (total.minor < 0 ? billings.at(-1) : undefined);
+      findCorrectedBilling(purchase, invoiceIds, billings) ?? (total.minor < 0 ? billings.at(-1) : undefined);
     return {
       billingId,
       ...(corrects && { corrects }),
@@ -48,27 +61,35 @@ export function memberInvoiceMaker(
   };
 }
 
-/** An invoice states what is unused of the prepayment, and what only invoices that were taken back have stated. */
+function describeTax({ amount, tax }: MemberAllocation, rate: string) {
+  return { rate, net: amount.minor, tax: orThrow(tax, 'the tax on a member’s part').minor };
+}
+
+/**
+ * The prepayment that an invoice shows as paid, up to its total. This is the unused part of the member's prepayment,
+ * plus the parts that earlier billings used and that no standing invoice shows.
+ */
 function prepaymentToState(purchase: Purchase, member: EnterpriseId, total: Money): { prepaid?: Money } {
   const { invoices, allocations } = purchase;
   const stands = (billingId: string) =>
     getOrThrow(allocations, billingId).invoiceIds.some((id) => !isTakenBack(invoices, id));
   const { prepaid = [] } = memberCostOf(purchase, member);
-  const cancelled = Math.max(
+  const usedButNotStated = Math.max(
     0,
     sumBy(prepaid, ({ billingId, used, stated }) => used - (stands(billingId) ? stated : 0)),
   );
-  const minor = Math.min(total.minor, cancelled + purchase.prepayments.get(member, 0));
+  const minor = Math.min(total.minor, usedButNotStated + purchase.prepayments.get(member, 0));
   return minor > 0 ? { prepaid: money(minor, total.currency) } : {};
 }
 
 /** The member's billing with the supplier's invoice that is now credited, voided or shared again. */
-function correctedBilling({ invoices }: Purchase, invoiceIds: readonly string[], billings: readonly string[]) {
-  const firstShared = invoiceIds.map((id) => {
+function findCorrectedBilling({ invoices }: Purchase, invoiceIds: readonly string[], billings: readonly string[]) {
+  // These are the billings that first shared each invoice, or the invoice that it credits.
+  const firstBillingIds = invoiceIds.map((id) => {
     const { credits, firstAllocationId } = getOrThrow(invoices, id);
     return [firstAllocationId, credits === undefined ? undefined : getOrThrow(invoices, credits).firstAllocationId];
   });
-  return firstShared.flat().find((id) => id !== undefined && billings.includes(id));
+  return firstBillingIds.flat().find((id) => id !== undefined && billings.includes(id));
 }
 
 /** One line for each kind of cost, and one for the part above the member's maximum price. */
@@ -81,7 +102,8 @@ function billedLines(purchase: Purchase, { lines, relief }: MemberAllocation, qu
     (line) => line.minor !== 0 || line.quantity !== undefined,
   );
   // A member's part of a small amount can be nothing.
-  return invoiceLines.length > 0 ? invoiceLines : [{ kind: lines[0]!.kind, minor: 0 }];
+  if (invoiceLines.length > 0) return invoiceLines;
+  return [{ kind: orThrow(lines[0], 'the first line of a member’s part').kind, minor: 0 }];
 }
 
 /** Members share the supplier's amount, so the price of one unit follows from the amount and the quantity. */

@@ -14,7 +14,10 @@ export interface Move extends MovedBetween {
   readonly maximumLandedUnitPrice?: UnitPrice;
 }
 
-/** The right member's commitment, and the quantity that stays with the other one. Undefined if there is only a demand. */
+/**
+ * Splits the order into the right member's commitment (`moved`) and the quantity that stays with the wrong member
+ * (`rest`). Returns undefined if there is only a demand.
+ */
 export function splitOrder(purchase: Purchase, move: Move) {
   const order = findOrder(purchase, move.fromEnterpriseId);
   if (!order) return undefined;
@@ -29,8 +32,10 @@ export function splitOrder(purchase: Purchase, move: Move) {
 export function findMovedDemand(purchase: Purchase, move: Move) {
   const { demands, delegates } = purchase;
   const split = splitOrder(purchase, move);
-  const isOwn = delegates.has(move.fromEnterpriseId) || demands.has(move.enterpriseId);
-  return split && (isOwn || split.rest.value !== '0') ? undefined : demands.get(move.fromEnterpriseId);
+  // The wrong member really asked if its own delegate acted, and the right member if it has a demand.
+  const hasReallyAsked = delegates.has(move.fromEnterpriseId) || demands.has(move.enterpriseId);
+  if (split && (hasReallyAsked || split.rest.value !== '0')) return undefined;
+  return demands.get(move.fromEnterpriseId);
 }
 
 /** The purchase with the two members' new commitments, before the order follows them. */
@@ -44,19 +49,20 @@ export function withMovedOrder(purchase: Purchase, move: Move): Purchase {
 /** A member that is billed at once pays nothing ahead. */
 export const isBilledAlready = ({ memberCosts }: Purchase): boolean => !memberCosts.isEmpty();
 
-/** For whoever confirms: what the right member gets and pays, and what is taken off the other member's bill. */
+/** Shows the confirming person what the right member gets and pays. It is empty if the move is outdated. */
 export function moveEffects(move: Move, purchase: Purchase): Values {
   const { enterpriseId, fromEnterpriseId } = move;
   const ordered = findOrder(purchase, fromEnterpriseId)?.quantity.value;
   if (ordered === undefined) return { quantity: purchase.demands.get(fromEnterpriseId)?.quantity };
-  const isOutdated = findOrder(purchase, enterpriseId) ?? new Decimal(ordered).lt(move.quantity?.value ?? 0);
+  const isOutdated =
+    findOrder(purchase, enterpriseId) !== undefined || new Decimal(ordered).lt(move.quantity?.value ?? 0);
   const split = isOutdated || purchase.sharing ? undefined : splitOrder(purchase, move);
   if (!split) return {};
   const after = withFollowingOrder(withMovedOrder(purchase, move));
-  const ahead = isBilledAlready(purchase) ? 0 : prepaymentFor(purchase, split.moved);
+  const prepayment = isBilledAlready(purchase) ? 0 : prepaymentFor(purchase, split.moved);
   return {
     ...describeCommitment(after, enterpriseId),
-    ...(ahead > 0 && { mostPaidAhead: money(ahead, purchase.currency) }),
+    ...(prepayment > 0 && { mostPaidAhead: money(prepayment, purchase.currency) }),
     ...(after.accepted && describeSharing(after, enterpriseId)),
   };
 }

@@ -37,10 +37,14 @@ export const orderPrices = oncePerState((purchase: Purchase): OrderPrice[] => {
     // Whoever has named no quantity is taken to buy an equal part of the threshold.
     const taken = statedQuantity ? quantityToDecimal(statedQuantity) : threshold.div(terms.minimumMembers);
     const pools = [smallestPool(purchase, taken), quotedPool(purchase, enterpriseId, taken, isBanded(purchase))];
-    const share = Decimal.max(
-      ...pools.map((pool) => highestShare(poolCost(offer, purchase, pool.quantity), pool, taken)),
-    );
-    return { enterpriseId, unitPrice: pricePerUnit(share, taken, currency), holdsBack: tooLow.has(enterpriseId) };
+    // The price has to cover the member's share both in the smallest pool and in the pool that it is quoted.
+    const shares = pools.map((pool) => highestShare(poolCost(offer, purchase, pool.quantity), pool, taken));
+    const largestShare = Decimal.max(...shares);
+    return {
+      enterpriseId,
+      unitPrice: pricePerUnit(largestShare, taken, currency),
+      holdsBack: tooLow.has(enterpriseId),
+    };
   });
 });
 

@@ -32,11 +32,14 @@ export const outlookOf = oncePerState((purchase: Purchase): Outlook => {
   const offer = awardedOffer(purchase);
   const bound = new Map(purchase.commitments);
   const released = new Map<EnterpriseId, Commitment>();
-  for (let above = aboveMaximum(purchase, offer, bound); above.length > 0; above = aboveMaximum(purchase, offer, bound))
-    for (const [id, commitment] of above) {
+  let toRelease = aboveMaximum(purchase, offer, bound);
+  while (toRelease.length > 0) {
+    for (const [id, commitment] of toRelease) {
       bound.delete(id);
       released.set(id, commitment);
     }
+    toRelease = aboveMaximum(purchase, offer, bound);
+  }
   const pool = toPool(bound);
   const failure = findFailure(purchase, offer, pool);
   return { bound, released, pool, ...ifSet({ failure }) };
@@ -50,11 +53,11 @@ export function aboveMaximum(
 ): [EnterpriseId, Commitment][] {
   if (!offer) return [];
   const pool = toPool(bound);
-  // The costs that are shared by quantity, and those that are shared equally.
   const cost = poolCost(offer, purchase, pool.quantity);
-  return [...bound].filter(([, { quantity, maximumLandedUnitPrice }]) =>
-    highestShare(cost, pool, quantityToDecimal(quantity)).gt(amountRoundedDown(maximumLandedUnitPrice, quantity)),
-  );
+  return [...bound].filter(([, { quantity, maximumLandedUnitPrice }]) => {
+    const share = highestShare(cost, pool, quantityToDecimal(quantity));
+    return share.gt(amountRoundedDown(maximumLandedUnitPrice, quantity));
+  });
 }
 
 function findFailure(purchase: Purchase, offer: Offer | undefined, pool: Pool): FailureReason | undefined {
@@ -62,7 +65,7 @@ function findFailure(purchase: Purchase, offer: Offer | undefined, pool: Pool): 
   if (!offer || !award) return 'NO_AWARD';
   if (pool.members < terms.minimumMembers || pool.quantity.lt(terms.minimumQuantity.value)) return 'THRESHOLD_NOT_MET';
   if (!canBeOrdered(offer, pool.quantity)) return 'MINIMUM_ORDER_NOT_REACHED';
-  // Set if the award needed only one approval because it was small. The purchase may not exceed it.
+  // An award has a limit if it needed only one approval because it was small. The purchase may not exceed it.
   const { limit } = award;
   return limit && landedTotal(offer, purchase, pool.quantity).gt(limit.minor)
     ? 'DIRECT_AWARD_LIMIT_EXCEEDED'

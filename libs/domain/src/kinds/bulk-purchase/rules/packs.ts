@@ -1,5 +1,13 @@
 // If goods come in packages, members can take only whole packages of them.
-import { allocateQuantity, Decimal, quantityOf, type EnterpriseId, type Quantity, type Refusal } from '@jointly/kernel';
+import {
+  allocateQuantity,
+  Decimal,
+  orThrow,
+  quantityOf,
+  type EnterpriseId,
+  type Quantity,
+  type Refusal,
+} from '@jointly/kernel';
 import { quantityRefusal, largeQuantityRefusal } from '../../../parts/item';
 import { refusal } from '../refusals';
 import type { Purchase } from '../state/purchase';
@@ -11,7 +19,10 @@ export function supplierPack(purchase: Purchase): string | undefined {
   return pack && !quantityRefusal(purchase, pack, 'pack') ? pack.value : undefined;
 }
 
-/** The smallest quantity that fills whole packages, both those that the terms name and those of the supplier. */
+/**
+ * The smallest quantity that fills whole packages, both those that the terms name and those of the supplier. This is
+ * their least common multiple: bags of 10 kg and of 25 kg give 50 kg.
+ */
 export function packSizeOf(purchase: Purchase): string | undefined {
   const agreed = purchase.terms.packSize;
   const delivered = supplierPack(purchase);
@@ -49,10 +60,8 @@ function packRefusal(purchase: Purchase, { value, unit }: Quantity, field: strin
   const packSize = packSizeOf(purchase);
   if (packSize === undefined || new Decimal(value).mod(packSize).isZero()) return undefined;
   const packs = Decimal.max(1, new Decimal(value).div(packSize).floor());
-  const [pack, less, more] = [1, packs, packs.plus(1)].map((count) =>
-    quantityOf(new Decimal(packSize).times(count), unit),
-  );
-  return refusal('NOT_WHOLE_PACKS', { pack: pack!, less: less!, more: more!, field });
+  const inPacks = (count: Decimal | number): Quantity => quantityOf(new Decimal(packSize).times(count), unit);
+  return refusal('NOT_WHOLE_PACKS', { pack: inPacks(1), less: inPacks(packs), more: inPacks(packs.plus(1)), field });
 }
 
 type Weights = readonly { readonly id: EnterpriseId; readonly weight: Decimal }[];
@@ -64,15 +73,17 @@ type Shares = ReadonlyMap<string, Decimal>;
  */
 export function sharedByWeight(purchase: Purchase, goods: Decimal, weights: Weights): Shares {
   const { purchaseId: action, item, terms } = purchase;
-  const size = packSizeOf(purchase);
-  const packSize = size && weights.every(({ weight }) => weight.mod(size).isZero()) ? size : terms.packSize;
+  const commonPackSize = packSizeOf(purchase);
+  const areAllInWholePacks = commonPackSize && weights.every(({ weight }) => weight.mod(commonPackSize).isZero());
+  const packSize = areAllInWholePacks ? commonPackSize : terms.packSize;
   // Decides who gets more if several members have equal claims. `line` names what is shared: the accepted goods.
   const tieBreaker = { action, line: 'accepted' };
   if (packSize === undefined) return allocateQuantity(goods, weights, item.unitDecimals, tieBreaker);
   const packs = allocateQuantity(goods.div(packSize).floor(), weights, 0, tieBreaker);
   const shares = new Map([...packs].map(([id, count]) => [id, count.times(packSize)]));
-  const lacking = ({ id, weight }: Weights[number]): Decimal => weight.minus(shares.get(id)!);
-  const neediest = weights.reduce((most, one) => (lacking(one).gt(lacking(most)) ? one : most));
+  const requireShare = (id: EnterpriseId): Decimal => orThrow(shares.get(id), 'the share of a member');
+  const shortfall = ({ id, weight }: Weights[number]): Decimal => weight.minus(requireShare(id));
+  const neediest = weights.reduce((soFar, member) => (shortfall(member).gt(shortfall(soFar)) ? member : soFar));
   const rest = goods.mod(packSize);
-  return shares.set(neediest.id, shares.get(neediest.id)!.plus(rest));
+  return shares.set(neediest.id, requireShare(neediest.id).plus(rest));
 }

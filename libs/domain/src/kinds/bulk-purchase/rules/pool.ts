@@ -1,11 +1,11 @@
 // The quantity that members buy together, and how much of it each member may know.
-import { Decimal, quantityToDecimal, type EnterpriseId } from '@jointly/kernel';
+import { Decimal, orThrow, quantityToDecimal, type EnterpriseId } from '@jointly/kernel';
 import { type Pool, toPool } from './pricing';
 import type { Offer, Purchase } from '../state/purchase';
 
 /**
- * Demands under the current terms. After a change to the members' disadvantage, older demands do not count until the member agrees
- * again.
+ * The demands under the current terms. After a change to the members' disadvantage, an older demand does not count
+ * until its member agrees again.
  */
 export const currentDemands = ({ demands, answersCountFrom }: Purchase) =>
   demands.filter(({ termsVersion }) => termsVersion >= answersCountFrom);
@@ -69,6 +69,9 @@ export type QuotedPool = Pool & { readonly basis: 'EXPECTED' | 'BAND' | 'THRESHO
 export function awardedOffer({ award, offers }: Purchase): Offer | undefined {
   return award?.approvalsOutstanding === 0 ? offers.get(award.offerId) : undefined;
 }
+
+/** The offer with an approved award, where an earlier rule or event guarantees that there is one. */
+export const requireAwardedOffer = (purchase: Purchase): Offer => orThrow(awardedOffer(purchase), 'the awarded offer');
 
 /** The offers under the current terms that have not expired. */
 export const openOffers = ({ offers, answersCountFrom }: Purchase): Offer[] =>

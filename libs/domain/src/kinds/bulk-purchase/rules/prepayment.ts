@@ -22,13 +22,11 @@ interface Estimated extends Pick<Commitment, 'estimatedCost'> {
 }
 
 /** What a member with this commitment has to pay before the order, in minor units. */
-export const prepaymentFor = ({ terms: { prepayment } }: Purchase, { estimatedCost, waiver }: Estimated): number =>
-  prepayment
-    ? new Decimal(prepayment.share)
-        .times(estimatedCost.minor - (waiver?.amount.minor ?? 0))
-        .ceil()
-        .toNumber()
-    : 0;
+export function prepaymentFor({ terms: { prepayment } }: Purchase, { estimatedCost, waiver }: Estimated): number {
+  if (!prepayment) return 0;
+  const costNotWaived = estimatedCost.minor - (waiver?.amount.minor ?? 0);
+  return new Decimal(prepayment.share).times(costNotWaived).ceil().toNumber();
+}
 
 /** Asks the member for its part, or for the difference if it had another commitment before. */
 export const prepaymentRequestEvents = (
@@ -37,14 +35,15 @@ export const prepaymentRequestEvents = (
   member: EnterpriseId,
   commitment: Estimated,
   dueAt?: Instant,
-) => prepaymentChangedEvents(purchase, id, [[member, prepaymentFor(purchase, commitment)]], dueAt);
+) =>
+  prepaymentChangedEvents(purchase, id, [{ enterpriseId: member, minor: prepaymentFor(purchase, commitment) }], dueAt);
 
 /** Asks these members for nothing any more. What they paid is owed to them. */
 export const prepaymentReturnEvents = (purchase: Purchase, id: string, members: readonly EnterpriseId[]) =>
   prepaymentChangedEvents(
     purchase,
     id,
-    members.map((member) => [member, 0]),
+    members.map((enterpriseId) => ({ enterpriseId, minor: 0 })),
   );
 
 /**
@@ -54,10 +53,10 @@ export const prepaymentReturnEvents = (purchase: Purchase, id: string, members: 
 function prepaymentChangedEvents(
   { purchaseId, currency, prepayments, terms }: Purchase,
   id: string,
-  asked: readonly (readonly [EnterpriseId, number])[],
+  newAmounts: readonly { readonly enterpriseId: EnterpriseId; readonly minor: number }[],
   dueAt = terms.prepayment?.dueAt,
 ): BulkPurchaseEvent[] {
-  return asked.flatMap(([enterpriseId, minor]) => {
+  return newAmounts.flatMap(({ enterpriseId, minor }) => {
     const difference = minor - prepayments.get(enterpriseId, 0);
     if (difference === 0) return [];
     const itemId = partId(prepaymentPrefix, id, enterpriseId);
@@ -76,7 +75,8 @@ function prepaymentChangedEvents(
  * nothing else.
  */
 export function unpaidMembers({ charges, commitments }: Purchase): EnterpriseId[] {
-  const owing = new Set([...charges.values()].flatMap((charge) => (charge.settled ? [] : [charge.enterpriseId])));
+  const openCharges = [...charges.values()].filter((charge) => !charge.settled);
+  const owing = new Set(openCharges.map((charge) => charge.enterpriseId));
   return [...commitments.keys()].filter((member) => owing.has(member));
 }
 
@@ -115,5 +115,7 @@ export function restReturnEvents(purchase: Purchase, id: string): BulkPurchaseEv
 const isBilled = (purchase: Purchase): boolean =>
   purchase.accepted !== undefined && unallocatedInvoices(purchase).length === 0 && isInvoicedInFull(purchase);
 
-const buysNothing = ({ confirmation, commitments, accepted }: Purchase, member: EnterpriseId): boolean =>
-  confirmation ? !confirmation.shares.has(member) || accepted?.get(member)?.value === '0' : !commitments.has(member);
+function buysNothing({ confirmation, commitments, accepted }: Purchase, member: EnterpriseId): boolean {
+  if (!confirmation) return !commitments.has(member);
+  return !confirmation.shares.has(member) || accepted?.get(member)?.value === '0';
+}

@@ -1,11 +1,14 @@
 import { sortBy } from 'es-toolkit';
-import { Decimal, quantityToDecimal, sumDecimalsBy, type EnterpriseId, type Quantity } from '@jointly/kernel';
+import { Decimal, orThrow, quantityToDecimal, sumDecimalsBy, type EnterpriseId, type Quantity } from '@jointly/kernel';
 import { inMinor } from '../../../joint-action/amounts';
 import { roundedPart } from '../../../parts/tax';
 import { pricePerUnit, priceTimes, type UnitPrice } from '../../../framework/price';
 import { unitPriceAt, type Tier } from '../../../parts/tiers';
 import type { Offer, Purchase, Commitment } from '../state/purchase';
 import type { Priced } from '../state/exchange';
+
+// Calculates what members pay together under an offer. An offer has price tiers: the larger the joint quantity, the
+// later the tier that applies. A "landed" cost or price includes freight, all other charges and the association's fee.
 
 /** A joint quantity and the number of members that buy it. */
 export interface Pool {
@@ -35,22 +38,22 @@ export const highestPrice = (tiers: readonly Pick<Tier, 'unitPrice'>[]): Decimal
 
 /** An estimate, or an order that was corrected, can be below the first tier. It then has the price of that tier. */
 export const estimatedUnitPrice = (tiers: readonly Tier[], quantity: Decimal): UnitPrice =>
-  unitPriceAt(tiers, quantity) ?? tiers[0]!.unitPrice;
+  unitPriceAt(tiers, quantity) ?? orThrow(tiers[0], 'the first price tier').unitPrice;
 
-/** In whole minor units, and at least one, since nobody can be paid less than the smallest coin. */
-const payable = (minor: Decimal): Decimal => (minor.lt(1) ? minor.ceil() : minor.round());
+/** Rounds to whole minor units. A fraction of one is rounded up, since nobody can be paid less than one coin. */
+const roundToPayable = (minor: Decimal): Decimal => (minor.lt(1) ? minor.ceil() : minor.round());
 
 /**
  * The cost of goods at the pool's tier, rounded once, with all charges of the offer and the association's fee, shared
  * by the methods in the terms.
  */
-export function poolCost(offer: Priced, { terms, currency, fee: rate }: Purchase, quantity: Decimal): PoolCost {
-  const goods = payable(inMinor(priceTimes(estimatedUnitPrice(offer.tiers, quantity), quantity), currency));
+export function poolCost(offer: Priced, { terms, currency, fee: feeRate }: Purchase, quantity: Decimal): PoolCost {
+  const goods = roundToPayable(inMinor(priceTimes(estimatedUnitPrice(offer.tiers, quantity), quantity), currency));
   const isByHead = ({ kind }: Offer['charges'][number]): boolean => terms.allocation[kind] === 'EQUAL';
-  const sum = (charges: Offer['charges']): Decimal => sumDecimalsBy(charges, ({ amount }) => amount.minor);
-  const byQuantity = goods.plus(sum(offer.charges.filter((charge) => !isByHead(charge))));
-  const byHead = sum(offer.charges.filter(isByHead));
-  const fee = roundedPart(byQuantity.plus(byHead), rate);
+  const sumCharges = (charges: Offer['charges']): Decimal => sumDecimalsBy(charges, ({ amount }) => amount.minor);
+  const byQuantity = goods.plus(sumCharges(offer.charges.filter((charge) => !isByHead(charge))));
+  const byHead = sumCharges(offer.charges.filter(isByHead));
+  const fee = roundedPart(byQuantity.plus(byHead), feeRate);
   return terms.allocation.FEE === 'EQUAL'
     ? { byQuantity, byHead: byHead.plus(fee) }
     : { byQuantity: byQuantity.plus(fee), byHead };
@@ -69,6 +72,7 @@ export const landedPrice = (offer: Priced, purchase: Purchase, quantity: Decimal
 /**
  * The most that a member with the quantity `taken` can have to pay. Exact shares are rounded up or down by one minor
  * unit, and none exceeds this amount. Members are shown it, and their maximum prices are compared with it.
+ * Example: 100.00 by quantity and 10.00 by head, for 3 members with 1 kg each, give 33.34 + 3.34 = 36.68.
  */
 export const highestShare = ({ byQuantity, byHead }: PoolCost, pool: Pool, taken: Decimal): Decimal =>
   byQuantity.times(taken).div(pool.quantity).ceil().plus(byHead.div(pool.members).ceil());

@@ -103,5 +103,8 @@ export interface Correcting {
   readonly corrects?: string;
 }
 
-/** For a form that is not filled in yet, reading a missing field of the data throws. The copy gives undefined. */
+/**
+ * The id of the record that the command corrects. Rules also run for a form that is not filled in yet, where reading a
+ * missing field throws. So this reads from a copy of the data, in which a missing field is undefined.
+ */
 export const correctedId = ({ ...data }: Correcting): string | undefined => data.corrects;

@@ -133,9 +133,9 @@ export function quote(
   const largerPool = quotedPool(purchase, enterprise, largerQuantity, banded);
   const offer = cheapestOfferInForce(purchase, pool);
   if (!offer) return undefined;
-  const landed = (inPool: Pool, taken: Decimal): LandedPrice => priceAt(purchase, offer, inPool, taken);
-  const present = landed(pool, quantityTaken);
-  const atThreshold = landed(smallestPool(purchase, quantityTaken), quantityTaken);
+  const priceInPool = (inPool: Pool, taken: Decimal): LandedPrice => priceAt(purchase, offer, inPool, taken);
+  const present = priceInPool(pool, quantityTaken);
+  const atThreshold = priceInPool(smallestPool(purchase, quantityTaken), quantityTaken);
   return {
     offerId: offer.offerId,
     awarded: purchase.award?.offerId === offer.offerId,
@@ -146,8 +146,8 @@ export function quote(
     // Where a fee is shared equally, large orders of others raise it.
     highest: present.total.minor > atThreshold.total.minor ? present : atThreshold,
     ...comparedWithAlone(purchase, enterprise, quantity, present),
-    ...atNextTier(purchase, offer, pool, (reached) => landed(reached, quantityTaken)),
-    oneUnitMore: landed(largerPool, largerQuantity),
+    ...atNextTier(purchase, offer, pool, (reached) => priceInPool(reached, quantityTaken)),
+    oneUnitMore: priceInPool(largerPool, largerQuantity),
     threshold: gapToThreshold(purchase),
   };
 }
@@ -159,8 +159,10 @@ export function quote(
 export function quoteRefusal(purchase: Purchase, quantity: Quantity, member?: EnterpriseId): Refusal | undefined {
   const ownQuantity = member && (purchase.commitments.get(member) ?? purchase.demands.get(member))?.quantity;
   const quantityTaken = quantityToDecimal(quantity);
+  const isOwnQuantity = ownQuantity?.value === quantity.value;
+  const invalidQuantity = isOwnQuantity ? undefined : memberQuantityRefusal(purchase, quantity, 'quantity');
   return (
-    (ownQuantity?.value === quantity.value ? undefined : memberQuantityRefusal(purchase, quantity, 'quantity')) ??
+    invalidQuantity ??
     amountRefusal(highestCostAlone(purchase, quantityTaken), 'quantity') ??
     firstRefusalIn(offersInForce(purchase), (offer) => {
       const dearest = highestTotal(offer, purchase, quantityTaken.plus(smallestStep(purchase)));
@@ -192,13 +194,13 @@ const offersInForce = (purchase: Purchase): Offer[] => {
 const cheapestOfferInForce = (purchase: Purchase, { quantity }: Pool): Offer | undefined =>
   minBy(offersInForce(purchase), (offer) => landedTotal(offer, purchase, quantity).toNumber());
 
-function atNextTier(purchase: Purchase, offer: Offer, pool: Pool, landed: (reached: Pool) => LandedPrice) {
+function atNextTier(purchase: Purchase, offer: Offer, pool: Pool, priceInPool: (reached: Pool) => LandedPrice) {
   const { unit } = purchase.item;
   const tier = nextTier(offer.tiers, pool.quantity);
   if (!tier) return {};
   const quantity = new Decimal(tier.from);
   const gap = quantityOf(inWholePacks(purchase, quantity.minus(pool.quantity)), unit);
-  return { atNextTier: { ...landed({ ...pool, quantity }), from: quantityOf(quantity, unit), gap } };
+  return { atNextTier: { ...priceInPool({ ...pool, quantity }), from: quantityOf(quantity, unit), gap } };
 }
 
 function comparedWithAlone(purchase: Purchase, enterprise: EnterpriseId, quantity: Quantity, together: LandedPrice) {

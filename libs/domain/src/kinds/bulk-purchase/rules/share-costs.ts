@@ -1,5 +1,5 @@
 // Decides which invoices can be shared now, and makes the events that share them.
-import { daysAfter, money, sumMoney, ifSet, type Instant } from '@jointly/kernel';
+import { daysAfter, ifSet, money, orThrow, sumMoney, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { AssociationRules } from '../../../party-states/association/rules';
 import { maxMembersPerAppend, appendCount } from '../../../parts/appends';
@@ -11,7 +11,7 @@ import { issuesInvoices } from './member-invoice';
 import { allocationEvents, countLines } from './sharing';
 import { outputTax } from '../../../parts/tax';
 
-/** The most lines times members in one decision, so that later commands do not wait long. */
+/** One decision calculates at most this many shares (lines times members), so that later commands do not wait long. */
 const mostShares = 15_000;
 
 /** The most lines of an invoice, and of all invoices that are shared in one decision. */
@@ -33,11 +33,13 @@ export function approvedInvoices(purchase: Purchase): string[] {
  * Whether the invoices can be shared without asking another person. Approved and voided invoices and credit notes
  * always can. The others can if the supplier invoiced no more than the agreed price of the accepted goods.
  */
-export const isAsAgreed = (purchase: Purchase, invoiceIds: readonly string[], tolerance: string): boolean =>
-  invoiceIds
-    .map((id) => getOrThrow(purchase.invoices, id))
-    .every(({ voided, approval, total }) => voided || approval === 'GIVEN' || total.minor < 0) ||
-  !isAboveContract(purchase, tolerance);
+export function isAsAgreed(purchase: Purchase, invoiceIds: readonly string[], tolerance: string): boolean {
+  const invoices = invoiceIds.map((id) => getOrThrow(purchase.invoices, id));
+  const needNoCheck = invoices.every(
+    ({ voided, approval, total }) => voided || approval === 'GIVEN' || total.minor < 0,
+  );
+  return needNoCheck || !isAboveContract(purchase, tolerance);
+}
 
 /** The first bill waits for a recorded hand-out, so that members get one invoice and no correction. */
 export const waitsForHandOut = ({ recordedHandOut, allocations }: Purchase): boolean =>
@@ -52,15 +54,17 @@ export function automaticallySharedInvoices(purchase: Purchase, { invoiceToleran
   const { accepted, wasClosed, status, invoices } = purchase;
   // No goods will follow, so members get back what voided invoices cost them.
   if (!accepted && status === 'CANCELLED') return invoiceIds.filter((id) => getOrThrow(invoices, id).voided);
-  if (waitsForHandOut(purchase)) return [];
+  if (!accepted || waitsForHandOut(purchase)) return [];
   // A corrected invoice is taken back by itself first, so that what disputes decided passes to its correction.
-  const corrected = invoiceIds.find((id) => invoices.some(({ corrects }) => corrects === id));
-  if (accepted && corrected !== undefined) return [corrected];
-  if (!accepted || invoiceIds.length === 0 || !isAsAgreed(purchase, invoiceIds, invoiceTolerance)) return [];
+  const correctedId = invoiceIds.find((id) => invoices.some(({ corrects }) => corrects === id));
+  if (correctedId !== undefined) return [correctedId];
+  if (invoiceIds.length === 0 || !isAsAgreed(purchase, invoiceIds, invoiceTolerance)) return [];
   // Each line may be rounded up by one minor unit for each member.
   const roundingTolerance = countLines(purchase, invoiceIds) * accepted.size;
   // After the purchase was closed, members pay at most their maximum price. The association bears the rest.
-  return wasClosed || allocateInvoices(purchase, invoiceIds).excess.minor <= roundingTolerance ? invoiceIds : [];
+  if (wasClosed) return invoiceIds;
+  const { excess } = allocateInvoices(purchase, invoiceIds);
+  return excess.minor <= roundingTolerance ? invoiceIds : [];
 }
 
 /** If less was accepted than had been invoiced, another person is asked once how to proceed. */
@@ -70,7 +74,9 @@ export function invoiceQuestionEvents(purchase: Purchase, { invoiceTolerance }: 
   return toShare.flatMap((invoiceId) => {
     const { supplierId, total, recordedBy, approval, voided } = getOrThrow(purchase.invoices, invoiceId);
     const data = { purchaseId: purchase.purchaseId, invoiceId, supplierId, total, recordedBy };
-    return approval || voided || total.minor < 0 ? [] : [{ type: 'InvoiceQuestioned', data }];
+    const isCreditNote = total.minor < 0;
+    if (approval || voided || isCreditNote) return [];
+    return [{ type: 'InvoiceQuestioned', data }];
   });
 }
 
@@ -81,24 +87,38 @@ interface Allocating extends Pick<AssociationRules, 'paymentDueDays' | 'salesTax
   readonly reserve?: number;
 }
 
+/**
+ * What the reserve pays of the cost that the association bears, in minor units. It is negative if costs are reversed.
+ * The reserve then gets back no more than it has paid for this purchase.
+ */
+function calculateReservePart(purchase: Purchase, borneByAssociation: number, freeReserve: number): number {
+  const covered = Math.min(borneByAssociation, freeReserve);
+  return Math.max(covered, -purchase.fromReserve);
+}
+
 /** Shares these invoices among the members, exact to the minor unit. */
 export function costAllocationEvents(
   purchase: Purchase,
-  chosen: readonly string[],
+  chosenIds: readonly string[],
   { allocationId, now, paymentDueDays, reserve = 0, ...rules }: Allocating,
 ): BulkPurchaseEvent[] {
   const { purchaseId, currency } = purchase;
   const taxRate = outputTax(purchase, rules);
   const dueAt = daysAfter(now, paymentDueDays);
-  const { invoiceIds, total, fee, borneByAssociation, members: shares } = allocateInvoices(purchase, chosen, taxRate);
-  // The amount is negative if costs are reversed. The reserve then gets back no more than it has paid.
-  const fromReserve = Math.max(Math.min(borneByAssociation.minor, reserve), -purchase.fromReserve);
+  const {
+    invoiceIds,
+    total,
+    fee,
+    borneByAssociation,
+    members: shares,
+  } = allocateInvoices(purchase, chosenIds, taxRate);
+  const fromReserve = calculateReservePart(purchase, borneByAssociation.minor, reserve);
   const tax = sumMoney(
     shares.flatMap((share) => share.tax ?? []),
     currency,
   );
   // If a voided invoice is the only one, the event names the allocation that is reversed.
-  const firstInvoice = getOrThrow(purchase.invoices, invoiceIds[0]!);
+  const firstInvoice = getOrThrow(purchase.invoices, orThrow(invoiceIds[0], 'the first invoice to share'));
   const reversedId = invoiceIds.length === 1 && firstInvoice.voided ? firstInvoice.allocationId : undefined;
   const allocation = {
     invoiceIds,
@@ -108,7 +128,7 @@ export function costAllocationEvents(
   };
   const memberEvents = allocationEvents(purchase, allocationId, allocation, shares);
   // Events that do not fit in this append are recorded by `ContinuePurchase`. `parts` is the number of appends.
-  const size = maxMembersPerAppend(countLines(purchase, invoiceIds));
+  const eventsPerAppend = maxMembersPerAppend(countLines(purchase, invoiceIds));
   const data = {
     purchaseId,
     allocationId,
@@ -116,11 +136,11 @@ export function costAllocationEvents(
     total,
     borneByAssociation,
     members: memberEvents.length,
-    parts: appendCount(memberEvents, size),
+    parts: appendCount(memberEvents, eventsPerAppend),
     ...(isSharedAgain(firstInvoice) && { again: true as const }),
     ...(fromReserve !== 0 && { fromReserve: money(fromReserve, currency) }),
     ...(taxRate !== undefined && { tax }),
     ...(fee.minor !== 0 && { fee }),
   };
-  return [{ type: 'CostsAllocated', data }, ...memberEvents.slice(0, size)];
+  return [{ type: 'CostsAllocated', data }, ...memberEvents.slice(0, eventsPerAppend)];
 }

@@ -1,10 +1,12 @@
-// A decision about all members leaves one event for each of them, which may take several appends.
+// Three decisions share something among all members: the order, the delivered goods, and the costs. Each leaves one
+// event for each member. An append to the log has a limited size, so these events may take several appends.
 import { sumBy } from 'es-toolkit';
 import {
   addMoney,
   allocate,
   Decimal,
   money,
+  orThrow,
   partId,
   quantityOf,
   quantityToDecimal,
@@ -21,7 +23,7 @@ import { memberInvoiceMaker } from './member-invoice';
 import { findFormerNumbers, findReplacingNumbers } from './corrected-invoices';
 import { outlookOf, type Outlook } from './outlook';
 import { sharedByWeight } from './packs';
-import { awardedOffer } from './pool';
+import { requireAwardedOffer } from './pool';
 import { sortedById, poolCost, sumQuantities, toPool } from './pricing';
 import type { CostAllocation, Purchase, Sharing } from '../state/purchase';
 import { toMoney } from './bounds';
@@ -36,12 +38,13 @@ export type MemberEvents = readonly BulkPurchaseEvent[];
  * The next events of a sharing in progress. They depend only on data that can't change meanwhile, so they are the same
  * whenever they are computed.
  */
-export function nextMemberEvents(purchase: Purchase, { of, told: recorded }: Sharing): MemberEvents {
-  const next = (events: MemberEvents, lines = 0) => events.slice(recorded, recorded + maxMembersPerAppend(lines));
-  if (of === 'CONTRACT') return next(contractEvents(purchase, outlookOf(purchase)));
-  if (of === 'DELIVERY') return next(deliveryEvents(purchase, totalAccepted(purchase)));
-  const allocation = getOrThrow(purchase.allocations, of.allocationId);
-  return next(allocationEvents(purchase, of.allocationId, allocation), countLines(purchase, allocation.invoiceIds));
+export function nextMemberEvents(purchase: Purchase, { of: subject, told: recorded }: Sharing): MemberEvents {
+  const takeNext = (events: MemberEvents, lines = 0) => events.slice(recorded, recorded + maxMembersPerAppend(lines));
+  if (subject === 'CONTRACT') return takeNext(contractEvents(purchase, outlookOf(purchase)));
+  if (subject === 'DELIVERY') return takeNext(deliveryEvents(purchase, totalAccepted(purchase)));
+  const allocation = getOrThrow(purchase.allocations, subject.allocationId);
+  const events = allocationEvents(purchase, subject.allocationId, allocation);
+  return takeNext(events, countLines(purchase, allocation.invoiceIds));
 }
 
 /** The events of the confirmation: each committed member with its quantity and cost, and each released member. */
@@ -59,12 +62,12 @@ export function contractEvents(purchase: Purchase, { bound, released }: Outlook)
 }
 
 /**
- * The pool's cost, shared exactly. The purchase and the `line` determine who gets the odd cents. No member's part
- * exceeds `highestShare`, which was compared with the member's maximum price.
- * @param ordered more than the parts if a commitment was lowered after its goods arrived. The association takes the rest.
+ * Shares the pool's cost exactly, and returns a function that gives each member's part. The purchase and the `line`
+ * determine who gets the odd cents. No part exceeds `highestShare`, which was compared with the member's maximum price.
+ * @param ordered exceeds the parts if a commitment was lowered after its goods arrived. The association takes the rest.
  */
 export function contractedCosts(purchase: Purchase, parts: Outlook['bound'], ordered = toPool(parts).quantity) {
-  const cost = poolCost(awardedOffer(purchase)!, purchase, ordered);
+  const cost = poolCost(requireAwardedOffer(purchase), purchase, ordered);
   const share = (minor: Decimal, line: string, weights: readonly { id: string; weight: Decimal }[]) =>
     allocate(toMoney(minor, purchase), weights, { action: purchase.purchaseId, line: `contract/${line}` });
   const quantities = [...parts].map(([id, { quantity }]) => ({ id, weight: quantityToDecimal(quantity) }));
@@ -72,7 +75,11 @@ export function contractedCosts(purchase: Purchase, parts: Outlook['bound'], ord
   const heads = quantities.map(({ id }) => ({ id, weight: new Decimal(1) }));
   const byQuantity = share(cost.byQuantity, 'quantity', rest.weight.gt(0) ? [...quantities, rest] : quantities);
   const byHead = share(cost.byHead, 'head', heads);
-  return (id: EnterpriseId) => addMoney(byQuantity.get(id)!, byHead.get(id)!);
+  return (id: EnterpriseId) =>
+    addMoney(
+      orThrow(byQuantity.get(id), 'the member’s cost by quantity'),
+      orThrow(byHead.get(id), 'the member’s cost by head'),
+    );
 }
 
 /** The quantity that inspections have accepted so far. */
@@ -120,7 +127,7 @@ function prepaidField({ prepayments, currency }: Purchase, { enterpriseId, amoun
 /** The number of lines of these invoices. Lines that are shared again count twice. */
 export const countLines = ({ invoices }: Purchase, ids: readonly string[]): number => {
   const shared = ids.map((id) => getOrThrow(invoices, id));
-  return sumBy(shared, (one) => one.lines.length * (isSharedAgain(one) ? 2 : 1));
+  return sumBy(shared, (invoice) => invoice.lines.length * (isSharedAgain(invoice) ? 2 : 1));
 };
 
 /**
@@ -134,23 +141,24 @@ export const allocationEvents = (
   members = allocateInvoices(purchase, allocation.invoiceIds, allocation.taxRate).members,
 ): MemberEvents => {
   const { invoiceIds, dueAt, undoes, invoiced } = allocation;
-  const invoice = getOrThrow(purchase.invoices, invoiceIds[0]!);
+  const invoice = getOrThrow(purchase.invoices, orThrow(invoiceIds[0], 'the first invoice of an allocation'));
   // A bill with the number of an earlier one replaces it. The difference after a hand-out does not.
-  const document = invoiceIds.length === 1 && !isSharedAgain(invoice) && { document: invoice.number };
-  const formerDocuments = document ? findFormerNumbers(purchase, invoice) : [];
-  const replacedBy = document ? findReplacingNumbers(purchase, invoice) : [];
+  const documentField = invoiceIds.length === 1 && !isSharedAgain(invoice) && { document: invoice.number };
+  const formerDocuments = documentField ? findFormerNumbers(purchase, invoice) : [];
+  const replacedBy = documentField ? findReplacingNumbers(purchase, invoice) : [];
   const isRevision = invoiceIds.some((id) => isSharedAgain(getOrThrow(purchase.invoices, id)));
   const makeInvoice = invoiced && memberInvoiceMaker(purchase, allocationId, allocation);
-  return members.map((member, place) => {
-    const toChargeId = (allocation: string): string => partId('charge', allocation, member.enterpriseId);
+  return members.map((member, index) => {
+    const toChargeId = (idOfAllocation: string): string => partId('charge', idOfAllocation, member.enterpriseId);
     const charge = { chargeId: toChargeId(allocationId), ...(undoes !== undefined && { undoes: toChargeId(undoes) }) };
     const prepaid = prepaidField(purchase, member);
-    const lastOfField = place === members.length - 1 && { lastOf: members.length };
+    // The last member's invoice states how many invoices this allocation has.
+    const lastOfField = index === members.length - 1 && { lastOf: members.length };
     const data = {
       purchaseId: purchase.purchaseId,
       allocationId,
       ...charge,
-      ...document,
+      ...documentField,
       ...(formerDocuments.length > 0 && { formerDocuments }),
       ...(replacedBy.length > 0 && { replacedBy }),
       ...(isRevision && { revises: true as const }),

@@ -1,10 +1,11 @@
 // Says how a supplier kept its orders, from what happened in purchases and order rounds.
 import { Type, type Static } from '@sinclair/typebox';
-import { daysAfter, Decimal, named, optional, quantityToDecimal, described } from '@jointly/kernel';
+import { daysAfter, Decimal, described, ifSet, named, optional, quantityToDecimal } from '@jointly/kernel';
 import { objectSchema, shareSchema } from '../../../framework/schemas';
 import type { Purchase } from '../state/purchase';
+import { requireConfirmation } from '../state/required-parts';
 import { isAboveContract } from './contract';
-import { awardedOffer } from './pool';
+import { requireAwardedOffer } from './pool';
 import { totalAccepted } from './sharing';
 
 const nullIfFewOrders = 'Null while too few orders are known.';
@@ -27,53 +28,68 @@ export type SupplierRecord = Static<typeof supplierRecordShape>;
 /** Suppliers round their invoices. */
 const roundingTolerance = '0.001';
 
-// Each of these returns one value from 0 to 1, or none if the purchase says nothing about it.
+/** An order scores 1 if the supplier kept its promise, and 0 if it did not. */
+const toScore = (isKept: boolean): number => (isKept ? 1 : 0);
+
+// Each of the next three functions returns one score from 0 to 1, or none if the purchase says nothing about it.
 export const onTime = (purchase: Purchase): number[] => {
-  const { deliveryDays } = awardedOffer(purchase)!;
+  const { deliveryDays } = requireAwardedOffer(purchase);
   if (deliveryDays === undefined) return [];
-  const end = daysAfter(purchase.confirmation!.orderedAt, deliveryDays);
-  return [Number(purchase.deliveries.every(({ arrivedAt }) => arrivedAt <= end))];
+  const promisedBy = daysAfter(requireConfirmation(purchase).orderedAt, deliveryDays);
+  return [toScore(purchase.deliveries.every(({ arrivedAt }) => arrivedAt <= promisedBy))];
 };
 
 const accepted = (purchase: Purchase): number[] => {
-  const ordered = quantityToDecimal(purchase.confirmation!.quantity);
+  const ordered = quantityToDecimal(requireConfirmation(purchase).quantity);
   return [Decimal.min(1, totalAccepted(purchase).div(ordered)).toNumber()];
 };
 
 const priceHeld = (purchase: Purchase): number[] => {
-  const { supplierId } = purchase.confirmation!;
+  const { supplierId } = requireConfirmation(purchase);
   const isInvoiced = purchase.invoices.some((invoice) => !invoice.voided && invoice.supplierId === supplierId);
-  return isInvoiced ? [Number(!isAboveContract(purchase, roundingTolerance))] : [];
+  return isInvoiced ? [toScore(!isAboveContract(purchase, roundingTolerance))] : [];
 };
 
-/** Whether a round came on time, or kept its prices. Null if it says nothing about this. */
+/** Whether the supplier of an order round kept one promise. `isKept` is null if the round says nothing about it. */
 interface RoundOutcome {
+  /** The promise: `delivered` for delivery on time, or `pricesHeld`. */
   readonly of: string;
   readonly isKept: boolean | null;
 }
 
+function listRoundScores(rounds: readonly RoundOutcome[], promise: 'delivered' | 'pricesHeld'): number[] {
+  const scores: number[] = [];
+  for (const round of rounds) {
+    if (round.of === promise && round.isKept !== null) scores.push(toScore(round.isKept));
+  }
+  return scores;
+}
+
+/** The average with two decimals, or undefined if there are too few scores. */
+function calculateAverage(scores: readonly number[], minimumScores: number): string | undefined {
+  if (scores.length < minimumScores) return undefined;
+  const sum = Decimal.sum(...scores);
+  return sum.div(scores.length).toDecimalPlaces(2).toFixed();
+}
+
 /**
  * @param orders purchases whose delivery is complete
- * @param least the fewest observations that say something
+ * @param minimumScores a figure is left out if it rests on fewer orders than this
  */
 export function supplierRecord(
   orders: readonly Purchase[],
-  least: number,
+  minimumScores: number,
   rounds: readonly RoundOutcome[] = [],
 ): SupplierRecord {
-  const kept = (name: string) =>
-    rounds.flatMap(({ of, isKept }) => (of === name && isKept !== null ? Number(isKept) : []));
-  const average = (name: string, observed: readonly number[]) =>
-    observed.length >= least && {
-      [name]: Decimal.sum(...observed)
-        .div(observed.length)
-        .toDecimalPlaces(2)
-        .toFixed(),
-    };
+  const onTimeScores = [...orders.flatMap(onTime), ...listRoundScores(rounds, 'delivered')];
+  const acceptedScores = orders.flatMap(accepted);
+  const priceScores = [...orders.flatMap(priceHeld), ...listRoundScores(rounds, 'pricesHeld')];
   return {
-    orders: orders.length + rounds.filter(({ of }) => of === 'delivered').length,
-    ...average('onTime', [...orders.flatMap(onTime), ...kept('delivered')]),
-    ...average('accepted', orders.flatMap(accepted)),
-    ...average('priceHeld', [...orders.flatMap(priceHeld), ...kept('pricesHeld')]),
+    orders: orders.length + rounds.filter((round) => round.of === 'delivered').length,
+    ...ifSet({
+      onTime: calculateAverage(onTimeScores, minimumScores),
+      accepted: calculateAverage(acceptedScores, minimumScores),
+      priceHeld: calculateAverage(priceScores, minimumScores),
+    }),
   };
 }

@@ -1,4 +1,5 @@
-// Which invoices took two people, and what the approval of a waiting one puts into effect.
+// An invoice that differs from the agreement waits for a second person's approval. These functions find such invoices,
+// with their corrections and credit notes, and say what an approval puts into effect.
 import { withInvoice } from '../state/evolve/settlement';
 import type { Invoice, Purchase } from '../state/purchase';
 
@@ -32,8 +33,8 @@ export function findReplacedInvoices(purchase: Purchase, corrects: string | unde
 /** The purchase once this invoice counts, with its credit notes and in place of the one that it corrects. */
 export function withApproved(purchase: Purchase, invoiceId: string): Purchase {
   const original = findStandingOriginal(purchase, invoiceId);
-  return [invoiceId, ...listWaitingCreditNotes(purchase, invoiceId)].reduce(
-    (changed, id) => withInvoice(changed, id, { approval: 'GIVEN' }),
-    original === undefined ? purchase : withInvoice(purchase, original, { voided: true }),
-  );
+  let changed = original === undefined ? purchase : withInvoice(purchase, original, { voided: true });
+  for (const id of [invoiceId, ...listWaitingCreditNotes(purchase, invoiceId)])
+    changed = withInvoice(changed, id, { approval: 'GIVEN' });
+  return changed;
 }

@@ -1,4 +1,5 @@
-// What a member would pay alone, by each verified baseline.
+// A baseline says what members would pay alone, so that their savings can be measured. These functions look up one
+// member's price in each verified baseline.
 import { quantityToDecimal, type EnterpriseId, type Quantity } from '@jointly/kernel';
 import { baselineClass, type BaselineBasis } from '../../../joint-action/baseline';
 import type { UnitPrice } from '../../../framework/price';

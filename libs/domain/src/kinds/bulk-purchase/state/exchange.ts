@@ -1,5 +1,5 @@
 // Converts offers in another currency into the purchase's currency.
-import { Decimal, money, moneyToDecimal, type Currency, type Money } from '@jointly/kernel';
+import { Decimal, money, moneyToDecimal, orThrow, type Currency, type Money } from '@jointly/kernel';
 import { inMinor } from '../../../joint-action/amounts';
 import type { Offer, Purchase } from './purchase';
 
@@ -7,9 +7,12 @@ export type Priced = Pick<Offer, 'tiers' | 'charges' | 'exchange'>;
 
 /** The currency in which the supplier named its prices. */
 export const offerCurrency = ({ tiers, exchange }: Priced, { currency }: Purchase): Currency =>
-  exchange ? tiers[0]!.unitPrice.currency : currency;
+  exchange ? orThrow(tiers[0], 'the first price tier').unitPrice.currency : currency;
 
-/** Amounts too large to be exact become the largest exact one, which the limits of a purchase refuse. */
+/**
+ * Converts an amount into `currency`. An amount that is too large to be exact becomes the largest exact one, which the
+ * limits of a purchase refuse.
+ */
 export function atRate(amount: Money, rate: string, currency: Currency): Money {
   const minor = inMinor(moneyToDecimal(amount).times(rate), currency).round();
   return money(minor.clamp(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER).toNumber(), currency);
@@ -22,11 +25,14 @@ export function inPurchaseCurrency<Stated extends Priced>(offer: Stated, purchas
   const { currency } = purchase;
   const { tiers, charges, exchange } = offer;
   if (!exchange || offerCurrency(offer, purchase) === currency) return offer;
-  const price = (amount: string): string =>
+  const convertPrice = (amount: string): string =>
     new Decimal(amount).times(exchange.rate).toDecimalPlaces(6, Decimal.ROUND_UP).toFixed();
   return {
     ...offer,
-    tiers: tiers.map(({ from, unitPrice }) => ({ from, unitPrice: { amount: price(unitPrice.amount), currency } })),
+    tiers: tiers.map(({ from, unitPrice }) => ({
+      from,
+      unitPrice: { amount: convertPrice(unitPrice.amount), currency },
+    })),
     charges: charges.map(({ kind, amount }) => ({ kind, amount: atRate(amount, exchange.rate, currency) })),
   };
 }

@@ -13,6 +13,9 @@ import type { demandFields, offerFields, RecordedBulkPurchaseEvent } from '../ev
 import type { Absent } from '../../../framework/existing';
 import type { FieldValues } from '../../../framework/schemas';
 
+// The state of a bulk purchase. Members state their demand, suppliers make offers, and one offer is awarded. Members
+// then commit, and the confirmation orders the goods. These are delivered and inspected, and the invoices are shared.
+
 export interface Invitation {
   readonly response: 'NONE' | 'JOINED' | 'DECLINED';
 }
@@ -190,7 +193,7 @@ export interface CostAllocation {
 
 type Opened = Readonly<RecordedBulkPurchaseEvent<'BulkPurchaseOpened'>['data']>;
 
-/** The state of a purchase. Its phase is derived by `phaseOf`. */
+/** The state of a purchase. Its phase is not stored, but derived in `phase.ts`. */
 export interface Purchase extends Opened, Accepted {
   readonly status: 'UNDERWAY' | 'FAILED' | 'CANCELLED' | 'CLOSED';
   /** Set once it was closed, even if reopened. The association then bears costs above maximum prices automatically. */
@@ -235,7 +238,7 @@ export interface Purchase extends Opened, Accepted {
   /** When the ordered goods are expected, if a coordinator has said so. */
   readonly deliveryAt?: Instant;
   readonly deliveries: Map<string, Delivery>;
-  /** What members were billed for, from the correction of a delivery or an inspection until the delivery is complete again. */
+  /** What members were billed for. It is set from a corrected delivery or inspection until the next completion. */
   readonly acceptedBefore?: Quantity;
   readonly handOut?: HandOut;
   /** A hand-out that waits for another person. */

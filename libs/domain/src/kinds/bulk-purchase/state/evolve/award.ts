@@ -8,11 +8,11 @@ import type { BulkPurchaseState, Offer, Purchase } from '../purchase';
 import type * as awardEvents from '../../events/award';
 import { withVerifiedBaseline } from './baseline';
 
-type Recorded = EventOf<typeof awardEvents> & { readonly type: 'OfferRecorded' };
+type OfferRecordedEvent = EventOf<typeof awardEvents> & { readonly type: 'OfferRecorded' };
 
 function withOffer(
   purchase: Purchase,
-  { purchaseId: _, evidence: _evidence, paper: _paper, ...offer }: Recorded['data'],
+  { purchaseId: _, evidence: _evidence, paper: _paper, ...offer }: OfferRecordedEvent['data'],
   status: Pick<Offer, 'expired' | 'enteredBy' | 'paperHash'>,
 ): Purchase {
   const foreign = offer.exchange && { quotedCurrency: offerCurrency(offer, purchase) };
@@ -20,19 +20,26 @@ function withOffer(
   return { ...purchase, offers };
 }
 
-const withExpired = (purchase: Purchase, { offerId }: { readonly offerId: string }, expired: boolean): Purchase => ({
+/** Marks the offer as expired, so that it can't be chosen. A bid on paper also stops waiting for its confirmation. */
+const withExpired = (purchase: Purchase, { offerId }: { readonly offerId: string }): Purchase => ({
   ...purchase,
-  offers: updateOrThrow(purchase.offers, offerId, { expired, enteredBy: undefined }),
+  offers: updateOrThrow(purchase.offers, offerId, { expired: true, enteredBy: undefined }),
+});
+
+/** Turns a bid on paper into an offer that can be chosen. */
+const withConfirmedBid = (purchase: Purchase, offerId: string): Purchase => ({
+  ...purchase,
+  offers: updateOrThrow(purchase.offers, offerId, { expired: false, enteredBy: undefined }),
 });
 
 /** The purchase without an offer that is corrected, and without the award of that offer. */
 function withoutOffer(purchase: Purchase, offerId: string | undefined): Purchase {
   if (offerId === undefined) return purchase;
   const { award, ...unawarded } = purchase;
-  return withExpired(award?.offerId === offerId ? unawarded : purchase, { offerId }, true);
+  return withExpired(award?.offerId === offerId ? unawarded : purchase, { offerId });
 }
 
-export const withRecordedOffer = (purchase: Purchase, { corrects, ...offer }: Recorded['data']): Purchase =>
+export const withRecordedOffer = (purchase: Purchase, { corrects, ...offer }: OfferRecordedEvent['data']): Purchase =>
   withOffer(withoutOffer(purchase, corrects), offer, { expired: false });
 
 export const awardFolds: FoldTable<BulkPurchaseState, EventOf<typeof awardEvents>> = {
@@ -48,9 +55,9 @@ export const awardFolds: FoldTable<BulkPurchaseState, EventOf<typeof awardEvents
   // A bid on paper is stored as `expired`, so that it can't be chosen until another person has confirmed it.
   PaperBidEntered: (purchase, { data, metadata }) =>
     withOffer(purchase, data, { expired: true, enteredBy: metadata.actor, paperHash: data.evidence.sha256 }),
-  PaperBidConfirmed: (purchase, { data }) => withExpired(withoutOffer(purchase, data.corrects), data, false),
-  PaperBidRejected: (purchase, { data }) => withExpired(purchase, data, true),
-  OfferExpired: (purchase, { data }) => withExpired(purchase, data, true),
+  PaperBidConfirmed: (purchase, { data }) => withConfirmedBid(withoutOffer(purchase, data.corrects), data.offerId),
+  PaperBidRejected: (purchase, { data }) => withExpired(purchase, data),
+  OfferExpired: (purchase, { data }) => withExpired(purchase, data),
   AwardProposed: (purchase, { data, metadata }) => {
     const { offerId, approvalsNeeded: approvalsOutstanding, limit, proposedBy = metadata.actor } = data;
     const award = { offerId, proposedBy, approvedBy: [], approvalsOutstanding };
@@ -64,7 +71,7 @@ export const awardFolds: FoldTable<BulkPurchaseState, EventOf<typeof awardEvents
   // The state is the same as before the proposal.
   AwardRejected: ({ award: _, ...purchase }) => purchase,
   // The supplier will not deliver as offered, so its offer can't be chosen again.
-  AwardWithdrawn: ({ award: _, ...purchase }, { data }) => withExpired(purchase, data, true),
+  AwardWithdrawn: ({ award: _, ...purchase }, { data }) => withExpired(purchase, data),
   ConflictOfInterestStated: (purchase, { data: { personId } }) => ({
     ...purchase,
     conflicts: [...purchase.conflicts, personId],

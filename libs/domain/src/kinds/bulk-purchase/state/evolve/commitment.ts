@@ -8,6 +8,7 @@ import type { FoldTable } from '../../../../framework/fold-table';
 import type { MovedBetween } from '../../../../joint-action/moving';
 import type { BulkPurchaseState, Commitment, Purchase, Share } from '../purchase';
 import type * as commitmentEvents from '../../events/commitment';
+import { requireConfirmation } from '../required-parts';
 import { withResponse } from './demand';
 import { withCostsToShareAgain } from './hand-out';
 import { withoutOnePending, withPendingEvents } from './sharing';
@@ -27,19 +28,20 @@ export const commitmentFolds: FoldTable<BulkPurchaseState, EventOf<typeof commit
   CommitmentsClosed: (purchase, { data: { thresholdMet } }) => ({ ...purchase, thresholdMet }),
   // `leftOutAt` is when members that did not prepay were last left out. The price may rise then, and other members can
   // answer whether they accept it.
-  CommitmentReleased: (purchase, { data: { enterpriseId, reason }, occurredAt }) =>
-    reason === 'NOT_PREPAID'
-      ? { ...withWaiver(withoutCommitment(purchase, enterpriseId), enterpriseId, 0), leftOutAt: occurredAt }
-      : // The commitment is kept while events of the confirmation are still to come, since these depend on all
-        // commitments together.
-        withoutOnePending({
-          ...withWaiver(purchase, enterpriseId, 0),
-          commitments: updateOrThrow(purchase.commitments, enterpriseId, { released: true }),
-          committedQuantity: minus(purchase.committedQuantity, getOrThrow(purchase.commitments, enterpriseId).quantity),
-        }),
+  CommitmentReleased: (purchase, { data: { enterpriseId, reason }, occurredAt }) => {
+    if (reason === 'NOT_PREPAID')
+      return { ...withWaiver(withoutCommitment(purchase, enterpriseId), enterpriseId, 0), leftOutAt: occurredAt };
+    // The commitment is kept while events of the confirmation are still to come, since these depend on all commitments
+    // together.
+    return withoutOnePending({
+      ...withWaiver(purchase, enterpriseId, 0),
+      commitments: updateOrThrow(purchase.commitments, enterpriseId, { released: true }),
+      committedQuantity: minus(purchase.committedQuantity, getOrThrow(purchase.commitments, enterpriseId).quantity),
+    });
+  },
   PrepaymentChanged: (purchase, { data: { enterpriseId, itemId, amount } }) => ({
     ...purchase,
-    prepayments: purchase.prepayments.update(enterpriseId, 0, (asked) => asked + amount.minor),
+    prepayments: purchase.prepayments.update(enterpriseId, 0, (prepayment) => prepayment + amount.minor),
     // If less is asked than before, the member has nothing to pay for this item.
     charges: purchase.charges.set(itemId, { enterpriseId, amount, settled: amount.minor <= 0 }),
   }),
@@ -50,7 +52,7 @@ export const commitmentFolds: FoldTable<BulkPurchaseState, EventOf<typeof commit
     return withPendingEvents({ ...purchase, thresholdMet: true, confirmation }, 'CONTRACT', members + released);
   },
   MemberShareConfirmed: (purchase, { data: { enterpriseId, quantity, cost } }) => {
-    const confirmation = purchase.confirmation!;
+    const confirmation = requireConfirmation(purchase);
     const shares = confirmation.shares.set(enterpriseId, { quantity, cost });
     return withoutOnePending({ ...purchase, confirmation: { ...confirmation, shares } });
   },
@@ -74,10 +76,12 @@ export function findOrder({ commitments }: Purchase, member: EnterpriseId): Comm
   return commitment?.released ? undefined : commitment;
 }
 
-/** Whether a correction to zero took the member out of the placed order. That is not so if its whole entry was moved. */
+/** Whether a correction to zero took the member out of the placed order. A move of its whole order does not count. */
 export function isTakenOut({ commitments, invitations }: Purchase, member: EnterpriseId): boolean {
   const quantity = commitments.get(member)?.quantity;
-  return !!quantity && quantityToDecimal(quantity).isZero() && invitations.get(member)?.response === 'JOINED';
+  return (
+    quantity !== undefined && quantityToDecimal(quantity).isZero() && invitations.get(member)?.response === 'JOINED'
+  );
 }
 
 export function withCommitment(purchase: Purchase, member: EnterpriseId, commitment: Commitment): Purchase {
@@ -95,29 +99,37 @@ export const withRoomFor = (purchase: Purchase, member: EnterpriseId): Purchase 
   commitments: purchase.commitments.delete(member),
 });
 
-/** The wrong member's part has ended or is smaller by now. */
+/**
+ * Prepares for the right member's commitment. Earlier events have already ended or lowered the wrong member's part. If
+ * its whole order has moved, its line of the hand-out moves too, and without a demand it counts as not having answered.
+ */
 export function withMovedPart(
   purchase: Purchase,
-  { fromEnterpriseId: wrong, enterpriseId: right }: MovedBetween,
+  { fromEnterpriseId: wrongMember, enterpriseId: rightMember }: MovedBetween,
 ): Purchase {
-  const moved = withRoomFor(purchase, right);
-  if (findOrder(purchase, wrong)) return moved;
+  const moved = withRoomFor(purchase, rightMember);
+  if (findOrder(purchase, wrongMember)) return moved;
   const { handOut, demands } = purchase;
   return {
-    ...(demands.has(wrong) ? moved : withResponse(moved, wrong, 'NONE')),
-    ...(handOut && { handOut: { ...handOut, taken: handOut.taken.mapKeys((id) => (id === wrong ? right : id)) } }),
+    ...(demands.has(wrongMember) ? moved : withResponse(moved, wrongMember, 'NONE')),
+    ...(handOut && {
+      handOut: { ...handOut, taken: handOut.taken.mapKeys((id) => (id === wrongMember ? rightMember : id)) },
+    }),
   };
 }
 
-/** After the order, a commitment of zero is kept as released, since taking back the member's bills needs its prices. */
+/**
+ * Corrects the quantity of a commitment. After the order, a commitment of zero is kept as released, since taking back
+ * the member's bills needs its prices.
+ */
 export function withQuantity(
   purchase: Purchase,
   { enterpriseId, quantity }: { readonly enterpriseId: EnterpriseId; readonly quantity: Quantity },
 ): Purchase {
   const earlier = getOrThrow(purchase.commitments, enterpriseId);
-  const others = minus(purchase.committedQuantity, earlier.quantity);
+  const quantityOfOthers = minus(purchase.committedQuantity, earlier.quantity);
   const commitments = purchase.commitments.set(enterpriseId, { ...omit(earlier, ['released']), quantity });
-  const changed = { ...purchase, commitments, committedQuantity: plus(others, quantity) };
+  const changed = { ...purchase, commitments, committedQuantity: plus(quantityOfOthers, quantity) };
   if (!quantityToDecimal(quantity).isZero()) return earlier.released ? withCostsToShareAgain(changed) : changed;
   return {
     ...withCostsToShareAgain(withWaiver(changed, enterpriseId, 0)),

@@ -1,7 +1,7 @@
-// How hand-outs change a purchase.
+// How hand-outs change a purchase. A hand-out states what members really took of the delivered goods.
 import type { Static } from '@sinclair/typebox';
 import { Map } from 'immutable';
-import type { EventOf, Quantity } from '@jointly/kernel';
+import { orThrow, type EventOf, type Quantity } from '@jointly/kernel';
 import type { FoldTable } from '../../../../framework/fold-table';
 import type { BulkPurchaseState, Purchase } from '../purchase';
 import type * as handOutEvents from '../../hand-out/events';
@@ -17,7 +17,7 @@ export const handOutFolds: FoldTable<BulkPurchaseState, EventOf<typeof handOutEv
     recordedHandOut: { handOutId, taken: byMember(members), by: metadata.actor },
   }),
   HandOutApproved: ({ recordedHandOut, ...purchase }, { data: { accepted, surplus, members } }) => {
-    const handOut = { of: accepted, taken: recordedHandOut!.taken };
+    const handOut = { of: accepted, taken: orThrow(recordedHandOut, 'the approved hand-out').taken };
     return withPendingEvents(
       { ...withCostsToShareAgain(purchase), handOut, accepted: Map(), surplus },
       'DELIVERY',
@@ -30,14 +30,15 @@ export const handOutFolds: FoldTable<BulkPurchaseState, EventOf<typeof handOutEv
 /** Notes for each shared invoice that the quantities by which it was shared no longer hold. */
 export const withCostsToShareAgain = (purchase: Purchase): Purchase => ({
   ...purchase,
-  invoices: purchase.invoices.map((known) => {
-    const { sharedBy: sharedBefore, ...invoice } = known;
-    return sharedBefore && invoice.allocationId !== undefined ? { ...invoice, sharedBefore } : known;
+  invoices: purchase.invoices.map((invoice) => {
+    const { sharedBy, ...otherFields } = invoice;
+    const isShared = sharedBy !== undefined && invoice.allocationId !== undefined;
+    return isShared ? { ...otherFields, sharedBefore: sharedBy } : invoice;
   }),
 });
 
 /** A hand-out ends if another quantity is accepted later, since it says nothing about who gets the difference. */
 export function withoutOutdatedHandOut(purchase: Purchase, accepted: Quantity): Purchase {
-  const { handOut, ...without } = purchase;
-  return !handOut || handOut.of.value === accepted.value ? purchase : withCostsToShareAgain(without);
+  const { handOut, ...withoutHandOut } = purchase;
+  return !handOut || handOut.of.value === accepted.value ? purchase : withCostsToShareAgain(withoutHandOut);
 }

@@ -18,7 +18,7 @@ import { withMovedDates, withTerms } from './terms';
 
 export const evolveBulkPurchase = withUnconfirmedCommands(
   (state: BulkPurchaseState, event: RecordedEvent<BulkPurchaseEvent>): Purchase => {
-    const purchase = withContinuation(withDelegate(folded(state, event), event), event);
+    const purchase = withContinuation(withDelegate(applyEvent(state, event), event), event);
     return eventsThatChangeThePool.has(event.type)
       ? { ...purchase, progress: withChangedPart(purchase.progress, event) }
       : purchase;
@@ -60,8 +60,8 @@ function withContinuation(purchase: Purchase, { type, data, recordedAt }: Record
 }
 
 /** How each event type changes a purchase. */
-const folded = evolveByType<BulkPurchaseState, BulkPurchaseEvent>({
-  BulkPurchaseOpened: { creates: opened },
+const applyEvent = evolveByType<BulkPurchaseState, BulkPurchaseEvent>({
+  BulkPurchaseOpened: { creates: createPurchase },
   TermsChanged: withTerms,
   PurchaseDatesMoved: withMovedDates,
   ClusterCorrected: withCorrectedCluster,
@@ -76,7 +76,7 @@ const folded = evolveByType<BulkPurchaseState, BulkPurchaseEvent>({
   ...handOutFolds,
 });
 
-function opened({
+function createPurchase({
   data,
   occurredAt,
   recordedAt,

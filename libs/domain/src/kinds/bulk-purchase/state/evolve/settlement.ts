@@ -51,8 +51,8 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
         foreignAmount: data.foreignAmount,
         invoicedAt: data.invoicedAt,
         credits,
+        corrects: data.corrects,
       }),
-      ...ifSet({ corrects: data.corrects }),
       ...(awaitsApproval && { approval: 'AWAITED' }),
     };
     return { ...purchase, invoices: purchase.invoices.set(invoiceId, invoice) };
@@ -66,12 +66,12 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
     // The quantities by which the invoices are shared. A later reversal uses the same ones.
     const sharedBy = ifSet({ accepted, surplus });
     const absorbed = metadata.command === 'AbsorbExcessCost' && { isAbsorbed: true as const };
-    const invoices = purchase.invoices.withMutations((all) => {
+    const invoices = purchase.invoices.withMutations((mutableInvoices) => {
       for (const id of invoiceIds) {
-        // A voided invoice is reversed by this event, so members no longer pay for it.
-        const { allocationId: first = allocationId, ...invoice } = getOrThrow(all, id);
-        const shared = { allocationId: first, firstAllocationId: first, sharedBy, ...absorbed };
-        all.set(id, invoice.voided ? invoice : { ...invoice, ...shared });
+        // A voided invoice loses its `allocationId`, since this event reverses it. Any other keeps its first one.
+        const { allocationId: firstId = allocationId, ...invoice } = getOrThrow(mutableInvoices, id);
+        const shared = { allocationId: firstId, firstAllocationId: firstId, sharedBy, ...absorbed };
+        mutableInvoices.set(id, invoice.voided ? invoice : { ...invoice, ...shared });
       }
     });
     const allocation = { invoiceIds, dueAt, ...ifSet({ undoes, taxRate, invoiced }) };
@@ -88,7 +88,7 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
       memberCosts: purchase.memberCosts.set(enterpriseId, memberCostWith(purchase, data)),
       charges: purchase.charges.set(chargeId, { enterpriseId, amount, settled }),
       prepayments: prepaid
-        ? purchase.prepayments.update(enterpriseId, 0, (asked) => asked - prepaidMinor)
+        ? purchase.prepayments.update(enterpriseId, 0, (prepayment) => prepayment - prepaidMinor)
         : purchase.prepayments,
     });
   },
@@ -109,6 +109,7 @@ type Inspection = RecordedBulkPurchaseEvent<'DeliveryInspected'>['data'];
 export const hasAcceptedGoods = ({ inspection, wasAccepted }: Delivery): boolean =>
   wasAccepted === true || (inspection !== undefined && inspection.accepted.value !== '0');
 
+/** Adds a delivery, or replaces the one that it corrects. A correction to zero only removes that one. */
 export function withDelivery(
   purchase: Purchase,
   data: RecordedDelivery,
@@ -117,13 +118,14 @@ export function withDelivery(
 ): Purchase {
   const { deliveryId, quantity, collection, corrects = '', keepsInspection, arrivedAt = occurredAt } = data;
   const corrected = purchase.deliveries.get(corrects);
-  const inherited = keepsInspection
-    ? corrected
-    : corrected && hasAcceptedGoods(corrected) && { wasAccepted: true as const };
-  const others = purchase.deliveries.delete(corrects);
+  const correctsAcceptedGoods = corrected !== undefined && hasAcceptedGoods(corrected);
+  const inherited = keepsInspection ? corrected : correctsAcceptedGoods && { wasAccepted: true as const };
+  const otherDeliveries = purchase.deliveries.delete(corrects);
   const deliveries =
-    quantity.value === '0' ? others : others.set(deliveryId, { ...inherited, arrivedAt, quantity, recordedBy });
-  const reopened = corrected && hasAcceptedGoods(corrected) ? withRecount(purchase) : withoutAcceptedGoods(purchase);
+    quantity.value === '0'
+      ? otherDeliveries
+      : otherDeliveries.set(deliveryId, { ...inherited, arrivedAt, quantity, recordedBy });
+  const reopened = correctsAcceptedGoods ? withRecount(purchase) : withoutAcceptedGoods(purchase);
   return {
     ...(keepsInspection ? purchase : reopened),
     ...(collection && { collection }),
@@ -176,16 +178,9 @@ export const withSettlement = (
  */
 export function memberCostWith(
   purchase: Purchase,
-  {
-    enterpriseId,
-    amount,
-    tax,
-    relief,
-    lines,
-    prepaid,
-    memberInvoice,
-  }: RecordedBulkPurchaseEvent<'MemberCostAllocated'>['data'],
+  allocated: RecordedBulkPurchaseEvent<'MemberCostAllocated'>['data'],
 ): MemberCost {
+  const { enterpriseId, amount, tax, relief, lines, prepaid, memberInvoice } = allocated;
   const before = memberCostOf(purchase, enterpriseId);
   const prepaidPart = memberInvoice?.prepaid && {
     billingId: memberInvoice.billingId,

@@ -3,8 +3,8 @@
 import type { Purchase, Sharing } from '../purchase';
 
 /** The purchase after such a decision, which `count` events about members will follow. */
-export const withPendingEvents = (purchase: Purchase, of: Sharing['of'], count: number): Purchase =>
-  count === 0 ? purchase : { ...purchase, sharing: { of, all: count, told: 0 } };
+export const withPendingEvents = (purchase: Purchase, subject: Sharing['of'], count: number): Purchase =>
+  count === 0 ? purchase : { ...purchase, sharing: { of: subject, all: count, told: 0 } };
 
 /** The purchase after one of these events. */
 export function withoutOnePending({ sharing, ...purchase }: Purchase): Purchase {
