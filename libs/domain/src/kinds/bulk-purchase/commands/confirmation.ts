@@ -1,5 +1,5 @@
 // Decides whether a purchase goes ahead: it is confirmed, which orders the goods, or it fails.
-import { accept, optional, quantityOf } from '@jointly/kernel';
+import { accept, optional, orThrow, quantityOf } from '@jointly/kernel';
 import {
   bookOwnerCanAct,
   isNotClusterAgent,
@@ -10,7 +10,7 @@ import {
 import type { BulkPurchaseEvent } from '../events';
 import { outlookOf, type FailureReason, type Outlook } from '../rules/outlook';
 import { supplierPack } from '../rules/packs';
-import { awardedOffer } from '../rules/pool';
+import { requireAwardedOffer } from '../rules/pool';
 import { toMoney } from '../rules/bounds';
 import { answersUntil, unpaidMembers } from '../rules/prepayment';
 import { unitPriceAt } from '../../../parts/tiers';
@@ -22,6 +22,7 @@ import { nameSchema } from '../../../framework/schemas';
 import type { PurchaseRule } from '../rules/purchase';
 import { contractEvents } from '../rules/sharing';
 import type { Purchase } from '../state/purchase';
+import { requireAward } from '../state/required-parts';
 import { purchaseCommand } from './purchase-command';
 
 export const isUndecided: PurchaseRule = ({ confirmation }) =>
@@ -31,18 +32,21 @@ const canGoAhead: PurchaseRule = (purchase) => {
   const { failure } = outlookOf(purchase);
   const { minimumQuantity: quantity, minimumMembers: members } = purchase.terms;
   if (failure === 'THRESHOLD_NOT_MET') return refusal(failure, { quantity, members });
-  if (failure === 'DIRECT_AWARD_LIMIT_EXCEEDED') return refusal(failure, { limit: purchase.award!.limit! });
+  if (failure === 'DIRECT_AWARD_LIMIT_EXCEEDED') {
+    const limit = orThrow(requireAward(purchase).limit, 'the limit of the award');
+    return refusal(failure, { limit });
+  }
   return failure && refusal(failure);
 };
 
 /** Members may have committed before the award went to a supplier with other packages. */
 const fillsWholePacks: PurchaseRule = (purchase) => {
-  const value = supplierPack(purchase);
+  const packSize = supplierPack(purchase);
   const { unit } = purchase.item;
   const { quantity } = outlookOf(purchase).pool;
-  return value === undefined || quantity.mod(value).isZero()
+  return packSize === undefined || quantity.mod(packSize).isZero()
     ? undefined
-    : refusal('ORDER_NOT_WHOLE_PACKS', { quantity: quantityOf(quantity, unit), pack: { value, unit } });
+    : refusal('ORDER_NOT_WHOLE_PACKS', { quantity: quantityOf(quantity, unit), pack: { value: packSize, unit } });
 };
 
 /** `bound` leaves out members whose maximum is below the price. They will buy nothing, so they need not prepay. */
@@ -97,19 +101,19 @@ export const ConfirmPurchase = purchaseCommand({
 });
 
 function describeOrder(purchase: Purchase, { pool, released }: Outlook) {
-  const offer = awardedOffer(purchase)!;
+  const offer = requireAwardedOffer(purchase);
   return {
     offerId: offer.offerId,
     supplierId: offer.supplierId,
     quantity: quantityOf(pool.quantity, purchase.item.unit),
     members: pool.members,
     released: released.size,
-    unitPrice: unitPriceAt(offer.tiers, pool.quantity)!,
+    unitPrice: orThrow(unitPriceAt(offer.tiers, pool.quantity), 'the price tier of the ordered quantity'),
     landedCost: toMoney(landedTotal(offer, purchase, pool.quantity), purchase),
   };
 }
 
-/** The events of a purchase that failed at its deadline. Before the deadline, a coordinator can cancel it. */
+/** The event of a purchase that fails at a deadline. Before the deadline, a coordinator can cancel it. */
 export const purchaseFailedEvent = (
   { purchaseId, committedQuantity, commitments }: Purchase,
   reason: FailureReason | 'NOT_CONFIRMED_IN_TIME',

@@ -31,8 +31,8 @@ describe('Recording the quantities that were handed out to members', () => {
         '12',
         '1000',
       ]);
-      const handOutAll = (all: number[][]) =>
-        all.forEach((grams) =>
+      const handOutAll = (gramsPerHandOut: number[][]) =>
+        gramsPerHandOut.forEach((grams) =>
           story.handsOut(Object.fromEntries(grams.map((g, n) => [memberId(n + 1), String(g / 1000)]))),
         );
       handOutAll(before);
@@ -49,10 +49,10 @@ describe('Recording the quantities that were handed out to members', () => {
       return { story, ids };
     };
     const handOuts = fc.uniqueArray(handOut, { minLength: 1, maxLength: 3, selector: String });
-    const holds = fc.property(handOuts, (all) => {
-      fc.pre(all.every((grams) => grams.some((g) => g !== 5_000)));
-      const { story, ids } = play([], all);
-      const first = play([all.at(-1)!], []).story;
+    const holds = fc.property(handOuts, (gramsPerHandOut) => {
+      fc.pre(gramsPerHandOut.every((grams) => grams.some((g) => g !== 5_000)));
+      const { story, ids } = play([], gramsPerHandOut);
+      const first = play([gramsPerHandOut.at(-1)!], []).story;
       const bills = (member: string) => story.bills.filter(({ enterpriseId }) => enterpriseId === member);
       for (const [index, member] of story.members.entries()) {
         // The ids of the two stories' invoices differ, so the odd cents of their five lines may go to other members.
@@ -61,7 +61,7 @@ describe('Recording the quantities that were handed out to members', () => {
         const grams = bills(member).flatMap(({ lines }) =>
           lines.map(({ quantity = '0' }) => Math.round(Number(quantity) * 1000)),
         );
-        expect(grams.reduce((sum, g) => sum + g, 0)).toBe(all.at(-1)![index]);
+        expect(grams.reduce((sum, g) => sum + g, 0)).toBe(gramsPerHandOut.at(-1)![index]);
       }
       expect([story.balance(/^action:/), story.world.startOver()]).toEqual([0, []]);
       for (const invoiceId of ids) story.does(VoidInvoice, { invoiceId, reason: 'Wrong.' }, treasurer);

@@ -1,10 +1,12 @@
-// One person records what members really took, and another approves it. Bills and savings then follow.
+// A hand-out states what members really took of the delivered goods, where that differs from their planned parts. One
+// person records it, and another approves it. Bills and savings then follow.
 import {
   accept,
   described,
   inputRefusal,
   newIdOf,
   optional,
+  orThrow,
   quantityOf,
   recordAs,
   recordWithId,
@@ -22,6 +24,7 @@ import { refusal } from '../refusals';
 import { sumQuantities } from '../rules/pricing';
 import { everyMemberIsRecorded, isNotCalledOff, type PurchaseRule } from '../rules/purchase';
 import { totalAccepted, deliveryEvents } from '../rules/sharing';
+import { requireRecordedHandOut } from '../state/required-parts';
 import { takenSchema } from './events';
 import { afterHandOut, membersChangedBy, mostToHandOut } from './rules';
 import { byMember, type Taken } from '../state/evolve/hand-out';
@@ -34,12 +37,13 @@ const deliveryIsComplete: PurchaseRule = ({ accepted }) => (accepted ? undefined
 
 /** Only a member with a part in the order has agreed to a maximum price. */
 const namesBuyersOnce: HandOutRule = (purchase, { data: { members } }) => {
-  // The list is reversed, so that the map keeps the first index of a member that is named twice.
-  const firstIndexes = new Map(members.map(({ enterpriseId }, index) => [enterpriseId, index] as const).toReversed());
+  const plannedParts = orThrow(purchase.accepted, 'the members’ parts of the delivery');
+  const namedMembers = new Set<string>();
   return firstRefusalIn(members, ({ enterpriseId, quantity }, index) => {
     const field = `members.${index}.enterpriseId`;
-    if (!purchase.accepted!.has(enterpriseId)) return inputRefusal(field, 'must be a member with a part in the order');
-    if (firstIndexes.get(enterpriseId) !== index) return inputRefusal(field, 'must name each member only once');
+    if (!plannedParts.has(enterpriseId)) return inputRefusal(field, 'must be a member with a part in the order');
+    if (namedMembers.has(enterpriseId)) return inputRefusal(field, 'must name each member only once');
+    namedMembers.add(enterpriseId);
     return quantityRefusal(purchase, quantity, `members.${index}.quantity`, { zero: true });
   });
 };
@@ -77,10 +81,11 @@ export const RecordHandOut = purchaseCommand({
 });
 
 /** The approver must not have acted for any member whose quantity the hand-out changes. */
-const isNotOwnQuantity: PurchaseRule = (purchase, { actor }) =>
-  membersChangedBy(purchase, purchase.recordedHandOut!.taken).some((id) => purchase.delegates.get(id)?.has(actor))
-    ? refusal('OWN_MATTER')
-    : undefined;
+const isNotOwnQuantity: PurchaseRule = (purchase, { actor }) => {
+  const changedMembers = membersChangedBy(purchase, requireRecordedHandOut(purchase).taken);
+  const hasActedForMember = changedMembers.some((id) => purchase.delegates.get(id)?.has(actor));
+  return hasActedForMember ? refusal('OWN_MATTER') : undefined;
+};
 
 export const [ApproveHandOut, RejectHandOut] = purchaseApproval({
   fields: { handOutId: described(idSchema, 'The hand-out.') },
@@ -96,12 +101,13 @@ export const [ApproveHandOut, RejectHandOut] = purchaseApproval({
       'A treasurer or coordinator who did not record a hand-out approves it. Members that were billed already get a credit note or another invoice for the difference. It takes two people.',
     rules: [everyMemberIsRecorded, isNotOwnQuantity],
     decide: ({ data }, purchase) => {
-      const after = afterHandOut(purchase, purchase.recordedHandOut!.taken);
-      const members = deliveryEvents(after, totalAccepted(purchase));
-      const totals = { accepted: after.handOut.of, surplus: after.surplus, members: members.length };
+      const after = afterHandOut(purchase, requireRecordedHandOut(purchase).taken);
+      const memberEvents = deliveryEvents(after, totalAccepted(purchase));
+      const totals = { accepted: after.handOut.of, surplus: after.surplus, members: memberEvents.length };
+      // `ContinuePurchase` records the members' events that do not fit in this append.
       return accept<BulkPurchaseEvent>(
-        { type: 'HandOutApproved', data: { ...data, ...totals, parts: appendCount(members) } },
-        ...members.slice(0, maxMembersPerAppend()),
+        { type: 'HandOutApproved', data: { ...data, ...totals, parts: appendCount(memberEvents) } },
+        ...memberEvents.slice(0, maxMembersPerAppend()),
       );
     },
   },

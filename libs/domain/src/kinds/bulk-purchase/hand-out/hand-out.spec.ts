@@ -13,7 +13,7 @@ const ana = memberId(1);
 const ben = memberId(2);
 const cem = memberId(3);
 
-const dropRepeats = (all: number[]) => all.filter((one, at) => one !== all[at - 1]);
+const dropRepeats = (values: number[]) => values.filter((value, index) => value !== values[index - 1]);
 
 const weighed = { [ana]: '4.7', [ben]: '5.3' };
 
@@ -53,7 +53,7 @@ describe('Recording the quantities that were handed out to members', () => {
     fc.assert(property, { numRuns: 15, seed: 65, examples: [[[8]], [[5]]] });
   });
 
-  it('after billing corrects the bills and the savings of the members whose quantity changed', () => {
+  it('corrects the bills and the savings of members whose quantity changed after the billing', () => {
     const story = new CheeseStory({ wants: ['5', '5', '5'] });
     story.bill();
     story.handsOut(weighed);

@@ -1,7 +1,8 @@
-// What a hand-out changes for members, and how the costs follow it.
+// A hand-out states what members really took of the delivered goods. This file calculates what it changes for members,
+// and shares the costs again by the new quantities.
 import { Map } from 'immutable';
 import { uniq } from 'es-toolkit';
-import { Decimal, quantityOf, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
+import { Decimal, orThrow, quantityOf, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
 import type { Values } from '../../../framework/changes';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { AssociationRules } from '../../../party-states/association/rules';
@@ -21,24 +22,30 @@ export function afterHandOut(purchase: Purchase, taken: Map<EnterpriseId, Quanti
 }
 
 /** The members whose quantity the hand-out changes. These include members that go back to their planned part. */
-export const membersChangedBy = (purchase: Purchase, taken: Map<EnterpriseId, Quantity>): EnterpriseId[] => [
-  ...afterHandOut(purchase, taken)
-    .accepted.filter(({ value }, member) => value !== purchase.accepted?.get(member)?.value)
-    .keys(),
-];
+export const membersChangedBy = (purchase: Purchase, taken: Map<EnterpriseId, Quantity>): EnterpriseId[] => {
+  const newQuantities = afterHandOut(purchase, taken).accepted;
+  const changed = newQuantities.filter(({ value }, member) => value !== purchase.accepted?.get(member)?.value);
+  return [...changed.keys()];
+};
 
 /** The most that members can take together. Scales differ, so goods that are weighed may add up to 5 % more. */
 export function mostToHandOut(purchase: Purchase): Decimal {
   const { unitDecimals } = purchase.item;
-  const most = totalAccepted(purchase).times(unitDecimals > 0 ? '1.05' : 1);
+  const isWeighed = unitDecimals > 0;
+  const most = totalAccepted(purchase).times(isWeighed ? '1.05' : 1);
   return most.toDecimalPlaces(unitDecimals, Decimal.ROUND_DOWN);
 }
 
 /** A correction has the rate of tax of the bill that it corrects. */
-const billedTaxRate = ({ allocations, invoices }: Purchase, invoiceId: string): string | undefined =>
-  getOrThrow(allocations, getOrThrow(invoices, invoiceId).allocationId!).taxRate;
+function billedTaxRate({ allocations, invoices }: Purchase, invoiceId: string): string | undefined {
+  const allocationId = orThrow(getOrThrow(invoices, invoiceId).allocationId, 'the allocation of a shared invoice');
+  return getOrThrow(allocations, allocationId).taxRate;
+}
 
-/** A voided credit note may still wait for a decision on the excess. Members must not keep it by their old quantities. */
+/**
+ * The invoices to share again, and with them the voided ones that are not reversed yet. A voided credit note may still
+ * wait for a decision on the excess, and members must not keep it by their old quantities.
+ */
 function invoicesToCorrect(purchase: Purchase): string[] {
   const sharedAgain = invoicesToShareAgain(purchase);
   const voided = unallocatedInvoices(purchase).filter((id) => getOrThrow(purchase.invoices, id).voided);
@@ -51,22 +58,23 @@ function invoicesToCorrect(purchase: Purchase): string[] {
  */
 export function sharingAgainEvents(
   purchase: Purchase,
-  given: Pick<AssociationRules, 'paymentDueDays'> & { readonly allocationId: string; readonly now: Instant },
+  allocating: Pick<AssociationRules, 'paymentDueDays'> & { readonly allocationId: string; readonly now: Instant },
 ): BulkPurchaseEvent[] {
-  const waiting = purchase.accepted ? invoicesToCorrect(purchase) : [];
-  if (waiting.length === 0) return [];
+  const waitingIds = purchase.accepted ? invoicesToCorrect(purchase) : [];
+  if (waitingIds.length === 0) return [];
   // An event has room for 500 lines and 50 invoices. The others follow in the next step.
   const maxLines = Math.min(mostLines(purchase), 100);
-  const fits = (count: number): boolean => countLines(purchase, waiting.slice(0, count)) <= maxLines;
-  const invoiceIds = waiting.filter((_, index) => index === 0 || fits(index + 1));
-  const salesTax = billedTaxRate(purchase, invoiceIds.at(-1)!) ?? '0';
-  return costAllocationEvents(purchase, invoiceIds, { ...given, salesTax });
+  const fits = (count: number): boolean => countLines(purchase, waitingIds.slice(0, count)) <= maxLines;
+  const invoiceIds = waitingIds.filter((_, index) => index === 0 || fits(index + 1));
+  const lastInvoiceId = orThrow(invoiceIds.at(-1), 'the last invoice to share again');
+  const salesTax = billedTaxRate(purchase, lastInvoiceId) ?? '0';
+  return costAllocationEvents(purchase, invoiceIds, { ...allocating, salesTax });
 }
 
 const shownMembers = (purchase: Purchase, members: Taken): EnterpriseId[] =>
   uniq([...members.map((member) => member.enterpriseId), ...membersChangedBy(purchase, byMember(members))]).sort();
 
-/** For whoever approves: the new quantities, how each bill changes without tax, and what the association bears. */
+/** Shows the approver the new quantities, how each bill changes without tax, and what the association bears. */
 export function handOutEffects({ members }: { readonly members: Taken }, purchase: Purchase): Values {
   if (!purchase.accepted || purchase.sharing) return { members };
   const after = afterHandOut(purchase, byMember(members));

@@ -6,20 +6,22 @@ import type { Purchase } from '../state/purchase';
 import { bidSchema, takesBids, type Bid } from './commands';
 import { type Tender, areBidsSealed } from './tender';
 
-/** Why a bid comes too late; undefined until the deadline, unless the purchase is over. */
+/** The refusal for a bid that comes after the deadline or the end of the purchase. */
 export function latenessOf({ status }: Purchase, tender: Tender, now: Instant): Refusal | undefined {
   if (status !== 'UNDERWAY' || !areBidsSealed(tender)) return refusal('BIDS_CLOSED');
   return takesBids(tender, now) ? undefined : refusal('BID_IS_LATE');
 }
 
 /**
- * The bid as it would be recorded, at the rate that the invitation fixed for its currency; or what is wrong with it.
+ * Returns the bid as it would be recorded, at the rate that the invitation fixed for its currency. For an invalid bid,
+ * it returns the refusals.
  */
 export function checkedBid(purchase: Purchase, tender: Tender, sent: JsonObject): Bid | readonly Refusal[] {
   // `exchange` is the rate of the bid's currency. It comes from the invitation, and never from the supplier.
   const [firstTier] = (sent['tiers'] ?? []) as readonly { readonly unitPrice: { readonly currency: string } | null }[];
-  const { currency, ...exchange } =
-    tender.currencies?.find((one) => one.currency === firstTier?.unitPrice?.currency) ?? {};
+  const bidCurrency = firstTier?.unitPrice?.currency;
+  const foreignCurrency = tender.currencies?.find((allowed) => allowed.currency === bidCurrency);
+  const { currency, ...exchange } = foreignCurrency ?? {};
   const { exchange: _, ...withoutExchange } = sent;
   const bid = currency ? { ...withoutExchange, exchange } : withoutExchange;
   const invalidFields = inputRefusals(bidSchema, bid);

@@ -1,12 +1,14 @@
-// Sealed bids: suppliers are invited, bid in secret, and two people open all bids together.
+// Sealed bids: suppliers are invited, bid in secret, and two people open all bids together. The state calls such an
+// invitation a tender. A supplier bids through a link, of which two officers each send one half.
 import type { Static } from '@sinclair/typebox';
 import {
   accept,
+  described,
   ifSet,
   newIdOf,
   optional,
+  orThrow,
   partId,
-  described,
   type Instant,
   type PersonId,
   type StreamState,
@@ -27,6 +29,7 @@ import { bidTimes, offerFields, type BulkPurchaseEvent } from '../events';
 import { refusal } from '../refusals';
 import { hasDemand, type PurchaseRule } from '../rules/purchase';
 import type { Purchase } from '../state/purchase';
+import { requireTender } from '../state/required-parts';
 import { answerFields, invitationFields, mostSuppliers } from './events';
 import {
   canBeOpened,
@@ -43,7 +46,10 @@ import { type Tender, isLastDay, isOpeningAgreed, areBidsSealed } from './tender
 type SuppliersLookups = AssociationLookups & Readonly<Record<`supplier:${string}`, StreamState<SupplierState>>>;
 
 const areActive: PurchaseRule<{ readonly supplierIds: readonly string[] }, SuppliersLookups> = (_, { data }, known) => {
-  const inactiveIndex = data.supplierIds.findIndex((id) => known[`supplier:${id}`]!.state.status !== 'ACTIVE');
+  const inactiveIndex = data.supplierIds.findIndex((id) => {
+    const supplier = orThrow(known[`supplier:${id}`], 'the invited supplier');
+    return supplier.state.status !== 'ACTIVE';
+  });
   return inactiveIndex < 0 ? undefined : refusal('SUPPLIER_INACTIVE', { field: `supplierIds.${inactiveIndex}` });
 };
 
@@ -79,8 +85,8 @@ const isProposedByAnother: PurchaseRule = ({ tender }, { actor }) => {
   return tender.approvedById ? refusal('ALREADY_APPROVED') : secondPersonRefusal(actor, { by: tender.preparedBy });
 };
 
-const deadlineIsAhead: PurchaseRule = ({ tender }, { now }) =>
-  tender!.closesAt <= now ? refusal('DEADLINE_PASSED') : undefined;
+const deadlineIsAhead: PurchaseRule = (purchase, { now }) =>
+  requireTender(purchase).closesAt <= now ? refusal('DEADLINE_PASSED') : undefined;
 
 export const ApproveInvitation = purchaseCommand({
   type: 'ApproveInvitation',
@@ -99,34 +105,42 @@ export const takesBids = (tender: Tender | undefined, now: string): boolean =>
   areBidsSealed(tender) && tender.approvedById !== undefined && now < tender.closesAt;
 
 /** The invited suppliers that still have to be reminded, on the day before the deadline. */
-export const toRemind = (tender: Tender | undefined, now: Instant): string[] =>
-  takesBids(tender, now) && isLastDay(tender!, now)
-    ? tender!.supplierIds.filter((id) => !tender!.reminded.includes(id))
-    : [];
+export function toRemind(tender: Tender | undefined, now: Instant): string[] {
+  if (!tender || !takesBids(tender, now) || !isLastDay(tender, now)) return [];
+  return tender.supplierIds.filter((id) => !tender.reminded.includes(id));
+}
 
 /** The two people who each have one half of every supplier's link: who prepared the invitation, and who approved it. */
 export const linkHolders = ({ preparedBy, approvedById }: Tender): PersonId[] =>
   approvedById ? [preparedBy, approvedById] : [];
 
 /** Who has not sent the suppliers their half of the links with the present deadline. */
-const listLinkSenders = (tender: Tender | undefined, now: Instant): PersonId[] =>
-  takesBids(tender, now) ? linkHolders(tender!).filter((person) => !tender!.linksSentByIds.includes(person)) : [];
+function listLinkSenders(tender: Tender | undefined, now: Instant): PersonId[] {
+  if (!tender || !takesBids(tender, now)) return [];
+  return linkHolders(tender).filter((person) => !tender.linksSentByIds.includes(person));
+}
 
 /** Who still has to send the suppliers their half of the links, so that they can bid. */
 export const linksAwaitedFrom = (tender: Tender | undefined, now: Instant): PersonId[] =>
   tender?.move?.wereLinksSent ? [] : listLinkSenders(tender, now);
+
+const actorHasLinksToSend: PurchaseRule = ({ tender }, { now, actor }) =>
+  listLinkSenders(tender, now).some((person) => person === actor) ? undefined : tenderNotFound;
 
 export const RecordLinksSent = purchaseCommand({
   type: 'RecordLinksSent',
   description:
     'An officer sent every invited supplier their half of its link. One person is enough: all invited suppliers are treated alike.',
   allowed: [officers],
-  rules: [
-    ({ tender }, { now, actor }) =>
-      listLinkSenders(tender, now).some((person) => person === actor) ? undefined : tenderNotFound,
-  ],
+  rules: [actorHasLinksToSend],
   decide: recordForTender('BidLinksSent'),
 });
+
+const areDueForReminder: PurchaseRule<{ readonly supplierIds?: readonly string[] }> = ({ tender }, { now, data }) => {
+  const notReminded = toRemind(tender, now);
+  const { supplierIds = notReminded } = data;
+  return notReminded.length > 0 && supplierIds.every((id) => notReminded.includes(id)) ? undefined : tenderNotFound;
+};
 
 export const RemindSuppliers = purchaseCommand({
   type: 'RemindSuppliers',
@@ -134,17 +148,11 @@ export const RemindSuppliers = purchaseCommand({
     'An officer reminded the invited suppliers that no message reached, on the day before the deadline. One person is enough: all invited suppliers are treated alike.',
   fields: { supplierIds: optional(invitationFields.supplierIds, 'Absent for all that were not reminded yet.') },
   allowed: [officersOrSystem],
-  rules: [
-    ({ tender }, { now, data }) => {
-      const notReminded = toRemind(tender, now);
-      const { supplierIds = notReminded } = data;
-      return notReminded.length > 0 && supplierIds.every((id) => notReminded.includes(id)) ? undefined : tenderNotFound;
-    },
-  ],
+  rules: [areDueForReminder],
   decide: ({ now, data }, purchase) =>
     accept({
       type: 'SuppliersReminded',
-      data: { supplierIds: toRemind(purchase.tender, now), ...data, tenderId: purchase.tender!.tenderId },
+      data: { supplierIds: toRemind(purchase.tender, now), ...data, tenderId: requireTender(purchase).tenderId },
     }),
 });
 
@@ -172,8 +180,10 @@ export const AnswerBidder = purchaseCommand({
   decide: recordForTender('BidderAnswered'),
 });
 
-const isSecondPerson: PurchaseRule = ({ tender }, { actor }) =>
-  tender!.openedByIds.length === 1 && tender!.openedByIds[0] === actor ? refusal('SAME_PERSON') : undefined;
+const isSecondPerson: PurchaseRule = (purchase, { actor }) => {
+  const { openedByIds } = requireTender(purchase);
+  return openedByIds.length === 1 && openedByIds[0] === actor ? refusal('SAME_PERSON') : undefined;
+};
 
 /** An opening that was interrupted is continued by sending this again. */
 export const OpenBids = purchaseCommand({
@@ -244,16 +254,16 @@ export const RecordBids = purchaseCommand({
   fields: { bids: listSchema(openedBid, mostSuppliers) },
   allowed: [officers],
   rules: [bidsAreSealed, ({ tender }) => (isOpeningAgreed(tender) ? undefined : refusal('SAME_PERSON'))],
-  decide: ({ id, data: { purchaseId, bids } }, purchase) =>
-    accept(
-      ...purchase.tender!.supplierIds.map((invitedId): BulkPurchaseEvent => {
-        const { bid, evidence, receivedAt, lateAt } = bids.find((sent) => sent.supplierId === invitedId) ?? {};
-        // `lateAt` is when the supplier tried to change its bid after the deadline, which had no effect.
-        const supplierFields = { purchaseId, supplierId: invitedId, ...ifSet({ lateAt }) };
-        if (!bid || !evidence || !receivedAt)
-          return { type: 'NoBidReceived', data: { ...supplierFields, tenderId: purchase.tender!.tenderId } };
-        const offer = { offerId: partId('offer', id, invitedId), ...bid, evidence, receivedAt };
-        return { type: 'OfferRecorded', data: { ...supplierFields, ...offer, termsVersion: purchase.termsVersion } };
-      }),
-    ),
+  decide: ({ id, data: { purchaseId, bids } }, purchase) => {
+    const { supplierIds, tenderId } = requireTender(purchase);
+    const events = supplierIds.map((invitedId): BulkPurchaseEvent => {
+      const { bid, evidence, receivedAt, lateAt } = bids.find((sent) => sent.supplierId === invitedId) ?? {};
+      // `lateAt` is when the supplier tried to change its bid after the deadline, which had no effect.
+      const supplierFields = { purchaseId, supplierId: invitedId, ...ifSet({ lateAt }) };
+      if (!bid || !evidence || !receivedAt) return { type: 'NoBidReceived', data: { ...supplierFields, tenderId } };
+      const offer = { offerId: partId('offer', id, invitedId), ...bid, evidence, receivedAt };
+      return { type: 'OfferRecorded', data: { ...supplierFields, ...offer, termsVersion: purchase.termsVersion } };
+    });
+    return accept(...events);
+  },
 });

@@ -42,7 +42,7 @@ describe('moving the deadline for bids', () => {
     expect([approve(), propose(story, 12).refusal?.code]).toEqual(['BIDS_CLOSED', 'BIDS_CLOSED']);
   });
 
-  it('brings it forward with a second person, who has to approve while three days are left', () => {
+  it('can bring the deadline forward, if a second person approves while three days are left', () => {
     const prompt = tendered();
     const slow = tendered();
     const approve = proposed(prompt, 4);
@@ -78,7 +78,7 @@ describe('moving the deadline for bids', () => {
     expect(toRemind(story.purchase.tender, daysAfter(morning, 9.5))).toEqual(reminded);
   });
 
-  it('asks nobody to send links again, but counts links that are sent again as telling', () => {
+  it('asks nobody to send links again, but counts suppliers as told if links are sent again', () => {
     const story = tendered();
     const sendLinks = () => [coordinator, committee].map((officer) => story.does(RecordLinksSent, {}, officer));
     sendLinks();

@@ -38,11 +38,13 @@ export const MoveBidDeadline = needsSecondPerson(
     rules: [hasNoConflict, isBeforeDeadline, leavesTimeToBid, closesInTime],
     decide: recordForTender('BidDeadlineMoved'),
   }),
+  // Every move needs a second person. The next function says who may approve or reject it.
   () => true,
   (command, state, known) => {
     const refused = officers(command, state, known);
     if (refused || state.status === 'ABSENT') return refused;
-    // The rules are checked for the time of the proposal. But an approval must neither open the bids again nor end them suddenly.
+    // The rules are checked for the time of the proposal. But an approval must neither open the bids again nor end them
+    // suddenly, so two of them are also checked for the present time.
     const isApproval = command.type === 'ApproveMoveBidDeadline';
     const lateness = isApproval ? (isBeforeDeadline(state, command) ?? leavesTimeToBid(state, command)) : undefined;
     return hasNoConflict(state, command, known) ?? lateness;

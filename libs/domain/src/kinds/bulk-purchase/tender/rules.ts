@@ -6,8 +6,11 @@ import { demandPool, openOffers } from '../rules/pool';
 import { landedTotal } from '../rules/pricing';
 import type { PurchaseRule } from '../rules/purchase';
 import { inPurchaseCurrency, type Priced } from '../state/exchange';
+import { requireTender } from '../state/required-parts';
 import { areBidsSealed } from './tender';
 import { type Purchase } from '../state/purchase';
+
+// Rules about sealed bids. Suppliers are invited (a "tender") and bid in secret until two people open all bids.
 
 export const bidsAreNotSealed: PurchaseRule = ({ tender }) =>
   areBidsSealed(tender) ? refusal('BIDS_ARE_SEALED', { until: tender.closesAt }) : undefined;
@@ -61,9 +64,10 @@ export const closesInTime: PurchaseRule<{ readonly closesAt: string }> = ({ term
     : refusal('DEADLINES_OUT_OF_ORDER', { field: 'closesAt' });
 };
 
-/** Accepts a command, and records its data with the id of the latest invitation. */
-export const recordForTender =
-  <const Type extends string>(type: Type) =>
-  <Data>({ data }: { readonly data: Data }, { tender }: Purchase) => ({
-    events: [{ type, data: { ...data, tenderId: tender!.tenderId } }],
-  });
+/** Builds a `decide` that records the command's data, with the id of the latest invitation, as one event. */
+export function recordForTender<const Type extends string>(type: Type) {
+  return <Data>({ data }: { readonly data: Data }, purchase: Purchase) => {
+    const { tenderId } = requireTender(purchase);
+    return { events: [{ type, data: { ...data, tenderId } }] };
+  };
+}

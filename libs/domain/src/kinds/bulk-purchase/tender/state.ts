@@ -5,6 +5,8 @@ import type { BulkPurchaseState, Purchase } from '../state/purchase';
 import type * as tenderEvents from './events';
 import { isLastDay, type Tender } from './tender';
 
+// How the events about sealed bids change a purchase's `tender`, which is its latest invitation to suppliers.
+
 const withTenderChange = (purchase: Purchase, change: (tender: Tender) => Partial<Tender>): Purchase =>
   purchase.tender ? { ...purchase, tender: { ...purchase.tender, ...change(purchase.tender) } } : purchase;
 
@@ -51,6 +53,7 @@ export const tenderFolds: FoldTable<BulkPurchaseState, EventOf<typeof tenderEven
   BidLinksSent: (purchase, { metadata }) =>
     withTenderChange(purchase, (tender) => ({
       linksSentByIds: [...tender.linksSentByIds, metadata.actor],
+      // With the second half, suppliers have the whole link, which names the deadline.
       ...(tender.linksSentByIds.length > 0 && markTold(tender, tender.supplierIds)),
     })),
   SuppliersReminded: (purchase, { data: { supplierIds } }) =>

@@ -197,7 +197,7 @@ describe('A bid on paper', () => {
     expect(opens()).toBeUndefined();
   });
 
-  it('that was entered wrongly is rejected, and can be entered again', () => {
+  it('is rejected if it was entered wrongly, and can be entered again', () => {
     const { story, suppliers } = tendered();
     const offerId = enters(story.wait(closesIn), suppliers[0]!);
     story.does(commands.RejectPaperBid, { offerId, reason: 'The paper says 90.' }, committee);
@@ -218,7 +218,7 @@ describe('A bid on paper', () => {
     ]);
   });
 
-  it('from every supplier does not replace the opening by two people, which also reads the sealed bids', () => {
+  it('does not spare two people the opening of the sealed bids, even if every supplier bid on paper', () => {
     const { story, suppliers } = tendered();
     const sealed = bidOf(story, suppliers[0]!, '70');
     story.wait(closesIn);

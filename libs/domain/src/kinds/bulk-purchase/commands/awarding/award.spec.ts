@@ -249,7 +249,7 @@ describe('a direct award', () => {
     expect(story.tries(commands.AwardDirectly, { offerId: story.offer(), reason }).refusal).toBeUndefined();
   });
 
-  it('with one approval refuses a commitment that alone exceeds the limit', () => {
+  it('refuses a commitment that alone exceeds the limit of an award with one approval', () => {
     const rules = { directAwardLimit: { minor: 60_000_00, currency: 'ETB' }, awardApprovals: 2 };
     const story = new PurchaseStory({ rules }).award();
     const enterpriseId = memberId(1);

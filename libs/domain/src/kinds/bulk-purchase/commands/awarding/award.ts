@@ -1,4 +1,5 @@
-// What makes an offer valid, and the award of one, which other people approve.
+// The award is the choice of one supplier's offer. A coordinator proposes it, and other people approve or reject it.
+// This file also has the rules that make an offer valid.
 import { accept, newIdOf, optional, described, type Money, type Refusal } from '@jointly/kernel';
 import {
   isNotClusterAgent,
@@ -24,6 +25,7 @@ import { landedTotal } from '../../rules/pricing';
 import { positiveAmountRefusal, scheduleRefusal, hasDemand, type PurchaseRule } from '../../rules/purchase';
 import { inPurchaseCurrency, offerCurrency } from '../../state/exchange';
 import type { Purchase } from '../../state/purchase';
+import { requireAward } from '../../state/required-parts';
 import { bidsAreNotSealed } from '../../tender/rules';
 import { purchaseCommand, purchaseApproval } from '../purchase-command';
 
@@ -39,10 +41,11 @@ export const baselineIsVerified: PurchaseRule = ({ baselines }) =>
   baselines.some(({ status }) => status === 'VERIFIED') ? undefined : refusal('NO_BASELINE');
 
 /** An award does not count if its offer expired before everybody needed had approved it. */
-export const nothingAwarded: PurchaseRule = ({ award, offers }) =>
-  !award || (award.approvalsOutstanding > 0 && getOrThrow(offers, award.offerId).expired)
-    ? undefined
-    : refusal('ALREADY_AWARDED');
+export const nothingAwarded: PurchaseRule = ({ award, offers }) => {
+  if (!award) return undefined;
+  const hasLapsed = award.approvalsOutstanding > 0 && getOrThrow(offers, award.offerId).expired;
+  return hasLapsed ? undefined : refusal('ALREADY_AWARDED');
+};
 
 /**
  * Prices are checked in the supplier's currency. Their total is checked in the purchase's currency: it has an upper
@@ -71,7 +74,8 @@ const isValidOffer: PurchaseRule<{ readonly offerId: string }> = (purchase, { da
 /** An offer can be corrected until the order, unless another one has the approved award. */
 export function correctionRefusal(purchase: Purchase, corrects: string): Refusal | undefined {
   if (purchase.confirmation) return refusal('ALREADY_CONFIRMED');
-  if ((awardedOffer(purchase)?.offerId ?? corrects) !== corrects) return refusal('ALREADY_AWARDED');
+  const awarded = awardedOffer(purchase);
+  if (awarded && awarded.offerId !== corrects) return refusal('ALREADY_AWARDED');
   const refused = offerRefusal(purchase, corrects);
   return refused && { ...refused, field: 'corrects' };
 }
@@ -83,8 +87,11 @@ function offerRefusal({ offers, answersCountFrom }: Purchase, offerId: string): 
   return offer.expired ? refusal('OFFER_EXPIRED') : undefined;
 }
 
-export const awardValue = (purchase: Purchase, offerId: string): Money =>
-  toMoney(landedTotal(getOrThrow(purchase.offers, offerId), purchase, demandPool(purchase).quantity), purchase);
+/** What the demanded quantity costs under this offer, with all charges. */
+export function awardValue(purchase: Purchase, offerId: string): Money {
+  const offer = getOrThrow(purchase.offers, offerId);
+  return toMoney(landedTotal(offer, purchase, demandPool(purchase).quantity), purchase);
+}
 
 /** In the book of a consortium, its members limit what may be spent. An association has no such limit. */
 const isApprovedByOwner: PurchaseRule<{ readonly offerId: string }, AssociationLookups> = (purchase, { data }, known) =>
@@ -141,14 +148,14 @@ export function awardProposedEvent(
 }
 
 /** The approval names the offer, so that a person who looked at one award does not approve the next by mistake. */
-const isTheNamedAward: PurchaseRule<{ readonly offerId?: string }> = ({ award }, { data }) =>
-  data.offerId === undefined || data.offerId === award!.offerId ? undefined : refusal('NOT_AWARDED');
+const isTheNamedAward: PurchaseRule<{ readonly offerId?: string }> = (purchase, { data }) =>
+  data.offerId === undefined || data.offerId === requireAward(purchase).offerId ? undefined : refusal('NOT_AWARDED');
 
-const isNotApprovedByActor: PurchaseRule = ({ award }, { actor }) =>
-  award!.approvedBy.some((person) => person === actor) ? refusal('ALREADY_APPROVED') : undefined;
+const isNotApprovedByActor: PurchaseRule = (purchase, { actor }) =>
+  requireAward(purchase).approvedBy.some((person) => person === actor) ? refusal('ALREADY_APPROVED') : undefined;
 
 /** The offer may have expired, or the terms may have changed, since the award was proposed. */
-const isOfferStillValid: PurchaseRule = (purchase) => offerRefusal(purchase, purchase.award!.offerId);
+const isOfferStillValid: PurchaseRule = (purchase) => offerRefusal(purchase, requireAward(purchase).offerId);
 
 /** The last approval accepts the offer, which then no longer expires. */
 export const [ApproveAward, RejectAward] = purchaseApproval({
@@ -166,11 +173,13 @@ export const [ApproveAward, RejectAward] = purchaseApproval({
     description:
       'A person other than the proposer approves the award. After the last approval, members can commit. It takes two people.',
     rules: [isTheNamedAward, isNotApprovedByActor, isOfferStillValid],
-    decide: ({ data }, { award }) =>
-      accept({
+    decide: ({ data }, purchase) => {
+      const { offerId, approvalsOutstanding } = requireAward(purchase);
+      return accept({
         type: 'AwardApproved',
-        data: { ...data, offerId: award!.offerId, approvalsOutstanding: award!.approvalsOutstanding - 1 },
-      }),
+        data: { ...data, offerId, approvalsOutstanding: approvalsOutstanding - 1 },
+      });
+    },
   },
   reject: {
     type: 'RejectAward',
@@ -178,8 +187,8 @@ export const [ApproveAward, RejectAward] = purchaseApproval({
       'A person other than the proposer rejects the award. Another offer can then be awarded, or the terms changed. It takes two people.',
     fields: { reason: described(reasonSchema, 'Why the award is rejected.') },
     rules: [isTheNamedAward],
-    decide: ({ data }, { award, offers }) => {
-      const { offerId, supplierId } = getOrThrow(offers, award!.offerId);
+    decide: ({ data }, purchase) => {
+      const { offerId, supplierId } = getOrThrow(purchase.offers, requireAward(purchase).offerId);
       return accept({ type: 'AwardRejected', data: { ...data, offerId, supplierId } });
     },
   },

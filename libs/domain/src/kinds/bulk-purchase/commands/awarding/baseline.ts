@@ -1,4 +1,5 @@
-// Baselines say what members would pay alone. Savings are measured against them.
+// A baseline says what members would pay alone, and savings are measured against it. Its basis is the kind of price,
+// such as a quote or the price last paid. One person declares a baseline, and a verifier confirms or rejects it.
 import {
   accept,
   daysBefore,
@@ -50,17 +51,20 @@ type Declaration = FieldValues<typeof declaration>;
 /** A person who has seen an offer could choose a baseline that makes it look good. */
 const noOfferYet: PurchaseRule = ({ offers }) => (offers.isEmpty() ? undefined : refusal('BASELINES_ARE_FIXED'));
 
-/** The verified baseline that a declaration corrects. If it names a correction that still waits, it takes its place. */
-function findVerified({ baselines }: Purchase, named = ''): string | undefined {
-  const baseline = baselines.get(named);
-  return baseline?.status === 'VERIFIED' ? named : baseline?.corrects;
+/**
+ * The id of the verified baseline that a declaration corrects. The declaration names either that baseline or an earlier
+ * correction of it that still waits.
+ */
+function findVerifiedBaselineId({ baselines }: Purchase, namedId = ''): string | undefined {
+  const baseline = baselines.get(namedId);
+  return baseline?.status === 'VERIFIED' ? namedId : baseline?.corrects;
 }
 
 /** The correction of a verified baseline is possible at any time, but it keeps the basis. */
 const isInTime: PurchaseRule<Declaration> = (purchase, command, known) => {
   const corrects = correctedId(command.data);
   if (corrects !== undefined && !purchase.baselines.has(corrects)) return noSuch('baseline', 'corrects');
-  const verified = purchase.baselines.get(findVerified(purchase, corrects) ?? '');
+  const verified = purchase.baselines.get(findVerifiedBaselineId(purchase, corrects) ?? '');
   if (!verified) return isUnderway(purchase, command, known) ?? noOfferYet(purchase, command, known);
   return verified.basis === command.data.basis
     ? undefined
@@ -69,10 +73,10 @@ const isInTime: PurchaseRule<Declaration> = (purchase, command, known) => {
 
 /** Prices change, so a reliable comparison needs a price from the time of the purchase. */
 const isRecentEnough: PurchaseRule<Declaration> = ({ openedAt }, { data: { basis, quotedAt } }) => {
-  const oldest = oldestDays[basis];
-  return oldest === undefined || quotedAt >= daysBefore(openedAt, oldest)
+  const maximumAgeInDays = oldestDays[basis];
+  return maximumAgeInDays === undefined || quotedAt >= daysBefore(openedAt, maximumAgeInDays)
     ? undefined
-    : refusal('BASELINE_TOO_OLD', { basis, days: oldest });
+    : refusal('BASELINE_TOO_OLD', { basis, days: maximumAgeInDays });
 };
 
 const hasThePricesOfItsBasis: PurchaseRule<Declaration> = (purchase, { data }) =>
@@ -103,13 +107,13 @@ export const DeclareBaseline = purchaseCommand({
   allowed: [requiresRole('COORDINATOR', 'CDA')],
   rules: [isNotCalledOff, isInTime, isQuotedAlready, isRecentEnough, hasThePricesOfItsBasis],
   allowedWhenClosed: true,
-  decide: ({ id, data: { corrects: named, ...data } }, purchase) => {
-    const corrects = findVerified(purchase, named);
+  decide: ({ id, data: { corrects: namedId, ...data } }, purchase) => {
+    const corrects = findVerifiedBaselineId(purchase, namedId);
     const correction = corrects !== undefined && {
       corrects,
       ...(!purchase.offers.isEmpty() && { isAfterOffer: true as const }),
     };
-    return accept<BulkPurchaseEvent>(...replacedEvents(purchase, data.basis, named), {
+    return accept<BulkPurchaseEvent>(...replacedEvents(purchase, data.basis, namedId), {
       type: 'BaselineDeclared',
       data: { baselineId: newBaselineId(id), ...data, ...correction },
     });
@@ -117,9 +121,9 @@ export const DeclareBaseline = purchaseCommand({
 });
 
 /** Ends the waiting baselines that a new one replaces: the one that it names, and any of its basis. */
-const replacedEvents = ({ purchaseId, baselines }: Purchase, newBasis: string, named?: string): BulkPurchaseEvent[] =>
+const replacedEvents = ({ purchaseId, baselines }: Purchase, newBasis: string, namedId?: string): BulkPurchaseEvent[] =>
   [...baselines]
-    .filter(([id, { status, basis }]) => status === 'DECLARED' && (id === named || basis === newBasis))
+    .filter(([id, { status, basis }]) => status === 'DECLARED' && (id === namedId || basis === newBasis))
     .map(([baselineId]) => ({ type: 'BaselineRejected', data: { purchaseId, baselineId, reason: replacedReason } }));
 
 /** Once there is an offer, only a correction that waits can be verified. */
@@ -133,9 +137,10 @@ const oneBaseline = { baselineId: described(idSchema, 'The baseline.') };
 /** Savings are stored by basis. Two baselines with the same basis would give two different savings. */
 const isTheOnlyOneOfItsBasis: PurchaseRule<{ readonly baselineId: string }> = ({ baselines }, { data }) => {
   const { basis, corrects } = getOrThrow(baselines, data.baselineId);
-  return baselines.some((other, id) => id !== corrects && other.status === 'VERIFIED' && other.basis === basis)
-    ? refusal('BASIS_TAKEN', { basis })
-    : undefined;
+  const isBasisTaken = baselines.some(
+    (baseline, id) => id !== corrects && baseline.status === 'VERIFIED' && baseline.basis === basis,
+  );
+  return isBasisTaken ? refusal('BASIS_TAKEN', { basis }) : undefined;
 };
 
 export const VerifyBaseline = purchaseCommand({
@@ -160,8 +165,10 @@ export const VerifyBaseline = purchaseCommand({
 /** A baseline that waits can always be rejected. A verified one can be, until an offer is recorded. */
 const canBeRejected: PurchaseRule<{ readonly baselineId: string }> = (purchase, command, known) => {
   const isWaiting = purchase.baselines.get(command.data.baselineId)?.status === 'DECLARED';
-  const fixed = isWaiting ? undefined : noOfferYet(purchase, command, known);
-  return fixed ?? isDeclaredByAnother(() => false)(purchase, command, known);
+  const tooLateRefusal = isWaiting ? undefined : noOfferYet(purchase, command, known);
+  // No baseline is refused for being verified already, since a verification can be withdrawn.
+  const isDeclaredByAnotherPerson = isDeclaredByAnother(() => false);
+  return tooLateRefusal ?? isDeclaredByAnotherPerson(purchase, command, known);
 };
 
 export const RejectBaseline = purchaseCommand({

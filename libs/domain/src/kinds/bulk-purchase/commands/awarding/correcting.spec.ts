@@ -48,7 +48,7 @@ describe('correcting a baseline', () => {
     expect([frozenPrice(story), [...story.purchase.baselines.keys()]]).toEqual(['120', [baselineId]]);
   });
 
-  it('is marked only after an offer', () => {
+  it('marks the correction as late only if an offer is recorded already', () => {
     expect(correct(new PurchaseStory().close().baseline(), '120').events[0]?.data).not.toHaveProperty('isAfterOffer');
     expect(correct(new PurchaseStory().award(), '120').events[0]?.data).toHaveProperty('isAfterOffer', true);
   });
@@ -68,7 +68,7 @@ describe('correcting a baseline', () => {
     expect([...story.purchase.baselines]).toEqual([...baselines]);
   });
 
-  it('adds no other basis after an offer', () => {
+  it('refuses a baseline with another basis once an offer is recorded', () => {
     const story = new PurchaseStory().award();
     const [corrects = ''] = story.purchase.baselines.keys();
     const benchmark = { ...declaration(story, '120'), basis: 'BENCHMARK' as const };

@@ -45,11 +45,14 @@ const mayRecordOffers: readonly PolicyOn<AssociationLookups & SupplierLookups>[]
   supplierIsActive,
 ];
 
+/** A new offer needs a purchase without an award. While bids are sealed, only a bid on paper can be corrected. */
 const canBeRecorded: PurchaseRule<Correcting> = (purchase, command, known) => {
   const corrects = correctedId(command.data);
   if (corrects === undefined) return nothingAwarded(purchase, command, known);
   const isOnPaper = findCorrectedBid(purchase, command.data) !== undefined;
-  return correctionRefusal(purchase, corrects) ?? (isOnPaper ? undefined : bidsAreNotSealed(purchase, command, known));
+  const refused = correctionRefusal(purchase, corrects);
+  if (refused) return refused;
+  return isOnPaper ? undefined : bidsAreNotSealed(purchase, command, known);
 };
 
 /** The correction of an awarded offer ends its award, which a cluster development agent may not do. */
@@ -68,7 +71,7 @@ function proposedAgainEvents(purchase: Purchase, offerId: string, proposedBy: Pe
 }
 
 /** Rejects the supplier's bids on paper that still wait for confirmation. */
-const replacedBids = ({ purchaseId, offers }: Purchase, supplierId: string): BulkPurchaseEvent[] =>
+const rejectWaitingPaperBids = ({ purchaseId, offers }: Purchase, supplierId: string): BulkPurchaseEvent[] =>
   [...offers.values()]
     .filter((offer) => offer.enteredBy !== undefined && offer.supplierId === supplierId)
     .map(({ offerId }) => ({
@@ -107,7 +110,7 @@ const recordOffer = purchaseCommand({
     const { termsVersion, tender, award } = purchase;
     const offer = { offerId: newOfferId(id), ...data, termsVersion };
     if (areBidsSealed(tender) || findCorrectedBid(purchase, data))
-      return accept(...replacedBids(purchase, data.supplierId), {
+      return accept(...rejectWaitingPaperBids(purchase, data.supplierId), {
         type: 'PaperBidEntered',
         data: { ...offer, receivedAt: now },
       });
@@ -119,7 +122,10 @@ const recordOffer = purchaseCommand({
   },
 });
 
-/** The correction of a bid on paper waits for its own confirmation. */
+/**
+ * The correction of the awarded offer needs a second person. A bid on paper is left out here, since its correction
+ * waits for a confirmation anyway.
+ */
 export const RecordOffer = undoneByTwo(
   recordOffer,
   (purchase: Purchase, data) =>

@@ -1,14 +1,16 @@
 // Replaces an award if the supplier will not deliver as offered.
-import { accept, described } from '@jointly/kernel';
+import { accept, described, type Instant } from '@jointly/kernel';
 import { spendingRefusal } from '../../../../book-owner/spending';
 import { getOrThrow } from '../../../../framework/get-or-throw';
+import type { AssociationLookups } from '../../../../authority';
 import { reasonSchema } from '../../../../framework/schemas';
 import type { BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';
 import { compareOffers } from '../../rules/compare-offers';
-import { awardedOffer } from '../../rules/pool';
+import { awardedOffer, requireAwardedOffer } from '../../rules/pool';
 import { hasNoConflict } from '../../../../joint-action/conflict';
 import { type PurchaseRule } from '../../rules/purchase';
+import type { Purchase } from '../../state/purchase';
 import { awardProposedEvent, awardValue } from './award';
 import { purchaseCommand } from '../purchase-command';
 import { coordinatorsOnly, undoneByTwo } from '../../../../authority';
@@ -17,6 +19,17 @@ const isNotOrdered: PurchaseRule = (purchase) => {
   if (purchase.confirmation) return refusal('ALREADY_CONFIRMED');
   return awardedOffer(purchase) ? undefined : refusal('NOT_AWARDED');
 };
+
+/** The cheapest offer that can be ordered, has not expired, and is within what the buyer may spend. */
+function findNextBestOffer(purchase: Purchase, now: Instant, known: AssociationLookups) {
+  const isWithinLimit = (offerId: string): boolean =>
+    !spendingRefusal(known, { on: purchase.purchaseId, total: awardValue(purchase, offerId) });
+  // Once an award is approved, the log does not record that offers expire. So their dates are checked here.
+  const isUnexpired = (offerId: string): boolean => getOrThrow(purchase.offers, offerId).expiresAt > now;
+  return compareOffers(purchase)?.offers.find(
+    ({ offerId, canBeOrdered }) => canBeOrdered && isUnexpired(offerId) && isWithinLimit(offerId),
+  );
+}
 
 /** Members stay committed. The new price releases those whose maximum it exceeds. */
 const withdrawAward = purchaseCommand({
@@ -27,16 +40,11 @@ const withdrawAward = purchaseCommand({
   allowed: coordinatorsOnly,
   rules: [hasNoConflict, isNotOrdered],
   decide: ({ data, now, actor: proposedBy }, purchase, known) => {
-    const { offerId, supplierId } = awardedOffer(purchase)!;
+    const { offerId, supplierId } = requireAwardedOffer(purchase);
     const withoutOffer = { ...purchase, offers: purchase.offers.delete(offerId) };
-    const isWithinLimit = (id: string): boolean =>
-      !spendingRefusal(known, { on: purchase.purchaseId, total: awardValue(withoutOffer, id) });
-    // Once an award is approved, the log no longer records that offers expire. So their dates are checked here.
-    const next = compareOffers(withoutOffer)?.offers.find(
-      ({ offerId: id, canBeOrdered }) =>
-        canBeOrdered && getOrThrow(withoutOffer.offers, id).expiresAt > now && isWithinLimit(id),
-    );
-    const proposed = next && awardProposedEvent(withoutOffer, next.offerId, known, 'It is the next best offer.');
+    const nextBest = findNextBestOffer(withoutOffer, now, known);
+    const proposed =
+      nextBest && awardProposedEvent(withoutOffer, nextBest.offerId, known, 'It is the next best offer.');
     return accept<BulkPurchaseEvent>(
       { type: 'AwardWithdrawn', data: { ...data, offerId, supplierId } },
       ...(proposed ? [{ ...proposed, data: { ...proposed.data, proposedBy } }] : []),
@@ -44,4 +52,5 @@ const withdrawAward = purchaseCommand({
   },
 });
 
+/** The withdrawal of an award always needs a second person. */
 export const WithdrawAward = undoneByTwo(withdrawAward, () => true);

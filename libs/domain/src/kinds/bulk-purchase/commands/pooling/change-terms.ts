@@ -17,7 +17,8 @@ const raisesMinimum = (before: Terms, after: Terms): boolean =>
   new Decimal(after.minimumQuantity.value).gt(before.minimumQuantity.value) ||
   after.minimumMembers > before.minimumMembers;
 
-function asksForMoreAhead({ prepayment: before }: Terms, { prepayment: after }: Terms): boolean {
+/** Whether members have to prepay more or sooner, or lose the waiver for a good record. */
+function tightensPrepayment({ prepayment: before }: Terms, { prepayment: after }: Terms): boolean {
   if (!before || !after) return after !== undefined;
   const endsWaiver = before.waivedForGoodRecord === true && !after.waivedForGoodRecord;
   return endsWaiver || new Decimal(after.share).gt(before.share) || after.dueAt < before.dueAt;
@@ -29,14 +30,16 @@ function isToDisadvantage(before: Terms, after: Terms): boolean {
     omit(terms, [...minimums, 'prepayment', 'confirmationDays', 'demandClosesAt', 'commitmentsCloseAt']);
   return (
     raisesMinimum(before, after) ||
-    asksForMoreAhead(before, after) ||
+    tightensPrepayment(before, after) ||
     after.confirmationDays > before.confirmationDays ||
     !isEqual(otherTerms(before), otherTerms(after))
   );
 }
 
+const lowersMinimum = (before: Terms, after: Terms): boolean => raisesMinimum(after, before);
+
 const onlyLowersMinimum = (before: Terms, after: Terms): boolean =>
-  raisesMinimum(after, before) &&
+  lowersMinimum(before, after) &&
   !raisesMinimum(before, after) &&
   isEqual(omit(before, minimums), omit(after, minimums));
 
@@ -46,7 +49,8 @@ const changesLatestVersion: PurchaseRule<{ readonly termsVersion: number }> = ({
 /** Once others build on the terms, only the minimum can fall. Members' maximum prices still protect them. */
 const areChangeable: PurchaseRule<{ readonly terms: Terms }> = (purchase, command, known) => {
   const { award, commitments, item, thresholdMet } = purchase;
-  if (thresholdMet !== undefined) return refusal(award ? 'ALREADY_AWARDED' : 'COMMITMENTS_CLOSED');
+  const areCommitmentsClosed = thresholdMet !== undefined;
+  if (areCommitmentsClosed) return refusal(award ? 'ALREADY_AWARDED' : 'COMMITMENTS_CLOSED');
   const { terms } = command.data;
   if (!isDemandFixed(purchase)) return termsRefusal(item, terms, command.now);
   if (onlyLowersMinimum(purchase.terms, terms))
@@ -66,7 +70,10 @@ export const ChangeTerms = purchaseCommand({
   allowed: [requiresRole('COORDINATOR')],
   rules: [changesLatestVersion, areChangeable],
   decide: ({ data }, { terms }) => {
-    const kept = !isToDisadvantage(terms, data.terms) && { keepsAnswers: true as const };
-    return accept({ type: 'TermsChanged', data: { ...data, termsVersion: data.termsVersion + 1, ...kept } });
+    const keepsAnswersField = !isToDisadvantage(terms, data.terms) && { keepsAnswers: true as const };
+    return accept({
+      type: 'TermsChanged',
+      data: { ...data, termsVersion: data.termsVersion + 1, ...keepsAnswersField },
+    });
   },
 });

@@ -50,7 +50,7 @@ describe('a commitment to a bulk purchase', () => {
     expect(commits(story).refusal).toBeUndefined();
   });
 
-  it('and its withdrawal are refused after the deadline', () => {
+  it('can’t be made or withdrawn after the deadline', () => {
     const story = new PurchaseStory().commit(['200', '200']).wait(60);
     expect(commits(story, { enterpriseId: first }).refusal?.code).toBe('COMMITMENTS_CLOSED');
     expect(withdraws(story).refusal?.code).toBe('COMMITMENTS_CLOSED');
@@ -62,7 +62,7 @@ describe('a commitment to a bulk purchase', () => {
   });
 });
 
-describe('the minimum quantity and number of members of a purchase', () => {
+describe('the threshold of a purchase (its minimum quantity and number of members)', () => {
   it('is no longer met after a withdrawal takes the commitments below it', () => {
     const story = new PurchaseStory().commit(['150', '150']);
     withdraws(story);

@@ -1,4 +1,5 @@
-// Members commit to a quantity after the award.
+// After the award, each member commits to a quantity and names the highest landed price that it will pay. A landed
+// price includes freight and all other charges.
 import { accept, quantityToDecimal } from '@jointly/kernel';
 import { waiverFields, withAccount } from '../../../../accounts/member-record/allowance';
 import { requiresMembership } from '../../../../authority';
@@ -9,7 +10,7 @@ import { estimatedCost } from '../../rules/estimate';
 import { commitmentFields, type BulkPurchaseEvent } from '../../events';
 import { memberQuantityRefusal } from '../../rules/packs';
 import { prepaymentRequestEvents } from '../../rules/prepayment';
-import { awardedOffer } from '../../rules/pool';
+import { requireAwardedOffer } from '../../rules/pool';
 import { landedTotal } from '../../rules/pricing';
 import { refusal } from '../../refusals';
 import {
@@ -20,6 +21,7 @@ import {
   type PurchaseRule,
 } from '../../rules/purchase';
 import type { Purchase } from '../../state/purchase';
+import { requireAward } from '../../state/required-parts';
 import { memberPurchaseCommand } from '../purchase-command';
 import type { ByEnterprise } from '../../../../framework/lookups';
 import type { FieldValues } from '../../../../framework/schemas';
@@ -45,10 +47,10 @@ const keepsItsQuantity: PurchaseRule<CommitmentInput> = ({ thresholdMet, commitm
  */
 const isWithinBounds: PurchaseRule<CommitmentInput> = (purchase, { data }) => {
   const wanted = quantityToDecimal(data.quantity);
-  const pool = wanted.times(purchase.invitations.size);
+  const largestPool = wanted.times(purchase.invitations.size);
   return (
     amountRefusal(exactAmount(data.maximumLandedUnitPrice, data.quantity), 'maximumLandedUnitPrice') ??
-    amountRefusal(highestTotal(awardedOffer(purchase)!, purchase, pool), 'quantity') ??
+    amountRefusal(highestTotal(requireAwardedOffer(purchase), purchase, largestPool), 'quantity') ??
     amountRefusal(highestCostAlone(purchase, wanted), 'quantity')
   );
 };
@@ -59,14 +61,17 @@ const isWithinBounds: PurchaseRule<CommitmentInput> = (purchase, { data }) => {
  * the purchase is confirmed.
  */
 const isWithinAwardLimit: PurchaseRule<CommitmentInput> = (purchase, { data }) => {
-  const { limit } = purchase.award!;
+  const { limit } = requireAward(purchase);
   const ownQuantity = quantityToDecimal(data.quantity);
-  if (!limit || landedTotal(awardedOffer(purchase)!, purchase, ownQuantity).lte(limit.minor)) return undefined;
+  if (!limit || landedTotal(requireAwardedOffer(purchase), purchase, ownQuantity).lte(limit.minor)) return undefined;
   return refusal('DIRECT_AWARD_LIMIT_EXCEEDED', { limit, field: 'quantity' });
 };
 
-/** What a member pays ahead is set while commitments are open. */
-const isWaivedByRecord = ({ terms, thresholdMet }: Purchase): boolean =>
+/**
+ * Whether a good record can free a member from a part of its prepayment. The terms must allow it, and commitments must
+ * still be open, since the prepayment is fixed afterwards.
+ */
+const mayWaivePrepayment = ({ terms, thresholdMet }: Purchase): boolean =>
   terms.prepayment?.waivedForGoodRecord === true && thresholdMet === undefined;
 
 /**
@@ -85,7 +90,7 @@ export const MakeCommitment = memberPurchaseCommand({
   // A delegate may commit the member only up to the amount in its mandate.
   worth: ({ maximumLandedUnitPrice, quantity }) => amountRoundedDown(maximumLandedUnitPrice, quantity),
   lookupsOf: (purchase, association, data) =>
-    isWaivedByRecord(purchase) ? withAccount(association, purchase.purchaseId, data) : {},
+    mayWaivePrepayment(purchase) ? withAccount(association, purchase.purchaseId, data) : {},
   allowed: [requiresMembership],
   rules: [
     isInvited,
@@ -104,13 +109,14 @@ export const MakeCommitment = memberPurchaseCommand({
       ...data,
       baselines: frozenBaselines(purchase, enterpriseId, quantity),
       estimatedCost: cost,
-      ...(isWaivedByRecord(purchase) && waiverFields(cost, purchaseId, now, known)),
+      ...(mayWaivePrepayment(purchase) && waiverFields(cost, purchaseId, now, known)),
     };
-    return accept<BulkPurchaseEvent>(
-      ...(purchase.commitments.has(enterpriseId) ? [{ type: 'CommitmentWithdrawn' as const, data: replaced }] : []),
-      { type: 'CommitmentMade', data: commitment },
-      // Later, a member that agrees to a higher price pays the difference with its bill.
-      ...(purchase.thresholdMet === undefined ? prepaymentRequestEvents(purchase, id, enterpriseId, commitment) : []),
-    );
+    const events: BulkPurchaseEvent[] = [];
+    if (purchase.commitments.has(enterpriseId)) events.push({ type: 'CommitmentWithdrawn', data: replaced });
+    events.push({ type: 'CommitmentMade', data: commitment });
+    // Once commitments are closed, a member that agrees to a higher price pays the difference with its bill.
+    if (purchase.thresholdMet === undefined)
+      events.push(...prepaymentRequestEvents(purchase, id, enterpriseId, commitment));
+    return accept(...events);
   },
 });

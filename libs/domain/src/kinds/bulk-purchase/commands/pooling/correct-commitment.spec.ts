@@ -53,7 +53,7 @@ describe('A commitment that is corrected', () => {
     });
   });
 
-  it('completes a delivery of the right quantity', () => {
+  it('completes the delivery if the corrected quantity has arrived already', () => {
     const story = mistyped().order().deliver('340');
     corrects(story, 40);
     expect(story.members.map((id) => story.purchase.accepted?.get(id))).toEqual([kg(100), kg(200), kg(40)]);
@@ -75,7 +75,7 @@ describe('A commitment that is corrected', () => {
     expect(story.purchase.confirmation?.quantity).toEqual(kg(340));
   });
 
-  it('waits for an officer, and is not up to the member', () => {
+  it('waits for an officer’s confirmation, and can’t be corrected by the member itself', () => {
     const story = mistyped().order();
     expect(story.tries(CorrectCommitment, correction(40), delegateOf(third)).refusal?.code).toBe('NOT_PERMITTED');
     story.does(CorrectCommitment, correction(40));

@@ -24,7 +24,8 @@ import { deliveryCompletedEvents, isAllInspected } from '../settling/delivery';
 
 type CorrectionRule = PurchaseRule<CorrectedQuantity, MemberLookups>;
 
-const isFixed: CorrectionRule = (purchase, { data: { enterpriseId, quantity } }) => {
+/** The member must have an order, or come back after a correction to zero. Commitments must be closed. */
+const hasFixedCommitment: CorrectionRule = (purchase, { data: { enterpriseId, quantity } }) => {
   const comesBack = isTakenOut(purchase, enterpriseId) && !quantityToDecimal(quantity).isZero();
   if (!findOrder(purchase, enterpriseId) && !comesBack) return refusal('NOT_COMMITTED');
   return purchase.thresholdMet === undefined ? refusal('COMMITMENTS_STILL_OPEN') : undefined;
@@ -36,8 +37,8 @@ const isNotHandedOut: CorrectionRule = ({ handOut, recordedHandOut }) => {
   return handOut && !handOut.taken.isEmpty() ? refusal('GOODS_HANDED_OUT') : undefined;
 };
 
-/** The limits are those of a new commitment. */
-const isAnotherQuantity: CorrectionRule = (purchase, { data: { enterpriseId, quantity } }) => {
+/** The quantity must change, within the limits of a new commitment. The only order can't be corrected to zero. */
+const isValidNewQuantity: CorrectionRule = (purchase, { data: { enterpriseId, quantity } }) => {
   const offer = awardedOffer(purchase);
   const commitment = getOrThrow(purchase.commitments, enterpriseId);
   if (!offer) return refusal('NOT_AWARDED');
@@ -59,7 +60,8 @@ const isAnotherQuantity: CorrectionRule = (purchase, { data: { enterpriseId, qua
 /** A dearer order stays within what its award allows. Before the order, the confirmation checks this. */
 export function awardLimitRefusal(changed: Purchase, known: MemberLookups) {
   const total = followingOrder(changed)?.landedCost;
-  if (!total || total.minor <= (changed.confirmation?.landedCost.minor ?? 0)) return undefined;
+  const orderedTotal = changed.confirmation?.landedCost.minor ?? 0;
+  if (!total || total.minor <= orderedTotal) return undefined;
   const limit = changed.award?.limit;
   if (limit && total.minor > limit.minor) return refusal('DIRECT_AWARD_LIMIT_EXCEEDED', { limit, field: 'quantity' });
   return spendingRefusal(known, { on: changed.purchaseId, total });
@@ -70,11 +72,11 @@ const isWithinAward: CorrectionRule = (purchase, { data }, known) =>
 
 /** Shares the goods again if the delivery was complete, or is complete with the smaller order. */
 function sharingEvents(corrected: Purchase): BulkPurchaseEvent[] {
-  if (corrected.accepted) return deliveryCompletedEvents(corrected, 'COORDINATOR', true);
+  if (corrected.accepted) return deliveryCompletedEvents(corrected, 'COORDINATOR', { correctsQuantity: true });
   return isAllInspected(corrected) ? deliveryCompletedEvents(corrected, 'LAST_INSPECTION') : [];
 }
 
-/** The order, the members' parts and the bills follow the commitments of this purchase. */
+/** The events that adjust the order and the members' parts to changed commitments. There are none before the order. */
 export function followingEvents(changed: Purchase): BulkPurchaseEvent[] {
   const order = followingOrder(changed);
   return order ? [{ type: 'PurchaseOrderCorrected', data: order }, ...sharingEvents(withFollowingOrder(changed))] : [];
@@ -118,10 +120,10 @@ export const CorrectCommitment = memberPurchaseCommand({
   rules: [
     notInOwnMatter,
     isNotCalledOff,
-    isFixed,
+    hasFixedCommitment,
     everyMemberIsRecorded,
     isNotHandedOut,
-    isAnotherQuantity,
+    isValidNewQuantity,
     isWithinAward,
   ],
   allowedWhenClosed: true,

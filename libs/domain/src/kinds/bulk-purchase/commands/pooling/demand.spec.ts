@@ -109,7 +109,7 @@ describe('closing demand', () => {
     expect(story.world.log.at(-1)).toMatchObject({ type: 'DemandClosed', data: { by: 'DEADLINE', members: 3 } });
   });
 
-  it('comes first if a demand arrives exactly at the deadline, so that demand is refused', () => {
+  it('happens first if a demand arrives exactly at the deadline, so that demand is refused', () => {
     const story = new PurchaseStory().invite().wait(30);
     const answer = registers(story);
     expect(answer.refusal?.code).toBe('DEMAND_CLOSED');

@@ -1,6 +1,6 @@
 // Coordinators invite members to a purchase, and members may decline.
 import { Type } from '@sinclair/typebox';
-import { accept, described, type EnterpriseId, type StreamState } from '@jointly/kernel';
+import { accept, described, orThrow, type EnterpriseId, type StreamState } from '@jointly/kernel';
 import { requiresRole, type AssociationLookups } from '../../../../authority';
 import { withAssociation, type ByEnterprise } from '../../../../framework/lookups';
 import { enterpriseIdSchema } from '../../../../framework/schemas';
@@ -30,14 +30,18 @@ interface Enterprises {
 type EnterprisesLookups = AssociationLookups & Readonly<Record<`enterprise:${string}`, StreamState<EnterpriseState>>>;
 
 const areMembers: PurchaseRule<Enterprises, EnterprisesLookups> = (_purchase, { data }, known) => {
-  const nonMemberIndex = data.enterpriseIds.findIndex((id) => !isMember(known[`enterprise:${id}`]!.state));
+  const nonMemberIndex = data.enterpriseIds.findIndex((id) => {
+    const enterprise = orThrow(known[`enterprise:${id}`], 'the invited enterprise');
+    return !isMember(enterprise.state);
+  });
   return nonMemberIndex < 0 ? undefined : refusal('NOT_A_MEMBER', { field: `enterpriseIds.${nonMemberIndex}` });
 };
 
-const areNotTooMany: PurchaseRule<Enterprises> = ({ invitations }, { data }) =>
-  invitations.size + data.enterpriseIds.filter((id) => !invitations.has(id)).length <= mostMembers
-    ? undefined
-    : refusal('TOO_MANY_INVITED', { most: mostMembers });
+const areNotTooMany: PurchaseRule<Enterprises> = ({ invitations }, { data }) => {
+  const newlyInvited = data.enterpriseIds.filter((id) => !invitations.has(id));
+  const total = invitations.size + newlyInvited.length;
+  return total <= mostMembers ? undefined : refusal('TOO_MANY_INVITED', { most: mostMembers });
+};
 
 /** `thresholdMet` is present once commitments are closed. */
 const canStillJoin: PurchaseRule = ({ thresholdMet }) =>
@@ -88,11 +92,10 @@ export const DeclineInvitation = memberPurchaseCommand({
   decide: ({ data }, { demands }) => {
     const { purchaseId, enterpriseId, consent } = data;
     const reason = 'The member declined the offer.';
-    return accept<BulkPurchaseEvent>(
-      ...(demands.has(enterpriseId)
-        ? [{ type: 'DemandWithdrawn' as const, data: { purchaseId, enterpriseId, consent, reason } }]
-        : []),
-      { type: 'InvitationDeclined', data },
-    );
+    const events: BulkPurchaseEvent[] = [];
+    if (demands.has(enterpriseId))
+      events.push({ type: 'DemandWithdrawn', data: { purchaseId, enterpriseId, consent, reason } });
+    events.push({ type: 'InvitationDeclined', data });
+    return accept(...events);
   },
 });

@@ -13,55 +13,61 @@ import { areBidsSealed } from '../../tender/tender';
 
 type Dates = FieldValues<typeof movedDates>;
 
-/** Members pay after commitments close, so the last day to pay follows a deadline that passes it. */
-function followingDueDate({ terms }: Purchase, closesAt: Instant | undefined): Instant | undefined {
+/**
+ * Members prepay after commitments close. If that deadline moves past the due date of the prepayment, the due date
+ * moves too and keeps its distance. Returns undefined if it stays.
+ */
+function calculateMovedDueDate({ terms }: Purchase, closesAt: Instant | undefined): Instant | undefined {
   const { prepayment, commitmentsCloseAt } = terms;
   if (!prepayment || closesAt === undefined || closesAt <= prepayment.dueAt) return undefined;
   return later(closesAt, millisecondsBetween(commitmentsCloseAt, prepayment.dueAt));
 }
 
 /** The dates that differ from the present ones. */
-function findMoved(purchase: Purchase, dates: Dates) {
-  const ifOther = (date: Instant | undefined, present: Instant | undefined) => (date === present ? undefined : date);
-  const commitmentsCloseAt = ifOther(dates.commitmentsCloseAt, purchase.terms.commitmentsCloseAt);
+function findMovedDates(purchase: Purchase, dates: Dates) {
+  const ifChanged = (date: Instant | undefined, present: Instant | undefined) => (date === present ? undefined : date);
+  const commitmentsCloseAt = ifChanged(dates.commitmentsCloseAt, purchase.terms.commitmentsCloseAt);
   // Demand that was closed early opens again, also until the same day.
   const opensAgain = purchase.demandClosed && !isDemandFixed(purchase);
   return ifSet({
-    demandClosesAt: opensAgain ? dates.demandClosesAt : ifOther(dates.demandClosesAt, purchase.terms.demandClosesAt),
+    demandClosesAt: opensAgain ? dates.demandClosesAt : ifChanged(dates.demandClosesAt, purchase.terms.demandClosesAt),
     commitmentsCloseAt,
-    prepaymentDueAt: followingDueDate(purchase, commitmentsCloseAt),
-    deliveryAt: ifOther(dates.deliveryAt, purchase.deliveryAt),
+    prepaymentDueAt: calculateMovedDueDate(purchase, commitmentsCloseAt),
+    deliveryAt: ifChanged(dates.deliveryAt, purchase.deliveryAt),
   });
 }
 
 const isNotDelivered: PurchaseRule = ({ accepted }) => (accepted ? refusal('DELIVERY_COMPLETE') : undefined);
 
 const datesCanMove: PurchaseRule<Dates> = (purchase, { data }) => {
-  const { demandClosesAt, commitmentsCloseAt, deliveryAt } = findMoved(purchase, data);
-  if (purchase.confirmation) return (demandClosesAt ?? commitmentsCloseAt) && refusal('ALREADY_CONFIRMED');
+  const { demandClosesAt, commitmentsCloseAt, deliveryAt } = findMovedDates(purchase, data);
+  const movesDeadline = demandClosesAt !== undefined || commitmentsCloseAt !== undefined;
+  if (purchase.confirmation) return movesDeadline ? refusal('ALREADY_CONFIRMED') : undefined;
   if (deliveryAt) return refusal('NOT_ORDERED', { field: 'deliveryAt' });
   return demandClosesAt && isDemandFixed(purchase) ? refusal('DEMAND_IS_FIXED') : undefined;
 };
 
 const datesAreAhead: PurchaseRule<Dates> = (purchase, { data, now }) => {
-  const [field] = Object.entries(findMoved(purchase, data)).find(([, date]) => date <= now) ?? [];
-  return field === undefined ? undefined : refusal('DEADLINE_PASSED', { field });
+  for (const [field, date] of Object.entries(findMovedDates(purchase, data))) {
+    if (date <= now) return refusal('DEADLINE_PASSED', { field });
+  }
+  return undefined;
 };
 
 /** Committed members get a day to withdraw. It can be less if the deadline was sooner, since they expected that. */
 const leavesTimeToWithdraw: PurchaseRule<Dates> = (purchase, { data, now }) => {
-  const { commitmentsCloseAt: moved } = findMoved(purchase, data);
+  const { commitmentsCloseAt: moved } = findMovedDates(purchase, data);
   const { commitmentsCloseAt: present } = purchase.terms;
-  const limit = present > now ? earliest(daysAfter(now, 1), present) : daysAfter(now, 1);
-  return moved && moved < limit && !purchase.commitments.isEmpty()
-    ? refusal('NO_TIME_TO_WITHDRAW', { earliest: limit, field: 'commitmentsCloseAt' })
+  const earliestAllowed = present > now ? earliest(daysAfter(now, 1), present) : daysAfter(now, 1);
+  return moved && moved < earliestAllowed && !purchase.commitments.isEmpty()
+    ? refusal('NO_TIME_TO_WITHDRAW', { earliest: earliestAllowed, field: 'commitmentsCloseAt' })
     : undefined;
 };
 
 /** Members state their demand, suppliers bid, members commit, and then they pay. */
 const deadlinesStayInOrder: PurchaseRule<Dates> = (purchase, { data }) => {
   const { tender } = purchase;
-  const moved = findMoved(purchase, data);
+  const moved = findMovedDates(purchase, data);
   const terms = termsWithDates(purchase.terms, moved);
 
   const earlierDeadlines = [terms.demandClosesAt, areBidsSealed(tender) && tender.closesAt];
@@ -79,7 +85,7 @@ export const MovePurchaseDates = purchaseCommand({
   allowed: [requiresRole('COORDINATOR')],
   rules: [isNotDelivered, datesCanMove, datesAreAhead, deadlinesStayInOrder, leavesTimeToWithdraw],
   decide: ({ data }, purchase) => {
-    const moved = findMoved(purchase, data);
+    const moved = findMovedDates(purchase, data);
     if (Object.keys(moved).length === 0) return accept();
     return accept({ type: 'PurchaseDatesMoved', data: { purchaseId: data.purchaseId, ...moved } });
   },

@@ -1,4 +1,5 @@
-// When a member's order can be moved.
+// The rules for moving an order or a demand that was entered for the wrong member (`fromEnterpriseId`) to the right
+// member (`enterpriseId`).
 import { Decimal, inputRefusal, quantityOf } from '@jointly/kernel';
 import { amountRoundedDown, exactAmount } from '../../../../framework/price';
 import { noSuch } from '../../../../framework/refusals';
@@ -17,16 +18,17 @@ import { findOrder } from '../../state/evolve/commitment';
 type MoveRule = PurchaseRule<Move>;
 
 /** A demand counts only until commitments close. */
-const hasPartToMove: MoveRule = (purchase, { data: { fromEnterpriseId } }) =>
-  (findOrder(purchase, fromEnterpriseId) ??
-  (purchase.thresholdMet === undefined && purchase.demands.has(fromEnterpriseId)))
-    ? undefined
-    : noSuch('order or demand of this member', 'fromEnterpriseId');
+const hasPartToMove: MoveRule = (purchase, { data: { fromEnterpriseId } }) => {
+  if (findOrder(purchase, fromEnterpriseId)) return undefined;
+  const areCommitmentsOpen = purchase.thresholdMet === undefined;
+  if (areCommitmentsOpen && purchase.demands.has(fromEnterpriseId)) return undefined;
+  return noSuch('order or demand of this member', 'fromEnterpriseId');
+};
 
 const rightMemberHasNone: MoveRule = (purchase, { data: { fromEnterpriseId, enterpriseId } }) => {
   const { demands, invitations } = purchase;
   const hasSecondDemand = !findOrder(purchase, fromEnterpriseId) && demands.has(enterpriseId);
-  if (findOrder(purchase, enterpriseId) ?? hasSecondDemand) return refusal('TAKES_PART_ALREADY');
+  if (findOrder(purchase, enterpriseId) || hasSecondDemand) return refusal('TAKES_PART_ALREADY');
   return invitations.has(enterpriseId) || invitations.size < mostMembers
     ? undefined
     : refusal('TOO_MANY_INVITED', { most: mostMembers });
@@ -40,14 +42,16 @@ const isWithinOrder: MoveRule = (purchase, { data: { fromEnterpriseId, quantity 
   const whole = (findOrder(purchase, fromEnterpriseId) ?? purchase.demands.get(fromEnterpriseId))?.quantity;
   if (!quantity || !whole) return undefined;
   const excess = new Decimal(quantity.value).minus(whole.value);
-  return (
-    memberQuantityRefusal(purchase, quantity, 'quantity') ??
-    (excess.gt(0) ? refusal('MORE_THAN_ORDERED', { most: whole }) : undefined) ??
-    (excess.lt(0) && !purchase.confirmation ? refusal('ONLY_WHOLE_ORDER_MOVES') : undefined)
-  );
+  const invalidQuantity = memberQuantityRefusal(purchase, quantity, 'quantity');
+  if (invalidQuantity) return invalidQuantity;
+  if (excess.gt(0)) return refusal('MORE_THAN_ORDERED', { most: whole });
+  return excess.lt(0) && !purchase.confirmation ? refusal('ONLY_WHOLE_ORDER_MOVES') : undefined;
 };
 
-/** A member with a lower maximum would have been released from the order, unless the price has risen since. */
+/**
+ * The right member's maximum price must cover the cost of the order, or it would have been released. If the cost has
+ * risen above the wrong member's maximum since, that maximum is enough.
+ */
 const coversPrice: MoveRule = (purchase, { data: { fromEnterpriseId, maximumLandedUnitPrice: maximum } }) => {
   const field = 'maximumLandedUnitPrice';
   const order = findOrder(purchase, fromEnterpriseId);
@@ -57,8 +61,8 @@ const coversPrice: MoveRule = (purchase, { data: { fromEnterpriseId, maximumLand
     currencyRefusal(purchase, maximum, field) ?? amountRefusal(exactAmount(maximum, order.quantity), field);
   const cost = purchase.confirmation?.shares.get(fromEnterpriseId)?.cost;
   if (refused || !cost) return refused;
-  const least = Decimal.min(cost.minor, amountRoundedDown(order.maximumLandedUnitPrice, order.quantity));
-  return amountRoundedDown(maximum, order.quantity).lt(least) ? refusal('MAXIMUM_BELOW_ORDER_PRICE') : undefined;
+  const costToCover = Decimal.min(cost.minor, amountRoundedDown(order.maximumLandedUnitPrice, order.quantity));
+  return amountRoundedDown(maximum, order.quantity).lt(costToCover) ? refusal('MAXIMUM_BELOW_ORDER_PRICE') : undefined;
 };
 
 /** If only a part is moved, a hand-out may still state that the other member took these goods. */

@@ -43,7 +43,7 @@ const debts = (story: PurchaseStory) => story.members.map((id) => story.balance(
 const mistaken = (terms = {}) => new PurchaseStory({ wants: ['100', '200'], terms });
 
 describe('An order that was entered for the wrong member', () => {
-  it('moves while it is only a demand', () => {
+  it('can be moved to the right member while it is only a demand', () => {
     const { purchase } = moves(mistaken().demand(), ofDemand);
     expect(purchase.demands.map(({ quantity }) => quantity.value).toObject()).toEqual({
       [first]: '100',
@@ -101,7 +101,7 @@ describe('An order that was entered for the wrong member', () => {
     expect(story.tries(MovePurchaseOrder, ofDemand).refusal?.field).toBe('maximumLandedUnitPrice');
   });
 
-  it('is not up to the right member, and replaces a move that still waits', () => {
+  it('can’t be moved by the right member itself, and a new move replaces one that still waits', () => {
     const story = mistaken().order();
     expect(story.tries(MovePurchaseOrder, ofOrder, delegateOf(right)).refusal?.code).toBe('NOT_PERMITTED');
     story.does(MovePurchaseOrder, { ...ofOrder, quantity: kg(20) });

@@ -29,27 +29,30 @@ const fields = {
   termsVersion: commitmentFields.termsVersion,
 };
 
-type Confirmed = Move & { readonly purchaseId: string; readonly termsVersion: number; readonly consent: Consent };
+/** A move that a second person has confirmed, so that it has the right member's consent. */
+type ConfirmedMove = Move & { readonly purchaseId: string; readonly termsVersion: number; readonly consent: Consent };
 
 /** The right member's own record decides what it need not pay ahead. */
-function lookUpAccount({ association, data }: Command<Confirmed>, purchase: Purchase, known: MemberLookups) {
+function lookUpAccount({ association, data }: Command<ConfirmedMove>, purchase: Purchase, known: MemberLookups) {
   if (!purchase.terms.prepayment?.waivedForGoodRecord || isBilledAlready(purchase)) return {};
   const streams = withAccount(association, data.purchaseId, { enterpriseId: data.enterpriseId });
   return lookUpFurther<AccountState>(known, streams);
 }
 
-function endingEvents({ id, data }: Command<Confirmed>, purchase: Purchase): BulkPurchaseEvent[] {
+/** The events that end or lower the wrong member's demand and order. */
+function endingEvents({ id, data }: Command<ConfirmedMove>, purchase: Purchase): BulkPurchaseEvent[] {
   const { purchaseId, fromEnterpriseId: enterpriseId, consent } = data;
-  const ofMember = { purchaseId, enterpriseId, consent };
+  const wrongMemberFields = { purchaseId, enterpriseId, consent };
   const split = splitOrder(purchase, data);
-  const withdrawn = { ...ofMember, reason: 'It was entered for the wrong member.' };
+  const withdrawn = { ...wrongMemberFields, reason: 'It was entered for the wrong member.' };
   return [
     ...(findMovedDemand(purchase, data) ? [{ type: 'DemandWithdrawn' as const, data: withdrawn }] : []),
-    ...(split ? correctedQuantityEvents(purchase, id, { ...ofMember, quantity: split.rest }) : []),
+    ...(split ? correctedQuantityEvents(purchase, id, { ...wrongMemberFields, quantity: split.rest }) : []),
   ];
 }
 
-function demandEvents(move: Confirmed, purchase: Purchase): BulkPurchaseEvent[] {
+/** The event that registers the moved demand for the right member, if a demand moves. */
+function demandEvents(move: ConfirmedMove, purchase: Purchase): BulkPurchaseEvent[] {
   const { purchaseId, enterpriseId, termsVersion, consent } = move;
   const demand = findMovedDemand(purchase, move);
   if (!demand) return [];
@@ -57,13 +60,24 @@ function demandEvents(move: Confirmed, purchase: Purchase): BulkPurchaseEvent[] 
   return [{ type: 'DemandRegistered', data }];
 }
 
-/** If the day to pay ahead has passed, the right member has the usual time to pay. */
-function commitmentEvents(command: Command<Confirmed>, purchase: Purchase, moved: Commitment, known: MemberLookups) {
+/** The events of the right member's commitment. If the day to prepay has passed, it has the usual time to pay. */
+function commitmentEvents(
+  command: Command<ConfirmedMove>,
+  purchase: Purchase,
+  moved: Commitment,
+  known: MemberLookups,
+) {
   const { id, now, data } = command;
   const { purchaseId, enterpriseId, termsVersion, consent } = data;
   const { quantity, maximumLandedUnitPrice, estimatedCost } = moved;
   const commitment = {
-    ...{ purchaseId, enterpriseId, quantity, maximumLandedUnitPrice, termsVersion, consent, estimatedCost },
+    purchaseId,
+    enterpriseId,
+    quantity,
+    maximumLandedUnitPrice,
+    termsVersion,
+    consent,
+    estimatedCost,
     baselines: frozenBaselines(purchase, enterpriseId, quantity),
     ...waiverFields(estimatedCost, purchaseId, now, { ...known, ...lookUpAccount(command, purchase, known) }),
   };
@@ -77,7 +91,7 @@ function commitmentEvents(command: Command<Confirmed>, purchase: Purchase, moved
   ];
 }
 
-function carryOut(command: Command<Confirmed>, purchase: Purchase, known: MemberLookups) {
+function carryOutMove(command: Command<ConfirmedMove>, purchase: Purchase, known: MemberLookups) {
   const { purchaseId, enterpriseId, fromEnterpriseId, consent } = command.data;
   const moved = splitOrder(purchase, command.data)?.moved;
   const { quantity } = moved ?? getOrThrow(purchase.demands, fromEnterpriseId);
@@ -102,7 +116,8 @@ export const MovePurchaseOrder = purchaseCommand<MemberLookups, typeof fields>({
   allowedWhenClosed: true,
   decide(command, purchase, known) {
     const consent = findConsent(command.data);
+    // Without consent, the move is only recorded, and waits for a second person.
     if (!consent) return recordMove(command, purchase);
-    return carryOut({ ...command, data: { ...command.data, consent } }, purchase, known);
+    return carryOutMove({ ...command, data: { ...command.data, consent } }, purchase, known);
   },
 });

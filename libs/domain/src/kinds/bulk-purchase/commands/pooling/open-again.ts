@@ -26,7 +26,7 @@ import { awardedOffer } from '../../rules/pool';
 import type { BulkPurchaseState, Purchase } from '../../state/purchase';
 import { newPurchaseId, openedEvent, termsRefusal } from './open';
 
-const again = objectSchema({
+const repetitionSchema = objectSchema({
   previousPurchaseId: described(idSchema, 'The purchase to repeat.'),
   title: optional(nameSchema, 'The new title. Absent for the same one.'),
   demandClosesAt: optional(
@@ -34,25 +34,27 @@ const again = objectSchema({
     'When the demand closes. Absent for as long as members had last time. The later deadlines follow at the same intervals as last time.',
   ),
 });
-type Again = Static<typeof again>;
+type Repetition = Static<typeof repetitionSchema>;
 type Lookups = AssociationLookups & { readonly previous: StreamState<BulkPurchaseState> };
 
 /** The last terms of the earlier purchase, with all deadlines moved by the same time. */
-function repeatedTerms({ terms, openedAt }: Purchase, given: Again, now: Instant): Terms {
-  const { demandClosesAt = later(now, millisecondsBetween(openedAt, terms.demandClosesAt)) } = given;
-  const moved = (deadline: Instant): Instant =>
+function repeatedTerms({ terms, openedAt }: Purchase, repetition: Repetition, now: Instant): Terms {
+  const { demandClosesAt = later(now, millisecondsBetween(openedAt, terms.demandClosesAt)) } = repetition;
+  const shiftDeadline = (deadline: Instant): Instant =>
     later(demandClosesAt, millisecondsBetween(terms.demandClosesAt, deadline));
-  const prepayment = terms.prepayment && { prepayment: { ...terms.prepayment, dueAt: moved(terms.prepayment.dueAt) } };
-  return { ...terms, demandClosesAt, commitmentsCloseAt: moved(terms.commitmentsCloseAt), ...prepayment };
+  const prepayment = terms.prepayment && {
+    prepayment: { ...terms.prepayment, dueAt: shiftDeadline(terms.prepayment.dueAt) },
+  };
+  return { ...terms, demandClosesAt, commitmentsCloseAt: shiftDeadline(terms.commitmentsCloseAt), ...prepayment };
 }
 
 /** The purchase belongs where the earlier one did, so roles that are limited to its cluster apply. */
-const coordinatesItsCluster: Policy<Again, unknown, Lookups> = (command, state, known) => {
+const coordinatesItsCluster: Policy<Repetition, unknown, Lookups> = (command, state, known) => {
   const { clusterId } = known.previous.state as Partial<Purchase>;
   return requiresRole('COORDINATOR')({ ...command, data: { clusterId } }, state, known);
 };
 
-const hasValidTerms: Policy<Again, unknown, Lookups> = ({ data, now }, _state, { previous: { state } }) => {
+const hasValidTerms: Policy<Repetition, unknown, Lookups> = ({ data, now }, _state, { previous: { state } }) => {
   if (state.status === 'ABSENT') return noSuch('purchase', 'previousPurchaseId');
   const terms = repeatedTerms(state, data, now);
   const refused = termsRefusal(state.item, terms, now);
@@ -61,11 +63,11 @@ const hasValidTerms: Policy<Again, unknown, Lookups> = ({ data, now }, _state, {
   return isInRange ? undefined : inputRefusal('demandClosesAt', 'must leave time for the later deadlines before 2201');
 };
 
-export const OpenBulkPurchaseAgain = defineCommand<Again, BulkPurchaseState, Lookups, BulkPurchaseEvent>({
+export const OpenBulkPurchaseAgain = defineCommand<Repetition, BulkPurchaseState, Lookups, BulkPurchaseEvent>({
   type: 'OpenBulkPurchaseAgain',
   description:
     'A coordinator opens a purchase with the item, the terms and the members of an earlier one. It names last time’s supplier, whose new offer is recorded and approved as usual. One person is enough: it binds no member that does not agree.',
-  input: again,
+  input: repetitionSchema,
   stream: ({ association, id, data }) =>
     bulkPurchaseStream(association, newPurchaseId(id, bookOf(data.previousPurchaseId))),
   lookups: ({ association, data: { previousPurchaseId: purchaseId } }) => ({

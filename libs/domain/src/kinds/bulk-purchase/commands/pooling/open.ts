@@ -56,8 +56,9 @@ export function openedEvent(id: CommandId, { book, ...data }: Opening, { associa
   const { disclosure, purchaseFee: fee = '0' } = rules;
   // These rules of the association never change for this purchase. `book` names the consortium if the purchase is in
   // the book of one. The association takes a fee only in its own book.
-  const frozen = { currency, disclosure, ...(Number(fee) > 0 && book === undefined && { fee }) };
-  const purchase = { purchaseId: newPurchaseId(id, book), termsVersion: 1, ...frozen, ...data };
+  const takesFee = Number(fee) > 0 && book === undefined;
+  const frozenRules = { currency, disclosure, ...(takesFee && { fee }) };
+  const purchase = { purchaseId: newPurchaseId(id, book), termsVersion: 1, ...frozenRules, ...data };
   return { type: 'BulkPurchaseOpened' as const, data: purchase };
 }
 
@@ -72,16 +73,15 @@ export function prepaymentRefusal({ prepayment, commitmentsCloseAt, confirmation
 const agreedPack = ({ unit }: Item, { packSize: value }: Terms) => (value === undefined ? undefined : { value, unit });
 
 export function termsRefusal(item: Item, terms: Terms, now: Instant): Refusal | undefined {
-  return (
+  const invalidQuantity =
     quantityRefusal({ item }, terms.minimumQuantity, 'terms.minimumQuantity') ??
-    quantityRefusal({ item }, agreedPack(item, terms), 'terms.packSize') ??
-    // If goods were shared equally, some members would pay more than their maximum, and others far less than their
-    // goods are worth.
-    (terms.allocation.GOODS === 'EQUAL' ? refusal('GOODS_BY_HEAD') : undefined) ??
-    (terms.demandClosesAt <= now ? refusal('DEADLINE_PASSED', { field: 'terms.demandClosesAt' }) : undefined) ??
-    (terms.commitmentsCloseAt <= terms.demandClosesAt
-      ? refusal('DEADLINES_OUT_OF_ORDER', { field: 'terms.commitmentsCloseAt' })
-      : undefined) ??
-    prepaymentRefusal(terms)
-  );
+    quantityRefusal({ item }, agreedPack(item, terms), 'terms.packSize');
+  if (invalidQuantity) return invalidQuantity;
+  // If goods were shared equally, some members would pay more than their maximum, and others far less than their goods
+  // are worth.
+  if (terms.allocation.GOODS === 'EQUAL') return refusal('GOODS_BY_HEAD');
+  if (terms.demandClosesAt <= now) return refusal('DEADLINE_PASSED', { field: 'terms.demandClosesAt' });
+  if (terms.commitmentsCloseAt <= terms.demandClosesAt)
+    return refusal('DEADLINES_OUT_OF_ORDER', { field: 'terms.commitmentsCloseAt' });
+  return prepaymentRefusal(terms);
 }

@@ -109,7 +109,7 @@ describe('inviting members to a purchase', () => {
     expect(story.tries(commands.InviteEnterprises, { enterpriseIds: [first] }, cda).refusal).toBeUndefined();
   });
 
-  it('and declining are refused once commitments are closed', () => {
+  it('is refused once commitments are closed, and so is declining', () => {
     const story = new PurchaseStory({ members: 4 }).commit(['100', '200', '300']).wait(60);
     const late = memberId(4);
     expect(story.tries(commands.InviteEnterprises, { enterpriseIds: [late] }).refusal?.code).toBe('COMMITMENTS_CLOSED');

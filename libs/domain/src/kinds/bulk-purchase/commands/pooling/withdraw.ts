@@ -45,13 +45,12 @@ export const WithdrawFromPurchase = memberPurchaseCommand({
     const { purchaseId, enterpriseId, consent } = data;
     // The reason is not kept with a withdrawal that waits for another person, since free text may name a person.
     const withdrawn = { ...data, reason: data.reason ?? 'The member withdrew on a signed paper.' };
-    return accept<BulkPurchaseEvent>(
+    const events: BulkPurchaseEvent[] = [
       { type: purchase.demandClosed ? 'CommitmentWithdrawn' : 'DemandWithdrawn', data: withdrawn },
-      ...(declines
-        ? [{ type: 'InvitationDeclined' as const, data: { purchaseId, enterpriseId, consent, reason: declines } }]
-        : []),
-      ...prepaymentReturnEvents(purchase, id, [enterpriseId]),
-    );
+    ];
+    if (declines)
+      events.push({ type: 'InvitationDeclined', data: { purchaseId, enterpriseId, consent, reason: declines } });
+    return accept(...events, ...prepaymentReturnEvents(purchase, id, [enterpriseId]));
   },
 });
 
@@ -64,10 +63,13 @@ export const EndPurchasePartOfLeaver = leaverPurchaseCommand({
   description: 'The system ends a former member’s invitation, demand and commitment, unless commitments are closed.',
   ends: (purchase, { enterpriseId, id }) => {
     const { purchaseId, invitations, demands, commitments } = purchase;
-    const isAsked = invitations.has(enterpriseId) && invitations.get(enterpriseId)!.response !== 'DECLINED';
-    if (!bindsNobody(purchase) || !(isAsked || demands.has(enterpriseId) || commitments.has(enterpriseId))) return [];
+    const invitation = invitations.get(enterpriseId);
+    const isStillInvited = invitation !== undefined && invitation.response !== 'DECLINED';
+    const takesPart = isStillInvited || demands.has(enterpriseId) || commitments.has(enterpriseId);
+    if (!bindsNobody(purchase) || !takesPart) return [];
     const lapsed: BulkPurchaseEvent = { type: 'PurchasePartLapsed', data: { purchaseId, enterpriseId } };
     return [lapsed, ...prepaymentReturnEvents(purchase, id, [enterpriseId])];
   },
+  // The leaver's unconfirmed papers are rejected. Only a withdrawal can still be confirmed once commitments are closed.
   rejects: (paper, purchase) => bindsNobody(purchase) || !isWithdrawal(paper),
 });

@@ -246,7 +246,8 @@ describe('for any members, quantities, currencies and invoices,', () => {
         if (!result) return;
         const { story, ordered, accepted, allocations } = result;
         for (const { header, members } of allocations) {
-          const sum = (of: (member: Member) => number): number => members.reduce((all, member) => all + of(member), 0);
+          const sum = (valueOfMember: (member: Member) => number): number =>
+            members.reduce((total, member) => total + valueOfMember(member), 0);
           expect(sum(({ amount }) => amount.minor) + header.borneByAssociation.minor).toBe(header.total.minor);
           const relief = sum((member) => member.relief.minor);
           expect(header.borneByAssociation.minor).toBeGreaterThanOrEqual(relief);

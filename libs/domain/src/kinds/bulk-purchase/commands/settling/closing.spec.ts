@@ -23,7 +23,7 @@ describe('a member of the commission', () => {
     expect(callOff(proposed().commit())).toBe('NOT_PERMITTED');
   });
 
-  it('calls off no purchase of another person', () => {
+  it('can’t call off a purchase that another person opened', () => {
     expect(callOff(withCommission().open())).toBe('NOT_PERMITTED');
   });
 });

@@ -41,20 +41,17 @@ export const RecordSettlement = purchaseCommand({
   },
 });
 
-const nothingIsOwed: PurchaseRule = (purchase) =>
-  !purchase.deliveries.some(hasAcceptedGoods) && purchase.invoices.every(({ voided }) => voided === true)
-    ? undefined
-    : refusal('GOODS_ACCEPTED');
+const nothingIsOwed: PurchaseRule = ({ deliveries, invoices }) => {
+  const isSomethingOwed = deliveries.some(hasAcceptedGoods) || invoices.some(({ voided }) => !voided);
+  return isSomethingOwed ? refusal('GOODS_ACCEPTED') : undefined;
+};
 
 /** The commission may open a purchase, so it may call off its own while no member is committed. */
 const mayCallOff: PolicyOn<AssociationLookups> = (command, state, known) => {
   const { openedBy, commitments } = state as Partial<Purchase>;
   const isOwnAndBindsNobody = openedBy === command.actor && commitments?.isEmpty();
-  return (isOwnAndBindsNobody ? requiresRole('COORDINATOR', 'COMMISSION') : requiresRole('COORDINATOR'))(
-    command,
-    state,
-    known,
-  );
+  const hasRole = isOwnAndBindsNobody ? requiresRole('COORDINATOR', 'COMMISSION') : requiresRole('COORDINATOR');
+  return hasRole(command, state, known);
 };
 
 const cancelBulkPurchase = purchaseCommand({
@@ -70,7 +67,7 @@ const cancelBulkPurchase = purchaseCommand({
   },
 });
 
-/** Members stay committed while an award is replaced. */
+/** Commitments also show that there was an award, since members stay committed while it is replaced. */
 const wasAwarded = (purchase: Purchase): boolean => Boolean(awardedOffer(purchase)) || !purchase.commitments.isEmpty();
 
 export const CancelBulkPurchase = undoneByTwo(cancelBulkPurchase, wasAwarded);

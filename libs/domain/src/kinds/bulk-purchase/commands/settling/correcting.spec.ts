@@ -109,7 +109,7 @@ describe('a bulk purchase', () => {
     expect([open, dues[0]!.dueAt]).toEqual([15_000_00, story.world.now]);
   });
 
-  it('that is cancelled frees members’ deposits to pay their other debts', () => {
+  it('frees members’ deposits to pay their other debts when it is cancelled', () => {
     const first = delivered();
     first.invoice([{ kind: 'GOODS', minor: 51_000_00 }]);
     const [member] = first.members as [EnterpriseId];
@@ -120,7 +120,7 @@ describe('a bulk purchase', () => {
     expect(Object.values(first.openOn(member))).toEqual([14_000_00]);
   });
 
-  it('that is closed still shares a late invoice, and the association bears what exceeds maximum prices', () => {
+  it('still shares a late invoice after its closing, and the association bears what exceeds maximum prices', () => {
     const story = settled();
     story.pay(supplierId, 51_000_00);
     story.invoice([{ kind: 'DUTY', minor: 3_000_00 }], 'D-1');
@@ -229,7 +229,7 @@ describe('tax on a supplier’s invoice', () => {
     expect(story.owes(supplierId)).toBe(0);
   });
 
-  it('that is withheld counts as paid to the supplier, and is owed to the tax office', () => {
+  it('counts as paid to the supplier if it is withheld, and is owed to the tax office', () => {
     const { story, books } = taxed('0.18');
     story.pay(supplierId, 12_760_00);
     story.pay(supplierId, 220_00, { through: 'TAX' });
@@ -253,7 +253,7 @@ describe('a supplier’s invoice', () => {
     expect(records(second, 100).refusal).toBeUndefined();
   });
 
-  it('above the accepted quantity at the awarded price needs a second person before it is owed', () => {
+  it('needs a second person before it is owed if it exceeds the accepted quantity at the awarded price', () => {
     const story = new PurchaseStory({ wants: ['300', '300'] }).order().deliver('600', '400');
     const invoiceId = idIn(records(story, 54_000_00), 'invoiceId');
     expect([story.owes(supplierId), story.purchase.charges.size]).toEqual([0, 0]);
@@ -263,7 +263,7 @@ describe('a supplier’s invoice', () => {
     expect(story.owes(supplierId)).toBe(-54_000_00);
   });
 
-  it('that came before the goods is compared with the accepted quantity when it is shared', () => {
+  it('is compared with the accepted quantity when it is shared, if it came before the goods', () => {
     const story = new PurchaseStory({ wants: ['300', '300'] }).order();
     const invoiceId = idIn(records(story, 54_000_00), 'invoiceId');
     expect(story.owes(supplierId)).toBe(-54_000_00);
@@ -286,7 +286,7 @@ describe('a supplier’s invoice', () => {
     expect(story.owes(supplierId)).toBe(-54_001_00);
   });
 
-  it('from another supplier can’t be for goods, and needs a second person', () => {
+  it('can’t be for goods and needs a second person if it comes from another supplier', () => {
     const story = delivered();
     const other = 'supplier_customs';
     story.world.tell(supplierStream(testAssociation, other), supplierRegistered(other));

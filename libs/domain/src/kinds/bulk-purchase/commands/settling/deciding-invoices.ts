@@ -21,11 +21,12 @@ import {
 } from '../../rules/waiting-invoices';
 import type { BulkPurchaseEvent } from '../../events';
 import type { Purchase } from '../../state/purchase';
+import { requireConfirmation } from '../../state/required-parts';
 import { purchaseCommand } from '../purchase-command';
 
-const anInvoice = { invoiceId: described(idSchema, 'The invoice or credit note.') };
+const invoiceIdField = { invoiceId: described(idSchema, 'The invoice or credit note.') };
 
-type OnInvoice = FieldValues<typeof anInvoice>;
+type OnInvoice = FieldValues<typeof invoiceIdField>;
 
 /** The invoice must exist and not be voided. */
 const invoiceStands: PurchaseRule<OnInvoice> = ({ invoices }, { data }) => {
@@ -51,16 +52,16 @@ const isProposedByAnother: PurchaseRule<OnInvoice> = ({ invoices }, { actor, dat
  * supplier's invoices if they are higher, and all invoices of other suppliers.
  */
 const isApprovedByOwner: PurchaseRule<OnInvoice, AssociationLookups> = (purchase, { data }, known) => {
-  const { purchaseId, currency, confirmation, invoices } = withApproved(purchase, data.invoiceId);
-  const approved = invoices.filter(({ voided, approval }) => !voided && approval !== 'AWAITED');
-  // `partition` returns the invoices that do not meet the condition first.
-  const [fromOthers, fromAwarded] = approved.partition(({ supplierId }) => supplierId === confirmation!.supplierId);
-  const netTotal = (of: typeof approved) =>
-    netOfAll(
-      [...of.values()].flatMap(({ lines }) => lines),
-      currency,
-    ).minor;
-  const total = money(Math.max(netTotal(fromAwarded), confirmation!.landedCost.minor) + netTotal(fromOthers), currency);
+  const { purchaseId, currency, invoices } = withApproved(purchase, data.invoiceId);
+  const order = requireConfirmation(purchase);
+  const approved = [...invoices.values()].filter(({ voided, approval }) => !voided && approval !== 'AWAITED');
+  const fromAwarded = approved.filter(({ supplierId }) => supplierId === order.supplierId);
+  const fromOthers = approved.filter(({ supplierId }) => supplierId !== order.supplierId);
+  const sumNet = (summed: typeof approved): number => {
+    const lines = summed.flatMap((invoice) => invoice.lines);
+    return netOfAll(lines, currency).minor;
+  };
+  const total = money(Math.max(sumNet(fromAwarded), order.landedCost.minor) + sumNet(fromOthers), currency);
   return spendingRefusal(known, { on: purchaseId, total });
 };
 
@@ -75,17 +76,20 @@ export const ApproveInvoice = purchaseCommand({
   description:
     'Another person approves an invoice that does not match the agreement. It is then owed and shared among the members.',
   isStep: true,
-  fields: { ...anInvoice, reason: optional(reasonSchema, 'Why it is correct although it differs from the agreement.') },
+  fields: {
+    ...invoiceIdField,
+    reason: optional(reasonSchema, 'Why it is correct although it differs from the agreement.'),
+  },
   allowed: mayKeepBooks,
   rules: [invoiceStands, waitsForNoOther, isProposedByAnother, isApprovedByOwner],
   allowedWhenClosed: true,
   decide: ({ data }, purchase) => {
     const original = findStandingOriginal(purchase, data.invoiceId);
-    const notes = listWaitingCreditNotes(purchase, data.invoiceId);
+    const creditNoteIds = listWaitingCreditNotes(purchase, data.invoiceId);
     return accept<BulkPurchaseEvent>(
       ...(original === undefined ? [] : [invoiceVoidedEvent(purchase, original, replacedReason)]),
       invoiceApprovedEvent(purchase, data),
-      ...notes.map((invoiceId) => invoiceApprovedEvent(purchase, { purchaseId: data.purchaseId, invoiceId })),
+      ...creditNoteIds.map((invoiceId) => invoiceApprovedEvent(purchase, { purchaseId: data.purchaseId, invoiceId })),
     );
   },
 });
@@ -93,8 +97,10 @@ export const ApproveInvoice = purchaseCommand({
 const isNotCredited: PurchaseRule<OnInvoice> = ({ invoices }, { data }) =>
   findCreditNotes(invoices, data.invoiceId).length > 0 ? refusal('CREDITED') : undefined;
 
-export const canBeVoided: PurchaseRule<OnInvoice> = (...asked) =>
-  invoiceStands(...asked) ?? isNotCredited(...asked) ?? everyMemberIsRecorded(...asked);
+export const canBeVoided: PurchaseRule<OnInvoice> = (purchase, command, known) =>
+  invoiceStands(purchase, command, known) ??
+  isNotCredited(purchase, command, known) ??
+  everyMemberIsRecorded(purchase, command, known);
 
 /** The credit notes that wait with an invoice are voided with it. */
 function listNotesVoidedWith(purchase: Purchase, invoiceId: string): string[] {
@@ -110,7 +116,7 @@ const voidInvoice = purchaseCommand({
   type: 'VoidInvoice',
   description:
     'A treasurer voids a wrong invoice or credit note. What was shared of it is taken back. The corrected one can be recorded under the same number or another one. It takes two people if a second person approved the paper, or the invoice that it credits.',
-  fields: { ...anInvoice, reason: objectionSchema },
+  fields: { ...invoiceIdField, reason: objectionSchema },
   allowed: mayVoidInvoice(({ invoices }: Purchase, id) => invoices.get(id)),
   rules: [canBeVoidedWithNotes],
   allowedWhenClosed: true,
@@ -120,10 +126,15 @@ const voidInvoice = purchaseCommand({
   },
 });
 
-/** A second person may have approved an invoice because of its credit note, so that note is not undone alone either. */
+/**
+ * Whether it takes two people to void this invoice or credit note. A second person may have approved an invoice because
+ * of its credit note, so one person alone can't void that note either.
+ */
 export function isUndoneByTwo({ invoices }: Purchase, invoiceId: string): boolean {
   const invoice = invoices.get(invoiceId);
-  return !isWaiting(invoice) && [invoice, invoices.get(invoice?.credits ?? '')].some(tookTwoPeople);
+  if (isWaiting(invoice)) return false;
+  const creditedInvoice = invoices.get(invoice?.credits ?? '');
+  return tookTwoPeople(invoice) || tookTwoPeople(creditedInvoice);
 }
 
 export const VoidInvoice = undoneByTwo(voidInvoice, (purchase: Purchase, { invoiceId }) =>

@@ -141,7 +141,7 @@ describe('a short delivery', () => {
     expect(story.tries(commands.DeclareDeliveryComplete, {}).refusal?.code).toBe('UNINSPECTED_DELIVERY');
   });
 
-  it('of pieces is shared in whole pieces', () => {
+  it('is shared in whole pieces if the goods are counted in pieces', () => {
     const story = new PurchaseStory({ item: { unit: 'piece', unitDecimals: 0 } }).order().deliver('100');
     story.does(commands.DeclareDeliveryComplete, {});
     expect(
@@ -152,7 +152,7 @@ describe('a short delivery', () => {
     expect(shares(story).every((value) => /^\d+$/.test(value!))).toBe(true);
   });
 
-  it('of the whole order lets the coordinator cancel the purchase', () => {
+  it('lets the coordinator cancel the purchase if nothing arrived at all', () => {
     const story = new PurchaseStory().order();
     story.does(commands.DeclareDeliveryComplete, {});
     story.does(commands.CancelBulkPurchase, { reason: 'The supplier has no seed left.' });

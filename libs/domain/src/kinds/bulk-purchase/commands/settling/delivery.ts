@@ -34,13 +34,14 @@ import {
 import { totalAccepted, deliveryEvents, surplusGoods } from '../../rules/sharing';
 import { hasAcceptedGoods, withDelivery } from '../../state/evolve/settlement';
 import type { Delivery, Purchase } from '../../state/purchase';
+import { requireConfirmation } from '../../state/required-parts';
 import { purchaseCommand } from '../purchase-command';
 
 export const newDeliveryId = newIdOf('delivery');
 
 type DeliveryInput = Correcting & { readonly quantity: Quantity };
 
-/** Whether the corrected quantity is the same as before, or the inspected one. */
+/** An inspection still holds after a correction if the quantity stays the same, or becomes the inspected quantity. */
 function inspectionHolds({ quantity, inspection }: Delivery, { value }: Quantity): boolean {
   if (!inspection) return false;
   const inspected = sumQuantities([inspection.accepted, inspection.rejected]);
@@ -51,17 +52,15 @@ function inspectionHolds({ quantity, inspection }: Delivery, { value }: Quantity
 const fitsTheOrder: PurchaseRule<DeliveryInput> = (purchase, { data }) => {
   const invalidQuantity = quantityRefusal(purchase, data.quantity, 'quantity', { zero: data.corrects !== undefined });
   if (invalidQuantity) return invalidQuantity;
-  const most = quantityToDecimal(purchase.confirmation!.quantity).times(
-    new Decimal(1).plus(purchase.terms.deliveryTolerance),
-  );
-  // The accepted quantity of each inspected delivery, and the whole quantity of the others.
-  const others = [...purchase.deliveries.delete(data.corrects ?? '').values()];
-  const counted = others.map(({ quantity, inspection }) => inspection?.accepted ?? quantity);
+  const ordered = quantityToDecimal(requireConfirmation(purchase).quantity);
+  const maximum = ordered.times(new Decimal(1).plus(purchase.terms.deliveryTolerance));
+  // An inspected delivery counts with its accepted quantity, and any other with its whole quantity.
+  const otherDeliveries = [...purchase.deliveries.delete(data.corrects ?? '').values()];
+  const otherQuantities = otherDeliveries.map(({ quantity, inspection }) => inspection?.accepted ?? quantity);
   const corrected = purchase.deliveries.get(data.corrects ?? '');
-  const kept = corrected && inspectionHolds(corrected, data.quantity) ? corrected.inspection : undefined;
-  return sumQuantities([...counted, kept?.accepted ?? data.quantity]).lte(most)
-    ? undefined
-    : refusal('ABOVE_TOLERANCE');
+  const keptInspection = corrected && inspectionHolds(corrected, data.quantity) ? corrected.inspection : undefined;
+  const total = sumQuantities([...otherQuantities, keptInspection?.accepted ?? data.quantity]);
+  return total.lte(maximum) ? undefined : refusal('ABOVE_TOLERANCE');
 };
 
 /** One person alone can't make accepted goods disappear. */
@@ -98,7 +97,7 @@ export const RecordDelivery = purchaseCommand({
   rules: [
     isNotCalledOff,
     isOrdered,
-    isNotBefore(({ confirmation }: Purchase) => confirmation!.orderedAt),
+    isNotBefore((purchase: Purchase) => requireConfirmation(purchase).orderedAt),
     everyMemberIsRecorded,
     canBeCorrected,
     fitsTheOrder,
@@ -111,7 +110,7 @@ export const RecordDelivery = purchaseCommand({
       ...data,
       ...(corrected && keptFields(corrected, command)),
       deliveryId: newDeliveryId(id),
-      supplierId: purchase.confirmation!.supplierId,
+      supplierId: requireConfirmation(purchase).supplierId,
     };
     const after = withDelivery(purchase, delivery, actor, occurredAt);
     // `closingEvents` opens a closed purchase again, since these goods have to be inspected.
@@ -149,21 +148,26 @@ export const DeclareDeliveryComplete = purchaseCommand({
 /**
  * Shares the accepted goods among the members, with one event for each. An append has a limited size, so
  * `ContinuePurchase` records the events that do not fit; `parts` is the number of appends.
- * @param correctsQuantity whether invoices that are shared already were shared by a wrong quantity
+ * `correctsQuantity` says that invoices were shared by a wrong quantity, and have to be shared again.
  */
 export function deliveryCompletedEvents(
   purchase: Purchase,
   by: 'LAST_INSPECTION' | 'COORDINATOR',
-  correctsQuantity = false,
+  { correctsQuantity = false } = {},
 ): BulkPurchaseEvent[] {
   const { purchaseId, item, acceptedBefore } = purchase;
   const accepted = totalAccepted(purchase);
-  const members = deliveryEvents(purchase, accepted);
+  const memberEvents = deliveryEvents(purchase, accepted);
   const quantities = { accepted: quantityOf(accepted, item.unit), surplus: surplusGoods(purchase, accepted) };
   const isRecounted = acceptedBefore !== undefined && !accepted.eq(acceptedBefore.value);
-  const again = (correctsQuantity || isRecounted || changesWhoPays(purchase, accepted)) && {
-    sharesAgain: true as const,
+  const sharesAgain = correctsQuantity || isRecounted || changesWhoPays(purchase, accepted);
+  const data = {
+    purchaseId,
+    by,
+    ...quantities,
+    ...(sharesAgain && { sharesAgain: true as const }),
+    members: memberEvents.length,
+    parts: appendCount(memberEvents),
   };
-  const data = { purchaseId, by, ...quantities, ...again, members: members.length, parts: appendCount(members) };
-  return [{ type: 'DeliveryCompleted', data }, ...members.slice(0, maxMembersPerAppend())];
+  return [{ type: 'DeliveryCompleted', data }, ...memberEvents.slice(0, maxMembersPerAppend())];
 }

@@ -15,6 +15,7 @@ import { everyMemberIsRecorded, isNotCalledOff, isOrdered, type PurchaseRule, is
 import { totalAccepted } from '../../rules/sharing';
 import { withoutAcceptedGoods, withInspection } from '../../state/evolve/settlement';
 import type { Purchase } from '../../state/purchase';
+import { requireConfirmation } from '../../state/required-parts';
 import { purchaseCommand } from '../purchase-command';
 import { deliveryCompletedEvents, isAllInspected, isUninspected } from './delivery';
 
@@ -26,7 +27,10 @@ interface InspectionInput {
   readonly isCorrection?: boolean;
 }
 
-/** For a form that is not filled in yet, reading a missing field of the data throws. The copy gives undefined. */
+/**
+ * Rules also run for a form that is not filled in yet, where reading a missing field throws. So this reads from a copy
+ * of the data, in which a missing field is undefined.
+ */
 const isCorrecting = ({ ...data }: InspectionInput): boolean => data.isCorrection === true;
 
 /** An inspection can be corrected after everything is paid. */
@@ -50,8 +54,8 @@ const isPossibleInspection: PurchaseRule<InspectionInput> = (purchase, { data })
     quantityRefusal(purchase, accepted, 'accepted', { zero: true }) ??
     quantityRefusal(purchase, rejected, 'rejected', { zero: true });
   if (invalidQuantity) return invalidQuantity;
-  if (sumQuantities([accepted, rejected]).gt(getOrThrow(purchase.deliveries, data.deliveryId).quantity.value))
-    return refusal('MORE_THAN_DELIVERED');
+  const delivered = getOrThrow(purchase.deliveries, data.deliveryId).quantity;
+  if (sumQuantities([accepted, rejected]).gt(delivered.value)) return refusal('MORE_THAN_DELIVERED');
   if (quantityToDecimal(rejected).isZero() || rejectionReason) return undefined;
   return refusal('REASON_NEEDED');
 };
@@ -78,15 +82,16 @@ export const InspectDelivery = purchaseCommand({
   allowedWhenClosed: true,
   decide: ({ data: { isCorrection, ...data } }, purchase) => {
     const { purchaseId, deliveryId } = data;
-    const inspection = { ...data, supplierId: purchase.confirmation!.supplierId };
+    const inspection = { ...data, supplierId: requireConfirmation(purchase).supplierId };
     const after = withInspection(purchase, inspection);
     // A correction completes a delivery again that was complete before.
-    const isLast = purchase.accepted !== undefined || isAllInspected(after) || endsRecount(purchase, deliveryId);
+    const completesDelivery =
+      purchase.accepted !== undefined || isAllInspected(after) || endsRecount(purchase, deliveryId);
     const correctsQuantity = isCorrection === true && !totalAccepted(after).eq(totalAccepted(purchase));
     return accept<BulkPurchaseEvent>(
       ...(isCorrection ? withdrawalEvents(purchase, { purchaseId, deliveryId, reason: replacedReason }) : []),
       { type: 'DeliveryInspected', data: inspection },
-      ...(isLast ? deliveryCompletedEvents(after, 'LAST_INSPECTION', correctsQuantity) : []),
+      ...(completesDelivery ? deliveryCompletedEvents(after, 'LAST_INSPECTION', { correctsQuantity }) : []),
     );
   },
 });
@@ -116,6 +121,6 @@ const withdrawalEvents = (
   purchase: Purchase,
   data: Record<'purchaseId' | 'deliveryId' | 'reason', string>,
 ): BulkPurchaseEvent[] => [
-  { type: 'InspectionWithdrawn', data: { ...data, supplierId: purchase.confirmation!.supplierId } },
+  { type: 'InspectionWithdrawn', data: { ...data, supplierId: requireConfirmation(purchase).supplierId } },
   ...closingEvents(withoutAcceptedGoods(purchase)),
 ];

@@ -55,6 +55,7 @@ import { mostLines } from '../../rules/share-costs';
 import { withTotal, grossOfAll, netOfAll, allowedRounding } from '../../rules/tax';
 import { outputTax } from '../../../../parts/tax';
 import type { Purchase } from '../../state/purchase';
+import { requireConfirmation } from '../../state/required-parts';
 import { purchaseCommand } from '../purchase-command';
 import { type AssociationRules } from '../../../../party-states/association/rules';
 import { type BulkPurchaseEvent } from '../../events';
@@ -63,7 +64,7 @@ import { findReplacedInvoices, findWaitingCorrection, isWaiting, tookTwoPeople }
 import { canBeVoided, invoiceVoidedEvent, isUndoneByTwo } from './deciding-invoices';
 import { replacedReason } from '../../../../framework/approval';
 
-const invoice = {
+const invoiceFields = {
   supplierId: described(
     idSchema,
     'The supplier; "association" for the association’s own fee, which goes into its reserve.',
@@ -89,7 +90,7 @@ const invoice = {
   ),
   evidence: described(evidenceSchema, 'A photo or PDF of the supplier’s invoice.'),
 };
-type InvoiceInput = FieldValues<typeof invoice>;
+type InvoiceInput = FieldValues<typeof invoiceFields>;
 
 export const newInvoiceId = newIdOf('invoice');
 
@@ -101,27 +102,29 @@ const supplierIsKnown: PurchaseRule<InvoiceInput, SupplierLookups> = (_purchase,
 
 const canBeCorrected: PurchaseRule<InvoiceInput> = (purchase, command, known) => {
   const invoiceId = correctedId(command.data);
-  const refused =
-    invoiceId === undefined ? undefined : canBeVoided(purchase, { ...command, data: { invoiceId } }, known);
+  if (invoiceId === undefined) return undefined;
+  const refused = canBeVoided(purchase, { ...command, data: { invoiceId } }, known);
   return refused && { ...refused, field: 'corrects' };
 };
 
-/** The purchase in which the invoice is judged: without those that it replaces. */
-const withoutCorrected = (purchase: Purchase, { corrects }: Correcting): Purchase =>
-  compact(Object.values(findReplacedInvoices(purchase, corrects))).reduce(
-    (rest, invoiceId) => withInvoice(rest, invoiceId, { voided: true }),
-    purchase,
-  );
+/** The purchase as it is once the invoices that the new one replaces are voided. The new one is checked against it. */
+function withoutCorrected(purchase: Purchase, { corrects }: Correcting): Purchase {
+  const { counted, waiting } = findReplacedInvoices(purchase, corrects);
+  let changed = purchase;
+  for (const invoiceId of compact([counted, waiting])) changed = withInvoice(changed, invoiceId, { voided: true });
+  return changed;
+}
 
-const isNotRecorded: PurchaseRule<InvoiceInput, AccountLookups> = (purchase, { data }, known) => {
-  const ofSupplier = purchase.invoices.filter(({ supplierId }) => supplierId === data.supplierId);
+/** A supplier uses each number only once, but a correction may keep the number of the invoice that it replaces. */
+const hasUnusedNumber: PurchaseRule<InvoiceInput, AccountLookups> = (purchase, { data }, known) => {
+  const supplierInvoices = purchase.invoices.filter(({ supplierId }) => supplierId === data.supplierId);
   const replaced = Object.values(findReplacedInvoices(purchase, data.corrects));
-  const keepsNumber = replaced.some((invoiceId = '') => data.number === ofSupplier.get(invoiceId)?.number);
-  return keepsNumber ? undefined : usedNumberRefusal(data.number, ofSupplier.values(), known);
+  const keepsNumber = replaced.some((invoiceId = '') => data.number === supplierInvoices.get(invoiceId)?.number);
+  return keepsNumber ? undefined : usedNumberRefusal(data.number, supplierInvoices.values(), known);
 };
 
 const goodsAreFromAwardedSupplier: PurchaseRule<InvoiceInput> = (purchase, { data }) =>
-  data.supplierId === purchase.confirmation!.supplierId || data.lines.every(({ kind }) => kind !== 'GOODS')
+  data.supplierId === requireConfirmation(purchase).supplierId || data.lines.every(({ kind }) => kind !== 'GOODS')
     ? undefined
     : refusal('NOT_AWARDED_GOODS');
 
@@ -136,9 +139,10 @@ const fitsCreditedInvoice: PurchaseRule<InvoiceInput> = (purchase, command) => {
   if (findWaitingCorrection(purchase, data.credits)) return refusal('CORRECTION_WAITS');
   // The approver of the waiting invoice would not see that another paper is voided with it.
   if (isWaiting(original) && findReplacedInvoices(purchase, data.corrects).counted) return refusal('INVOICE_WAITS');
-  const left = original.total.minor + sumBy(findCreditNotes(invoices, data.credits), ({ total }) => total.minor);
+  // The totals of credit notes are negative.
+  const uncredited = original.total.minor + sumBy(findCreditNotes(invoices, data.credits), ({ total }) => total.minor);
   const total = data.total ?? grossOfAll(data.lines, original.total.currency);
-  return total.minor <= left ? undefined : refusal('ABOVE_INVOICE');
+  return total.minor <= uncredited ? undefined : refusal('ABOVE_INVOICE');
 };
 
 const isNotInFuture: PurchaseRule<InvoiceInput> = (_purchase, { data: { invoicedAt }, now }) =>
@@ -146,8 +150,8 @@ const isNotInFuture: PurchaseRule<InvoiceInput> = (_purchase, { data: { invoiced
 
 const hasPositiveAmounts: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
   const inInvoiceCurrency = { ...purchase, currency: invoiceCurrency(purchase, data) };
-  return firstRefusalIn(data.lines, ({ amount }, at) =>
-    positiveAmountRefusal(inInvoiceCurrency, amount, `lines.${at}.amount`),
+  return firstRefusalIn(data.lines, ({ amount }, index) =>
+    positiveAmountRefusal(inInvoiceCurrency, amount, `lines.${index}.amount`),
   );
 };
 
@@ -168,9 +172,9 @@ const hasNotTooManyLines: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
 
 /** The total of all valid invoices of the purchase must stay a valid amount. */
 const isWithinBounds: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
-  const others = [...withoutCorrected(purchase, data).invoices.values()].filter(({ voided }) => !voided);
+  const otherInvoices = [...withoutCorrected(purchase, data).invoices.values()].filter(({ voided }) => !voided);
   const { lines } = convertedInvoice(purchase, data);
-  const amounts = [...lines.map(({ amount }) => amount), ...others.map(({ total }) => total)];
+  const amounts = [...lines.map(({ amount }) => amount), ...otherInvoices.map(({ total }) => total)];
   return amountRefusal(
     sumDecimalsBy(amounts, ({ minor }) => minor),
     'lines',
@@ -186,17 +190,17 @@ const mayRecordInvoices: readonly PolicyOn<AssociationLookups & SupplierLookups 
  * An invoice needs a second person if the supplier asks for more than was agreed, if it comes from another supplier, or
  * if the purchase was cancelled. The agreed amount has no tax, so `net` has none either.
  */
-const awaitsApproval = (purchase: Purchase, supplierId: string, net: Money, tolerance: string): boolean =>
+const differsFromAgreement = (purchase: Purchase, supplierId: string, net: Money, tolerance: string): boolean =>
   net.minor > 0 &&
   (purchase.status === 'CANCELLED' ||
-    supplierId !== purchase.confirmation!.supplierId ||
+    supplierId !== requireConfirmation(purchase).supplierId ||
     isAboveContract(purchase, tolerance, new Decimal(net.minor)));
 
 export const RecordInvoice = purchaseCommand({
   type: 'RecordInvoice',
   description:
     'A treasurer records a supplier’s invoice or credit note, or corrects one. If it matches the agreement, it is owed and shared among the members at once, otherwise when another person has approved it. So is a correction or a credit note for an invoice that took two people. It takes two people unless it matches what two people agreed.',
-  fields: invoice,
+  fields: invoiceFields,
   lookups: ({ association, data }) => ({
     ...withSupplier({ association, data }),
     account: accountStream(association, data.supplierId, bookOfCommand(data)),
@@ -206,7 +210,7 @@ export const RecordInvoice = purchaseCommand({
     isOrdered,
     canBeCorrected,
     supplierIsKnown,
-    isNotRecorded,
+    hasUnusedNumber,
     goodsAreFromAwardedSupplier,
     isNotInFuture,
     hasPositiveAmounts,
@@ -220,7 +224,7 @@ export const RecordInvoice = purchaseCommand({
     const rules = getRules(association);
     const purchase = withoutCorrected(present, data);
     const corrected = present.invoices.get(data.corrects ?? '');
-    const amounts = recordedAmounts(purchase, data, rules);
+    const amounts = calculateRecordedAmounts(purchase, data, rules);
     const invoicedAt = data.invoicedAt ?? corrected?.invoicedAt;
     const dueAt =
       data.dueAt ??
@@ -228,25 +232,31 @@ export const RecordInvoice = purchaseCommand({
       dueByOffer(purchase, data.supplierId, now) ??
       daysAfter(now, rules.paymentDueDays);
     const net = netOfAll(amounts.lines, purchase.currency);
+    // A correction voids a waiting invoice at once. An invoice that counts stands until its correction counts.
     const { counted, waiting } = findReplacedInvoices(present, data.corrects);
+    // A credit note or a correction also needs a second person if the invoice that it changes needed one.
     const credited = present.invoices.get(data.credits ?? '');
     const waitsWithInvoice = isWaiting(credited);
-    const waits =
+    const needsApproval =
       waitsWithInvoice ||
       tookTwoPeople(credited) ||
       isUndoneByTwo(present, counted ?? '') ||
-      awaitsApproval(purchase, data.supplierId, net, rules.invoiceTolerance);
+      differsFromAgreement(purchase, data.supplierId, net, rules.invoiceTolerance);
     const recorded = { ...data, ...amounts, ...ifSet({ invoicedAt, corrects: counted }), dueAt };
-    const marks = { ...(waits && { awaitsApproval: true as const }), ...(waitsWithInvoice && { waitsWithInvoice }) };
+    const approvalFlags = {
+      ...(needsApproval && { awaitsApproval: true as const }),
+      ...(waitsWithInvoice && { waitsWithInvoice }),
+    };
+    const voidedIds = compact(needsApproval ? [waiting] : [waiting, counted]);
     return accept<BulkPurchaseEvent>(
-      ...compact([waiting, !waits && counted]).map((wrongId) => invoiceVoidedEvent(present, wrongId, replacedReason)),
-      { type: 'InvoiceRecorded', data: { ...recorded, ...marks, invoiceId: newInvoiceId(id) } },
+      ...voidedIds.map((wrongId) => invoiceVoidedEvent(present, wrongId, replacedReason)),
+      { type: 'InvoiceRecorded', data: { ...recorded, ...approvalFlags, invoiceId: newInvoiceId(id) } },
     );
   },
 });
 
 /** The lines and totals in the purchase's currency. Those of a credit note are negative. */
-function recordedAmounts(purchase: Purchase, stated: InvoiceInput, rules: AssociationRules) {
+function calculateRecordedAmounts(purchase: Purchase, stated: InvoiceInput, rules: AssociationRules) {
   const data = convertedInvoice(purchase, stated);
   const sign = data.credits === undefined ? 1 : -1;
   const signed = (amount: Money): Money => money(sign * amount.minor, amount.currency);

@@ -14,18 +14,18 @@ const accepts = (story: PurchaseStory, deliveryId: string, kilograms: number) =>
 const billedGoods = (story: PurchaseStory) =>
   story.members.map((id) => [story.purchase.memberCosts.get(id)?.invoicedQuantity, story.balance(`party:${id}`) / 100]);
 
-describe('Members’ bills follow', () => {
+describe('Members’ bills', () => {
   it.each([
     [600, ['100', '200', '300']],
     [540, ['90', '180', '270']],
-  ])('a delivery that is corrected to %d kg after the billing', (kilograms, quantities) => {
+  ])('follow a delivery that is corrected to %d kg after the billing', (kilograms, quantities) => {
     const story = billed();
     const corrected = story.does(RecordDelivery, { quantity: kg(kilograms), corrects: deliveryOf(story) });
     accepts(story, idIn(corrected, 'deliveryId'), kilograms);
     expect(billedGoods(story)).toEqual(quantities.map((quantity, place) => [quantity, 9_000 * (place + 1)]));
   });
 
-  it('an inspection that is withdrawn and done again', () => {
+  it('follow an inspection that is withdrawn and done again', () => {
     const story = billed();
     story.does(WithdrawInspection, { deliveryId: deliveryOf(story), reason: 'Miscounted.' }, inspector);
     accepts(story, deliveryOf(story), 600);
