@@ -31,8 +31,8 @@ const commits = (story: PurchaseStory, member: typeof first, value: string, maxi
   return story.tries(commands.MakeCommitment, { enterpriseId: member, ...bid }, delegateOf(member)).refusal?.code;
 };
 
-describe('a bulk purchase has an upper limit for', () => {
-  it('the quantity of one member', () => {
+describe('a bulk purchase', () => {
+  it('limits the quantity of one member', () => {
     const story = new PurchaseStory().invite();
     expect(demands(story, first, huge)).toBe('QUANTITY_TOO_LARGE');
     expect(demands(story, first, '50000001')).toBe('QUANTITY_TOO_LARGE');
@@ -40,11 +40,11 @@ describe('a bulk purchase has an upper limit for', () => {
     expect(demands(story, second, '50000000')).toBeUndefined();
   });
 
-  it('the value of a commitment at its maximum price', () => {
+  it('limits the value of a commitment at its maximum price', () => {
     expect(commits(new PurchaseStory().award(), first, '100000', '999999999')).toBe('AMOUNT_TOO_LARGE');
   });
 
-  it('the value of an offer at its most expensive tier', () => {
+  it('limits the value of an offer at its most expensive tier', () => {
     const story = new PurchaseStory().close().baseline();
     const tiers = [
       { from: '1', unitPrice: story.price(huge) },
@@ -54,7 +54,7 @@ describe('a bulk purchase has an upper limit for', () => {
     expect(story.tries(commands.RecordOffer, offer).refusal?.code).toBe('AMOUNT_TOO_LARGE');
   });
 
-  it('the number of members', () => {
+  it('limits the number of members', () => {
     const story = new PurchaseStory().open();
     const purchaseId = story.id;
     const invited = Array.from({ length: 2_000 }, (_, index) => ({
@@ -65,13 +65,13 @@ describe('a bulk purchase has an upper limit for', () => {
     expect(story.tries(commands.InviteEnterprises, { enterpriseIds: [first] }).refusal?.code).toBe('TOO_MANY_INVITED');
   });
 
-  it('the total of its invoices', () => {
+  it('limits the total of its invoices', () => {
     const story = new PurchaseStory().order();
     story.invoice([{ kind: 'GOODS', minor: 6e13 }]);
     expect(() => story.invoice([{ kind: 'FREIGHT', minor: 6e13 }], 'A-2')).toThrow('AMOUNT_TOO_LARGE');
   });
 
-  it('the quantity of a quote', () => {
+  it('limits the quantity of a quote', () => {
     const story = new PurchaseStory().award();
     expect(quoteRefusal(story.purchase, story.kg(huge))?.code).toBe('QUANTITY_TOO_LARGE');
   });

@@ -21,13 +21,11 @@ export function purchaseDeadlines(state: BulkPurchaseState): readonly Deadline[]
   if (state.status === 'CLOSED')
     return restDueDates(state).map(([member, due]) => ({ name: `${refundPrefix}${member}`, due }));
   if (state.status !== 'UNDERWAY' || state.confirmation) return [];
+  const deadlines: Deadline[] = [];
+  if (!state.demandClosed) deadlines.push({ name: demandDeadline, due: state.terms.demandClosesAt });
   // `thresholdMet` is set when commitments close. Until then, the members' view of how full the pool is gets updated.
-  return [
-    ...(state.demandClosed ? [] : [{ name: demandDeadline, due: state.terms.demandClosesAt }]),
-    ...(state.thresholdMet === undefined ? progressDeadlines(state) : []),
-    ...commitmentDeadlines(state),
-    ...offerDeadlines(state),
-  ];
+  if (state.thresholdMet === undefined) deadlines.push(...progressDeadlines(state));
+  return [...deadlines, ...commitmentDeadlines(state), ...offerDeadlines(state)];
 }
 
 /** First commitments close. If the purchase can go ahead, some days follow in which it must be confirmed. */
@@ -44,6 +42,7 @@ const offerDeadlines = ({ offers, award }: Purchase): Deadline[] =>
         .filter(({ expired }) => !expired)
         .map(({ offerId, expiresAt }) => ({ name: `${offerPrefix}${offerId}`, due: expiresAt }));
 
+/** The events that follow when one of the deadlines above passes. */
 export function passPurchaseDeadline(state: BulkPurchaseState, { name, due }: Deadline): readonly BulkPurchaseEvent[] {
   const purchase = requireExisting(state);
   if (name === demandDeadline) return [demandClosedEvent(purchase, 'DEADLINE')];
@@ -54,10 +53,10 @@ export function passPurchaseDeadline(state: BulkPurchaseState, { name, due }: De
   if (name === commitmentDeadline) return closeCommitments(purchase);
   if (name === confirmationDeadline) return [purchaseFailedEvent(purchase, 'NOT_CONFIRMED_IN_TIME')];
   // The ids of the refunds on the members' accounts follow from the purchase and the deadline.
-  if (name.startsWith(refundPrefix))
-    return prepaymentReturnEvents(purchase, `${purchase.purchaseId} ${due}`, [
-      name.slice(refundPrefix.length) as EnterpriseId,
-    ]);
+  if (name.startsWith(refundPrefix)) {
+    const member = name.slice(refundPrefix.length) as EnterpriseId;
+    return prepaymentReturnEvents(purchase, `${purchase.purchaseId} ${due}`, [member]);
+  }
   const offerId = name.slice(offerPrefix.length);
   return [{ type: 'OfferExpired', data: { purchaseId: purchase.purchaseId, offerId } }];
 }

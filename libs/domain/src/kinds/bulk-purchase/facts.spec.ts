@@ -15,8 +15,8 @@ const third = memberId(3);
 const savings = (story: PurchaseStory, stage: string, enterprise: EnterpriseId) =>
   story.facts('saving').filter((saving) => saving.stage === stage && saving.enterprise === enterprise);
 
-describe('the facts of a bulk purchase record', () => {
-  it('invitations, responses and intended quantities', () => {
+describe('the facts of a bulk purchase', () => {
+  it('record invitations, responses and intended quantities', () => {
     const story = new PurchaseStory().demand(['100']);
     expect(story.facts('invited')).toHaveLength(3);
     expect(story.facts('responded')).toMatchObject([{ enterprise: first, response: 'JOINED' }]);
@@ -24,12 +24,12 @@ describe('the facts of a bulk purchase record', () => {
     expect(story.facts('committed')).toEqual([]);
   });
 
-  it('that an enterprise joined once, if it demands and then commits', () => {
+  it('record only once that an enterprise joined, if it demands and then commits', () => {
     const story = new PurchaseStory().commit(['100']);
     expect(story.facts('responded')).toHaveLength(1);
   });
 
-  it('a commitment, the amount at risk, and the estimated saving', () => {
+  it('record a commitment, the amount at risk, and the estimated saving', () => {
     const story = new PurchaseStory({ rules: { disclosure: 'OPEN' } }).commit(undefined, ['120']);
     expect(story.facts('committed')[0]).toMatchObject({
       enterprise: first,
@@ -42,7 +42,7 @@ describe('the facts of a bulk purchase record', () => {
     ]);
   });
 
-  it('that a withdrawal cancels the commitment, its amount at risk and its saving', () => {
+  it('cancel the commitment, its amount at risk and its saving after a withdrawal', () => {
     const story = new PurchaseStory().commit();
     const [made] = story.facts('committed');
     story.does(WithdrawFromPurchase, { enterpriseId: first, reason: 'Less needed.' }, delegateOf(first));
@@ -54,21 +54,21 @@ describe('the facts of a bulk purchase record', () => {
     });
   });
 
-  it('contracted savings at confirmation, only for bound members', () => {
+  it('record contracted savings at confirmation, only for bound members', () => {
     const story = new PurchaseStory().commit(undefined, ['1000', '1000', '89']);
     story.does(ConfirmPurchase, {});
     expect(savings(story, 'CONTRACTED', first)).toMatchObject([{ jointCost: story.money(9_500_00) }]);
     expect(savings(story, 'CONTRACTED', third)).toEqual([]);
   });
 
-  it('no saving for a cancelled purchase', () => {
+  it('leave no saving for a cancelled purchase', () => {
     const story = new PurchaseStory().commit();
     story.does(ConfirmPurchase, {});
     story.does(CancelBulkPurchase, { reason: 'The ship sank.' });
     expect(savings(story, 'CONTRACTED', first).at(-1)).toMatchObject({ baselineCost: story.money(0) });
   });
 
-  it('realised savings once the goods are allocated, restated by every later invoice', () => {
+  it('record realised savings once the goods are allocated, and restate them after every later invoice', () => {
     const story = new PurchaseStory().order().deliver('600');
     story.invoice([{ kind: 'FREIGHT', minor: 600_00 }], 'F-1');
     expect(savings(story, 'REALISED', first)).toEqual([]);
@@ -80,7 +80,7 @@ describe('the facts of a bulk purchase record', () => {
     ]);
   });
 
-  it('one tie between the members who bought together, however many invoices there are', () => {
+  it('record one tie between the members who bought together, however many invoices there are', () => {
     const story = new PurchaseStory().order().deliver('600');
     for (const number of ['A-1', 'A-2']) {
       story.invoice([{ kind: 'GOODS', minor: 54_000_00 }], number);
@@ -88,11 +88,11 @@ describe('the facts of a bulk purchase record', () => {
     expect(story.facts('tie').map(({ parties }) => [...parties].sort())).toEqual([[...story.members]]);
   });
 
-  it('a baseline when it is verified', () => {
+  it('record a baseline when it is verified', () => {
     expect(new PurchaseStory().close().baseline().facts('baselineLocked')).toMatchObject([{ class: 'HARD' }]);
   });
 
-  it('estimated and contracted savings against the baseline tier of the member’s own quantity', () => {
+  it('measure estimated and contracted savings against the baseline tier of the member’s own quantity', () => {
     const story = new PurchaseStory({ rules: { disclosure: 'OPEN' } }).close(['100', '200', '300']);
     story.baseline([
       { from: '0', unitPrice: story.price('120') },
@@ -108,7 +108,7 @@ describe('the facts of a bulk purchase record', () => {
     expect(savings(story, 'CONTRACTED', third).at(-1)?.baselineCost).toEqual(story.money(24_000_00));
   });
 
-  it('no realised saving while the only invoice for the goods is voided', () => {
+  it('leave no realised saving while the only invoice for the goods is voided', () => {
     const story = new PurchaseStory().order().deliver('600');
     const invoiceId = story.invoice([{ kind: 'GOODS', minor: 54_000_00 }]);
     story.invoice([{ kind: 'FREIGHT', minor: 600_00 }], 'F-1');
@@ -120,7 +120,7 @@ describe('the facts of a bulk purchase record', () => {
     expect(savings(story, 'REALISED', first).at(-1)).toMatchObject(restated);
   });
 
-  it('a realised saving of zero if nothing was received', () => {
+  it('record a realised saving of zero if nothing was received', () => {
     const story = new PurchaseStory().order().deliver('600', '0');
     expect(savings(story, 'REALISED', first)).toMatchObject([
       { quantity: story.kg(0), baselineCost: story.money(0), jointCost: story.money(0) },

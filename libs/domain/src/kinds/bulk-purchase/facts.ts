@@ -154,6 +154,7 @@ function correctedFacts(purchase: Purchase, { data, eventId }: RecordedBulkPurch
   ];
 }
 
+/** The facts of a commitment that binds the member. `earlier` is the commitment that it corrects. */
 function boundFacts(purchase: Purchase, enterprise: EnterpriseId, commitment: Commitment, earlier?: Commitment) {
   const { quantity, maximumLandedUnitPrice, baselines, estimatedCost, madeBy } = commitment;
   const value = amountAt(maximumLandedUnitPrice, quantity);
@@ -225,29 +226,34 @@ function realisedFacts(purchase: Purchase, { data }: RecordedBulkPurchaseEvent<'
 const sharesGoods = ({ invoices }: Purchase): boolean =>
   invoices.some(({ allocationId, lines }) => allocationId !== undefined && lines.some(({ kind }) => kind === 'GOODS'));
 
-/** Every saving so far, against a corrected baseline. A member for which it has no price any more saves nothing by it. */
+/** States every saving again, against a corrected baseline. A member for which it has no price saves nothing by it. */
 function restatedSavingFacts(before: Purchase, after: Purchase): NewFact[] {
   return [...after.commitments.filter(({ released }) => !released)].flatMap(([enterprise, commitment]) => {
     const hasLostPrice = commitment.baselines.length < getOrThrow(before.commitments, enterprise).baselines.length;
-    return listSavingStages(after, enterprise).flatMap(([stage, quantity, cost]) => [
+    return listSavingStages(after, enterprise).flatMap(({ stage, quantity, cost }) => [
       ...(hasLostPrice ? zeroSavingFacts(before, enterprise, stage) : []),
       ...savingFacts(after, stage, enterprise, quantity, cost),
     ]);
   });
 }
 
-/** The stages that a member's saving has reached, each with its quantity and its cost. */
-function listSavingStages(purchase: Purchase, enterprise: EnterpriseId): (readonly [SavingStage, Quantity, Money])[] {
+interface ReachedStage {
+  readonly stage: SavingStage;
+  readonly quantity: Quantity;
+  readonly cost: Money;
+}
+
+/** A saving is estimated at the commitment, contracted at the order, and realised once the goods are billed. */
+function listSavingStages(purchase: Purchase, enterprise: EnterpriseId): ReachedStage[] {
   const { quantity, estimatedCost } = getOrThrow(purchase.commitments, enterprise);
   const share = purchase.confirmation?.shares.get(enterprise);
   const { cost, includesGoods, invoicedQuantity } = memberCostOf(purchase, enterprise);
   const received = purchase.accepted?.get(enterprise) ?? { ...quantity, value: invoicedQuantity };
   const isRealised = includesGoods && sharesGoods(purchase) && received.value !== '0';
-  return [
-    ['ESTIMATED', quantity, estimatedCost],
-    ...(share ? [['CONTRACTED', share.quantity, share.cost] as const] : []),
-    ...(isRealised ? [['REALISED', received, cost] as const] : []),
-  ];
+  const stages: ReachedStage[] = [{ stage: 'ESTIMATED', quantity, cost: estimatedCost }];
+  if (share) stages.push({ stage: 'CONTRACTED', quantity: share.quantity, cost: share.cost });
+  if (isRealised) stages.push({ stage: 'REALISED', quantity: received, cost });
+  return stages;
 }
 
 /** The member's prepayments for this purchase are billed. The accounts of early releases don't record that. */
@@ -273,7 +279,15 @@ const savingFacts = (
 ): NewFact[] =>
   baselines.map(({ baselineId, unitPrice }) => {
     const { basis } = getOrThrow(purchase.baselines, baselineId);
-    const against = { baseline: baselineId, basis, class: baselineClass[basis] };
+    const baselineFields = { baseline: baselineId, basis, class: baselineClass[basis] };
     const baselineCost = amountAt(unitPrice, quantity);
-    return purchaseFact(purchase, { fact: 'saving', stage, enterprise, ...against, quantity, baselineCost, jointCost });
+    return purchaseFact(purchase, {
+      fact: 'saving',
+      stage,
+      enterprise,
+      ...baselineFields,
+      quantity,
+      baselineCost,
+      jointCost,
+    });
   });

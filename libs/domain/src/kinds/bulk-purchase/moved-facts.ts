@@ -1,4 +1,5 @@
-// An order that was entered for the wrong member is no answer of that member, and ties it to nobody.
+// Corrects the facts for the indicators when the buyers of a purchase change afterwards: an order is moved to another
+// member or corrected to zero, or a member takes leftover goods. A "tie" is the fact that members bought together.
 import type { EnterpriseId, NewFact } from '@jointly/kernel';
 import type { RecordedBulkPurchaseEvent } from './events';
 import { findOrder } from './state/evolve/commitment';
@@ -7,29 +8,37 @@ import type { Purchase } from './state/purchase';
 const actionOf = ({ purchaseId: id }: Purchase) => ({ kind: 'bulkPurchase', id });
 
 /** The members that still have an order, and got goods. */
-const listBuyers = (purchase: Purchase): EnterpriseId[] =>
-  [...(purchase.accepted ?? [])].flatMap(([id, { value }]) => (value !== '0' && findOrder(purchase, id) ? id : []));
+function listBuyers(purchase: Purchase): EnterpriseId[] {
+  if (!purchase.accepted) return [];
+  const received = [...purchase.accepted];
+  return received.filter(([id, quantity]) => quantity.value !== '0' && findOrder(purchase, id)).map(([id]) => id);
+}
 
 /** There is no tie to correct until the first costs are shared. */
 const correctedTie = (purchase: Purchase, parties: readonly EnterpriseId[]): NewFact[] =>
   purchase.memberCosts.isEmpty() ? [] : [{ fact: 'tie', parties, isCorrection: true, action: actionOf(purchase) }];
 
+/** A member whose order is corrected to zero leaves the tie. */
 export function factsOfLeftTie(before: Purchase, { data }: RecordedBulkPurchaseEvent<'CommitmentCorrected'>) {
-  const others = listBuyers(before).filter((id) => id !== data.enterpriseId);
-  return Number(data.quantity.value) === 0 ? correctedTie(before, others) : [];
+  const otherBuyers = listBuyers(before).filter((id) => id !== data.enterpriseId);
+  return Number(data.quantity.value) === 0 ? correctedTie(before, otherBuyers) : [];
 }
 
-/** The wrong member's part has ended or is smaller by now. */
+/**
+ * The right member joins the tie if goods move to it. If the wrong member has no part left, it counts as not having
+ * answered its invitation. Earlier events of the same decision have already ended or lowered that part.
+ */
 export function movedPartFacts(before: Purchase, { data }: RecordedBulkPurchaseEvent<'PurchasePartMoved'>): NewFact[] {
-  const { fromEnterpriseId: wrong, enterpriseId: right } = data;
-  const hasPartLeft = findOrder(before, wrong) !== undefined || before.demands.has(wrong);
-  const noAnswer: NewFact = { fact: 'responded', enterprise: wrong, response: 'NONE', action: actionOf(before) };
-  const gotGoods = (before.accepted?.get(wrong)?.value ?? '0') !== '0';
-  return [
-    ...(hasPartLeft ? [] : [noAnswer]),
-    ...(gotGoods ? correctedTie(before, [...listBuyers(before), right]) : []),
-  ];
+  const { fromEnterpriseId: wrongMember, enterpriseId: rightMember } = data;
+  const hasPartLeft = findOrder(before, wrongMember) !== undefined || before.demands.has(wrongMember);
+  const noAnswer: NewFact = { fact: 'responded', enterprise: wrongMember, response: 'NONE', action: actionOf(before) };
+  const gotGoods = (before.accepted?.get(wrongMember)?.value ?? '0') !== '0';
+  const facts: NewFact[] = [];
+  if (!hasPartLeft) facts.push(noAnswer);
+  if (gotGoods) facts.push(...correctedTie(before, [...listBuyers(before), rightMember]));
+  return facts;
 }
 
+/** A member that takes leftover goods joins the tie. */
 export const leftoverFacts = (before: Purchase, { data }: RecordedBulkPurchaseEvent<'LeftoverGoodsGiven'>): NewFact[] =>
   correctedTie(before, [...listBuyers(before), data.enterpriseId]);

@@ -1,6 +1,7 @@
 import { omit } from 'es-toolkit';
 import { ifSet, money, type EnterpriseId, type JsonObject } from '@jointly/kernel';
 import { presentContacts, type Values } from '../../framework/changes';
+import { getOrThrow } from '../../framework/get-or-throw';
 import { absoluteAmount, toTerms, type Proposal, type ProposalsOf } from '../../framework/proposals';
 import { nameMeeting, withPresentQuestion } from '../../parties/entry/questions';
 import { describeEdit, type Edit } from '../../parties/entry/texts';
@@ -31,7 +32,7 @@ const invoiceProposal = ({ purchaseId, invoiceId, supplierId, total }: InvoiceDa
   reject: 'VoidInvoice',
 });
 
-/** All invoices of the awarded supplier beside what was agreed, both without tax. Nothing was agreed with others. */
+/** Compares all invoices of the awarded supplier with what was agreed, without tax. Nothing was agreed with others. */
 function comparedWithAgreement({ supplierId, invoiceId }: InvoiceData, purchase: Purchase): Values {
   if (supplierId !== purchase.confirmation?.supplierId) return { isAwardedSupplier: false };
   const sums = agreedAndInvoiced(withApproved(purchase, invoiceId));
@@ -59,7 +60,7 @@ function voidedInvoice({ invoiceId }: JsonObject, { invoices }: Purchase): Value
   return { invoiceId: undefined, supplierId, number, total, invoicedAt, lines };
 }
 
-const endedAward = (_said: JsonObject, purchase: Purchase): Values => ({
+const endedAward = (_input: JsonObject, purchase: Purchase): Values => ({
   supplierId: awardedOffer(purchase)?.supplierId,
   quantity: purchase.committedQuantity,
   isOrdered: purchase.confirmation !== undefined,
@@ -91,7 +92,8 @@ function presentCommitment({ enterpriseId }: JsonObject, { commitments }: Purcha
 
 /**
  * What a second person decides on in a purchase: the award of an offer, the invitation of suppliers, bids on paper,
- * baselines, hand-outs and invoices.
+ * baselines, hand-outs and invoices. `opened`, `approved`, `rejected` and `lapsed` name the events that begin and end a
+ * proposal. `changes` (by event) and `changesOfPapers` (by command) say what the approver is shown.
  */
 export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
   opened: {
@@ -162,7 +164,7 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
     InvoiceQuestioned: {
       leftOut: ['recordedBy'],
       effects: (invoice, purchase) => {
-        const { number, lines, recovered, invoicedAt, dueAt } = purchase.invoices.get(invoice.invoiceId)!;
+        const { number, lines, recovered, invoicedAt, dueAt } = getOrThrow(purchase.invoices, invoice.invoiceId);
         return { number, lines, recovered, invoicedAt, dueAt, ...comparedWithAgreement(invoice, purchase) };
       },
     },
@@ -177,19 +179,19 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
     WithdrawAward: { effects: endedAward },
     CancelBulkPurchase: { effects: endedAward },
     CorrectEntry: {
-      effects: (said, state) => ({
-        ...describeEdit(withPresentQuestion(state, said as Edit)).leftOut,
-        ...nameMeeting(state, said as Edit),
+      effects: (input, state) => ({
+        ...describeEdit(withPresentQuestion(state, input as Edit)).leftOut,
+        ...nameMeeting(state, input as Edit),
       }),
-      before: (said, state) => describeEdit(withPresentQuestion(state, said as Edit)).before,
+      before: (input, state) => describeEdit(withPresentQuestion(state, input as Edit)).before,
     },
-    MovePurchaseOrder: { effects: (said, purchase) => moveEffects(said as unknown as Move, purchase) },
+    MovePurchaseOrder: { effects: (input, purchase) => moveEffects(input as unknown as Move, purchase) },
     GiveLeftoverGoods: {
-      effects: (said, purchase) => leftoverEffects(said as unknown as Leftover, purchase),
-      before: (_said, { surplus }) => ({ surplus }),
+      effects: (input, purchase) => leftoverEffects(input as unknown as Leftover, purchase),
+      before: (_input, { surplus }) => ({ surplus }),
     },
     CorrectCommitment: {
-      effects: (said, purchase) => correctionEffects(said as unknown as CorrectedQuantity, purchase),
+      effects: (input, purchase) => correctionEffects(input as unknown as CorrectedQuantity, purchase),
       before: ({ enterpriseId }, purchase) => describeCommitment(purchase, enterpriseId as EnterpriseId),
     },
   },

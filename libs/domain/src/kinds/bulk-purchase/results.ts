@@ -1,4 +1,5 @@
-// Who got goods in a purchase, and what their bills are compared with.
+// Translates the events of a purchase into facts for the members' results: when it took place, who got goods, what was
+// prepaid, and how each bill compares with buying alone.
 import {
   Decimal,
   latest,
@@ -18,12 +19,12 @@ import { memberCostOf } from './state/evolve/settlement';
 import type { Purchase } from './state/purchase';
 
 export const bulkPurchaseResults: ResultTable<Purchase, BulkPurchaseEvent> = {
-  BaselineVerified: (_before, { data, occurredAt }, purchase) =>
-    data.corrects === undefined
-      ? []
-      : [...purchase.memberCosts.keys()].map((member) =>
-          compareBill(purchase, member, billedQuantity(purchase, member), occurredAt),
-        ),
+  // After a baseline is corrected, every bill is compared again.
+  BaselineVerified: (_before, { data, occurredAt }, purchase) => {
+    if (data.corrects === undefined) return [];
+    const billedMembers = [...purchase.memberCosts.keys()];
+    return billedMembers.map((member) => compareBill(purchase, member, billedQuantity(purchase, member), occurredAt));
+  },
 
   DeliveryCompleted: (_before, { occurredAt }, purchase) => {
     const arrivals = listArrivals(purchase);
@@ -63,7 +64,8 @@ const prepaidFact = (purchase: Purchase, enterprise: EnterpriseId): ResultFact =
 function billedQuantity(purchase: Purchase, enterprise: EnterpriseId): Quantity {
   const { billings, invoicedQuantity } = memberCostOf(purchase, enterprise);
   const received = purchase.accepted?.get(enterprise)?.value ?? invoicedQuantity;
-  return quantityOf(Decimal.min(received, billings.length > 0 ? invoicedQuantity : received), purchase.item.unit);
+  const billed = billings.length > 0 ? invoicedQuantity : received;
+  return quantityOf(Decimal.min(received, billed), purchase.item.unit);
 }
 
 /** When goods arrived of which some were accepted. */
@@ -72,18 +74,22 @@ const listArrivals = ({ deliveries }: Purchase): Instant[] =>
     .filter(({ inspection }) => inspection && inspection.accepted.value !== '0')
     .map(({ arrivedAt }) => arrivedAt);
 
-/** An invoice that was voided or credited in full bills no goods. Freight alone would look far cheaper than any baseline. */
+/**
+ * Whether members pay for goods at present, which is not so once the invoice is voided or credited in full. Only then
+ * is a bill compared, since freight alone would look far cheaper than any baseline.
+ */
 function billsGoods({ invoices }: Purchase): boolean {
   const shared = [...invoices.values()].filter(({ allocationId }) => allocationId !== undefined);
   const goods = shared.flatMap(({ lines }) => lines.filter(({ kind }) => kind === 'GOODS'));
   return sumAmounts(goods) > 0;
 }
 
-/** The baselines are those that were fixed when the member committed. */
+/** Compares a member's bill with the baselines that were fixed when the member committed. */
 function compareBill(purchase: Purchase, enterprise: EnterpriseId, quantity: Quantity, at: Instant): ResultFact {
   const { charged, tax, includesGoods } = memberCostOf(purchase, enterprise);
-  const fixed = includesGoods && billsGoods(purchase) ? getOrThrow(purchase.commitments, enterprise).baselines : [];
-  const baselines = fixed.map(({ baselineId, unitPrice }) => {
+  const frozenBaselines =
+    includesGoods && billsGoods(purchase) ? getOrThrow(purchase.commitments, enterprise).baselines : [];
+  const baselines = frozenBaselines.map(({ baselineId, unitPrice }) => {
     const { basis } = getOrThrow(purchase.baselines, baselineId);
     return { basis, class: baselineClass[basis], minor: amountAt(unitPrice, quantity).minor };
   });

@@ -84,6 +84,7 @@ export const settlementProcess = defineProcessManager<BulkPurchaseEvent | Accoun
         corrects: true as const,
       };
       const party = memberParty(enterpriseId);
+      // The prepayment covers the whole bill, so no debt is left to post.
       if (prepaid && amount.minor === 0) return [{ type: 'NotePrepaidBill', data: { party, action: charge.action } }];
       return postDebt(party, charge);
     },
@@ -108,8 +109,8 @@ function updateWaiver({ data }: { readonly data: OfPurchase & ByEnterprise }): R
   return noteWaiver(data.enterpriseId, purchaseAction(data.purchaseId));
 }
 
-/** A credit note is posted as the opposite of an invoice. */
-const postInvoice = (invoice: Invoiced, undoes?: string): Reaction[] => {
+/** Posts what is owed to the supplier. A credit note has a negative total, and `undoes` names its invoice. */
+const postInvoice = (invoice: OwedInvoice, undoes?: string): Reaction[] => {
   const { purchaseId, supplierId, invoiceId: itemId, number: document, total: amount, dueAt } = invoice;
   const foreign = invoice.foreignAmount && amount.minor > 0 && { foreignAmount: invoice.foreignAmount };
   const owed = {
@@ -131,17 +132,8 @@ const postInvoice = (invoice: Invoiced, undoes?: string): Reaction[] => {
  * Transfers within the book. An invoice that names the association itself as the supplier is for its fee, which goes to
  * its reserve. Refundable tax is no cost of the members. The `sign` is -1 to reverse the transfers of a voided invoice.
  */
-function postInternalTransfers(
-  {
-    purchaseId,
-    supplierId,
-    invoiceId: id,
-    total,
-    recovered,
-    invoicedAt: datedAt,
-  }: Invoiced | RecordedBulkPurchaseEvent<'InvoiceVoided'>['data'],
-  sign: 1 | -1 = 1,
-): Reaction[] {
+function postInternalTransfers(invoice: OwedInvoice | VoidedInvoice, sign: 1 | -1 = 1): Reaction[] {
+  const { purchaseId, supplierId, invoiceId: id, total, recovered, invoicedAt: datedAt } = invoice;
   const suffix = sign > 0 ? '' : '_void';
   const signed = ({ minor, currency }: Money) => ({
     action: purchaseAction(purchaseId),
@@ -153,7 +145,8 @@ function postInternalTransfers(
   return [...(supplierId === associationBook ? postTransfer(fee) : []), ...(refund ? postTransfer(refund) : [])];
 }
 
-type Invoiced = RecordedBulkPurchaseEvent<'InvoiceApproved' | 'InvoiceRecorded'>['data'];
+type VoidedInvoice = RecordedBulkPurchaseEvent<'InvoiceVoided'>['data'];
+type OwedInvoice = RecordedBulkPurchaseEvent<'InvoiceApproved' | 'InvoiceRecorded'>['data'];
 
 /**
  * The members' events of a decision are recorded in `parts`, the first one with the decision itself. Each command

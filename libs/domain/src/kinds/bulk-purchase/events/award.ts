@@ -104,13 +104,13 @@ export const PaperBidEntered = defineEvent(
   { ...recordedOffer, corrects: optional(idSchema, 'The bid on paper that it replaces once it is confirmed.') },
 );
 
-const ofOffer = { purchaseId: idSchema, offerId: idSchema, supplierId: idSchema };
-const offerWithReason = { ...ofOffer, reason: personal(reasonSchema, 'supplierId') };
+const offerIds = { purchaseId: idSchema, offerId: idSchema, supplierId: idSchema };
+const offerWithReason = { ...offerIds, reason: personal(reasonSchema, 'supplierId') };
 
 export const PaperBidConfirmed = defineEvent(
   'PaperBidConfirmed',
   'Another person confirmed what a bid on paper says.',
-  { ...ofOffer, corrects: optional(idSchema, 'The bid that it replaces. An award of that bid ends.') },
+  { ...offerIds, corrects: optional(idSchema, 'The bid that it replaces. An award of that bid ends.') },
 );
 
 export const PaperBidRejected = defineEvent(

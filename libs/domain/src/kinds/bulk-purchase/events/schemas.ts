@@ -25,7 +25,7 @@ import {
 } from '../../../framework/schemas';
 import { consentSchema } from '../../../parts/evidence';
 
-/** Every invoice line has one. */
+/** Every invoice line has a kind of cost. */
 export const costKindSchema = enumSchema('CostKind', 'What a cost is for.', {
   GOODS: 'The goods themselves.',
   FREIGHT: 'Transport.',
@@ -103,7 +103,7 @@ const prepaymentTermsSchema = named(
   }),
 );
 
-/** A change makes a new version, and members have to agree again. */
+/** A change makes a new version. Members have to agree again if it is to their disadvantage. */
 export const termsSchema = named(
   'Terms',
   'What members consent to.',
@@ -165,9 +165,9 @@ export type MemberPrice = Static<typeof memberPriceSchema>;
 /** The price of a baseline for one member, fixed when the member commits. */
 export const frozenBaselineSchema = objectSchema({
   baselineId: idSchema,
-  /** At the quantity it committed to: what every saving is measured against. */
+  /** The price at the committed quantity. Every saving is measured against it. */
   unitPrice: unitPriceSchema,
-  /** At the quantity it demanded when demand closed. */
+  /** The price at the quantity that the member demanded when demand closed. */
   atDemand: unitPriceSchema,
 });
 export type FrozenBaseline = Static<typeof frozenBaselineSchema>;
@@ -196,7 +196,7 @@ const line = {
 };
 /** A line without an id, as commands contain it. A recorded line has one. */
 export const newInvoiceLineSchema = named('InvoiceLine', 'One line of an invoice.', objectSchema(line));
-/** Tax of a recorded line, where the invoice rounds it otherwise than line by line. */
+/** A recorded line states its tax only if the invoice does not round tax line by line. */
 export const lineTax = optional(
   moneySchema,
   'The tax of the line, if the invoice rounds it differently from the rate.',

@@ -23,12 +23,12 @@ import { allocatedLineSchema, invoiceLineSchema, rejectionReasonSchema, memberIn
 /** The part of an invoice's total that is tax which the association gets back. Nobody bears it. */
 const recovered = optional(moneySchema);
 
-/** The invoice's own date, which is its accounting date. Absent if nobody gave one. */
 const foreignAmount = optional(
   moneySchema,
   'The total as the invoice states it, if that is in the offer’s currency. The other amounts are at the offer’s rate.',
 );
 
+/** The invoice's own date, which is its accounting date. Absent if nobody gave one. */
 const invoicedAt = optional(instantSchema);
 
 /** The fields of an inspection, in the command, the event and the purchase. */
