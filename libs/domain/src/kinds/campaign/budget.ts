@@ -1,16 +1,18 @@
-// Opens campaigns and decides on their budgets. A second person approves each budget.
+// Opens campaigns, such as a joint stand at a fair, and decides on their budgets. A second person approves each budget.
+// A budget line can have a "price alone" (`alone`): what each member would pay for the same thing by itself.
 import { Type, type Static } from '@sinclair/typebox';
 import {
   accept,
   defineCommand,
-  newId,
   described,
+  ifSet,
+  newId,
+  optional,
+  orThrow,
+  recordAs,
   sumAmounts,
   sumMoney,
-  recordAs,
   type StreamState,
-  ifSet,
-  optional,
 } from '@jointly/kernel';
 import {
   bookOwnerCanAct,
@@ -97,8 +99,8 @@ const hasValidLines: CampaignRule<Budgeted> = (campaign, { data: { lines } }) =>
   if (new Set(lines.map(({ name }) => name)).size < lines.length) return refusal('LINE_TWICE');
   return firstRefusalIn(
     lines,
-    ({ amount, alone }, place) =>
-      moneyRefusal(campaign, amount, `lines.${place}.amount`) ?? moneyRefusal(campaign, alone, `lines.${place}.alone`),
+    ({ amount, alone }, index) =>
+      moneyRefusal(campaign, amount, `lines.${index}.amount`) ?? moneyRefusal(campaign, alone, `lines.${index}.alone`),
   );
 };
 
@@ -112,8 +114,8 @@ function linesChangedAfterSpending(before: Campaign, { lines, renamed }: Omit<Bu
 }
 
 /**
- * A budget line can't be removed once money was spent on it. The price that members would pay alone could then be chosen
- * to give a better result, so it changes only by a correction, which is marked.
+ * A budget line can't be removed once money was spent on it. Its price alone could then be chosen to give a better
+ * result, so that price changes only by a correction, which is marked.
  */
 const keepsWhatWasSpentOn: CampaignRule<Budgeted> = (campaign, { data }) => {
   const isCorrected = (line: string) => data.isCorrection && data.lines.some(({ name }) => name === line);
@@ -138,8 +140,8 @@ const proposalFields = {
 };
 
 const assetsExist: CampaignRule<Budgeted, AssetsLookups> = (_campaign, { data: { assetIds } }, known) => {
-  const place = assetIds.findIndex((id) => known[id]!.state.status === 'ABSENT');
-  return place < 0 ? undefined : noSuch('shared asset', `assetIds.${place}`);
+  const index = assetIds.findIndex((id) => orThrow(known[id], 'the shared asset').state.status === 'ABSENT');
+  return index < 0 ? undefined : noSuch('shared asset', `assetIds.${index}`);
 };
 
 export const ProposeCampaignBudget = campaignCommand<AssetsLookups, typeof proposalFields>({
@@ -162,7 +164,7 @@ export const ProposeCampaignBudget = campaignCommand<AssetsLookups, typeof propo
   decide: ({ id, data: { isCorrection: _, ...data } }, campaign) => {
     const { currency, proposed } = campaign;
     const corrected = linesChangedAfterSpending(campaign, data);
-    const marks = corrected.length > 0 && { correctedAfterSpending: corrected };
+    const correctionField = corrected.length > 0 && { correctedAfterSpending: corrected };
     const replaces = proposed && { replaces: proposed.budgetId };
     const total = sumMoney(
       data.lines.map(({ amount }) => amount),
@@ -170,14 +172,16 @@ export const ProposeCampaignBudget = campaignCommand<AssetsLookups, typeof propo
     );
     return accept({
       type: 'CampaignBudgetProposed',
-      data: { ...data, ...replaces, ...marks, budgetId: newId('budget', id), total },
+      data: { ...data, ...replaces, ...correctionField, budgetId: newId('budget', id), total },
     });
   },
 });
 
+const requireProposedBudget = ({ proposed }: Campaign) => orThrow(proposed, 'the proposed budget');
+
 /** Money may have been spent since the budget was proposed. */
 const stillKeepsWhatWasSpentOn: CampaignRule<object> = (campaign) => {
-  const { correctedAfterSpending = [], ...budget } = campaign.proposed!;
+  const { correctedAfterSpending = [], ...budget } = requireProposedBudget(campaign);
   const line = linesChangedAfterSpending(campaign, budget).find((name) => !correctedAfterSpending.includes(name));
   return line === undefined ? undefined : refusal('LINE_SPENT_ON', { line });
 };
@@ -193,7 +197,7 @@ export const [ApproveCampaignBudget, RejectCampaignBudget] = campaignApproval({
     rules: [stillKeepsWhatWasSpentOn],
     lookups: withCampaignFunding,
     decide: ({ data }, campaign, known: AssociationLookups & FundingLookups) => {
-      const { lines, assetIds, correctedAfterSpending, renamed } = campaign.proposed!;
+      const { lines, assetIds, correctedAfterSpending, renamed } = requireProposedBudget(campaign);
       return accept<CampaignEvent>(
         {
           type: 'CampaignBudgetApproved',

@@ -36,7 +36,7 @@ function settled(story: CampaignStory): CampaignStory {
 }
 
 describe('A campaign', () => {
-  it('that was called off needs a reason again when it is ended a second time', () => {
+  it('needs the reason again if it was called off and is ended a second time', () => {
     const story = atTheFair();
     story.ends('The fair was cancelled.');
     expect(story.ends().refusal).toMatchObject({ code: 'INVALID_INPUT', field: 'reason' });
@@ -274,15 +274,12 @@ describe('A grant that is paid late', () => {
     expect([story.owes(second), story.balance('loss')]).toEqual([-1_200_00, 900_00]);
     expect(code(story.withdrawsGrant())).toBe('GRANT_SETTLED');
     story.reverse(municipality, idIn(lost, 'itemId'));
-    expect([code(story.withdrawsGrant()), story.owes(municipality), story.owes(second)]).toEqual([
-      undefined,
-      0,
-      -1_200_00,
-    ]);
+    expect(code(story.withdrawsGrant())).toBeUndefined();
+    expect([story.owes(municipality), story.owes(second)]).toEqual([0, -1_200_00]);
   });
 });
 
-it('for any spending, the unspent money is refunded to the minor unit', () => {
+it('the unspent money of a campaign is refunded to the minor unit, whatever was spent', () => {
   const minor = fc.integer({ min: 1, max: 300_000 });
   const goesBack = fc.constantFrom('FIRST', 'ALIKE');
   fc.assert(

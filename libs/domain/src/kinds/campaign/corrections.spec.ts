@@ -23,7 +23,7 @@ function corrects(story: CampaignStory, wrong: Answer, birr: number): Answer {
 }
 
 describe('A corrected cost of a campaign', () => {
-  it('replaces the wrong one, and what was paid for that pays it', () => {
+  it('replaces the wrong cost, and takes over the payments for it', () => {
     const story = funded();
     const wrong = story.spends(2_000);
     story.pay(supplierId, 1_200_00);
@@ -32,7 +32,7 @@ describe('A corrected cost of a campaign', () => {
     expect(corrects(story, wrong, 1_300).refusal?.code).toBe('COST_VOIDED');
   });
 
-  it('waits for a second person if the wrong one exceeded its line, which counts until then', () => {
+  it('waits for a second person if the wrong cost exceeded its line, and the wrong cost counts until then', () => {
     const story = funded();
     const wrong = story.spends(12_000);
     story.agrees(wrong);

@@ -44,10 +44,9 @@ interface Exhibiting {
 
 const haveContributed: CampaignRule<Exhibiting, MoneyLookups> = (_campaign, { data }, { funding }) => {
   const fundings = openOrRaisedFundings(funding.state);
-  const place = (data.enterpriseIds ?? []).findIndex(
-    (id) => !fundings.some(({ contributions }) => contributions.get(id)?.pledged.minor),
-  );
-  return place < 0 ? undefined : noSuch('contributor', `enterpriseIds.${place}`);
+  const hasPledged = (id: EnterpriseId) => fundings.some(({ contributions }) => contributions.get(id)?.pledged.minor);
+  const index = (data.enterpriseIds ?? []).findIndex((id) => !hasPledged(id));
+  return index < 0 ? undefined : noSuch('contributor', `enterpriseIds.${index}`);
 };
 
 const fields = {
@@ -66,8 +65,11 @@ function givesUpRaisedMoney(
 ) {
   const raised = openOrRaisedFundings(funding.state).filter(({ isRaised }) => isRaised);
   if (campaign.status === 'ABSENT' || raised.length === 0) return false;
+  // A reason means a cancellation. Only the first one gives up the money.
   if (data.reason !== undefined) return campaign.ended?.reason === undefined;
-  return !campaign.ended && 2 * totalSpent(campaign) < sumBy(raised, totalCalled);
+  if (campaign.ended) return false;
+  const hasSpentLessThanHalf = 2 * totalSpent(campaign) < sumBy(raised, totalCalled);
+  return hasSpentLessThanHalf;
 }
 
 export const EndCampaign = needsSecondPerson(
@@ -92,7 +94,7 @@ export const EndCampaign = needsSecondPerson(
       const { enterpriseIds = campaign.ended?.enterpriseIds ?? [] } = data;
       const parts = data.reason === undefined ? computeSavings(campaign, { spent, enterpriseIds }, fundings) : [];
       const fundingIds = fundings.map(({ fundingId }) => fundingId);
-      const calledOff =
+      const cancellationFields =
         data.reason !== undefined &&
         ifSet({
           openFundingId: findOpenFunding(funding.state)?.fundingId,
@@ -100,7 +102,7 @@ export const EndCampaign = needsSecondPerson(
         });
       return accept({
         type: 'CampaignEnded',
-        data: { ...data, spent, fundingIds, enterpriseIds, parts, ...calledOff },
+        data: { ...data, spent, fundingIds, enterpriseIds, parts, ...cancellationFields },
       });
     },
   }),
@@ -131,8 +133,13 @@ export const RecountCampaign = campaignCommand<AssociationLookups & FundingLooku
   allowed: [systemOnly],
   decide: ({ data: { wrongId, rightId, addedId } }, campaign, known) => {
     if (!campaign.ended) return accept();
-    const named = campaign.ended.enterpriseIds.flatMap((id) => (id === wrongId ? (rightId ?? []) : id));
-    const added = addedId && countsSavings(campaign.ended, addedId, known) ? [addedId] : [];
-    return accept(endedAgainEvent(campaign, { ...campaign.ended, enterpriseIds: uniq([...named, ...added]) }, known));
+    // The right member takes the wrong one's place. Without a right member, the wrong one is only removed.
+    const namedIds = campaign.ended.enterpriseIds
+      .map((id) => (id === wrongId ? rightId : id))
+      .filter((id) => id !== undefined);
+    const addedIds = addedId && countsSavings(campaign.ended, addedId, known) ? [addedId] : [];
+    return accept(
+      endedAgainEvent(campaign, { ...campaign.ended, enterpriseIds: uniq([...namedIds, ...addedIds]) }, known),
+    );
   },
 });

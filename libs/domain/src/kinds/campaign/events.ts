@@ -29,7 +29,7 @@ import {
 } from '../../framework/schemas';
 import { correctsField } from '../../joint-action/cost';
 
-const ofCampaign = { campaignId: idSchema };
+const campaignIdField = { campaignId: idSchema };
 
 export const campaignFields = {
   clusterId: described(clusterIdSchema, 'The cluster in whose figures it counts.'),
@@ -44,7 +44,7 @@ export const campaignFields = {
 export const CampaignOpened = defineEvent(
   'CampaignOpened',
   'A coordinator opened a campaign, such as a fair or a town’s brand.',
-  { ...ofCampaign, ...campaignFields, currency: currencySchema },
+  { ...campaignIdField, ...campaignFields, currency: currencySchema },
 );
 
 export const budgetFields = {
@@ -91,7 +91,7 @@ export const renamingFields = {
 export type BudgetLine = Static<typeof budgetFields.lines>[number];
 
 const budget = {
-  ...ofCampaign,
+  ...campaignIdField,
   budgetId: idSchema,
   ...budgetFields,
   ...renamingFields,
@@ -123,7 +123,7 @@ export const CampaignBudgetApproved = defineEvent(
 export const CampaignBudgetRejected = defineEvent(
   'CampaignBudgetRejected',
   'Another person rejected a campaign’s budget. The previous one stays valid.',
-  { ...ofCampaign, budgetId: idSchema, reason: personal(reasonSchema, 'campaignId') },
+  { ...campaignIdField, budgetId: idSchema, reason: personal(reasonSchema, 'campaignId') },
 );
 
 export const campaignCostFields = {
@@ -132,7 +132,7 @@ export const campaignCostFields = {
 };
 
 const cost = {
-  ...ofCampaign,
+  ...campaignIdField,
   costId: idSchema,
   ...campaignCostFields,
   supplierId: optional(idSchema),
@@ -166,7 +166,7 @@ export const CampaignSalesReported = defineEvent(
   'CampaignSalesReported',
   'A member reported what it sold because of the campaign. This replaces its earlier report.',
   {
-    ...ofCampaign,
+    ...campaignIdField,
     enterpriseId: enterpriseIdSchema,
     amount: amountSchema,
     /** The amount that the member reported before. */
@@ -179,7 +179,7 @@ export const CampaignSalesRejected = defineEvent(
   'CampaignSalesRejected',
   'A report of sales that waited for a verifier was rejected or withdrawn. The member has no report then, unless a verified one is restored.',
   {
-    ...ofCampaign,
+    ...campaignIdField,
     enterpriseId: enterpriseIdSchema,
     amount: amountSchema,
     restores: optional(amountSchema, 'The verified amount that the report was to correct. It counts again.'),
@@ -189,14 +189,14 @@ export const CampaignSalesRejected = defineEvent(
 export const CampaignSalesVerified = defineEvent(
   'CampaignSalesVerified',
   'A verifier who does not act for the member confirmed its report.',
-  { ...ofCampaign, enterpriseId: enterpriseIdSchema, amount: amountSchema },
+  { ...campaignIdField, enterpriseId: enterpriseIdSchema, amount: amountSchema },
 );
 
 export const CampaignEnded = defineEvent(
   'CampaignEnded',
   'A campaign took place or was cancelled, and what is left of the money goes back. A later event of this type corrects the earlier one.',
   {
-    ...ofCampaign,
+    ...campaignIdField,
     /** Why it was cancelled; absent if it took place. */
     reason: optional(personal(reasonSchema, 'campaignId')),
     spent: amountSchema,

@@ -36,12 +36,14 @@ export const campaignFacts: FactTable<CampaignState, CampaignEvent> = {
       },
     ];
   },
-  CampaignSalesRejected: (_before, { data: { campaignId, enterpriseId, amount, restores }, eventId }) => [
-    salesFact(campaignId, enterpriseId, restores ?? money(0, amount.currency), 'REALISED'),
-    ...(restores
-      ? [{ ...salesFact(campaignId, enterpriseId, restores, 'VERIFIED'), id: verifiedFactId(eventId) }]
-      : []),
-  ],
+  CampaignSalesRejected: (_before, { data: { campaignId, enterpriseId, amount, restores }, eventId }) => {
+    if (!restores) return [salesFact(campaignId, enterpriseId, money(0, amount.currency), 'REALISED')];
+    // The verified amount that the rejected report was to correct counts again.
+    return [
+      salesFact(campaignId, enterpriseId, restores, 'REALISED'),
+      { ...salesFact(campaignId, enterpriseId, restores, 'VERIFIED'), id: verifiedFactId(eventId) },
+    ];
+  },
   CampaignSalesVerified: (_before, { data: { campaignId, enterpriseId, amount }, eventId }) => [
     { ...salesFact(campaignId, enterpriseId, amount, 'VERIFIED'), id: verifiedFactId(eventId) },
   ],

@@ -83,6 +83,6 @@ export const campaignProposals: ProposalsOf<CampaignEvent, Campaign> = {
   lapsed: {
     CampaignBudgetProposed: 'replaces',
     CampaignEnded: 'lapsedBudgetId',
-    CampaignSalesReported: ({ replaces: amount, ...of }) => amount && salesProposalId({ ...of, amount }),
+    CampaignSalesReported: ({ replaces: amount, ...report }) => amount && salesProposalId({ ...report, amount }),
   },
 };

@@ -6,7 +6,7 @@ import type { BudgetLine } from './events';
 
 type Renamed = readonly { readonly formerName: string; readonly name: string }[] | undefined;
 
-/** What a campaign has under the names of lines. */
+/** The parts of a campaign that refer to budget lines by name. */
 interface WithLines {
   readonly lines: readonly BudgetLine[];
   readonly costs: Map<string, { readonly line: string }>;
@@ -30,10 +30,11 @@ export function renamingRefusal(
   lines: readonly BudgetLine[],
   renamed: Renamed = [],
 ): Refusal | undefined {
-  const isIn = (budget: readonly BudgetLine[], name: string) => budget.some((line) => line.name === name);
+  const hasLine = (budget: readonly BudgetLine[], name: string) => budget.some((line) => line.name === name);
   const names = renamed.flatMap(({ formerName, name }) => [formerName, name]);
   const areValid = renamed.every(
-    ({ formerName, name }) => isIn(campaign.lines, formerName) && !isIn(campaign.lines, name) && isIn(lines, name),
+    ({ formerName, name }) =>
+      hasLine(campaign.lines, formerName) && !hasLine(campaign.lines, name) && hasLine(lines, name),
   );
   return areValid && uniq(names).length === names.length
     ? undefined

@@ -25,6 +25,7 @@ export const campaignResults: ResultTable<CampaignState, CampaignEvent> = {
   ],
 };
 
+/** Sales count as a negative cost (`compared`) against a baseline of zero, so that they come out as a gain. */
 function comparedSales(report: CampaignData<'CampaignSalesRejected'>, compared: number, at: Instant): ResultFact {
   const baselines = [{ basis: campaignSales, class: 'SOFT' as const, minor: 0 }];
   const action = { kind, id: report.campaignId, part: 'sales' };

@@ -28,6 +28,7 @@ export const ReportCampaignSales = memberCampaignCommand({
   },
 });
 
+/** The command must name the amount that the member has reported, and that report must not be verified yet. */
 const isReported: CampaignRule<{ readonly enterpriseId: EnterpriseId; readonly amount: Money }> = (
   { sales },
   { data },

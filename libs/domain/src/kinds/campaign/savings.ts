@@ -1,4 +1,5 @@
-// What a campaign cost each contributor, and what it saved. Both are calculated again if a figure changes after the end.
+// Calculates what a campaign cost each contributor and what it saved, and again if a figure changes after the end.
+// Only the "compared" budget lines count: those with a price that a member would pay alone, such as for a stand.
 import { sum, sumBy, isEqual } from 'es-toolkit';
 import { addTo, Decimal, money, type Command, type EnterpriseId } from '@jointly/kernel';
 import { withAssociation } from '../../framework/lookups';
@@ -31,8 +32,9 @@ function borneByMembers(fundings: readonly Funding[], spent: Ending['spent']): M
 }
 
 /**
- * Each contributor's price alone, and its cost: its own money for the compared lines, plus an equal part of what no member
- * paid, which is no saving. Example: alone 900, own money 300 and a subsidy of 400 give a saving of 200.
+ * Calculates each contributor's price alone and its cost. The cost is its own money for the compared lines, plus an
+ * equal part of what no member paid, since a subsidy is no saving. Example: a price alone of 900, own money of 300 and
+ * a subsidy of 400 give a saving of 200. `enterpriseIds` are the members that had a stand; the others only have a cost.
  */
 export function computeSavings(
   campaign: Campaign,
@@ -41,18 +43,20 @@ export function computeSavings(
 ): Ending['parts'] {
   const { alone, compared } = comparedSpending(campaign);
   if (compared === 0 || enterpriseIds.length === 0) return [];
-  const amount = (minor: number) => money(minor, campaign.currency);
+  const toMoney = (minor: number) => money(minor, campaign.currency);
   // All money also covers the other budget lines, in proportion to what was spent.
-  const comparedPart = (minor: number, among = 1) =>
-    new Decimal(minor).times(compared).div(spent.minor).div(among).round().toNumber();
+  const comparedPart = (minor: number, memberCount = 1) =>
+    new Decimal(minor).times(compared).div(spent.minor).div(memberCount).round().toNumber();
   const borne = borneByMembers(fundings, spent);
   const subsidy = comparedPart(spent.minor - sum([...borne.values()]), enterpriseIds.length);
-  const others = [...borne.keys()].filter((member) => borne.get(member) && !enterpriseIds.includes(member)).sort();
-  return [...enterpriseIds, ...others].map((enterpriseId) => {
-    const own = comparedPart(borne.get(enterpriseId) ?? 0);
+  const otherContributors = [...borne.keys()]
+    .filter((member) => borne.get(member) && !enterpriseIds.includes(member))
+    .sort();
+  return [...enterpriseIds, ...otherContributors].map((enterpriseId) => {
+    const ownMoney = comparedPart(borne.get(enterpriseId) ?? 0);
     return enterpriseIds.includes(enterpriseId)
-      ? { enterpriseId, alone: amount(alone), cost: amount(own + subsidy), subsidy: amount(subsidy) }
-      : { enterpriseId, alone: amount(0), cost: amount(own), subsidy: amount(0) };
+      ? { enterpriseId, alone: toMoney(alone), cost: toMoney(ownMoney + subsidy), subsidy: toMoney(subsidy) }
+      : { enterpriseId, alone: toMoney(0), cost: toMoney(ownMoney), subsidy: toMoney(0) };
   });
 }
 

@@ -49,8 +49,8 @@ const costData = ({ campaignId, costs }: Campaign, costId: string) => ({
 const voidedEvent = (
   campaign: Campaign,
   costId: string,
-  why: Pick<CampaignData<'CampaignCostVoided'>, 'reason' | 'replacedBy'>,
-): CampaignEvent => ({ type: 'CampaignCostVoided', data: { ...costData(campaign, costId), ...why } });
+  explanation: Pick<CampaignData<'CampaignCostVoided'>, 'reason' | 'replacedBy'>,
+): CampaignEvent => ({ type: 'CampaignCostVoided', data: { ...costData(campaign, costId), ...explanation } });
 
 const withoutCost = (campaign: Campaign, costId: string | undefined): Campaign =>
   costId === undefined ? campaign : { ...campaign, costs: campaign.costs.delete(costId) };
@@ -90,19 +90,25 @@ export const RecordCampaignCost = campaignCommand<CreditorLookups & FundingLooku
   rules: [namesBudgetLine, areValidAmounts('amount'), correctedCostStands],
   decide: ({ id, now, actor: by, data: { corrects, ...data } }, campaign, known) => {
     const costId = newCampaignCostId(id);
+    // A correction voids waiting costs at once. The wrong cost that counts stands until its correction counts.
     const { counted, waiting } = findReplacedCosts(campaign, corrects);
-    const wrong = counted === undefined ? undefined : getOrThrow(campaign.costs, counted);
-    const debt = supplierDebt({ now, data: { ...ifSet({ dueAt: wrong?.dueAt }), ...data } }, known);
+    const wrongCost = counted === undefined ? undefined : getOrThrow(campaign.costs, counted);
+    const debt = supplierDebt({ now, data: { ...ifSet({ dueAt: wrongCost?.dueAt }), ...data } }, known);
     const cost = { ...data, ...debt, ...ifSet({ corrects: counted }) };
     const refused = costRefusal(campaign, costId, { ...cost, by }, known);
     if (refused) return refuse(refused);
     const after = withCounted(campaign, costId, { ...cost, by });
-    const correctsApproved = wrong !== undefined && (wrong.isApproved === true || isOverBudget(campaign, wrong.line));
-    const waits = isOverBudget(after, cost.line) || correctsApproved;
+    const correctsApproved =
+      wrongCost !== undefined && (wrongCost.isApproved === true || isOverBudget(campaign, wrongCost.line));
+    const needsApproval = isOverBudget(after, cost.line) || correctsApproved;
+    const voidedIds = compact(needsApproval ? waiting : [...waiting, counted]);
     return accept<CampaignEvent>(
-      ...compact([...waiting, !waits && counted]).map((wrongId) => voidedEvent(campaign, wrongId, voidedFor(costId))),
-      { type: 'CampaignCostRecorded', data: { ...cost, costId, ...(waits && { awaitsApproval: true as const }) } },
-      ...(waits ? [] : recountEvents(campaign, after, known)),
+      ...voidedIds.map((wrongId) => voidedEvent(campaign, wrongId, voidedFor(costId))),
+      {
+        type: 'CampaignCostRecorded',
+        data: { ...cost, costId, ...(needsApproval && { awaitsApproval: true as const }) },
+      },
+      ...(needsApproval ? [] : recountEvents(campaign, after, known)),
     );
   },
 });

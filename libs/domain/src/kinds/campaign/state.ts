@@ -125,7 +125,10 @@ export const spentOn = ({ costs }: Campaign, name: string): number =>
     line === name && !awaitsApproval && !voided ? amount.minor : 0,
   );
 
-/** The budget lines that have a price alone and on which money was spent: both totals, in minor units. */
+/**
+ * Adds up the budget lines that have a price alone and on which money was spent. `alone` is what one member would pay
+ * for them by itself, and `compared` is what the campaign spent on them. Both are in minor units.
+ */
 export function comparedSpending(campaign: Campaign): { alone: number; compared: number } {
   const lines = campaign.lines.filter(({ name, alone }) => alone && spentOn(campaign, name) > 0);
   return {
