@@ -78,9 +78,15 @@ export const CallOffQualityMark = markCommand({
 });
 
 const isByLatestCriteria: MarkRule<{ readonly products: readonly string[]; readonly criteriaVersion: number }> = (
-  { years: { length: version } },
+  mark,
   { data: { products, criteriaVersion } },
-) => (products.length === 0 || criteriaVersion === version ? undefined : refusal('STALE_CRITERIA', { version }));
+) => {
+  const latestVersion = mark.years.length;
+  const isWithdrawal = products.length === 0;
+  return isWithdrawal || criteriaVersion === latestVersion
+    ? undefined
+    : refusal('STALE_CRITERIA', { version: latestVersion });
+};
 
 type Applying = { readonly enterpriseId: EnterpriseId; readonly products: readonly string[] };
 
@@ -89,7 +95,9 @@ const isMemberOrGivesUp: MarkRule<Applying, MemberLookups> = (mark, command, kno
   const refused = requiresMembership(command, mark, known);
   const { application, licences } = holderIn(mark, command.data.enterpriseId);
   const hasNothing = !application && licences.length === 0;
-  return refused && (hasNothing || command.data.products.length > 0) ? refused : undefined;
+  if (!refused || hasNothing) return refused;
+  const isApplying = command.data.products.length > 0;
+  return isApplying ? refused : undefined;
 };
 
 export const ApplyForMark = memberMarkCommand({

@@ -4,11 +4,12 @@ import { pick } from 'es-toolkit';
 import {
   accept,
   days,
+  described,
   instant,
   later,
   newId,
   optional,
-  described,
+  orThrow,
   recordAs,
   type CommandId,
   type EnterpriseId,
@@ -24,7 +25,7 @@ import { evidenceSchema } from '../../parts/evidence';
 import { memberMarkCommand, markCommand, markApproval, type MarkRule } from './applying';
 import { auditFields, type MarkDecision, type MarkSubject, type QualityMarkEvent } from './events';
 import { refusal } from './refusals';
-import { holderIn, licenceAt, withoutOpenAudit, type MarkLicence, type QualityMark } from './state';
+import { holderIn, licenceAt, withoutOpenAudit, type MarkHolder, type MarkLicence, type QualityMark } from './state';
 
 /** The time in which a member can answer before its licence is suspended or revoked. */
 const timeToAnswer = days(14);
@@ -38,9 +39,11 @@ interface Audit {
 
 /** The member whose open audit this is, with that audit. */
 function findOpenAudit({ holders }: QualityMark, auditId: string | undefined) {
-  const [enterpriseId, holder] =
-    holders.findEntry(({ openAudit }) => auditId !== undefined && openAudit?.auditId === auditId) ?? [];
-  return enterpriseId && holder?.openAudit && { enterpriseId, ...holder.openAudit };
+  if (auditId === undefined) return undefined;
+  for (const [enterpriseId, { openAudit }] of holders) {
+    if (openAudit?.auditId === auditId) return { enterpriseId, ...openAudit };
+  }
+  return undefined;
 }
 
 const correctsOwnAudit: MarkRule<Audit> = (mark, { actor, data: { corrects } }) =>
@@ -56,7 +59,9 @@ const licenceStanding = (mark: QualityMark, { enterpriseId }: Audit, now: Instan
 
 function findConsequence(mark: QualityMark, audit: Audit, now: Instant): MarkDecision | undefined {
   if (audit.subject === 'APPLICATION') return audit.passed ? 'GRANT' : undefined;
-  return (audit.passed ? afterPassing : afterFailing)[licenceStanding(mark, audit, now)!];
+  const standing = licenceStanding(mark, audit, now);
+  const consequences = audit.passed ? afterPassing : afterFailing;
+  return standing && consequences[standing];
 }
 
 const canBeAudited: MarkRule<Audit> = (mark, { data, now }) => {
@@ -72,12 +77,14 @@ const canBeAudited: MarkRule<Audit> = (mark, { data, now }) => {
  * After a suspension or revocation, the auditor who found the fault can't record that the products are good again, not
  * even if the member applies for a new licence.
  */
-const isByAnotherAuditor: MarkRule<Audit> = (mark, { actor, data, now }) =>
-  data.passed &&
-  afterPassing[licenceStanding(mark, data, now)!] &&
-  holderIn(mark, data.enterpriseId).auditedBy === actor
-    ? refusal('SAME_PERSON')
-    : undefined;
+const isByAnotherAuditor: MarkRule<Audit> = (mark, { actor, data, now }) => {
+  if (!data.passed) return undefined;
+  // A first applicant has no licence, and so no standing.
+  const standing = licenceStanding(mark, data, now);
+  const isSuspendedOrRevoked = standing === 'SUSPENDED' || standing === 'REVOKED';
+  const hasFoundTheFault = isSuspendedOrRevoked && holderIn(mark, data.enterpriseId).auditedBy === actor;
+  return hasFoundTheFault ? refusal('SAME_PERSON') : undefined;
+};
 
 export const RecordMarkAudit = markCommand({
   type: 'RecordMarkAudit',
@@ -101,12 +108,14 @@ export const RecordMarkAudit = markCommand({
     const decision = findConsequence(mark, audit, now);
     const decidableAt = audit.passed || endangers ? now : later(now, timeToAnswer);
     const consequence = decision && { decision, decidableAt };
-    const wrong = findOpenAudit(mark, corrects);
-    const voided = wrong ? [{ markId: mark.markId, ...pick(wrong, ['enterpriseId', 'subject', 'auditId']) }] : [];
-    return accept<QualityMarkEvent>(...voided.map((data) => ({ type: 'MarkAuditVoided' as const, data })), {
-      type: 'MarkAudited',
-      data: { ...audit, auditId: newId('audit', id), ...consequence },
-    });
+    const wrongAudit = findOpenAudit(mark, corrects);
+    const events: QualityMarkEvent[] = [];
+    if (wrongAudit) {
+      const voided = { markId: mark.markId, ...pick(wrongAudit, ['enterpriseId', 'subject', 'auditId']) };
+      events.push({ type: 'MarkAuditVoided', data: voided });
+    }
+    events.push({ type: 'MarkAudited', data: { ...audit, auditId: newId('audit', id), ...consequence } });
+    return accept(...events);
   },
 });
 
@@ -144,6 +153,14 @@ function yearsLater(from: Instant, years: number): Instant {
   return instant(end.setUTCFullYear(end.getUTCFullYear() + years));
 }
 
+/** A new licence has the products of the application, and lasts as long as its version of the criteria says. */
+function describeNewLicence(mark: QualityMark, holder: MarkHolder, now: Instant) {
+  const { products, criteriaVersion } = orThrow(holder.application, 'the application for the licence');
+  // `years` has the duration of a licence for each version of the criteria, from version 1 on.
+  const years = orThrow(mark.years[criteriaVersion - 1], 'the duration of the licence');
+  return { products, criteriaVersion, endsAt: yearsLater(now, years) };
+}
+
 export const [ApproveMarkDecision, TurnDownMarkDecision] = markApproval({
   fields: {
     enterpriseId: described(enterpriseIdSchema, 'The member whose licence it is.'),
@@ -165,13 +182,11 @@ export const [ApproveMarkDecision, TurnDownMarkDecision] = markApproval({
       'A person other than the auditor gives, suspends, restores or revokes a licence, as follows from the audit. It takes two people.',
     rules: [hadTimeToAnswer],
     decide: ({ id, now, data }, mark) => {
-      const { application, licences, pending, code = newCode(id) } = holderIn(mark, data.enterpriseId);
+      const holder = holderIn(mark, data.enterpriseId);
+      const { licences, pending, code = newCode(id) } = holder;
       const { decision } = getOrThrow(pending, data.subject);
-      // `years` has the duration of a licence for each version of the criteria, from version 1 on.
       const { products, criteriaVersion, endsAt } =
-        decision === 'GRANT'
-          ? { ...application!, endsAt: yearsLater(now, mark.years[application!.criteriaVersion - 1]!) }
-          : licences.at(-1)!;
+        decision === 'GRANT' ? describeNewLicence(mark, holder, now) : orThrow(licences.at(-1), 'the latest licence');
       const licence = { code, products: [...products], criteriaVersion, endsAt };
       return accept({ type: 'MarkLicenceDecided', data: { ...data, decision, ...licence } });
     },

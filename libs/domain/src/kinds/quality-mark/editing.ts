@@ -11,7 +11,7 @@ import { criteriaFields, licenceFields } from './events';
 import { refusal } from './refusals';
 import { holderIn, licenceAt } from './state';
 
-/** The people who check products or decide on licences. */
+/** The people who check products or decide on licences. One of them proposes an edit, and another approves it. */
 export const certifiers = [requiresRole('COORDINATOR', 'COMMISSION', 'INSPECTOR', 'VERIFIER'), isNotClusterAgent];
 
 type Edit = { readonly enterpriseId: EnterpriseId; readonly products: readonly string[] };
@@ -51,7 +51,8 @@ export const EditMarkProducts = needsSecondPerson(
     rules: [notInOwnMatter, editsRunningLicence, endsInGrantedTime],
     decide: ({ data }, mark) => {
       const { products, endsAt } = holderIn(mark, data.enterpriseId).licences.at(-1) ?? {};
-      const isSame = isEqual([products, endsAt], [data.products, data.endsAt ?? endsAt]);
+      const keepsEnd = data.endsAt === undefined || data.endsAt === endsAt;
+      const isSame = keepsEnd && isEqual(products, data.products);
       return isSame ? accept() : accept({ type: 'MarkProductsEdited', data });
     },
   }),

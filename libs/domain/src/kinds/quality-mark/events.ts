@@ -16,8 +16,8 @@ import {
   textSchema,
 } from '../../framework/schemas';
 
-const ofMark = { markId: idSchema };
-const ofHolder = { ...ofMark, enterpriseId: enterpriseIdSchema };
+const markIdField = { markId: idSchema };
+const holderIds = { ...markIdField, enterpriseId: enterpriseIdSchema };
 
 export const criteriaFields = {
   requirements: described(textSchema(2000), 'The criteria in short, as shown to everybody who checks a licence.'),
@@ -27,14 +27,14 @@ export const criteriaFields = {
 export const QualityMarkSetUp = defineEvent(
   'QualityMarkSetUp',
   'A coordinator created a quality mark, with the first version of its criteria.',
-  { ...ofMark, title: nameSchema, ...criteriaFields, evidence: evidenceAbout('markId') },
+  { ...markIdField, title: nameSchema, ...criteriaFields, evidence: evidenceAbout('markId') },
 );
 
 export const MarkCriteriaChanged = defineEvent(
   'MarkCriteriaChanged',
   'A mark got new criteria. Licences under earlier ones stay valid until they end.',
   {
-    ...ofMark,
+    ...markIdField,
     version: Type.Integer({ minimum: 2 }),
     ...criteriaFields,
     evidence: evidenceAbout('markId'),
@@ -44,7 +44,7 @@ export const MarkCriteriaChanged = defineEvent(
 export const QualityMarkCalledOff = defineEvent(
   'QualityMarkCalledOff',
   'A coordinator called off a quality mark for which nobody had a licence yet. All applications ended.',
-  { ...ofMark, reason: personal(reasonSchema, 'markId'), applicantIds: Type.Array(enterpriseIdSchema) },
+  { ...markIdField, reason: personal(reasonSchema, 'markId'), applicantIds: Type.Array(enterpriseIdSchema) },
 );
 
 /** The products that a member applies for and is licensed for. */
@@ -59,18 +59,18 @@ export const licenceFields = {
 export const MarkAppliedFor = defineEvent(
   'MarkAppliedFor',
   'A member applied for a licence. This replaces its earlier application; without products, the member withdrew it.',
-  { ...ofHolder, ...licenceFields, consent: consentSchema },
+  { ...holderIds, ...licenceFields, consent: consentSchema },
 );
 
 export const MarkGivenUp = defineEvent('MarkGivenUp', 'A member gave up its licence.', {
-  ...ofHolder,
+  ...holderIds,
   consent: consentSchema,
 });
 
 export const MarkApplicationLapsed = defineEvent(
   'MarkApplicationLapsed',
   'A member left the association before its application was decided. A licence that it has stays as it is.',
-  ofHolder,
+  holderIds,
 );
 
 const markSubject = enumSchema('MarkSubject', 'The subject of an audit.', {
@@ -96,7 +96,7 @@ export const MarkAudited = defineEvent(
   'MarkAudited',
   'An inspector or a verifier recorded whether a member’s products meet the criteria. Another person decides on the consequence.',
   {
-    ...ofHolder,
+    ...holderIds,
     auditId: idSchema,
     ...auditFields,
     findings: personal(reasonSchema, 'enterpriseId'),
@@ -111,16 +111,16 @@ export const MarkAudited = defineEvent(
 export const MarkAuditVoided = defineEvent(
   'MarkAuditVoided',
   'An auditor took back a wrong audit before anybody had decided on it. An application that it ended is open again.',
-  { ...ofHolder, subject: markSubject, auditId: idSchema },
+  { ...holderIds, subject: markSubject, auditId: idSchema },
 );
 
 export const MarkNoticeAnswered = defineEvent(
   'MarkNoticeAnswered',
   'A member answered the findings. A decision can now be taken.',
-  { ...ofHolder, reply: personal(reasonSchema, 'enterpriseId'), consent: consentSchema },
+  { ...holderIds, reply: personal(reasonSchema, 'enterpriseId'), consent: consentSchema },
 );
 
-const decided = { ...ofHolder, subject: markSubject, auditId: idSchema };
+const decided = { ...holderIds, subject: markSubject, auditId: idSchema };
 
 export const MarkLicenceDecided = defineEvent(
   'MarkLicenceDecided',
@@ -148,19 +148,19 @@ export const MarkDecisionTurnedDown = defineEvent(
 export const MarkProductsEdited = defineEvent(
   'MarkProductsEdited',
   'Two people edited the names of the products on a licence, or moved its end. Its standing stays.',
-  { ...ofHolder, products: licenceFields.products, endsAt: optional(instantSchema) },
+  { ...holderIds, products: licenceFields.products, endsAt: optional(instantSchema) },
 );
 
 export const MarkLicenceWithdrawn = defineEvent(
   'MarkLicenceWithdrawn',
   'Two people took back a member’s latest licence, which was given by mistake. The proposal has the paper on which the member agreed.',
-  { ...ofHolder, reason: personal(reasonSchema, 'enterpriseId') },
+  { ...holderIds, reason: personal(reasonSchema, 'enterpriseId') },
 );
 
 export const MarkRequirementsEdited = defineEvent(
   'MarkRequirementsEdited',
   'Two people edited the wording of one version of the criteria. The paper with the full criteria stays.',
-  { ...ofMark, criteriaVersion: licenceFields.criteriaVersion, requirements: criteriaFields.requirements },
+  { ...markIdField, criteriaVersion: licenceFields.criteriaVersion, requirements: criteriaFields.requirements },
 );
 
 export type QualityMarkEvent = EventOf<typeof import('./events')> | TitleEvent;

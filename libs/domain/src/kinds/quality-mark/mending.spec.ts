@@ -13,7 +13,7 @@ describe('A quality mark', () => {
     expect([story.holder(1).application, story.applies(2).refusal?.code]).toEqual([undefined, 'MARK_CALLED_OFF']);
   });
 
-  it('stays once somebody has a licence', () => {
+  it('can’t be called off once somebody has a licence', () => {
     expect(new MarkStory().licenses(1).tries(CallOffQualityMark, { reason }).refusal?.code).toBe('MARK_LICENSED');
   });
 });
@@ -38,7 +38,7 @@ describe('A corrected audit', () => {
     expect([1, 2].map((member) => story.holder(member).application?.products)).toEqual([['Sandals'], undefined]);
   });
 
-  it('is recorded by its own auditor, before a decision', () => {
+  it('can be recorded only by the same auditor, and only before a decision', () => {
     const { story, corrects } = failed();
     expect(story.audits(1, 'APPLICATION', true, { corrects }, verifier).refusal?.code).toBe('AUDIT_SETTLED');
     const passed = story.audits(2, 'APPLICATION', true);
@@ -59,7 +59,7 @@ describe('The products on a licence', () => {
     const { changeId, said } = story.does(EditMarkProducts, edit).events[0]?.data ?? {};
     const approval = allCommands.filter(({ type }) => type === 'ApproveEditMarkProducts');
     const approves = (actor: typeof verifier) =>
-      approval.map((one) => story.world.ask(one, { changeId, said }, actor).refusal?.code);
+      approval.map((step) => story.world.ask(step, { changeId, said }, actor).refusal?.code);
     expect([coordinator, delegateOf(memberId(1)), verifier].flatMap(approves)).toEqual([
       'SAME_PERSON',
       'OWN_MATTER',
@@ -69,7 +69,7 @@ describe('The products on a licence', () => {
     expect([story.holder(1).code, story.licence(1, -1)?.products]).toEqual([code, ['Sandals']]);
   });
 
-  it('can’t become more, and can’t be edited without a licence or by the member', () => {
+  it('can’t be added to, and can’t be edited without a licence or by the member', () => {
     const story = new MarkStory().licenses(1);
     expect([
       story.tries(EditMarkProducts, { ...edit, products: ['Sandals', 'Belts'] }).refusal?.code,
@@ -89,7 +89,7 @@ describe('The end of a licence', () => {
     return (refusal ?? (approval && story.world.ask(approval, { changeId, said }, verifier).refusal))?.code;
   }
 
-  it('is the new one for earlier days too, and the day of the decision stays', () => {
+  it('shows its edited date for earlier days too, and keeps the day of the decision', () => {
     const story = new MarkStory().licenses(1);
     const decidedAt = story.licence(1)?.decidedAt;
     moves(story.wait(5), 10);

@@ -22,11 +22,15 @@ export const markProposals: ProposalsOf<QualityMarkEvent, QualityMark> = {
     MarkAudited: {
       effects: ({ enterpriseId, decision }, mark) => {
         const { application, licences } = holderIn(mark, enterpriseId);
-        const { products, criteriaVersion } = (decision === 'GRANT' ? application : licences.at(-1)) ?? {};
-        if (!criteriaVersion) return {};
-        const term =
-          decision === 'GRANT' ? { years: mark.years[criteriaVersion - 1] } : { endsAt: licences.at(-1)!.endsAt };
-        return { products, criteriaVersion, ...term };
+        if (decision === 'GRANT') {
+          if (!application) return {};
+          const { products, criteriaVersion } = application;
+          return { products, criteriaVersion, years: mark.years[criteriaVersion - 1] };
+        }
+        const licence = licences.at(-1);
+        if (!licence) return {};
+        const { products, criteriaVersion, endsAt } = licence;
+        return { products, criteriaVersion, endsAt };
       },
     },
   },

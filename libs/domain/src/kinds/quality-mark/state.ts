@@ -3,9 +3,10 @@ import type { Static } from '@sinclair/typebox';
 import { omit } from 'es-toolkit';
 import { Map } from 'immutable';
 import {
-  ifSet,
-  partId,
   enumSchema,
+  ifSet,
+  orThrow,
+  partId,
   type EnterpriseId,
   type Instant,
   type PersonId,
@@ -13,6 +14,7 @@ import {
 } from '@jointly/kernel';
 import { withDelegate, type Delegates } from '../../authority/delegates';
 import { evolveByType, unchanged } from '../../framework/fold-table';
+import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
 import type { ByEnterprise } from '../../framework/lookups';
 import { withCorrectedTitle } from '../../parts/title';
 import type { MarkDecision, MarkSubject, QualityMarkEvent } from './events';
@@ -106,10 +108,10 @@ export function licenceAt<Licence extends MarkLicence>(licences: readonly Licenc
   return { ...licence, endsAt, ...(isRunning && endsAt <= at && { standing: 'EXPIRED' }) };
 }
 
-/** The end of a licence after the edits that followed. A decision with another end is a renewal, whose edits don't count. */
-function movedEnd(licence: MarkLicence, later: readonly MarkLicence[]): Instant {
+/** The end of a licence after later edits. A decision with another end is a renewal, whose edits don't count. */
+function movedEnd(licence: MarkLicence, laterEntries: readonly MarkLicence[]): Instant {
   let { endsAt } = licence;
-  for (const next of later) {
+  for (const next of laterEntries) {
     if (next.editedAt === undefined && next.endsAt !== endsAt) break;
     endsAt = next.endsAt;
   }
@@ -126,12 +128,14 @@ export const markDecisionId = (about: {
 const standingAfter = { GRANT: 'VALID', RESTORE: 'VALID', SUSPEND: 'SUSPENDED', REVOKE: 'REVOKED' } as const;
 
 /** Makes the fold of an event that changes only the holder that it names. */
-const onHolder =
-  <Event extends { readonly data: ByEnterprise }>(change: (holder: MarkHolder, event: Event) => MarkHolder) =>
-  (mark: QualityMark, event: Event): QualityMark => ({
-    ...mark,
-    holders: mark.holders.update(event.data.enterpriseId, emptyHolder, (holder) => change(holder, event)),
-  });
+function onHolder<Event extends { readonly data: ByEnterprise }>(
+  change: (holder: MarkHolder, event: Event) => MarkHolder,
+) {
+  return (mark: QualityMark, event: Event): QualityMark => {
+    const holders = mark.holders.update(event.data.enterpriseId, emptyHolder, (holder) => change(holder, event));
+    return { ...mark, holders };
+  };
+}
 
 /** Removes the pending decision, and the application if the decision was about it. */
 const withoutPending = (holder: MarkHolder, subject: MarkSubject): MarkHolder => ({
@@ -162,7 +166,7 @@ function licencesAfterWithdrawal({ licences, latestGrant }: MarkHolder, at: Inst
   const latest = licences.at(-1);
   if (!granted || !latest) return earlier;
   if (!replaced || replaced.standing === 'WITHDRAWN')
-    return [...earlier, ...[granted.decidedAt, at].map((since) => withStanding(granted, 'WITHDRAWN', since))];
+    return [...earlier, withStanding(granted, 'WITHDRAWN', granted.decidedAt), withStanding(granted, 'WITHDRAWN', at)];
   const staysGivenUp =
     latest.standing === 'GIVEN_UP' && replaced.standing === 'VALID' && latest.decidedAt < replaced.endsAt;
   return staysGivenUp ? [...earlier, withStanding(replaced, 'GIVEN_UP', latest.decidedAt)] : earlier;
@@ -194,7 +198,8 @@ const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
     return { ...withoutPending(holder, 'APPLICATION'), application };
   }),
   MarkGivenUp: onHolder((holder, { occurredAt: decidedAt }) => {
-    const licence = { ...omit(holder.licences.at(-1)!, ['editedAt']), standing: 'GIVEN_UP' as const, decidedAt };
+    const latest = orThrow(holder.licences.at(-1), 'the licence that is given up');
+    const licence = { ...omit(latest, ['editedAt']), standing: 'GIVEN_UP' as const, decidedAt };
     return { ...withoutPending(holder, 'LICENCE'), licences: [...holder.licences, licence] };
   }),
   // Whoever checks the licence for an earlier day still reads the earlier names.
@@ -211,18 +216,23 @@ const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
     const openAudit = { auditId, subject, auditedBy, application: holder.application };
     // The products failed the check for a licence, or an existing licence stays as it is.
     if (!decision) return { ...withoutPending(holder, subject), openAudit };
-    const pending = { auditId, auditedBy, decision, decidableAt: decidableAt! };
+    const pending = {
+      auditId,
+      auditedBy,
+      decision,
+      decidableAt: orThrow(decidableAt, 'the time to decide on an audit'),
+    };
     return { ...holder, openAudit, pending: holder.pending.set(subject, pending) };
   }),
   MarkAuditVoided: onHolder(withoutOpenAudit),
   MarkNoticeAnswered: onHolder((holder, { occurredAt: decidableAt }) => ({
     ...holder,
-    pending: holder.pending.update('LICENCE', (one) => ({ ...one!, decidableAt })),
+    pending: updateOrThrow(holder.pending, 'LICENCE', { decidableAt }),
   })),
   MarkLicenceDecided: onHolder((holder, { data, occurredAt: decidedAt }) => {
     const { subject, decision, code, products, criteriaVersion, endsAt } = data;
     const licence = { standing: standingAfter[decision], decidedAt, products, criteriaVersion, endsAt };
-    const { auditedBy } = holder.pending.get(subject)!;
+    const { auditedBy } = getOrThrow(holder.pending, subject);
     const grant = { place: holder.licences.length, ...ifSet({ formerAuditor: holder.auditedBy }) };
     const latestGrant = decision === 'GRANT' ? grant : holder.latestGrant;
     return {

@@ -50,8 +50,9 @@ export const WithdrawMarkLicence: typeof withdrawal = {
   decide(command, mark, known) {
     const events = withdrawal.decide(command, mark, known).events.map((event) => {
       if (event.type !== 'ChangeProposed') return event;
-      const { evidence, ...said } = event.data['said'] as typeof command.data;
-      return { ...event, data: { ...event.data, said, evidence } };
+      // `said` holds the input of the proposed command.
+      const { evidence, ...otherInput } = event.data['said'] as typeof command.data;
+      return { ...event, data: { ...event.data, said: otherInput, evidence } };
     });
     return accept(...events);
   },
