@@ -1,6 +1,7 @@
-// Others decide on a proposed version. An agreement can be ended, and counts the orders of its rounds.
+// The commands on a supply agreement, which holds the prices and terms under which rounds order from one supplier. They
+// approve or reject a proposed version, end the agreement, record conflicts of interest, and count the rounds' orders.
 import { sumBy } from 'es-toolkit';
-import { accept, described, money, recordAs, type Aggregate, type StreamState } from '@jointly/kernel';
+import { accept, described, money, orThrow, recordAs, type Aggregate, type StreamState } from '@jointly/kernel';
 import { isNotClusterAgent, requiresRole } from '../../../authority';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, personIdSchema, reasonSchema } from '../../../framework/schemas';
@@ -20,9 +21,11 @@ import { evolveAgreement, type Agreement, type AgreementState } from './state';
 
 type VersionRule = ActionRule<Agreement, { readonly version: number }>;
 
+const requireProposed = ({ proposed }: Agreement) => orThrow(proposed, 'the proposed version of the agreement');
+
 /** A decision names the version, so that a person who looked at one does not approve the next by mistake. */
-const isTheNamedVersion: VersionRule = ({ proposed }, { data }) =>
-  data.version === proposed!.version ? undefined : noSuch('proposal');
+const isTheNamedVersion: VersionRule = (agreement, { data }) =>
+  data.version === requireProposed(agreement).version ? undefined : noSuch('proposal');
 
 const canBeApproved: VersionRule = ({ proposed }, { actor, now }) => {
   if (proposed?.approvedBy.includes(actor)) return refusal('ALREADY_APPROVED');
@@ -39,10 +42,10 @@ export const [ApproveSupplyTerms, RejectSupplyTerms] = approval({
     description:
       'A person other than the proposer approves a version of a supply agreement, with its prices alone. After the last approval, new rounds use it. It takes two people.',
     rules: [isTheNamedVersion, canBeApproved],
-    decide: (sent, agreement) => {
-      const { supplierId, proposed } = agreement;
-      const data = { ...sent.data, supplierId, approvalsOutstanding: proposed!.approvalsOutstanding - 1 };
-      return acceptWithDueRound({ type: 'SupplyTermsApproved', data }, agreement, sent);
+    decide: (request, agreement) => {
+      const approvalsOutstanding = requireProposed(agreement).approvalsOutstanding - 1;
+      const data = { ...request.data, supplierId: agreement.supplierId, approvalsOutstanding };
+      return acceptWithDueRound({ type: 'SupplyTermsApproved', data }, agreement, request);
     },
   },
   reject: {
@@ -102,8 +105,8 @@ const CountRoundOrder = command({
   decide: ({ data }, { orders }, { round: { state } }: { readonly round: StreamState<RoundState> }) => {
     if (state.status === 'ABSENT' || !state.order) return accept();
     const { orderedAt, goods, freight } = state.order;
-    const beyond = sumBy(state.invoices, ({ owed }) => owed.beyondOrder?.minor ?? 0);
-    const minor = state.status === 'CANCELLED' ? 0 : goods.minor + freight.minor + Math.max(0, beyond);
+    const invoicedBeyondOrder = sumBy(state.invoices, ({ owed }) => owed.beyondOrder?.minor ?? 0);
+    const minor = state.status === 'CANCELLED' ? 0 : goods.minor + freight.minor + Math.max(0, invoicedBeyondOrder);
     if (minor === (orders.get(data.roundId)?.minor ?? 0)) return accept();
     return accept({ type: 'RoundOrderCounted', data: { ...data, orderedAt, amount: money(minor, goods.currency) } });
   },

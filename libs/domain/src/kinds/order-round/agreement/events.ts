@@ -1,4 +1,5 @@
-// What can happen to a supply agreement, and its terms.
+// The events and the terms of a supply agreement. A "price alone" is what a member would pay for an article without the
+// association. Savings are measured against it, so it needs evidence.
 import { Type, type Static } from '@sinclair/typebox';
 import { defineEvent, described, enumSchema, named, optional, personal, type EventOf } from '@jointly/kernel';
 import {

@@ -1,5 +1,15 @@
-// Decides which prices alone of a new version are proven, by its own evidence or by that of an earlier version.
-import { daysAfter, Decimal, type AssociationId, type Instant, type StreamId, type StreamState } from '@jointly/kernel';
+// A "price alone" is what a member would pay for an article without the association. Savings are measured against it.
+// This file decides which of these prices in a new version of an agreement are proven, by the version's own evidence or
+// by that of an earlier one. Savings against proven prices count as STANDALONE, and others only as BENCHMARK.
+import {
+  daysAfter,
+  Decimal,
+  orThrow,
+  type AssociationId,
+  type Instant,
+  type StreamId,
+  type StreamState,
+} from '@jointly/kernel';
 import { priceListStream } from '../../../framework/streams';
 import { oldestDays } from '../../../joint-action/baseline';
 import type { Article } from '../price-list/article';
@@ -26,7 +36,7 @@ export function withProvenList(state: AgreementState, association: AssociationId
   return proof ? { provenList: priceListStream(association, proof.priceListId) } : {};
 }
 
-/** A lower price alone claims less than the evidence shows. */
+/** The evidence for a price alone also proves a lower one, since that claims a smaller saving. */
 const isProvenBy = ({ priceAlone, unit }: Article, proven: Article | undefined): boolean =>
   proven?.priceAlone !== undefined &&
   proven.unit === unit &&
@@ -40,17 +50,20 @@ function findEarlierProof({ association, now, data }: Proposal, state: Agreement
     return undefined;
   const isExtended = data.terms.expiresAt > earlier.terms.expiresAt;
   if (isExtended && daysAfter(earlier.proof.quotedAt, oldestDaysToExtend) < now) return undefined;
-  const proven = articlesOf({ priceList: provenList });
-  const compared = articlesOf(known).filter(({ priceAlone }) => priceAlone !== undefined);
-  const unproven = [...compared.filterNot((article, code) => isProvenBy(article, proven.get(code))).keys()];
-  if (unproven.length === compared.size || unproven.length > mostUnproven) return undefined;
+  const provenArticles = articlesOf({ priceList: provenList });
+  const articlesWithPriceAlone = articlesOf(known).filter(({ priceAlone }) => priceAlone !== undefined);
+  const unproven = [
+    ...articlesWithPriceAlone.filterNot((article, code) => isProvenBy(article, provenArticles.get(code))).keys(),
+  ];
+  if (unproven.length === articlesWithPriceAlone.size || unproven.length > mostUnproven) return undefined;
   return { earlierProof: earlier.proof, ...(unproven.length > 0 && { unprovenArticles: unproven }) };
 }
 
 /** The fields of a proposed version that say what its savings count as. */
 export function basisFields(proposal: Proposal, state: AgreementState, known: Lookups) {
   const { pricesAlone } = proposal.data;
-  const isRecent = pricesAlone && daysAfter(pricesAlone.quotedAt, oldestDays.STANDALONE!) >= proposal.now;
+  const mostDaysOld = orThrow(oldestDays.STANDALONE, 'the age limit for evidence of prices alone');
+  const isRecent = pricesAlone && daysAfter(pricesAlone.quotedAt, mostDaysOld) >= proposal.now;
   if (isRecent) return { basis: 'STANDALONE' as const };
   const proof = findEarlierProof(proposal, state, known);
   return proof ? { basis: 'STANDALONE' as const, ...proof } : { basis: 'BENCHMARK' as const };

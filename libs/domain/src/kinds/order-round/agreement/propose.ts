@@ -62,9 +62,8 @@ type Rule = Policy<Input, AgreementState, Lookups>;
 const fitsAgreement: Rule = (command, state, known) => {
   if (state.status === 'ABSENT') return undefined;
   const refused = hasNoConflict(state, command, known);
-  return (
-    refused ?? (state.code === command.data.code ? undefined : refusal('AGREEMENT_CODE_FIXED', { code: state.code }))
-  );
+  if (refused) return refused;
+  return state.code === command.data.code ? undefined : refusal('AGREEMENT_CODE_FIXED', { code: state.code });
 };
 
 const listIsComplete: Rule = ({ data }, _state, { priceList: { state } }) => {
@@ -72,9 +71,11 @@ const listIsComplete: Rule = ({ data }, _state, { priceList: { state } }) => {
   return state.status === 'COMPLETE' ? undefined : refusal('PRICE_LIST_INCOMPLETE');
 };
 
+const mostDaysValid = 366;
+
 const hasValidTerms: Rule = ({ data: { terms, pricesAlone }, now }, _state, { association }) => {
   if (terms.expiresAt <= now) return refusal('DEADLINE_PASSED', { field: 'terms.expiresAt' });
-  if (terms.expiresAt > daysAfter(now, 366)) return refusal('VALID_TOO_LONG');
+  if (terms.expiresAt > daysAfter(now, mostDaysValid)) return refusal('VALID_TOO_LONG');
   if (terms.ceiling.minor === 0) return refusal('AMOUNT_NOT_POSITIVE', { field: 'terms.ceiling' });
   if (pricesAlone && pricesAlone.quotedAt > now)
     return refusal('OCCURRED_IN_THE_FUTURE', { field: 'pricesAlone.quotedAt' });
@@ -95,9 +96,11 @@ const highCeilingHasReason: Rule = ({ data: { terms, reason } }, _state, { assoc
 
 /** Freight by weight needs all weights. Otherwise the articles that have one would pay all the freight. */
 export function weightRefusal(terms: SupplyTerms, articles: Articles): Refusal | undefined {
-  const isShared = terms.freightBy === 'WEIGHT' && terms.freight.minor > 0;
-  const lacking = isShared ? articles.filter((article) => weightOf(article) === undefined) : undefined;
-  return lacking?.size ? refusal('WEIGHT_MISSING', { name: lacking.first()!.name, count: lacking.size }) : undefined;
+  const isSharedByWeight = terms.freightBy === 'WEIGHT' && terms.freight.minor > 0;
+  if (!isSharedByWeight) return undefined;
+  const withoutWeight = articles.filter((article) => weightOf(article) === undefined);
+  const example = withoutWeight.first();
+  return example && refusal('WEIGHT_MISSING', { name: example.name, count: withoutWeight.size });
 }
 
 const hasAllWeights: Rule = ({ data: { terms } }, _state, known) => weightRefusal(terms, articlesOf(known));

@@ -1,7 +1,7 @@
 // The state of a supply agreement: its approved and its proposed version, and what was ordered under it.
 import { Map } from 'immutable';
 import { sumBy } from 'es-toolkit';
-import { daysAfter, ifSet, partId, type Instant, type PersonId, type StreamState } from '@jointly/kernel';
+import { daysAfter, ifSet, orThrow, partId, type Instant, type PersonId, type StreamState } from '@jointly/kernel';
 import { evolveByType } from '../../../framework/fold-table';
 import { bookOf, ownedId } from '../../../framework/streams';
 import type { BaselineBasis } from '../../../joint-action/baseline';
@@ -15,7 +15,7 @@ interface Version {
   readonly priceListId: string;
   readonly terms: SupplyTerms;
   readonly basis: BaselineBasis;
-  /** Absent if its prices alone are soft. */
+  /** The evidence for what members would pay without the association. Absent if those prices are not proven. */
   readonly proof?: PriceProof;
   readonly unprovenArticles?: string[];
   readonly proposedBy: PersonId;
@@ -33,6 +33,7 @@ export interface Agreement {
   /** The newest approved version. */
   readonly approved?: Version | undefined;
   readonly proposed?: Version | undefined;
+  /** The officers who have stated a personal interest in the supplier. */
   readonly conflicts: readonly PersonId[];
   /** Goods and freight of each round's order, in minor units. */
   readonly orders: Map<string, { readonly orderedAt: Instant; readonly minor: number }>;
@@ -50,8 +51,8 @@ export const agreementIdOf = (supplierId: string, book?: string): string =>
 export const roundIdOf = (agreementId: string, number: number): string =>
   ownedId(partId('round', agreementId, String(number)), bookOf(agreementId));
 
-export const versionIdOf = (of: { readonly agreementId: string; readonly version: number }): string =>
-  partId('version', of.agreementId, String(of.version));
+export const versionIdOf = (agreementVersion: { readonly agreementId: string; readonly version: number }): string =>
+  partId('version', agreementVersion.agreementId, String(agreementVersion.version));
 
 /** What the orders of the last 365 days cost, in minor units. */
 export const orderedInLastYear = ({ orders }: Agreement, now: Instant): number =>
@@ -67,7 +68,7 @@ export const evolveAgreement = evolveByType<AgreementState, AgreementEvent>({
   SupplyTermsProposed: {
     creates: ({ data, metadata: { actor: proposedBy } }, state) => {
       const { agreementId, supplierId, code, version, priceListId, terms, basis, approvalsNeeded } = data;
-      const first = {
+      const newAgreement = {
         status: 'ACTIVE',
         agreementId,
         supplierId,
@@ -80,13 +81,13 @@ export const evolveAgreement = evolveByType<AgreementState, AgreementEvent>({
       const ownProof = pricesAlone && { version, priceListId, quotedAt: pricesAlone.quotedAt };
       const proof = basis === 'STANDALONE' ? (earlierProof ?? ownProof) : undefined;
       const proposed = { version, priceListId, terms, basis, ...ifSet({ proof, unprovenArticles }), ...approvals };
-      return { ...(state.status === 'ABSENT' ? first : state), versions: version, proposed };
+      return { ...(state.status === 'ABSENT' ? newAgreement : state), versions: version, proposed };
     },
   },
   SupplyTermsApproved: (agreement, event) => {
     const { approvalsOutstanding } = event.data;
     const { actor } = event.metadata;
-    const proposed = agreement.proposed!;
+    const proposed = orThrow(agreement.proposed, 'the proposed version of the agreement');
     const version = { ...proposed, approvalsOutstanding, approvedBy: [...proposed.approvedBy, actor] };
     return approvalsOutstanding > 0
       ? { ...agreement, proposed: version }

@@ -1,4 +1,5 @@
-// A second officer accepts prices and differences, with the billing or before it.
+// Two kinds of "figure" need a second officer before members are billed: a price that is not on the approved list, and
+// members taking more of an article than arrived. The officer accepts them with the billing, or before it.
 import { accept, described, ifSet, lookUpFurther, type Command, type Refusal } from '@jointly/kernel';
 import { isNotClusterAgent, requiresRole } from '../../../authority';
 import { firstRefusalIn } from '../../../framework/first-refusal';
@@ -16,7 +17,7 @@ export const mostFiguresAtOnce = 100;
 
 type Accepting = { readonly accepts?: readonly string[] };
 
-const openFigures = (round: Round, known: RoundLookups) => figuresToAccept(round, articlesIn(round, known));
+const listOpenFigures = (round: Round, known: RoundLookups) => figuresToAccept(round, articlesIn(round, known));
 
 function unacceptedRefusal({ kind, article: { code, name, unit }, taken, received = '0' }: RoundFigure): Refusal {
   const quantities = { taken: { value: taken, unit }, received: { value: received, unit } };
@@ -25,30 +26,35 @@ function unacceptedRefusal({ kind, article: { code, name, unit }, taken, receive
     : refusal('MORE_THAN_RECEIVED', { code, name, ...quantities });
 }
 
-/** Each figure is accepted by now, or with this billing. */
+/** Each figure must have been accepted already, or be accepted with this billing. */
 export const acceptsAllFigures: RoundRule<Accepting> = (round, { actor, data }, known) => {
   // For a form that is not filled in yet, reading a missing field of the data throws. The copy gives undefined.
   const { accepts } = { ...data };
-  return firstRefusalIn(openFigures(round, known), (figure) => {
-    if (!accepts?.includes(figure.key)) return accepts ? refusal('FIGURES_CHANGED') : unacceptedRefusal(figure);
+  return firstRefusalIn(listOpenFigures(round, known), (figure) => {
+    if (!accepts) return unacceptedRefusal(figure);
+    if (!accepts.includes(figure.key)) return refusal('FIGURES_CHANGED');
     return staysOpen(figure, actor) ? refusal('SAME_PERSON') : undefined;
   });
 };
 
+/** The event has room for so many. */
+const mostOwnFirms = 20;
+
+/** Finds the members that get goods at this price, and for which an officer who recorded it acts or has acted. */
 function findOwnFirms(round: Round, figure: RoundFigure, { association }: Command, known: RoundLookups) {
   const extra = round.extras?.get(figure.article.code);
   if (!extra || figure.kind !== 'PRICE') return [];
-  const streams = figure.takers.map(({ enterpriseId: id }) => [id, enterpriseStream(association, id)] as const);
+  const streams = new Map(figure.takers.map(({ enterpriseId: id }) => [id, enterpriseStream(association, id)]));
   const firms = lookUpFurther<EnterpriseState>(known, Object.fromEntries(streams));
   const officers = [extra.recordedBy, ...figure.recorders];
   const isOwn = (firm: EnterpriseState = { status: 'ABSENT' }) =>
     officers.some((officer) => everMandated(firm, officer));
-  return [...new Map(streams).keys()].filter((id) => isOwn(firms[id]?.state)).slice(0, 20);
+  return [...streams.keys()].filter((id) => isOwn(firms[id]?.state)).slice(0, mostOwnFirms);
 }
 
-/** @throws LookupsMissing */
+/** Builds an event for each open figure that the command accepts. @throws LookupsMissing */
 export const acceptanceEvents = (round: Round, command: Command<Accepting>, known: RoundLookups): RoundEvent[] =>
-  openFigures(round, known)
+  listOpenFigures(round, known)
     .filter(({ key }) => command.data.accepts?.includes(key))
     .map((figure) => {
       const { kind, key, article, quantity, amount, listPrice } = figure;
@@ -63,9 +69,9 @@ export const acceptanceEvents = (round: Round, command: Command<Accepting>, know
       };
     });
 
-const areOthersFigures: RoundRule<Required<Accepting>> = (round, { actor, data }, known) =>
+const mayAcceptNamedFigures: RoundRule<Required<Accepting>> = (round, { actor, data }, known) =>
   firstRefusalIn(data.accepts, (key) => {
-    const figure = openFigures(round, known).find((one) => one.key === key);
+    const figure = listOpenFigures(round, known).find((openFigure) => openFigure.key === key);
     if (!figure) return refusal('FIGURES_CHANGED');
     return mayAccept(figure, actor) ? undefined : refusal('SAME_PERSON');
   });
@@ -78,6 +84,6 @@ export const AcceptRoundFigures = roundCommand({
     accepts: described(nonEmptyListSchema(idSchema, mostFiguresAtOnce), 'The `key` of each of the `figuresToAccept`.'),
   },
   allowed: [requiresRole('COORDINATOR', 'INSPECTOR', 'TREASURER'), isNotClusterAgent],
-  rules: [isReceived, isNotBusy, areOthersFigures],
+  rules: [isReceived, isNotBusy, mayAcceptNamedFigures],
   decide: (command, round, known) => accept(...acceptanceEvents(round, command, known)),
 });

@@ -1,4 +1,5 @@
-// A member confirms goods on its phone in place of a slip. Until then they are not billed.
+// A member that takes more than it ordered can confirm those goods on its phone, instead of signing a slip. Until then
+// they are not billed.
 import { Type } from '@sinclair/typebox';
 import { accept, Decimal, described, money, sumMinor, type EnterpriseId } from '@jointly/kernel';
 import { requiresRole, type MemberLookups } from '../../../authority';
@@ -15,11 +16,11 @@ import { depositsOn } from '../rules/order';
 import type { Round } from '../state';
 import { articlesIn } from './articles';
 
-export const askedOf = ({ asked }: Round, member: EnterpriseId): ArticleQuantity[] =>
-  [...(asked?.get(member)?.sortBy((_line, code) => code) ?? [])].map(([article, { quantity }]) => ({
-    article,
-    quantity,
-  }));
+/** Lists the goods that the member is asked to confirm, sorted by their codes. */
+export function askedOf(round: Round, member: EnterpriseId): ArticleQuantity[] {
+  const waitingLines = round.asked?.get(member)?.sortBy((_line, code) => code) ?? [];
+  return [...waitingLines].map(([article, { quantity }]) => ({ article, quantity }));
+}
 
 /** The most that these goods cost with deposits, fee and tax. A share of the freight is not in it. */
 export function costOfTaking(round: Round, articles: Articles, lines: readonly ArticleQuantity[]) {

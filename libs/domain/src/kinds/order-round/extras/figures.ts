@@ -1,4 +1,5 @@
-// The prices and differences that a second officer has to see before they are billed.
+// Finds the "figures" that a second officer has to accept before members are billed. A figure of the kind PRICE is the
+// price of an unlisted article (an "extra"). One of the kind DIFFERENCE says that members take more than arrived.
 import { Decimal, groupBy, money, oncePerState, partId, sumDecimalsBy } from '@jointly/kernel';
 import type { EnterpriseId, Money, PersonId } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
@@ -20,41 +21,49 @@ interface Taker {
 
 export interface RoundFigure {
   readonly kind: RoundData<'RoundFigureAccepted'>['kind'];
-  /** It changes with anything that is shown. */
+  /** A digest of all that the officer is shown. An acceptance names it, and lapses if any of that changes. */
   readonly key: string;
   readonly article: Article;
   readonly listPrice: UnitPrice | undefined;
   readonly takers: readonly Taker[];
   readonly taken: string;
   readonly received: string | undefined;
+  /** What members take at this price, or beyond what arrived. */
   readonly quantity: string;
+  /** The value of that quantity, without tax. */
   readonly amount: Money;
   /** Those who changed it since the last billing. */
   readonly recorders: readonly PersonId[];
   readonly acceptors: readonly PersonId[];
 }
 
-type Stated = Omit<RoundFigure, 'key' | 'recorders' | 'acceptors'>;
+type FigureContent = Omit<RoundFigure, 'key' | 'recorders' | 'acceptors'>;
 
-const listTakings = (round: Round) =>
-  takersIn(round).flatMap((basket) =>
-    [...takenBy(round, basket)].flatMap(([code, quantity]) =>
-      quantity === '0' ? [] : { code, enterpriseId: basket.enterpriseId, quantity },
-    ),
-  );
+/** Lists what each member takes of each article. */
+function listTakings(round: Round) {
+  const takings: (Taker & { readonly code: string })[] = [];
+  for (const basket of takersIn(round))
+    for (const [code, quantity] of takenBy(round, basket))
+      if (quantity !== '0') takings.push({ code, enterpriseId: basket.enterpriseId, quantity });
+  return takings;
+}
 
-const listReturns = ({ empties }: Round, code: string): Taker[] =>
-  [...(empties?.sortBy((_lines, member) => member) ?? [])].flatMap(([enterpriseId, lines]) => {
-    const { quantity = '0' } = lines.get(code) ?? {};
-    return quantity === '0' ? [] : { enterpriseId, quantity: `-${quantity}` };
-  });
+/** Lists the members that return empties of an article, with negative quantities. */
+function listReturns({ empties }: Round, code: string): Taker[] {
+  const returns: Taker[] = [];
+  for (const [enterpriseId, lines] of empties?.sortBy((_lines, member) => member) ?? []) {
+    const quantity = lines.get(code)?.quantity ?? '0';
+    if (quantity !== '0') returns.push({ enterpriseId, quantity: `-${quantity}` });
+  }
+  return returns;
+}
 
-function priceFigure(
+function buildPriceFigure(
   round: Round,
   articles: Articles,
   { code, basedOn }: RoundExtra,
   takers: readonly Taker[],
-): Stated {
+): FigureContent {
   const article = getOrThrow(articles, code);
   const listed = articles.get(basedOn ?? '');
   const taken = sumDecimalsBy(takers, ({ quantity }) => quantity).toFixed();
@@ -70,7 +79,7 @@ function priceFigure(
   };
 }
 
-function listStated(round: Round, articles: Articles): Stated[] {
+function listFigures(round: Round, articles: Articles): FigureContent[] {
   const overdrawn = [...takenInAll(round)].filter(
     ([code, taken]) =>
       sharesCharges(round, code) && taken.gt(mostToTake(getOrThrow(articles, code), receivedOf(round, code))),
@@ -81,9 +90,9 @@ function listStated(round: Round, articles: Articles): Stated[] {
   const byStock = groupBy(takings, ({ code }) => stockCodeOf(round, code));
   const priceOf = membersPrices(round);
   const prices = [...(round.extras?.values() ?? [])].map((extra) =>
-    priceFigure(round, articles, extra, byCode.get(extra.code) ?? []),
+    buildPriceFigure(round, articles, extra, byCode.get(extra.code) ?? []),
   );
-  const differences = overdrawn.map(([code, taken]): Stated => {
+  const differences = overdrawn.map(([code, taken]): FigureContent => {
     const article = getOrThrow(articles, code);
     const received = receivedOf(round, code);
     const quantity = new Decimal(taken).minus(received).toFixed();
@@ -94,17 +103,18 @@ function listStated(round: Round, articles: Articles): Stated[] {
   return [...prices.filter(({ takers }) => takers.length > 0), ...differences];
 }
 
-function keyOf({ roundId, extras }: Round, { kind, article, received, takers }: Stated): string {
+function buildFigureKey({ roundId, extras }: Round, { kind, article, received, takers }: FigureContent): string {
   const { code, name, unit, taxRate, deposit, depositTaxRate } = article;
   const prices = [listPriceOf(article).amount, taxRate, deposit?.amount, depositTaxRate, extras?.get(code)?.source];
   const quantities = takers.map(({ enterpriseId, quantity }) => [enterpriseId, quantity]);
   return partId('figure', roundId, JSON.stringify([kind, code, name, unit, prices, received, quantities]));
 }
 
-/** Whether it still needs somebody after these people have accepted it. Nobody accepts their own entry. */
-export function staysOpen({ recorders, acceptors }: RoundFigure, ...more: PersonId[]): boolean {
-  const all = [...acceptors, ...more];
-  return all.length === 0 || recorders.some((recorder) => all.every((person) => person === recorder));
+/** Whether the figure still needs somebody after these people have accepted it. Nobody accepts their own entry. */
+export function staysOpen({ recorders, acceptors }: RoundFigure, ...newAcceptors: PersonId[]): boolean {
+  const allAcceptors = [...acceptors, ...newAcceptors];
+  const isAcceptedByAnother = (recorder: PersonId) => allAcceptors.some((acceptor) => acceptor !== recorder);
+  return allAcceptors.length === 0 || !recorders.every(isAcceptedByAnother);
 }
 
 /** If two people changed a figure, each of them can accept what the other did. */
@@ -113,14 +123,19 @@ export function mayAccept(figure: RoundFigure, person: PersonId): boolean {
   return !acceptors.includes(person) && (!staysOpen(figure, person) || recorders.length > 1);
 }
 
-/** The figures that nobody else has accepted as they stand now. */
-export const figuresToAccept = oncePerState((round: Round, articles: Articles): RoundFigure[] =>
-  (round.receipt && round.isUnbilled ? listStated(round, articles) : [])
-    .map((stated) => {
-      const key = keyOf(round, stated);
-      const accepted = round.accepted?.get(`${stated.kind} ${stated.article.code}`);
-      const recorders = round.recorders?.get(stated.article.code) ?? [];
-      return { ...stated, key, recorders, acceptors: accepted?.key === key ? accepted.by : [] };
-    })
-    .filter((figure) => staysOpen(figure)),
-);
+/** Adds who changed the figure, and who accepted it as it stands. */
+function withPeople(round: Round, content: FigureContent): RoundFigure {
+  const { kind, article } = content;
+  const key = buildFigureKey(round, content);
+  const lastAcceptance = round.accepted?.get(`${kind} ${article.code}`);
+  const recorders = round.recorders?.get(article.code) ?? [];
+  return { ...content, key, recorders, acceptors: lastAcceptance?.key === key ? lastAcceptance.by : [] };
+}
+
+/** Lists the figures that still wait for a second officer. */
+export const figuresToAccept = oncePerState((round: Round, articles: Articles): RoundFigure[] => {
+  if (!round.receipt || !round.isUnbilled) return [];
+  return listFigures(round, articles)
+    .map((content) => withPeople(round, content))
+    .filter((figure) => staysOpen(figure));
+});

@@ -1,4 +1,6 @@
-// How a round's own articles, the members' answers and accepted figures change its state.
+// How the state of a round changes by unlisted articles ("extras"), by goods that members are asked to confirm, and by
+// accepted figures. A "figure" is an unlisted price, or a quantity that is taken beyond what arrived. Somebody other
+// than its recorders has to accept it.
 import { omit, union } from 'es-toolkit';
 import { Map, OrderedMap } from 'immutable';
 import { Decimal, ifSet, money, type EnterpriseId, type Instant, type PersonId } from '@jointly/kernel';
@@ -9,24 +11,32 @@ import { stockCodeOf } from './articles';
 
 /** Notes who changed a figure of these articles, until the next billing. */
 export function withRecorderOf(round: Round, codes: readonly string[], person: PersonId): Round {
-  const all = codes.flatMap((code) => [code, stockCodeOf(round, code)]);
-  const add = (recorders: Round['recorders'], code: string) =>
-    (recorders ?? Map()).update(code, (people = []) => union(people, [person]));
-  return { ...round, ...ifSet({ recorders: all.reduce(add, round.recorders) }) };
+  let { recorders } = round;
+  // Leftovers at a lower price also change the figures of the article whose stock they come from.
+  const affectedCodes = codes.flatMap((code) => [code, stockCodeOf(round, code)]);
+  for (const code of affectedCodes)
+    recorders = (recorders ?? Map<string, PersonId[]>()).update(code, (people = []) => union(people, [person]));
+  return { ...round, ...ifSet({ recorders }) };
 }
 
-/** A billing shows no price of an article that nobody takes or returns. So those who entered it stay its recorders. */
+/**
+ * Forgets the recorders after a billing. The biller has not seen the price of an extra that nobody takes or returns, so
+ * the recorders of such an extra stay.
+ */
 export function withoutBilledRecorders(round: Round): Round {
   const { recorders, extras, handOuts, empties } = round;
-  const isOn = (entries: Round['empties'], code: string) =>
+  const hasQuantity = (entries: Round['empties'], code: string) =>
     entries?.some((lines) => (lines.get(code)?.quantity ?? '0') !== '0');
   const unseen = recorders?.filter(
-    (_people, code) => extras?.has(code) && !isOn(handOuts, code) && !isOn(empties, code),
+    (_people, code) => extras?.has(code) && !hasQuantity(handOuts, code) && !hasQuantity(empties, code),
   );
   return unseen?.size ? { ...round, recorders: unseen } : omit(round, ['recorders']);
 }
 
-/** The articles whose count a corrected receipt changes. The first receipt shares a shortage, so it causes no difference. */
+/**
+ * The articles whose count a corrected receipt changes. The first receipt shares a shortage, so it causes no
+ * difference.
+ */
 export function recountedArticles(round: Round, lines: RoundData<'RoundReceiptRecorded'>['lines']): string[] {
   if (!round.receipt) return [];
   const differences = Map(lines.map(({ article, quantity }) => [article, quantity]));
@@ -67,25 +77,25 @@ export function withAsked(round: Round, { enterpriseId, lines }: RoundData<'Roun
 }
 
 export function withoutAsked(round: Round, member: EnterpriseId, codes: readonly string[]): Round {
-  const left = round.asked?.get(member)?.deleteAll(codes);
-  if (!round.asked || !left) return round;
-  return { ...round, asked: left.isEmpty() ? round.asked.delete(member) : round.asked.set(member, left) };
+  const remaining = round.asked?.get(member)?.deleteAll(codes);
+  if (!round.asked || !remaining) return round;
+  return { ...round, asked: remaining.isEmpty() ? round.asked.delete(member) : round.asked.set(member, remaining) };
 }
 
 /** What the member accepts is added to its hand-out, as if the officer who asked had attached a slip. */
 export function withAnswer(round: Round, data: RoundData<'RoundTakingAnswered'>): Round {
   const { enterpriseId: member, lines, isAccepted } = data;
-  const asked = round.asked?.get(member) ?? Map<string, never>();
-  const answered = withoutAsked(round, member, [...asked.keys()]);
+  const waitingLines = round.asked?.get(member) ?? Map<string, never>();
+  const answered = withoutAsked(round, member, [...waitingLines.keys()]);
   if (!isAccepted) return { ...answered, declined: (round.declined ?? Map()).set(member, lines) };
   const earlier = round.handOuts.get(member) ?? Map<string, HandedOut>();
-  const stated = asked.map(({ quantity, by }, code) => ({
+  const stated = waitingLines.map(({ quantity, by }, code) => ({
     ...earlier.get(code),
     quantity: Decimal.sum(quantity, takenOf(round, member, code)).toFixed(),
     by,
   }));
   const next: Round = { ...answered, handOuts: round.handOuts.set(member, earlier.merge(stated)), isUnbilled: true };
-  return asked.reduce((state, { by }, code) => withRecorderOf(state, [code], by), next);
+  return waitingLines.reduce((state, { by }, code) => withRecorderOf(state, [code], by), next);
 }
 
 export function withAcceptedFigure(round: Round, data: RoundData<'RoundFigureAccepted'>): Round {

@@ -26,11 +26,11 @@ export function findFormerArticle(
   { association, member, code }: Returned,
   known: Record<string, StreamState>,
 ): Extra | undefined {
-  const last = listNearbyRounds(round, known).findLast(
-    (other) => other.number < round.number && gotWithDeposit(other, round, member, code).gt(0),
+  const lastRoundWithDeposit = listNearbyRounds(round, known).findLast(
+    (nearbyRound) => nearbyRound.number < round.number && gotWithDeposit(nearbyRound, round, member, code).gt(0),
   );
-  if (!last) return undefined;
-  const list = lookUpFurther(known, { priceList: priceListStream(association, last.priceListId) });
-  const article = withExtras(last, articlesOf(list as unknown as PriceListLookups)).get(code);
+  if (!lastRoundWithDeposit) return undefined;
+  const list = lookUpFurther(known, { priceList: priceListStream(association, lastRoundWithDeposit.priceListId) });
+  const article = withExtras(lastRoundWithDeposit, articlesOf(list as unknown as PriceListLookups)).get(code);
   return article && asShelfGoods(article);
 }

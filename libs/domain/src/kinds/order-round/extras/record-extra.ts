@@ -1,4 +1,5 @@
-// Records goods at a price of their own, with the member that takes them, or corrects their figures.
+// Records an "extra", which is an article that is not on the price list or has another price, with the member that
+// takes it. The same command corrects an extra.
 import { accept, Decimal, ifSet, refuse, type Command, type Refusal } from '@jointly/kernel';
 import { requiresRole } from '../../../authority';
 import { enterpriseStream } from '../../../framework/streams';
@@ -32,19 +33,19 @@ const mostAsked = 150;
 /** What arrived is at least what members take, unless the officer states it. */
 function receivedAfter(round: Round, code: string, { received, quantity = '0' }: ExtraInput): string {
   if (received !== undefined) return received;
-  const asked = [...(round.asked?.values() ?? [])].map((lines) => lines.get(code)?.quantity ?? 0);
-  const taken = Decimal.sum(quantity, takenInAll(round).get(code) ?? 0, ...asked);
+  const unconfirmed = [...(round.asked?.values() ?? [])].map((lines) => lines.get(code)?.quantity ?? 0);
+  const taken = Decimal.sum(quantity, takenInAll(round).get(code) ?? 0, ...unconfirmed);
   return quantity === '0' ? receivedOf(round, code) : Decimal.max(receivedOf(round, code), taken).toFixed();
 }
 
-/** What the goods can be at another price. Leftovers can also be those of a delivered replacement. */
-function basesFor(round: Round, { source, corrects = '' }: ExtraInput, known: Lookups): Articles {
+/** Lists the articles that an extra can be based on. Leftovers can also be those of a delivered replacement. */
+function listPossibleBases(round: Round, { source, corrects = '' }: ExtraInput, known: Lookups): Articles {
   if (source !== 'LEFTOVERS') return articlesOf(known);
   return deliverableIn(round, known).filter(({ code }) => code !== corrects);
 }
 
 function readChange(round: Round, input: ExtraInput, known: Lookups): ExtraSet {
-  const extra = readExtra(round, basesFor(round, input, known), articlesIn(round, known), input);
+  const extra = readExtra(round, listPossibleBases(round, input, known), articlesIn(round, known), input);
   const earlier = round.extras?.get(extra.code);
   return {
     roundId: round.roundId,
@@ -60,13 +61,17 @@ function isUnchanged(round: Round, change: ExtraSet): boolean {
   return !!earlier && hasSameFigures(earlier, change) && earlier.unitDecimals === change.unitDecimals && hasSameCount;
 }
 
-/** After a raise, goods that need a slip wait for their member again. Smaller ones are billed as unsigned. */
+/**
+ * After a price is raised, members that would need a slip for their quantity have to confirm it again. Each gets two
+ * events: one takes the goods off its hand-out, and one asks it. Smaller quantities are billed as unsigned.
+ */
 function askAgain(round: Round, code: string, known: Lookups): RoundEvent[] {
   const { roundId } = round;
   return [...round.handOuts].flatMap(([enterpriseId, handedOut]): RoundEvent[] => {
     const { quantity = '0' } = handedOut.get(code) ?? {};
-    const without = { ...round, handOuts: round.handOuts.set(enterpriseId, handedOut.delete(code)) };
-    if (!findLineToSign(without, articlesIn(round, known), enterpriseId, [{ article: code, quantity }])) return [];
+    const roundWithoutLine = { ...round, handOuts: round.handOuts.set(enterpriseId, handedOut.delete(code)) };
+    if (!findLineToSign(roundWithoutLine, articlesIn(round, known), enterpriseId, [{ article: code, quantity }]))
+      return [];
     const waiting = Decimal.sum(quantity, round.asked?.get(enterpriseId)?.get(code)?.quantity ?? 0).toFixed();
     return [
       { type: 'RoundGoodsHandedOut', data: { roundId, enterpriseId, lines: [{ article: code, quantity: '0' }] } },
@@ -77,18 +82,19 @@ function askAgain(round: Round, code: string, known: Lookups): RoundEvent[] {
 
 function changeRefusal(round: Round, change: ExtraSet, command: Command<ExtraInput>, known: Lookups) {
   const { code, source, received = '0' } = change;
-  const most = Decimal.max(1, received, takenInAll(round).get(code) ?? 0).toFixed();
-  const tooLarge = quantityRefusal({ article: code, quantity: most }, asArticle(change, round.currency), '');
+  const largestQuantity = Decimal.max(1, received, takenInAll(round).get(code) ?? 0).toFixed();
+  const tooLarge = quantityRefusal({ article: code, quantity: largestQuantity }, asArticle(change, round.currency), '');
   const isRecounted = source === 'DELIVERY' && !isUnchanged(round, change);
-  return (
-    unfitRefusal(round, change) ??
-    (tooLarge && { ...tooLarge, field: received === most ? 'received' : 'unitPrice' }) ??
-    (isRecounted ? didNotRecordInvoice(round, command, known) : undefined)
-  );
+  const refused = unfitRefusal(round, change);
+  if (refused) return refused;
+  if (tooLarge) return { ...tooLarge, field: received === largestQuantity ? 'received' : 'unitPrice' };
+  return isRecounted ? didNotRecordInvoice(round, command, known) : undefined;
 }
 
-/** The fields of the hand-out have other names here. */
-const inOwnFields = (refused: Refusal): Refusal => ({
+/**
+ * Points a hand-out's refusal to this command's field: `members.0.lines.0.quantity` and `members` become `quantity`.
+ */
+const withOwnFieldName = (refused: Refusal): Refusal => ({
   ...refused,
   ...ifSet({ field: refused.field?.split('.').at(-1)?.replace('members', 'quantity') }),
 });
@@ -106,24 +112,27 @@ export const RecordRoundExtra = roundCommand<Lookups, typeof extraInput>({
   rules: [
     isReceived,
     isNotBusy,
-    (round, { data }, known) => missingFieldRefusal(round, basesFor(round, data, known), data),
+    (round, { data }, known) => missingFieldRefusal(round, listPossibleBases(round, data, known), data),
   ],
   decide(command, round, known) {
     const { roundId, enterpriseId, quantity = '0', evidence, asksMember } = command.data;
     const change = readChange(round, command.data, known);
     const refused = changeRefusal(round, change, command, known);
     if (refused) return refuse(refused);
-    const set: RoundEvent[] = isUnchanged(round, change) ? [] : [{ type: 'RoundExtraSet', data: change }];
-    const next = withExtra(round, change, command.actor);
+    const changeEvents: RoundEvent[] = isUnchanged(round, change) ? [] : [{ type: 'RoundExtraSet', data: change }];
+    const changedRound = withExtra(round, change, command.actor);
     if (!enterpriseId) {
-      const asking = change.isRaised ? askAgain(next, change.code, known) : [];
-      if (asking.length > 2 * mostAsked)
+      const askingEvents = change.isRaised ? askAgain(changedRound, change.code, known) : [];
+      // Each member that is asked again has two events.
+      if (askingEvents.length > 2 * mostAsked)
         return refuse(refusal('SLIP_NEEDED', { code: change.code, name: change.name }));
-      return accept(...set, ...asking);
+      return accept(...changeEvents, ...askingEvents);
     }
     const members = [{ enterpriseId, lines: [{ article: change.code, quantity }] }];
     const handOut = { roundId, members, isAdded: true, ...ifSet({ evidence, asksMember }) };
-    const unfit = handOutRefusal(next, { ...command, data: handOut }, known);
-    return unfit ? refuse(inOwnFields(unfit)) : accept(...set, ...handOutEvents(next, handOut, known));
+    const handOutRefused = handOutRefusal(changedRound, { ...command, data: handOut }, known);
+    return handOutRefused
+      ? refuse(withOwnFieldName(handOutRefused))
+      : accept(...changeEvents, ...handOutEvents(changedRound, handOut, known));
   },
 });

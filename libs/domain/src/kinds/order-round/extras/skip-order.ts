@@ -1,4 +1,4 @@
-// A week without an order still has goods from the shelf, and empties.
+// Lets a round go on without an order, so that members can still take goods from the shelf and return empties.
 import { accept } from '@jointly/kernel';
 import { bookOwnerCanAct, coordinatorsOnly } from '../../../authority';
 import { basketsAreBinding } from '../commands/order';

@@ -1,4 +1,5 @@
-// Reads an article of the round from what an officer states.
+// Reads an "extra" from an officer's input, and checks it. An extra is an article of one round that is not on the price
+// list, or has another price.
 import { Type } from '@sinclair/typebox';
 import { isEqual, pick } from 'es-toolkit';
 import { Decimal, ifSet, inputRefusal, optional, quantityValueSchema, type Refusal } from '@jointly/kernel';
@@ -40,11 +41,11 @@ export type ExtraInput = FieldValues<typeof extraInput>;
 
 const mostExtras = 100;
 
-const figuresOf = (extra: Omit<Extra, 'code'>) =>
+const pickFigures = (extra: Omit<Extra, 'code'>) =>
   pick(extra, ['source', 'basedOn', 'name', 'unit', 'unitPrice', 'taxRate', 'deposit', 'depositTaxRate']);
 
-export const hasSameFigures = (one: Extra, other: Omit<Extra, 'code'>): boolean =>
-  isEqual(figuresOf(one), figuresOf(other));
+export const hasSameFigures = (extra: Extra, candidate: Omit<Extra, 'code'>): boolean =>
+  isEqual(pickFigures(extra), pickFigures(candidate));
 
 function readFigures(listed: Articles, input: ExtraInput): Omit<Extra, 'code'> {
   const { source, basedOn, unitPrice, quantity = '0', received = '0' } = input;
@@ -62,13 +63,13 @@ function readFigures(listed: Articles, input: ExtraInput): Omit<Extra, 'code'> {
 }
 
 /** The article that the input corrects, or one of the round with the same figures, or else a new one. */
-export function readExtra(round: Round, listed: Articles, all: Articles, input: ExtraInput): Extra {
+export function readExtra(round: Round, listed: Articles, roundArticles: Articles, input: ExtraInput): Extra {
   const figures = readFigures(listed, input);
-  const earlier = round.extras?.find((one) =>
-    input.corrects === undefined ? hasSameFigures(one, figures) : one.code === input.corrects,
+  const earlier = round.extras?.find((extra) =>
+    input.corrects === undefined ? hasSameFigures(extra, figures) : extra.code === input.corrects,
   );
   const unitDecimals = Math.max(figures.unitDecimals, earlier?.unitDecimals ?? 0);
-  return { ...figures, unitDecimals, code: earlier?.code ?? newExtraCode(figures, all) };
+  return { ...figures, unitDecimals, code: earlier?.code ?? newExtraCode(figures, roundArticles) };
 }
 
 export function missingFieldRefusal(round: Round, listed: Articles, input: ExtraInput): Refusal | undefined {
@@ -101,13 +102,21 @@ export function unfitRefusal(round: Round, { code, name, source, basedOn = '' }:
   return isInvoiced ? refusal('EXTRA_INVOICED', { name }) : undefined;
 }
 
-/** Whether a member could pay more for it than before, or for other goods. */
+/** Calculates what one unit costs: without tax, with tax, and with tax and deposit. */
+function calculateUnitCosts({ unitPrice, taxRate, deposit, depositTaxRate = '0' }: Extra) {
+  const net = new Decimal(unitPrice?.amount ?? 0);
+  const gross = Decimal.sum(1, taxRate).times(net);
+  const grossDeposit = Decimal.sum(1, depositTaxRate).times(deposit?.amount ?? 0);
+  return { net, gross, withDeposit: gross.plus(grossDeposit) };
+}
+
+/** Whether a member could pay more for the extra after a correction, also because it starts to bear freight. */
 export function isRaised(round: Round, before: Extra, after: Extra): boolean {
-  const costs = ({ unitPrice, taxRate, deposit, depositTaxRate = '0' }: Extra) => {
-    const price = Decimal.sum(1, taxRate).times(unitPrice?.amount ?? 0);
-    const withDeposit = price.plus(Decimal.sum(1, depositTaxRate).times(deposit?.amount ?? 0));
-    return [new Decimal(unitPrice?.amount ?? 0), price, withDeposit];
-  };
-  const getsCharges = after.source === 'DELIVERY' && !sharesCharges(round, before.code);
-  return getsCharges || costs(after).some((cost, at) => cost.gt(costs(before)[at] ?? 0));
+  const startsToBearCharges = after.source === 'DELIVERY' && !sharesCharges(round, before.code);
+  if (startsToBearCharges) return true;
+  const oldCosts = calculateUnitCosts(before);
+  const newCosts = calculateUnitCosts(after);
+  return (
+    newCosts.net.gt(oldCosts.net) || newCosts.gross.gt(oldCosts.gross) || newCosts.withDeposit.gt(oldCosts.withDeposit)
+  );
 }

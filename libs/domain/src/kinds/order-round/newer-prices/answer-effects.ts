@@ -17,8 +17,8 @@ const rowsSchema = Type.Array(Type.Object({ name: Type.String({ format: 'visible
 function toRow({ article: code, quantity, most }: LineChange, lists: Lists, listId: string) {
   const article = getOrThrow(getOrThrow(lists, listId), code);
   const { name, unit, taxRate, deposit } = article;
-  const optionals = ifSet({ most: most && { value: most, unit }, deposit });
-  return { name, quantity: { value: quantity, unit }, unitPrice: listPriceOf(article), taxRate, ...optionals };
+  const optionalFields = ifSet({ most: most && { value: most, unit }, deposit });
+  return { name, quantity: { value: quantity, unit }, unitPrice: listPriceOf(article), taxRate, ...optionalFields };
 }
 
 /** The waiting lines at the old and the new prices, and the most that the basket can cost. */

@@ -1,4 +1,5 @@
-// What a newer list means for one line of a basket.
+// Decides what a newer price list means for one line of a basket. It compares the article as the member `accepted` it
+// with the article as it is `offered` by the newer list.
 import { Decimal } from '@jointly/kernel';
 import type { UnitPrice } from '../../../framework/price';
 import { unitPriceAt } from '../../../parts/tiers';
@@ -17,37 +18,43 @@ const withAndWithoutTax = (price: UnitPrice | undefined, taxRate = '0'): Decimal
   ['0', taxRate].map((rate) => new Decimal(rate).plus(1).times(price?.amount ?? 0));
 
 /** All that a unit can cost: its price at each of these sizes of the order, and its deposit. */
-const costsOf = (article: Article, sizes: readonly Decimal[]): Decimal[] => [
+const listUnitCosts = (article: Article, sizes: readonly Decimal[]): Decimal[] => [
   ...sizes.flatMap((size) => withAndWithoutTax(unitPriceAt(article.tiers, size), article.taxRate)),
   ...withAndWithoutTax(article.deposit, article.depositTaxRate),
 ];
 
-/** Capitals, accents and blanks make no other article. */
-const plain = (text: string): string =>
+/** Removes accents (the combining marks U+0300 to U+036F), blanks and capitals, since they make no other article. */
+const normalize = (text: string): string =>
   text
     .normalize('NFD')
     .replaceAll(/[\u0300-\u036f\s]/g, '')
     .toLowerCase();
 
 function compare(accepted: Article, offered: Article): LineOutcome | undefined {
-  if (plain(accepted.unit) !== plain(offered.unit)) return 'RESIZED';
+  if (normalize(accepted.unit) !== normalize(offered.unit)) return 'RESIZED';
   const sizes = [...accepted.tiers, ...offered.tiers].map(({ from }) => new Decimal(from));
-  const before = costsOf(accepted, sizes);
-  const rises = costsOf(offered, sizes).map((cost, place) => cost.cmp(before[place] ?? 0));
+  const before = listUnitCosts(accepted, sizes);
+  // Each comparison is 1 if the cost rises, and -1 if it falls.
+  const comparisons = listUnitCosts(offered, sizes).map((cost, index) => cost.cmp(before[index] ?? 0));
   // A member may get up to 10 % more of weighed goods than it asked for.
   const isWeighedNow = accepted.unitDecimals === 0 && offered.unitDecimals > 0;
-  if (isWeighedNow || plain(accepted.name) !== plain(offered.name)) return 'REPLACED';
-  if (rises.includes(1)) return 'DEARER';
-  return rises.includes(-1) ? 'CHEAPER' : undefined;
+  if (isWeighedNow || normalize(accepted.name) !== normalize(offered.name)) return 'REPLACED';
+  if (comparisons.includes(1)) return 'DEARER';
+  return comparisons.includes(-1) ? 'CHEAPER' : undefined;
 }
 
 /** A cache, since up to 2,000 baskets have the same article. */
-const compared = new WeakMap<Article, { readonly offered: Article; readonly outcome: LineOutcome | undefined }>();
+const lastComparisons = new WeakMap<
+  Article,
+  { readonly offered: Article; readonly outcome: LineOutcome | undefined }
+>();
 
 function compareOnce(accepted: Article, offered: Article): LineOutcome | undefined {
-  if (compared.get(accepted)?.offered !== offered)
-    compared.set(accepted, { offered, outcome: compare(accepted, offered) });
-  return compared.get(accepted)?.outcome;
+  const cached = lastComparisons.get(accepted);
+  if (cached?.offered === offered) return cached.outcome;
+  const outcome = compare(accepted, offered);
+  lastComparisons.set(accepted, { offered, outcome });
+  return outcome;
 }
 
 const fitsStep = ({ quantity, most = quantity }: BasketLine, { step }: Article): boolean =>

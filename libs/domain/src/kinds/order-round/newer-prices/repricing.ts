@@ -1,4 +1,6 @@
-// Brings the baskets of a round under a newer list.
+// Reprices the baskets of a round that takes a newer price list. A line that gets cheaper counts at once. A line that
+// gets dearer or no longer fits is "set aside": it doesn't count until the member accepts it, or a later list restores
+// it.
 import { uniq } from 'es-toolkit';
 import { ifSet, indexBy, lookUpFurther, money, type AssociationId, type StreamState } from '@jointly/kernel';
 import { requireExisting } from '../../../framework/existing';
@@ -25,14 +27,14 @@ export function listIdsIn({ priceListId, baskets, repricing }: Round): string[] 
   return [...ids];
 }
 
-/** @throws LookupsMissing */
+/** Looks up the articles of these price lists. @throws LookupsMissing */
 export function lookUpLists(known: object, association: AssociationId, ids: readonly string[]): Lists {
   const streams = Object.fromEntries(uniq(ids).map((id) => [id, priceListStream(association, id)]));
-  const found = lookUpFurther<PriceListState>(known as Record<string, StreamState>, streams);
-  return new Map(Object.entries(found).map(([id, { state }]) => [id, requireExisting(state).articles]));
+  const lookedUp = lookUpFurther<PriceListState>(known as Record<string, StreamState>, streams);
+  return new Map(Object.entries(lookedUp).map(([id, { state }]) => [id, requireExisting(state).articles]));
 }
 
-/** A step from one list to the next. */
+/** The change from one price list (`formerListId`) to the next (`priceListId`). */
 export interface ListChange {
   readonly lists: Lists;
   readonly formerListId: string;
@@ -51,38 +53,44 @@ function outcomeUnder({ lists, priceListId }: ListChange, line: BasketLine, acce
 }
 
 /** What becomes of those of these lines that the newer list changes. */
-export const changesTo = (lines: readonly BasketLine[], step: ListChange): LineChange[] =>
+export const changesTo = (lines: readonly BasketLine[], listChange: ListChange): LineChange[] =>
   lines.flatMap((line) => {
-    const outcome = outcomeUnder(step, line, step.formerListId);
-    return outcome ? { ...asLine(line), outcome, priceListId: step.formerListId } : [];
+    const outcome = outcomeUnder(listChange, line, listChange.formerListId);
+    return outcome ? { ...asLine(line), outcome, priceListId: listChange.formerListId } : [];
   });
 
 /** A line that was set aside is compared with what its member accepted, not with the prices that it did not accept. */
-function reviewed(change: LineChange, step: ListChange): LineChange {
-  const outcome = outcomeUnder(step, change, change.priceListId);
+function reviewSetAsideLine(change: LineChange, listChange: ListChange): LineChange {
+  const outcome = outcomeUnder(listChange, change, change.priceListId);
   return { ...change, outcome: outcome === undefined || outcome === 'CHEAPER' ? 'RESTORED' : outcome };
 }
 
-/** What this step does to the basket's lines, with those that were set aside before, if it changes anything for them. */
-export const changesIn = (basket: Basket, step: ListChange): LineChange[] => [
-  ...changesTo(basket.lines, step),
+/**
+ * Lists what the newer list does to the basket's lines. A line that was set aside is listed only if there is news for
+ * it.
+ */
+export const changesIn = (basket: Basket, listChange: ListChange): LineChange[] => [
+  ...changesTo(basket.lines, listChange),
   ...linesSetAside(basket).flatMap((change) => {
-    const next = reviewed(change, step);
-    const wasListed = getOrThrow(step.lists, step.formerListId).has(change.article);
-    const isOfferChanged = wasListed && outcomeUnder(step, change, step.formerListId) !== undefined;
-    const isSame = next.outcome === change.outcome && (!isOfferChanged || change.outcome === 'RESIZED');
-    return isSame ? [] : next;
+    const reviewed = reviewSetAsideLine(change, listChange);
+    const wasListed = getOrThrow(listChange.lists, listChange.formerListId).has(change.article);
+    const isOfferChanged = wasListed && outcomeUnder(listChange, change, listChange.formerListId) !== undefined;
+    const isSame = reviewed.outcome === change.outcome && (!isOfferChanged || change.outcome === 'RESIZED');
+    return isSame ? [] : reviewed;
   }),
 ];
 
-/** The lines that count after the step, and all that has changed since the member last answered. */
-function reprice(basket: Basket, step: ListChange) {
-  const latest = changesIn(basket, step);
+/** The lines that count under the newer list, and all that has changed since the member last answered. */
+function reprice(basket: Basket, listChange: ListChange) {
+  const latest = changesIn(basket, listChange);
   const byCode = indexBy(latest, 'article');
-  const kept = basket.lines.filter(({ article }) => stillCounts(byCode.get(article) ?? { outcome: 'CHEAPER' }));
+  const countingLines = basket.lines.filter(({ article }) => {
+    const change = byCode.get(article);
+    return !change || stillCounts(change);
+  });
   const restored = latest.filter(({ outcome }) => outcome === 'RESTORED').map(asLine);
   const earlier = basket.changes?.filter(({ article }) => !byCode.has(article)) ?? [];
-  return { lines: [...kept, ...restored], changes: [...latest, ...earlier] };
+  return { lines: [...countingLines, ...restored], changes: [...latest, ...earlier] };
 }
 
 /** No append has room for more baskets than this. */
@@ -93,16 +101,16 @@ export function repricingEvents(round: Round, lists: Lists): RoundEvent[] {
   if (!round.repricing) return [];
   const { roundId, priceListId, currency } = round;
   const { formerListId, baskets } = round.repricing;
-  const sizeOf = (basket: Basket) => 2 * (basket.lines.length + linesSetAside(basket).length);
-  const next = firstThatFit([...baskets.valueSeq().take(mostInAppend)], sizeOf);
-  return next.map((basket, place) => {
+  const estimateSize = (basket: Basket) => 2 * (basket.lines.length + linesSetAside(basket).length);
+  const batch = firstThatFit([...baskets.valueSeq().take(mostInAppend)], estimateSize);
+  return batch.map((basket, index) => {
     const { lines, changes } = reprice(basket, { lists, formerListId, priceListId });
     const { goods, limit } = basketValue(round, getOrThrow(lists, priceListId), lines);
     const amounts = { goods: money(goods, currency), limit: money(limit, currency) };
-    const more = place === next.length - 1 && next.length < baskets.size && { goesOn: true as const };
+    const continuation = index === batch.length - 1 && batch.length < baskets.size && { goesOn: true as const };
     return {
       type: 'BasketRepriced',
-      data: { roundId, enterpriseId: basket.enterpriseId, lines, ...amounts, changes, ...more },
+      data: { roundId, enterpriseId: basket.enterpriseId, lines, ...amounts, changes, ...continuation },
     };
   });
 }

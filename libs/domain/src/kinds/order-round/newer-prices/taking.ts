@@ -1,4 +1,5 @@
-// What follows if a round takes a newer version. The command and its preview both use this.
+// Calculates what follows if a round takes a newer version of its supply agreement: its terms, the baskets to reprice,
+// and the refusals. The command and its preview both use this.
 import { omit, pick } from 'es-toolkit';
 import { Decimal, ifSet, type Refusal } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
@@ -28,6 +29,7 @@ function mayRaiseFreight(agreed: SupplyTerms, offered: SupplyTerms): boolean {
   );
 }
 
+/** Whether any member has a basket, also an unconfirmed one, and so relies on the present terms. */
 const hasAnswers = ({ baskets, words }: Round): boolean =>
   !words.isEmpty() || baskets.some((basket) => basket.lines.length > 0 || linesSetAside(basket).length > 0);
 
@@ -38,11 +40,14 @@ export const keepsFreight = (round: Round, offered: SupplyTerms): boolean =>
 /** The newer terms, except for those that would ask more of members than they accepted with their baskets. */
 export function termsAfter(round: Round, offered: SupplyTerms): SupplyTerms {
   if (!hasAnswers(round)) return offered;
-  const kept = [...memberTerms, ...(keepsFreight(round, offered) ? freightTerms : [])];
-  return { ...omit(offered, kept), ...pick(round.terms, kept) };
+  const keptTerms = [...memberTerms, ...(keepsFreight(round, offered) ? freightTerms : [])];
+  return { ...omit(offered, keptTerms), ...pick(round.terms, keptTerms) };
 }
 
-/** The published step follows from the former one alone, so it reveals nothing about a basket. */
+/**
+ * Rescales the published progress if the minimum order changes. The result follows from the former progress alone, so
+ * it reveals nothing about a basket.
+ */
 function progressAfter({ progress, terms }: Round, { minimumOrder }: SupplyTerms): number | undefined {
   const before = terms.minimumOrder?.minor ?? 0;
   const after = minimumOrder?.minor ?? 0;
@@ -63,11 +68,11 @@ export const stepTo = (
 
 export function takingOf(round: Round, approved: ApprovedVersion, lists: Lists): RoundData<'RoundPricesChanged'> {
   const terms = termsAfter(round, approved.terms);
-  const step = stepTo(round, approved, lists);
+  const listChange = stepTo(round, approved, lists);
   // The most that a basket can cost includes all the freight.
   const changesLimits = terms.freight.minor !== round.terms.freight.minor;
   const repriced = round.baskets
-    .filter((basket) => (changesLimits && basket.lines.length > 0) || changesIn(basket, step).length > 0)
+    .filter((basket) => (changesLimits && basket.lines.length > 0) || changesIn(basket, listChange).length > 0)
     .sortBy(({ number }) => number);
   return {
     roundId: round.roundId,
@@ -78,12 +83,15 @@ export function takingOf(round: Round, approved: ApprovedVersion, lists: Lists):
   };
 }
 
-/** A paper or an order by phone was given at the present prices. It becomes a basket first, and then follows as any other. */
-function countOutdatedPapers(round: Round, terms: SupplyTerms, step: ListChange): number {
+/**
+ * Counts the unconfirmed baskets, on paper or by phone, that the newer prices would change. They were given at the
+ * present prices, so they have to be decided first. An unconfirmed answer to earlier prices (`accepts`) always counts.
+ */
+function countOutdatedPapers(round: Round, terms: SupplyTerms, listChange: ListChange): number {
   const changesLimits = terms.freight.minor !== round.terms.freight.minor;
-  return round.words.count(({ said }) => {
-    const lines = (said['lines'] ?? []) as readonly BasketLine[];
-    return 'accepts' in said || (changesLimits && lines.length > 0) || changesTo(lines, step).length > 0;
+  return round.words.count(({ said: input }) => {
+    const lines = (input['lines'] ?? []) as readonly BasketLine[];
+    return 'accepts' in input || (changesLimits && lines.length > 0) || changesTo(lines, listChange).length > 0;
   });
 }
 

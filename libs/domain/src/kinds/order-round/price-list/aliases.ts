@@ -6,7 +6,7 @@ import type { Articles } from './price-list';
 /** An alias that is the code of another article does not count. */
 const codesByAlias = oncePerState((articles: Articles) => {
   const pairs = [...articles.values()].flatMap(({ code, aliases = [] }) =>
-    aliases.map((aliase) => [aliase, code] as const),
+    aliases.map((alias) => [alias, code] as const),
   );
   return new Map(pairs.filter(([alias]) => !articles.has(alias)));
 });
@@ -22,8 +22,8 @@ export function withCodes<Input>(articles: Articles, input: Input): Input {
   if (codesByAlias(articles).size === 0) return input;
   let hasAlias = false;
   const resolve = (value: unknown, field: string): unknown => {
-    if (Array.isArray(value)) return value.map((one) => resolve(one, field));
-    if (isPlainObject(value)) return mapValues(value, (one, name) => resolve(one, String(name)));
+    if (Array.isArray(value)) return value.map((element) => resolve(element, field));
+    if (isPlainObject(value)) return mapValues(value, (fieldValue, name) => resolve(fieldValue, String(name)));
     if (typeof value !== 'string' || !namingFields.has(field)) return value;
     hasAlias ||= codeIn(articles, value) !== value;
     return codeIn(articles, value);

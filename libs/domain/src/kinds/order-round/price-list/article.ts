@@ -7,6 +7,7 @@ import {
   described,
   named,
   optional,
+  orThrow,
   quantityValueSchema,
   type Currency,
   type Refusal,
@@ -59,7 +60,8 @@ export const trimArticle = (article: Article): Article => ({
 });
 
 /** No member pays more than this for one unit. */
-export const listPriceOf = ({ tiers }: Article): UnitPrice => tiers[0]!.unitPrice;
+export const listPriceOf = ({ tiers }: Article): UnitPrice =>
+  orThrow(tiers[0], 'the first price of an article').unitPrice;
 
 /** Price × quantity in minor units, halves rounded away from zero. */
 export function minorAt({ amount, currency }: UnitPrice, quantity: Decimal | string): number {

@@ -67,14 +67,14 @@ export const articlesOf = ({ priceList }: PriceListLookups): Articles => require
 
 const articlesSoFar = (state: PriceListState): Articles => (state.status === 'ABSENT' ? OrderedMap() : state.articles);
 
-const part = objectSchema({
+const importSchema = objectSchema({
   priceListId: optional(idSchema, 'The list that an earlier request began. Absent for a new one.'),
   ...partFields,
   ...bookField,
   file: optional(evidenceSchema),
 });
 type Lookups = AssociationLookups & SupplierLookups;
-type Rule = Policy<Static<typeof part>, PriceListState, Lookups>;
+type Rule = Policy<Static<typeof importSchema>, PriceListState, Lookups>;
 
 const canBeContinued: Rule = ({ data }, state) => {
   if (data.priceListId === undefined) return undefined;
@@ -101,14 +101,14 @@ const hasValidArticles: Rule = ({ data: { articles } }, state, { association }) 
 
 export const newPriceListId = newOwnedIdOf('priceList');
 
-export const ImportPriceList = defineCommand<Static<typeof part>, PriceListState, Lookups, PriceListEvent>({
+export const ImportPriceList = defineCommand<Static<typeof importSchema>, PriceListState, Lookups, PriceListEvent>({
   type: 'ImportPriceList',
   description:
     'A coordinator imports a supplier’s price list, a long one in several requests. It has no effect until terms that name it are approved. One person is enough: prices count only once another person approves them.',
   stream: ({ association, id, data }) =>
     priceListStream(association, data.priceListId ?? newPriceListId(id, data.book)),
   lookups: withSupplier,
-  input: part,
+  input: importSchema,
   policies: [requiresRole('COORDINATOR', 'CDA'), bookOwnerCanAct, supplierIsActive, canBeContinued, hasValidArticles],
   decide: ({ id, data: { book, ...data } }) =>
     accept({

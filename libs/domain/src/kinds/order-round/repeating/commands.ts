@@ -36,13 +36,14 @@ const hasCluster: RhythmRule = ({ agreementId }, { association, data: { clusterI
   const source = clusterId
     ? clusterStream(association, clusterId)
     : orderRoundStream(association, roundIdOf(agreementId, 1));
-  const found = lookUpFurther<Absent | { readonly status: string }>(known, { source });
-  if (found['source']?.state.status !== 'ABSENT') return undefined;
+  const lookedUp = lookUpFurther<Absent | { readonly status: string }>(known, { source });
+  if (lookedUp['source']?.state.status !== 'ABSENT') return undefined;
   return clusterId ? noSuch('cluster', 'clusterId') : refusal('FIRST_ROUND_NEEDS_CLUSTER');
 };
 
 /** One rule, so that `viewerActions` leaves out both parts while the form is not filled in. */
-const isPossible: RhythmRule = (...asked) => hasPossibleDates(...asked) ?? hasCluster(...asked);
+const isPossible: RhythmRule = (agreement, request, known) =>
+  hasPossibleDates(agreement, request, known) ?? hasCluster(agreement, request, known);
 
 export const RepeatRounds = command({
   type: 'RepeatRounds',
@@ -51,9 +52,9 @@ export const RepeatRounds = command({
   fields: rhythmFields,
   allowed: [requiresRole('COORDINATOR'), bookOwnerCanAct],
   rules: [hasApprovedPrices, isPossible],
-  decide: (sent, agreement, { association }) => {
+  decide: (request, agreement, { association }) => {
     const { timeZone } = requireExisting(association.state);
-    return acceptWithDueRound({ type: 'RoundRhythmSet', data: { ...sent.data, timeZone } }, agreement, sent);
+    return acceptWithDueRound({ type: 'RoundRhythmSet', data: { ...request.data, timeZone } }, agreement, request);
   },
 });
 
@@ -73,6 +74,7 @@ const isComingDate: ActionRule<Agreement, { readonly closesAt: Instant }> = ({ r
   if (!rhythm) return refusal('ROUNDS_DO_NOT_REPEAT');
   const { closesAt } = data;
   if (closesAt > daysAfter(now, daysAhead)) return refusal('RHYTHM_TOO_FAR_AHEAD');
+  // The date is in the rhythm if it is the first one after the millisecond before it.
   const isInRhythm = closesAt > now && datesAfter(rhythm, later(closesAt, -1)).next().value.closesAt === closesAt;
   if (!isInRhythm) return refusal('NOT_A_COMING_DATE');
   return rhythm.lastDue && closesAt <= rhythm.lastDue.closesAt ? refusal('ROUND_OPENED_ALREADY') : undefined;
@@ -99,8 +101,8 @@ export const RestoreRoundDate = command({
   type: 'RestoreRoundDate',
   description:
     'A coordinator takes back the skip of a week. If its round would be open by now, it opens at once. One person is enough: it binds no member that does not agree.',
-  decide: (sent, agreement) =>
-    agreement.rhythm && isSkipped(agreement.rhythm, sent.data)
-      ? acceptWithDueRound({ type: 'RoundDateRestored', data: sent.data }, agreement, sent)
+  decide: (request, agreement) =>
+    agreement.rhythm && isSkipped(agreement.rhythm, request.data)
+      ? acceptWithDueRound({ type: 'RoundDateRestored', data: request.data }, agreement, request)
       : accept(),
 });

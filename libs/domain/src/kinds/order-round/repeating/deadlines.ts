@@ -1,4 +1,5 @@
-// When the next round of an agreement falls due. Without prices for its deadline none does, and new prices resume it.
+// Calculates when the next repeating round of an agreement is due to open. No round falls due without approved prices
+// that are valid until its deadline. New prices resume the rhythm.
 import { accept, latest, type Command, type Deadline, type Instant, type RecordedEvent } from '@jointly/kernel';
 import { requireExisting } from '../../../framework/existing';
 import type { AgreementEvent } from '../agreement/events';

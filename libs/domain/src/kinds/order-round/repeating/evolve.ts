@@ -9,20 +9,26 @@ interface WithRhythm {
 }
 type Event<Type extends RhythmEvent['type']> = RecordedEventOfType<RhythmEvent, Type>;
 
-const changing =
-  <Changed extends Pick<RecordedEvent, 'revision'>>(change: (rhythm: Rhythm, event: Changed) => Partial<Rhythm>) =>
-  <Agreement extends WithRhythm>(agreement: Agreement, event: Changed): Agreement => {
+/**
+ * Makes a fold that changes some fields of the rhythm and notes the event's revision. Without a rhythm, it does
+ * nothing.
+ */
+function changeRhythm<ChangingEvent extends Pick<RecordedEvent, 'revision'>>(
+  change: (rhythm: Rhythm, event: ChangingEvent) => Partial<Rhythm>,
+) {
+  return <Agreement extends WithRhythm>(agreement: Agreement, event: ChangingEvent): Agreement => {
     const { rhythm } = agreement;
     if (!rhythm) return agreement;
     return { ...agreement, rhythm: { ...rhythm, ...change(rhythm, event), revision: event.revision } };
   };
+}
 
 /** New prices let the rounds go on, from the first deadline that is still ahead. */
-export const withResumedRhythm = changing<Pick<RecordedEvent, 'revision' | 'recordedAt'>>((_rhythm, event) => ({
+export const withResumedRhythm = changeRhythm<Pick<RecordedEvent, 'revision' | 'recordedAt'>>((_rhythm, event) => ({
   resumedAt: event.recordedAt,
 }));
 
-const withSettledRound = changing<Event<'DueRoundNumbered' | 'DueRoundDropped'>>(({ lastDue }) =>
+const withSettledRound = changeRhythm<Event<'DueRoundNumbered' | 'DueRoundDropped'>>(({ lastDue }) =>
   lastDue ? { lastDue: { ...lastDue, isWaiting: false } } : {},
 );
 
@@ -36,14 +42,15 @@ export const rhythmFolds = {
     ...agreement,
     rhythm: undefined,
   }),
-  RoundDateSkipped: changing<Event<'RoundDateSkipped'>>(({ skipped, timeZone }, { data, recordedAt }) => ({
+  // Skips of weeks that are over are forgotten.
+  RoundDateSkipped: changeRhythm<Event<'RoundDateSkipped'>>(({ skipped, timeZone }, { data, recordedAt }) => ({
     skipped: [...skipped.filter((at) => at > recordedAt || isSameWeek(at, recordedAt, timeZone)), data.closesAt],
   })),
-  RoundDateRestored: changing<Event<'RoundDateRestored'>>(({ skipped, timeZone }, { data, recordedAt }) => ({
+  RoundDateRestored: changeRhythm<Event<'RoundDateRestored'>>(({ skipped, timeZone }, { data, recordedAt }) => ({
     skipped: skipped.filter((at) => !isSameWeek(at, data.closesAt, timeZone)),
     resumedAt: recordedAt,
   })),
-  RoundFellDue: changing<Event<'RoundFellDue'>>((_rhythm, { data }) => ({
+  RoundFellDue: changeRhythm<Event<'RoundFellDue'>>((_rhythm, { data }) => ({
     lastDue: { ...omit(data, ['agreementId']), isWaiting: true },
   })),
   DueRoundNumbered: withSettledRound,

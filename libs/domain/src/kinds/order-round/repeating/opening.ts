@@ -12,10 +12,15 @@ import { roundIdOf, type Agreement } from '../agreement/state';
 import type { Round, RoundState } from '../state';
 import { roundsCompared, standsFor } from './rhythm';
 
-/** The agreement's newest rounds, the oldest first. It has at least as many rounds as it has counted orders. */
-function newestRounds({ agreementId, orders }: Agreement, association: AssociationId, known: AssociationLookups) {
+/**
+ * Looks up the agreement's newest rounds, the oldest first. The agreement does not know how many rounds it has, only
+ * that there are at least as many as counted orders. So rounds are read in batches from there, until one does not
+ * exist.
+ */
+function lookUpNewestRounds({ agreementId, orders }: Agreement, association: AssociationId, known: AssociationLookups) {
   const rounds: Round[] = [];
-  for (let from = Math.max(1, orders.size - roundsCompared + 1); ; from += roundsCompared) {
+  const firstNumber = Math.max(1, orders.size - roundsCompared + 1);
+  for (let from = firstNumber; ; from += roundsCompared) {
     const ids = range(from, from + roundsCompared).map((number) => roundIdOf(agreementId, number));
     const streams = Object.fromEntries(ids.map((id) => [id, orderRoundStream(association, id)]));
     for (const { state } of Object.values(lookUpFurther<RoundState>(known, streams))) {
@@ -33,12 +38,14 @@ export const NumberDueRound = command({
   fields: { closesAt: instantSchema },
   allowed: [systemOnly],
   allowedWhenClosed: true,
-  decide: (sent, agreement, known: AssociationLookups) => {
-    const { data, now, association } = sent;
+  decide: (request, agreement, known: AssociationLookups) => {
+    const { data, now, association } = request;
     const { rhythm, agreementId } = agreement;
     if (!rhythm?.lastDue?.isWaiting || rhythm.lastDue.closesAt !== data.closesAt) return accept();
-    if (bookOwnerCanAct(sent, agreement, known)) return accept({ type: 'RoundRhythmStopped', data: { agreementId } });
-    const rounds = newestRounds(agreement, association, known);
+    // The rhythm stops if, for example, its consortium is being dissolved.
+    const ownerRefusal = bookOwnerCanAct(request, agreement, known);
+    if (ownerRefusal) return accept({ type: 'RoundRhythmStopped', data: { agreementId } });
+    const rounds = lookUpNewestRounds(agreement, association, known);
     if (rounds.some((round) => round.status !== 'CANCELLED' && standsFor(round, data, rhythm.timeZone)))
       return accept({ type: 'DueRoundDropped', data: { ...data, ground: 'WEEK_HAS_ROUND' } });
     if (data.closesAt <= now) return accept({ type: 'DueRoundDropped', data: { ...data, ground: 'TOO_LATE' } });

@@ -30,8 +30,8 @@ export interface Rhythm extends Series {
 /** The dates whose deadline is after this time, without an end. Each is counted from the first, so that none drifts. */
 export function* datesAfter(series: Series, after: Instant): Generator<RoundDates, never> {
   const { closesAt, deliveryAt, everyWeeks, timeZone } = series;
-  const passed = Math.floor(millisecondsBetween(closesAt, after) / days(7 * everyWeeks));
-  for (let count = Math.max(0, passed); ; count++) {
+  const periodsPassed = Math.floor(millisecondsBetween(closesAt, after) / days(7 * everyWeeks));
+  for (let count = Math.max(0, periodsPassed); ; count++) {
     const moved = (at: Instant) => calendarLater(at, { days: 7 * everyWeeks * count }, timeZone);
     const dates = { closesAt: moved(closesAt), ...ifSet({ deliveryAt: deliveryAt && moved(deliveryAt) }) };
     if (dates.closesAt > after) yield dates;
@@ -45,13 +45,13 @@ export const comingDates = (rhythm: Rhythm, from: Instant) =>
 export const openingOf = ({ daysOpen, timeZone }: Rhythm, { closesAt }: RoundDates): Instant =>
   calendarLater(closesAt, { days: -daysOpen }, timeZone);
 
-const dayOf = (at: Instant, timeZone: string) => localTime(at, timeZone).toPlainDate();
+const toLocalDay = (at: Instant, timeZone: string) => localTime(at, timeZone).toPlainDate();
 
 /** Weeks begin on Monday. */
-export function isSameWeek(one: Instant, other: Instant, timeZone: string): boolean {
-  if (Math.abs(millisecondsBetween(one, other)) > days(8)) return false;
-  const first = dayOf(one, timeZone);
-  const second = dayOf(other, timeZone);
+export function isSameWeek(time: Instant, otherTime: Instant, timeZone: string): boolean {
+  if (Math.abs(millisecondsBetween(time, otherTime)) > days(8)) return false;
+  const first = toLocalDay(time, timeZone);
+  const second = toLocalDay(otherTime, timeZone);
   return first.weekOfYear === second.weekOfYear;
 }
 
@@ -68,7 +68,7 @@ interface OpenedRound {
 /** Whether a round takes the place of this date: it was opened for the same week, or was moved to the same day. */
 export const standsFor = (round: OpenedRound, { closesAt }: RoundDates, timeZone: string): boolean =>
   isSameWeek(round.firstClosesAt ?? round.closesAt, closesAt, timeZone) ||
-  dayOf(round.closesAt, timeZone).equals(dayOf(closesAt, timeZone));
+  toLocalDay(round.closesAt, timeZone).equals(toLocalDay(closesAt, timeZone));
 
 /** How many of an agreement's newest rounds are compared with a date. */
 export const roundsCompared = 12;
