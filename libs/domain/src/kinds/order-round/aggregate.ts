@@ -1,6 +1,6 @@
 // Joins the state, the commands and the deadlines of an order round.
 import { sumBy } from 'es-toolkit';
-import { daysAfter, Decimal, type Aggregate, type Deadline, type Instant } from '@jointly/kernel';
+import { daysAfter, Decimal, orThrow, type Aggregate, type Deadline, type Instant } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { plainSnapshot } from '../../framework/snapshot';
 import { confirmationCommands } from '../../joint-action/confirmation-commands';
@@ -13,8 +13,10 @@ import type { RoundEvent } from './events';
 import { evolveRound } from './evolve';
 import { basketsIn, type Round, type RoundState } from './state';
 
+const daysToPlaceOrder = 14;
+
 /** The round fails unless it is ordered by this time, so that baskets don't bind their members for ever. */
-export const orderDueAt = ({ closesAt }: Pick<Round, 'closesAt'>): Instant => daysAfter(closesAt, 14);
+export const orderDueAt = ({ closesAt }: Pick<Round, 'closesAt'>): Instant => daysAfter(closesAt, daysToPlaceOrder);
 
 function deadlines(state: RoundState): Deadline[] {
   if (state.status === 'CLOSED') return [{ name: 'order', due: orderDueAt(state) }, ...phoneOrderDeadlines(state)];
@@ -26,18 +28,22 @@ function deadlines(state: RoundState): Deadline[] {
   ];
 }
 
+/** Publishes, in coarse steps, how near the baskets are to the supplier's minimum order. */
+function progressEvent(round: Round): RoundEvent {
+  const minimumOrder = orThrow(round.terms.minimumOrder, 'the minimum order of the round');
+  const goods = new Decimal(sumBy(basketsIn(round), (basket) => basket.goods));
+  const progress = stepOf(goods, new Decimal(minimumOrder.minor), round.openedIn);
+  return { type: 'PoolProgressTold', data: { progress } };
+}
+
 function passDeadline(state: RoundState, { name }: Deadline): RoundEvent[] {
   const round = requireExisting(state);
-  const { roundId, terms, openedIn } = round;
+  const { roundId } = round;
+  // The deadline of an order by phone is named after its id among the unconfirmed commands (`words`).
   if (round.words.has(name)) return [unopposedOrder(round, name)];
-  // The deadline `baskets` closes the baskets, and `order` lets the round fail.
-  if (name !== progressDeadline)
-    return [{ type: name === 'order' ? 'OrderRoundFailed' : 'BasketsClosed', data: { roundId } }];
-  // The deadline for progress publishes how near the baskets are to the minimum order.
-  const goods = new Decimal(sumBy(basketsIn(round), (basket) => basket.goods));
-  return [
-    { type: 'PoolProgressTold', data: { progress: stepOf(goods, new Decimal(terms.minimumOrder!.minor), openedIn) } },
-  ];
+  if (name === progressDeadline) return [progressEvent(round)];
+  if (name === 'order') return [{ type: 'OrderRoundFailed', data: { roundId } }];
+  return [{ type: 'BasketsClosed', data: { roundId } }];
 }
 
 export const orderRound: Aggregate<RoundState, RoundEvent> = {
@@ -63,6 +69,7 @@ export const orderRound: Aggregate<RoundState, RoundEvent> = {
       'ChooseRoundPlace',
       'AssignRoundPlace',
     ]),
+    // These can be recorded from a signed paper. Another person then confirms or rejects the record.
     ...confirmationCommands<Round, RoundEvent, 'roundId'>('OrderRound', roundApproval, [
       commands.SetBasket,
       commands.MoveRoundBasket,

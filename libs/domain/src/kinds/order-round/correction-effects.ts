@@ -11,17 +11,17 @@ import { isInOrder, type Round } from './state';
 
 function describeOrder(round: Round, articles: Articles, codes: readonly string[], member: EnterpriseId): Values {
   const { order, terms } = round;
-  const taken = takenInAll(round);
+  const takenByAll = takenInAll(round);
   const orderLines = codes.map((code) => {
     const { name, unit } = getOrThrow(articles, code);
-    const left = Decimal.max(0, new Decimal(receivedOf(round, code)).minus(taken.get(code) ?? 0));
+    const leftovers = Decimal.max(0, new Decimal(receivedOf(round, code)).minus(takenByAll.get(code) ?? 0));
     return {
       name,
       ordered: { value: orderedOf(round, code), unit },
       unitPrice: order?.lines.get(code)?.unitPrice,
       memberGets: { value: takenOf(round, member, code), unit },
-      othersGet: { value: new Decimal(taken.get(code) ?? 0).minus(takenOf(round, member, code)).toFixed(), unit },
-      leftovers: { value: left.toFixed(), unit },
+      othersGet: { value: new Decimal(takenByAll.get(code) ?? 0).minus(takenOf(round, member, code)).toFixed(), unit },
+      leftovers: { value: leftovers.toFixed(), unit },
     };
   });
   const isBelowMinimum = (order?.goods.minor ?? 0) < (terms.minimumOrder?.minor ?? 0);
@@ -30,15 +30,15 @@ function describeOrder(round: Round, articles: Articles, codes: readonly string[
 }
 
 /** Empty if the basket has left the order since the correction was recorded. */
-export function listOrderChanges(round: Round, articles: Articles, given: BasketCorrection): FieldChange[] {
-  if (!isInOrder(round.baskets.get(given.enterpriseId)) || round.allotting) return [];
-  const correction = { ...given, lines: wantedLines(given.lines) };
+export function listOrderChanges(round: Round, articles: Articles, entered: BasketCorrection): FieldChange[] {
+  if (!isInOrder(round.baskets.get(entered.enterpriseId)) || round.allotting) return [];
+  const correction = { ...entered, lines: wantedLines(entered.lines) };
   const { corrected, events } = followingRound(round, articles, correction);
   const after = events.reduce(
     (state, event) => (event.type === 'ArticleAllotted' ? withAllotment(state, event.data) : state),
     corrected,
   );
   const codes = changedArticles(round, correction);
-  const describe = (state: Round) => describeOrder(state, articles, codes, given.enterpriseId);
+  const describe = (state: Round) => describeOrder(state, articles, codes, entered.enterpriseId);
   return listChanges(describe(round), describe(after), {});
 }

@@ -5,11 +5,12 @@ import {
   daysAfter,
   Decimal,
   ifSet,
+  orThrow,
   partId,
   type EnterpriseId,
   type EventId,
-  type PersonId,
   type Instant,
+  type PersonId,
 } from '@jointly/kernel';
 import { withUnconfirmedCommands } from '../../authority/unconfirmed-commands';
 import { withWaiver } from '../../accounts/rules/waiver';
@@ -17,6 +18,7 @@ import { evolveByType, unchanged } from '../../framework/fold-table';
 import { grossAmountsOf } from '../../invoices/decision-lines';
 import { noProgress, withChangedPart, withToldProgress } from '../../parts/progress';
 import type { RoundData, RoundEvent } from './events';
+import { asBilled, byArticle, withConfirmation, withEmpties, withHandOut, withTaker } from './evolve-hand-outs';
 import {
   recountedArticles,
   withAcceptedFigure,
@@ -29,26 +31,22 @@ import {
   withSkippedOrder,
 } from './extras/folds';
 import { withNewerPrices, withoutRepricingOf } from './newer-prices/state';
+import { requireLastPaper } from './required-parts';
 import { isPlanFixed } from './rules/allotment';
 import { withCorrectedLines, withCorrectedOrder } from './rules/corrected-basket';
 import { afterCorrection } from './rules/correction';
 import { withMovedBasket } from './rules/moved-basket';
-import { takenOf } from './rules/quantities';
 import {
   withLeftOut,
   withPaper,
   withVoidedPaper,
   withWaitingCorrection,
   type Basket,
-  type HandedOut,
   type Round,
   type RoundState,
 } from './state';
 import type { OrderFigures } from './rules/order';
 import { withCorrectedCluster, withCorrectedTitle } from '../../parts/title';
-
-const byArticle = <Line extends { readonly article: string }>(lines: readonly Line[]) =>
-  Map(lines.map((line) => [line.article, line]));
 
 /** Sets a member's basket. It gets the next number when it first has lines, and keeps that number from then on. */
 function withBasket(round: Round, basket: Omit<Basket, 'number'>, eventId: EventId): Round {
@@ -62,8 +60,8 @@ function withBasket(round: Round, basket: Omit<Basket, 'number'>, eventId: Event
   return { ...withoutRepricingOf(round, basket.enterpriseId), baskets, numbered: Math.max(number, round.numbered) };
 }
 
-const pendingAllotment = (of: 'ORDER' | 'RECEIPT', articles: readonly string[]) =>
-  articles.length > 0 ? { of, articles, done: 0 } : undefined;
+const pendingAllotment = (stage: 'ORDER' | 'RECEIPT', articles: readonly string[]) =>
+  articles.length > 0 ? { of: stage, articles, done: 0 } : undefined;
 
 export const withOrder = (round: Round, { lines, goods, freight, total }: OrderFigures, orderedAt: Instant): Round => ({
   ...round,
@@ -75,26 +73,30 @@ export const withOrder = (round: Round, { lines, goods, freight, total }: OrderF
   ),
 });
 
-export function withAllotment(round: Round, { article, of, shares, othersStay }: RoundData<'ArticleAllotted'>): Round {
-  const field = of === 'ORDER' ? 'allotted' : 'replanned';
-  const quantities = Map(shares.map(({ enterpriseId, quantity }) => [enterpriseId, quantity]));
-  // After a corrected basket, articles are shared anew in one append, so none of them waits.
-  const { articles = [], done = 0 } = round.allotting ?? {};
-  const allotting = done + 1 < articles.length ? { of, articles, done: done + 1 } : undefined;
-  // Late goods also go to a member whose hand-out was recorded before they came.
-  const handOuts = round.handOuts.map((lines, member) =>
+/**
+ * Late goods also go to a member whose hand-out was recorded before they came. So its hand-out rises to its new share.
+ */
+function raiseHandOuts({ handOuts }: Round, article: string, quantities: Map<EnterpriseId, string>): Round['handOuts'] {
+  return handOuts.map((lines, member) =>
     lines.update(
       article,
       (line) => line && { ...line, quantity: Decimal.max(line.quantity, quantities.get(member) ?? 0).toFixed() },
     ),
   );
-  const staying = othersStay && (round.replanned.get(article) ?? round.allotted.get(article));
-  return {
-    ...round,
-    [field]: round[field].set(article, staying?.merge(quantities) ?? quantities),
-    allotting,
-    ...(of === 'RECEIPT' && { handOuts }),
-  };
+}
+
+/** Stores each member's share of one article: of what was ordered, or of what arrived. */
+export function withAllotment(round: Round, data: RoundData<'ArticleAllotted'>): Round {
+  const { article, of: stage, shares, othersStay } = data;
+  const quantities = Map(shares.map(({ enterpriseId, quantity }) => [enterpriseId, quantity]));
+  const earlierPlan = round.replanned.get(article) ?? round.allotted.get(article);
+  const plan = othersStay && earlierPlan ? earlierPlan.merge(quantities) : quantities;
+  // After a corrected basket, articles are shared anew in one append, so none of them waits.
+  const { articles = [], done = 0 } = round.allotting ?? {};
+  const allotting = done + 1 < articles.length ? { of: stage, articles, done: done + 1 } : undefined;
+  if (stage === 'ORDER') return { ...round, allotted: round.allotted.set(article, plan), allotting };
+  const handOuts = raiseHandOuts(round, article, quantities);
+  return { ...round, replanned: round.replanned.set(article, plan), allotting, handOuts };
 }
 
 /** The goods of a basket that is taken out after the order become leftovers. */
@@ -104,57 +106,48 @@ const withoutPlan = (round: Round, member: EnterpriseId): Round => ({
   replanned: round.replanned.map((shares) => shares.delete(member)),
 });
 
-/** A member that takes goods without having ordered gets an empty basket with the next number. */
-function withTaker(round: Round, enterpriseId: EnterpriseId): Round {
-  if (round.baskets.get(enterpriseId)?.number) return round;
-  const number = round.numbered + 1;
-  const baskets = round.baskets.set(enterpriseId, { enterpriseId, number, lines: [], goods: 0, limit: 0 });
-  return { ...round, baskets, numbered: number };
+function withReceipt(round: Round, data: RoundData<'RoundReceiptRecorded'>, at: Instant, recordedBy: PersonId): Round {
+  const { lines, replanned } = data;
+  const isBilledOrInvoiced = round.billing !== undefined || round.invoices.length > 0;
+  const hasLateGoods = isPlanFixed(round) && replanned.length > 0 && isBilledOrInvoiced;
+  return {
+    ...withRecorderOf(round, recountedArticles(round, lines), recordedBy),
+    status: round.billing ? 'BILLED' : 'RECEIVED',
+    receipt: {
+      receivedAt: round.receipt?.receivedAt ?? at,
+      recordedBy,
+      differences: byArticle(lines).map(({ quantity }) => quantity),
+      ...(round.invoices.length > 0 && { isRecounted: true as const }),
+    },
+    allotting: pendingAllotment('RECEIPT', replanned),
+    ...(hasLateGoods && { hasLateGoods }),
+    isUnbilled: true,
+  };
 }
 
-function withHandOut(round: Round, data: RoundData<'RoundGoodsHandedOut'>, by: PersonId): Round {
-  const unsigned = byArticle(data.unsigned ?? []);
-  const stated = byArticle(data.lines).map(({ article, quantity }): HandedOut => ({
-    quantity,
-    by,
-    ...ifSet({ unsigned: unsigned.get(article)?.quantity }),
-  }));
-  const handOuts = round.handOuts.update(data.enterpriseId, (earlier) => earlier?.merge(stated) ?? stated);
-  const changed = data.lines.filter(({ article, quantity }) => quantity !== takenOf(round, data.enterpriseId, article));
-  return withRecorderOf({ ...round, handOuts, isUnbilled: true }, [...byArticle(changed).keys()], by);
-}
-
-function withRecorder(
-  entries: Round['handOuts'],
-  member: EnterpriseId,
-  confirmed: readonly { readonly article: string }[],
-  by: PersonId,
-): Round['handOuts'] {
-  const codes = byArticle(confirmed);
-  return entries.update(member, (lines) => lines?.map((line, code) => (codes.has(code) ? { ...line, by } : line)));
-}
-
-const asBilled = (entries: Round['handOuts']) => entries.map((lines) => lines.map(({ by: _by, ...line }) => line));
-
-function withTaxedItem({ taxedItems = Map() }: Round, { enterpriseId, memberInvoice }: RoundData<'RoundMemberBilled'>) {
-  const itemId = partId('item', memberInvoice.billingId, enterpriseId);
-  return memberInvoice.taxes.length > 0 && { taxedItems: taxedItems.set(itemId, grossAmountsOf(memberInvoice)) };
-}
-
+/** Adds an invoice or a credit note to what its member was billed so far. */
 function withBill(round: Round, data: RoundData<'RoundMemberBilled'>): Round {
   const { enterpriseId, memberInvoice, sums } = data;
-  const { billingId = memberInvoice.billingId, lines = [], unsigned: before = 0 } = round.bills.get(enterpriseId) ?? {};
-  const unsigned = before + (data.unsigned ?? 0);
+  const earlierBill = round.bills.get(enterpriseId);
+  const unsigned = (earlierBill?.unsigned ?? 0) + (data.unsigned ?? 0);
   const bill = {
-    billingId,
-    lines: afterCorrection(lines, memberInvoice.lines),
+    billingId: earlierBill?.billingId ?? memberInvoice.billingId,
+    lines: afterCorrection(earlierBill?.lines ?? [], memberInvoice.lines),
     sums,
     ...(unsigned > 0 && { unsigned }),
   };
-  const billing = { ...round.billing!, done: round.billing!.done + 1 };
-  return { ...round, billing, bills: round.bills.set(enterpriseId, bill), ...withTaxedItem(round, data) };
+  const billing = orThrow(round.billing, 'the billing of a member’s invoice');
+  const billed = {
+    ...round,
+    billing: { ...billing, done: billing.done + 1 },
+    bills: round.bills.set(enterpriseId, bill),
+  };
+  if (memberInvoice.taxes.length === 0) return billed;
+  const itemId = partId('item', memberInvoice.billingId, enterpriseId);
+  return { ...billed, taxedItems: (round.taxedItems ?? Map()).set(itemId, grossAmountsOf(memberInvoice)) };
 }
 
+/** A second person has seen the receipt, by approving an invoice or by billing. */
 const withCheckedReceipt = (round: Round): Round =>
   round.receipt ? { ...round, receipt: omit(round.receipt, ['isRecounted']) } : round;
 
@@ -188,7 +181,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   RoundCollectionChanged: (round, { data }) => ({ ...round, ...data }),
   RoundPlacesSet: (round, { data }) => ({ ...omit(round, ['places', 'pickUp']), ...data }),
   RoundPlaceChosen: unchanged,
-  // It waits like a basket on paper, so the same commands confirm and reject it.
+  // An order by phone waits among the `words` like a basket on paper, so the same commands confirm and reject it.
   PhoneOrderRecorded: (round, { data: { wordId, ...basket }, metadata: { actor: recordedBy } }) => {
     const word = {
       wordId,
@@ -236,38 +229,17 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   ArticleAllotted: (round, { data }) => withAllotment(round, data),
   OrderRoundCancelled: (round) => ({ ...round, status: 'CANCELLED' }),
   OrderRoundFailed: (round) => ({ ...round, status: 'FAILED' }),
-  RoundReceiptRecorded: (round, { data: { lines, replanned }, occurredAt, metadata }) => ({
-    ...withRecorderOf(round, recountedArticles(round, lines), metadata.actor),
-    status: round.billing ? 'BILLED' : 'RECEIVED',
-    receipt: {
-      receivedAt: round.receipt?.receivedAt ?? occurredAt,
-      recordedBy: metadata.actor,
-      differences: byArticle(lines).map(({ quantity }) => quantity),
-      ...(round.invoices.length > 0 && { isRecounted: true as const }),
-    },
-    allotting: pendingAllotment('RECEIPT', replanned),
-    ...(isPlanFixed(round) && replanned.length > 0 && (round.billing ?? round.invoices[0]) && { hasLateGoods: true }),
-    isUnbilled: true,
-  }),
+  RoundReceiptRecorded: (round, { data, occurredAt, metadata }) => withReceipt(round, data, occurredAt, metadata.actor),
   RoundGoodsHandedOut: (round, { data, metadata }) =>
     withHandOut(withTaker(round, data.enterpriseId), data, metadata.actor),
-  RoundEmptiesReturned: (round, { data: { enterpriseId, lines }, metadata: { actor: by } }) => {
-    const stated = byArticle(lines).map(({ quantity }): HandedOut => ({ quantity, by }));
-    const empties = (round.empties ?? Map()).update(enterpriseId, (earlier) => earlier?.merge(stated) ?? stated);
-    const ofExtras = [...stated.keys()].filter((code) => round.extras?.has(code));
-    return { ...withRecorderOf(withTaker(round, enterpriseId), ofExtras, by), empties, isUnbilled: true };
-  },
+  RoundEmptiesReturned: (round, { data, metadata }) => withEmpties(round, data, metadata.actor),
   RoundExtraSet: (round, { data, metadata }) => withExtra(round, data, metadata.actor),
   RoundTakingAsked: (round, { data, metadata }) => withAsked(withTaker(round, data.enterpriseId), data, metadata.actor),
   RoundTakingWithdrawn: (round, { data }) => withoutAsked(round, data.enterpriseId, data.articles),
   RoundTakingAnswered: (round, { data }) => withAnswer(round, data),
   RoundFigureAccepted: (round, { data }) => withAcceptedFigure(round, data),
   RoundOrderSkipped: (round, { occurredAt, metadata }) => withSkippedOrder(round, occurredAt, metadata.actor),
-  RoundHandOutConfirmed: (round, { data: { enterpriseId, lines, empties }, metadata: { actor } }) => ({
-    ...round,
-    handOuts: withRecorder(round.handOuts, enterpriseId, lines, actor),
-    ...(round.empties && { empties: withRecorder(round.empties, enterpriseId, empties, actor) }),
-  }),
+  RoundHandOutConfirmed: (round, { data, metadata }) => withConfirmation(round, data, metadata.actor),
   RoundInvoiceRecorded: (round, { data, metadata: { actor: recordedBy, command } }) => {
     const { lines, freight, freeLines, grounds, corrects, ...owed } = omit(data, ['agreed', 'excess', 'evidence']);
     const approval = grounds.length > 0 && { approval: 'AWAITED' as const };
@@ -278,7 +250,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   // Only the last of the invoices can wait for approval.
   RoundInvoiceApproved: (round) => ({
     ...withCheckedReceipt(round),
-    invoices: [...round.invoices.slice(0, -1), { ...omit(round.invoices.at(-1)!, ['replaces']), approval: 'GIVEN' }],
+    invoices: [...round.invoices.slice(0, -1), { ...omit(requireLastPaper(round), ['replaces']), approval: 'GIVEN' }],
   }),
   RoundInvoiceVoided: (round, { data }) => withVoidedPaper(round, data.invoiceId),
   RoundBilled: (round, { data }) => ({

@@ -17,7 +17,10 @@ const roundFact = ({ roundId }: Round, fact: FactWithoutAction): NewFact => ({
 
 const basketQuantity = (count: 0 | 1) => ({ value: String(count), unit: 'basket' });
 
-/** The commitment of a basket. One that was emptied, also by newer prices, or left out counts neither for nor against the member. */
+/**
+ * States a member's commitment by its basket, and replaces the earlier one. A basket that was emptied or left out of
+ * the order is not binding, and counts neither for nor against the member.
+ */
 function committedFacts(
   before: RoundState,
   { data: { enterpriseId: enterprise }, eventId }: { data: { enterpriseId: EnterpriseId }; eventId: string },
@@ -37,17 +40,21 @@ function savingFacts(round: Round, { enterpriseId: enterprise, sums }: RoundData
   const { covered, alone, saving } = sums;
   if (covered === 0 && !round.bills.get(enterprise)?.sums.covered) return [];
   const { basis, currency } = round;
-  const against = { baseline: versionIdOf(round), basis, class: baselineClass[basis] };
+  const baseline = { baseline: versionIdOf(round), basis, class: baselineClass[basis] };
   const costs = { baselineCost: money(alone, currency), jointCost: money(alone - saving, currency) };
   const quantity = basketQuantity(covered > 0 ? 1 : 0);
-  return [roundFact(round, { fact: 'saving', stage: 'REALISED', enterprise, ...against, quantity, ...costs })];
+  return [roundFact(round, { fact: 'saving', stage: 'REALISED', enterprise, ...baseline, quantity, ...costs })];
 }
 
-/** There is no tie to correct until the first invoices. */
+/**
+ * A tie says which members took goods together. It is stated with the first invoices, so only then can it be corrected.
+ */
 function correctedTie(round: Round): NewFact[] {
   const tookGoods = (basket: Basket) => [...takenBy(round, basket).values()].some((quantity) => quantity !== '0');
   if (round.bills.isEmpty()) return [];
-  const parties = takersIn(round).flatMap((basket) => (tookGoods(basket) ? basket.enterpriseId : []));
+  const parties = takersIn(round)
+    .filter(tookGoods)
+    .map(({ enterpriseId }) => enterpriseId);
   return [roundFact(round, { fact: 'tie', parties, isCorrection: true })];
 }
 

@@ -1,4 +1,6 @@
-// What a second person decides on: a version of a supply agreement, and a supplier's invoice that differs.
+// Says which events open and close a proposal for a second person, and what that person is shown: the values `before`
+// it, and its `effects`. This covers versions of a supply agreement, baskets that officers enter, and suppliers'
+// invoices.
 import { indexBy, money, type EnterpriseId, type JsonObject } from '@jointly/kernel';
 import type { Values } from '../../framework/changes';
 import { absoluteAmount, type ProposalsOf } from '../../framework/proposals';
@@ -46,7 +48,7 @@ const savedBasket = {
 };
 
 /** The invoice that the waiting paper credits, and the paper that its approval voids. */
-function relatedPapers({ invoices }: Round, credits: string | undefined): Values {
+function describeRelatedPapers({ invoices }: Round, credits: string | undefined): Values {
   const replaced = invoices.at(-1)?.replaces?.paper.owed;
   return {
     credits: invoices.find(({ owed }) => owed.invoiceId === credits)?.owed.number,
@@ -55,7 +57,10 @@ function relatedPapers({ invoices }: Round, credits: string | undefined): Values
   };
 }
 
-/** Each line of a credit note stands beside its invoice, and each line of an invoice beside what was received and agreed. */
+/**
+ * Each line of a credit note stands beside its invoice, and each line of an invoice beside what was received and
+ * agreed.
+ */
 export function describeFormerPrices(
   { lines = [], credits = '' }: { readonly lines?: readonly { readonly article: string }[]; readonly credits?: string },
   round: Round,
@@ -72,7 +77,8 @@ export function describeFormerPrices(
   };
 }
 
-function voidedPaper({ invoiceId }: JsonObject, { invoices }: Round): Values {
+/** Shows the paper's own details in place of its id. */
+function describeVoidedPaper({ invoiceId }: JsonObject, { invoices }: Round): Values {
   const { supplierId, number, total, invoicedAt } =
     invoices.find(({ owed }) => owed.invoiceId === invoiceId)?.owed ?? {};
   return { invoiceId: undefined, supplierId, number, total, invoicedAt };
@@ -111,10 +117,11 @@ export const roundProposals: ProposalsOf<RoundEvent, Round> = {
     RoundInvoiceRecorded: {
       leftOut: ['agreementId', 'beyondOrder', 'excess', 'corrects'],
       // Both amounts are about all papers of the round.
-      effects: ({ freight, excess, agreed: { minor, currency }, ...paper }, round) => {
-        const difference = excess?.minor ?? netAmountOf({ ...paper, freight: freight.minor }) - minor;
-        const sums = { invoiced: money(minor + difference, currency), difference: money(difference, currency) };
-        return { ...sums, ...relatedPapers(round, paper.credits) };
+      effects: ({ freight, excess, agreed, ...paper }, round) => {
+        const { currency } = agreed;
+        const difference = excess?.minor ?? netAmountOf({ ...paper, freight: freight.minor }) - agreed.minor;
+        const sums = { invoiced: money(agreed.minor + difference, currency), difference: money(difference, currency) };
+        return { ...sums, ...describeRelatedPapers(round, paper.credits) };
       },
       // The waiting paper is the last one.
       before: (paper, round) => describeFormerPrices(paper, { ...round, invoices: round.invoices.slice(0, -1) }),
@@ -131,8 +138,8 @@ export const roundProposals: ProposalsOf<RoundEvent, Round> = {
     // The API lists the lines with their prices, which the round's state does not contain.
     AnswerNewPrices: { effects: () => ({ version: undefined, accepts: undefined }) },
     CorrectBasket: savedBasket,
-    MoveRoundBasket: { effects: (said, round) => describeMovedBasket(said as unknown as MovedBetween, round) },
-    VoidRoundInvoice: { effects: voidedPaper },
+    MoveRoundBasket: { effects: (input, round) => describeMovedBasket(input as unknown as MovedBetween, round) },
+    VoidRoundInvoice: { effects: describeVoidedPaper },
   },
   approved: { RoundInvoiceApproved: 'invoiceId' },
   rejected: { RoundInvoiceVoided: 'invoiceId' },

@@ -1,4 +1,5 @@
-// Who got goods in a round, and what their bills are compared with.
+// Translates a round into the facts behind members' results: who got goods (`tookPart`), when (`happened`), and what
+// each bill is compared with (`compared`).
 import { sumMinor, type ResultFact } from '@jointly/kernel';
 import type { ResultTable } from '../../framework/fact-table';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -26,16 +27,19 @@ export const roundResults: ResultTable<RoundState, RoundEvent> = {
     // Returned empties pay a part of the bill. They don't make its goods cheaper.
     const bill = sums.total - sumMinor(lines.filter(({ kind }) => kind === 'EMPTIES'));
     const baselines = sums.covered > 0 ? [{ basis, class: baselineClass[basis], minor: sums.alone }] : [];
-    // A relief also takes off the fee and the tax on shared lines, which the bill's own `saving` leaves out.
-    const compared = sums.alone - sums.saving - furtherRelief(lines, sums);
+    // This is what the compared goods cost in the round, with their part of all charges.
+    const compared = sums.alone - sums.saving - calculateFurtherRelief(lines, sums);
     return [{ fact: 'compared', action: actionOf(round), enterprise, bill, compared, baselines, at }];
   },
 };
 
-/** The compared goods' share of the relief that exceeds the shared lines. What only takes back tax lowers no cost. */
-function furtherRelief(lines: MemberBill['lines'], { covered, goods }: MemberBill['sums']): number {
-  const sumOf = (wanted: string) => sumMinor(lines.filter(({ kind }) => kind === wanted));
-  const beyondShared = -sumOf('RELIEF') - Math.max(0, sumOf('OTHER')) - sumOf('SUPPLIER_TAX');
+/**
+ * A relief takes off what a bill exceeds the basket's limit by. The bill's `saving` counts it only up to the shared
+ * lines (`OTHER`). This calculates the compared goods' share of the rest. What only takes back tax lowers no cost.
+ */
+function calculateFurtherRelief(lines: MemberBill['lines'], { covered, goods }: MemberBill['sums']): number {
+  const sumKind = (wantedKind: string) => sumMinor(lines.filter(({ kind }) => kind === wantedKind));
+  const beyondShared = -sumKind('RELIEF') - Math.max(0, sumKind('OTHER')) - sumKind('SUPPLIER_TAX');
   return beyondShared > 0 && covered > 0 ? Math.round(beyondShared * (covered / goods)) : 0;
 }
 

@@ -11,7 +11,7 @@ import {
 } from '../../accounts/settlement/postings';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import { postOwnShare } from '../../accounts/settlement/own-share';
-import type { RoundEvent } from './events';
+import type { RoundData, RoundEvent } from './events';
 import type { Owed } from './events/billing';
 
 /**
@@ -28,45 +28,12 @@ export const roundSettlementProcess = defineProcessManager<RoundEvent>('round-se
   RoundOrderCorrected: ({ data }) => countOrder(data),
   OrderRoundCancelled: ({ data }) => countOrder(data),
   ArticleAllotted: ({ data }) => continueIfUnfinished(data),
+  // An invoice with `grounds` for approval is owed only once it is approved.
   RoundInvoiceRecorded: ({ data }) => [...(data.grounds.length > 0 ? [] : postInvoice(data)), ...countOrder(data)],
   RoundInvoiceApproved: ({ data }) => postInvoice(data),
-  RoundInvoiceVoided: ({ data }) => {
-    const { supplierId, invoiceId: undoes, recovered, wasOwed, invoicedAt: datedAt } = data;
-    if (!wasOwed) return countOrder(data);
-    return [
-      ...postCancellation(supplierParty(supplierId), {
-        itemId: `${undoes}_void`,
-        action: actionOf(data),
-        undoes,
-        datedAt,
-      }),
-      ...postRecoveredTax(data, `${undoes}_tax_void`, -recovered.minor, datedAt),
-      ...countOrder(data),
-    ];
-  },
+  RoundInvoiceVoided: ({ data }) => [...(data.wasOwed ? postVoiding(data) : []), ...countOrder(data)],
   RoundBilled: ({ data }) => postOwnShare(actionOf(data), data.billingId, data.change),
-  RoundMemberBilled: ({ data }) => {
-    const { billingId, corrects, total: amount, dueAt, lines } = data.memberInvoice;
-    const { unsigned = 0 } = data;
-    // The debt and the invoice are two things, so each has an id of its own.
-    const debtItemId = (billing: string): string => partId('item', billing, data.enterpriseId);
-    const debt = {
-      itemId: debtItemId(billingId),
-      action: actionOf(data),
-      amount,
-      dueAt,
-      ...(unsigned > 0 && { unsigned }),
-    };
-    const undoes = corrects !== undefined && amount.minor < 0 ? debtItemId(corrects) : undefined;
-    const correction = { undoes, corrects: true as const, ...(corrects !== undefined && { revises: true as const }) };
-    // Empties correct no bill, so what a dispute took off the bill does not use them up.
-    const isForEmpties =
-      data.isForEmpties ??
-      (lines.some(({ kind }) => kind === 'EMPTIES') &&
-        lines.every(({ kind }) => kind === 'EMPTIES' || kind === 'SUPPLIER_TAX'));
-    const posting = postDebt(memberParty(data.enterpriseId), isForEmpties ? debt : { ...debt, ...correction });
-    return [...posting, ...continueIfUnfinished(data)];
-  },
+  RoundMemberBilled: ({ data }) => [...postMemberDebt(data), ...continueIfUnfinished(data)],
 });
 
 interface OfRound {
@@ -80,6 +47,46 @@ const countOrder = ({ roundId, agreementId }: OfRound & { readonly agreementId?:
 
 const continueIfUnfinished = ({ roundId, goesOn }: OfRound & { readonly goesOn?: true }): Reaction[] =>
   goesOn ? [{ type: 'ContinueRound', data: { roundId } }] : [];
+
+/** Whether a member's document only pays back the deposits on empties. */
+function hasOnlyEmpties({ lines }: RoundData<'RoundMemberBilled'>['memberInvoice']): boolean {
+  const hasEmpties = lines.some(({ kind }) => kind === 'EMPTIES');
+  return hasEmpties && lines.every(({ kind }) => kind === 'EMPTIES' || kind === 'SUPPLIER_TAX');
+}
+
+/**
+ * Posts a member's invoice or credit note to its account. A credit note lowers the debt of the invoice that it
+ * corrects.
+ */
+function postMemberDebt(data: RoundData<'RoundMemberBilled'>) {
+  const { enterpriseId, memberInvoice, unsigned = 0 } = data;
+  const { billingId, corrects, total: amount, dueAt } = memberInvoice;
+  const member = memberParty(enterpriseId);
+  // The debt and the invoice are two things, so each has an id of its own.
+  const debtItemId = (billing: string): string => partId('item', billing, enterpriseId);
+  const debt = {
+    itemId: debtItemId(billingId),
+    action: actionOf(data),
+    amount,
+    dueAt,
+    ...(unsigned > 0 && { unsigned }),
+  };
+  // Empties correct no bill, so what a dispute took off the bill does not use them up.
+  if (data.isForEmpties ?? hasOnlyEmpties(memberInvoice)) return postDebt(member, debt);
+  const isRevision = corrects !== undefined;
+  const undoes = isRevision && amount.minor < 0 ? debtItemId(corrects) : undefined;
+  return postDebt(member, { ...debt, undoes, corrects: true, ...(isRevision && { revises: true }) });
+}
+
+/** Cancels a supplier's invoice or credit note and its recovered tax, at the date of that document. */
+function postVoiding(owed: Owed): Reaction[] {
+  const { supplierId, invoiceId, recovered, invoicedAt: datedAt } = owed;
+  const cancellation = { itemId: `${invoiceId}_void`, action: actionOf(owed), undoes: invoiceId, datedAt };
+  return [
+    ...postCancellation(supplierParty(supplierId), cancellation),
+    ...postRecoveredTax(owed, `${invoiceId}_tax_void`, -recovered.minor, datedAt),
+  ];
+}
 
 /** A credit note is posted as the opposite of an invoice. */
 function postInvoice(owed: Owed): Reaction[] {

@@ -1,5 +1,7 @@
-// The state of an order round. Quantities are decimal text, and amounts without a currency are in minor units.
-import { omit, partition, sortBy } from 'es-toolkit';
+// The state of an order round. Members fill baskets, which become one order with a supplier. The goods are allotted to
+// the baskets, handed out and billed. A "paper" is a supplier's invoice or credit note. Quantities are decimal text,
+// and amounts without a currency are in minor units.
+import { omit, sortBy } from 'es-toolkit';
 import { withWaiver, type Waivers } from '../../accounts/rules/waiver';
 import type { Map, OrderedMap } from 'immutable';
 import type { EnterpriseId, EventId, Instant, Money, PersonId } from '@jointly/kernel';
@@ -21,12 +23,16 @@ export interface Basket {
   /** From 1, in the order in which baskets first had lines or a hand-out. Zero until then. It decides ties. */
   readonly number: number;
   readonly lines: readonly BasketLine[];
+  /** The value of its lines at list prices. */
   readonly goods: number;
+  /** The most that it can cost without tax. */
   readonly limit: number;
   readonly leftOut?: true;
   /** Set if an officer entered it without a paper. Only such a basket can be replaced in the same way. */
   readonly byPhone?: true;
-  /** What newer prices did to its lines since the member last answered. Those that don't count are not among `lines`. */
+  /**
+   * What newer prices did to its lines since the member last answered. Those that don't count are not among `lines`.
+   */
   readonly changes?: readonly LineChange[];
   /** The event that stated the member's commitment last. */
   readonly statedIn?: EventId | undefined;
@@ -71,7 +77,9 @@ export interface SupplierInvoice {
   /** Set if it favoured the firm of the officer who entered it. `recordedBy` is then the person who approved that. */
   readonly isSeenByTwo?: true;
   readonly isForLateGoods?: true;
-  /** While it waits: the paper that it corrects. That one is still owed, and gets its place back if this one is voided. */
+  /**
+   * While it waits: the paper that it corrects. That one is still owed, and gets its place back if this one is voided.
+   */
   readonly replaces?: { readonly paper: SupplierInvoice; readonly place: number };
 }
 
@@ -96,6 +104,7 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   readonly openedIn: EventId;
   /** The deadline with which it was opened. Absent if it has not been moved. */
   readonly firstClosesAt?: Instant;
+  /** Commands from signed papers and orders by phone that another person still has to confirm. */
   readonly words: UnconfirmedCommands;
   /** When the orders by phone among the `words` bind, by their ids. Only those of which the member was told. */
   readonly phoneOrdersBindAt?: Map<string, Instant>;
@@ -108,6 +117,7 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   /** Present while baskets remain to be brought under a newer list. They stand here as they were. */
   readonly repricing?: { readonly formerListId: string; readonly baskets: OrderedMap<EnterpriseId, Basket> };
   readonly order?: Order;
+  /** The members' shares of the order. */
   readonly allotted: Allotments;
   /** Only the articles that were allotted again after the receipt. */
   readonly replanned: Allotments;
@@ -116,9 +126,10 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
     | { readonly of: 'ORDER' | 'RECEIPT'; readonly articles: readonly string[]; readonly done: number }
     | undefined;
   readonly receipt?: Receipt;
+  /** What each member took of each article, where that differs from its share. */
   readonly handOuts: Map<EnterpriseId, Map<string, HandedOut>>;
   readonly empties?: Map<EnterpriseId, Map<string, HandedOut>>;
-  /** The round's own articles, by their codes. */
+  /** The articles that are not on the price list, or have another price, by their codes. */
   readonly extras?: OrderedMap<string, RoundExtra>;
   /** What members are asked to confirm, beyond what they take. */
   readonly asked?: Map<EnterpriseId, Map<string, Required<Omit<HandedOut, 'unsigned'>>>>;
@@ -148,7 +159,10 @@ export type RoundState = Round | Absent;
 export const basketsIn = ({ baskets }: Pick<Round, 'baskets'>): Basket[] =>
   sortBy([...baskets.values()].filter(isInOrder), ['number']);
 
-/** The baskets that count, and those of the members that only take leftovers or return empties, in the order of their numbers. */
+/**
+ * The baskets that count, and those of the members that only take leftovers or return empties, in the order of their
+ * numbers.
+ */
 export const takersIn = ({ baskets, handOuts, empties }: Round): Basket[] =>
   sortBy(
     [...baskets.values()].filter(
@@ -171,36 +185,50 @@ export const isCalledOff = ({ status }: Pick<Round, 'status'>): boolean =>
 
 export const isOrderSkipped = ({ order }: Pick<Round, 'order'>): boolean => order?.lines.isEmpty() === true;
 
-export const withLeftOut = (round: Round, members: readonly EnterpriseId[]): Round => ({
-  ...members.reduce((all, id) => withWaiver(all, id, 0), round),
-  baskets: members.reduce(
-    (all, id) => all.update(id, (basket) => basket && { ...basket, leftOut: true }),
-    round.baskets,
-  ),
-});
+/** Leaves these members' baskets out of the order, and ends their waivers. */
+export function withLeftOut(round: Round, members: readonly EnterpriseId[]): Round {
+  let withoutWaivers = round;
+  let { baskets } = round;
+  for (const member of members) {
+    withoutWaivers = withWaiver(withoutWaivers, member, 0);
+    baskets = baskets.update(member, (basket) => basket && { ...basket, leftOut: true });
+  }
+  return { ...withoutWaivers, baskets };
+}
 
-/** An invoice that has only free lines is about neither the first goods nor late ones. */
+/** Whether a paper is an invoice of the round's supplier for goods. One with only lines that are no articles is not. */
 export const isForGoods = ({ supplierId }: Round, { owed, lines, freeLines }: SupplierInvoice): boolean =>
   owed.supplierId === supplierId && !owed.credits && (lines.length > 0 || !freeLines);
 
-export const withPaper = (round: Round, paper: SupplierInvoice): Round => ({
-  ...round,
-  ...(round.hasLateGoods && isForGoods(round, paper)
-    ? { invoices: [...round.invoices, { ...paper, isForLateGoods: true }], hasLateGoods: undefined }
-    : { invoices: [...round.invoices, paper] }),
-  isUnbilled: true,
-});
-
-export function withoutPaper(round: Round, invoiceId: string): Round {
-  const [[voided], invoices] = partition(round.invoices, ({ owed }) => owed.invoiceId === invoiceId);
-  const sharedId = voided?.owed.credits ?? invoiceId;
-  const billed = round.billing?.invoiceWeights?.find((sharing) => sharing.invoiceId === sharedId);
-  const sharing = voided &&
-    billed && { voidedSharings: [...(round.voidedSharings ?? []), { paper: voided, ...omit(billed, ['invoiceId']) }] };
-  return { ...round, invoices, ...(voided?.isForLateGoods && { hasLateGoods: true }), ...sharing, isUnbilled: true };
+/** Adds a paper. If goods came late, the next invoice for goods is the one for them. */
+export function withPaper(round: Round, paper: SupplierInvoice): Round {
+  const isForLateGoods = round.hasLateGoods && isForGoods(round, paper);
+  if (!isForLateGoods) return { ...round, invoices: [...round.invoices, paper], isUnbilled: true };
+  const invoices = [...round.invoices, { ...paper, isForLateGoods }];
+  return { ...round, invoices, hasLateGoods: undefined, isUnbilled: true };
 }
 
-/** The round with a correction that waits. All figures show it in place of the wrong paper, and none can be billed yet. */
+/** Removes a paper. If members have shared its free lines, the weights are kept for a paper that takes its place. */
+export function withoutPaper(round: Round, invoiceId: string): Round {
+  const removed = round.invoices.find(({ owed }) => owed.invoiceId === invoiceId);
+  const invoices = round.invoices.filter(({ owed }) => owed.invoiceId !== invoiceId);
+  if (!removed) return { ...round, invoices, isUnbilled: true };
+  // The weights of a credit note are those of its invoice.
+  const weightedId = removed.owed.credits ?? invoiceId;
+  const weights = round.billing?.invoiceWeights?.find((sharing) => sharing.invoiceId === weightedId);
+  const voidedSharing = weights && { paper: removed, ...omit(weights, ['invoiceId']) };
+  return {
+    ...round,
+    invoices,
+    ...(removed.isForLateGoods && { hasLateGoods: true }),
+    ...(voidedSharing && { voidedSharings: [...(round.voidedSharings ?? []), voidedSharing] }),
+    isUnbilled: true,
+  };
+}
+
+/**
+ * The round with a correction that waits. All figures show it in place of the wrong paper, and none can be billed yet.
+ */
 export function withWaitingCorrection(round: Round, correction: SupplierInvoice, corrects: string): Round {
   const place = round.invoices.findIndex(({ owed }) => owed.invoiceId === corrects);
   const paper = round.invoices[place];

@@ -1,4 +1,5 @@
-// A member fills its basket. It binds from the deadline on.
+// A member fills its basket with what it wants to order in a round. The basket binds the member from the deadline on.
+// An officer can also enter a basket from a signed paper, which another person then confirms.
 import {
   accept,
   Decimal,
@@ -49,7 +50,10 @@ export const shownVersionField = {
   ),
 };
 
-/** A paper that still waits has no line that newer prices have changed. */
+/**
+ * The round must still have the prices that the member saw. A confirmed paper needs no check, since a round can't take
+ * newer prices that would change a waiting paper.
+ */
 export const isAtShownPrices: RoundRule<OnBehalf & { readonly version?: number }> = (round, { data }) =>
   data.confirmed || (data.version ?? round.version) === round.version ? undefined : refusal('PRICES_CHANGED');
 
@@ -104,34 +108,38 @@ const isMember: BasketRule = (round, command, known) => requiresMembership(comma
 /** What every basket has to meet before the order, whoever enters it. */
 export const basketRules: readonly BasketRule[] = [isMember, basketsAreOpen, isAtShownPrices, hasRoom, hasValidLines];
 
-/** After the order, this command only takes a basket out, and not by its member. After the delivery, a hand-out comes first. */
+/**
+ * After the order is placed, a basket can only be emptied, and not by its own member. Once the goods have arrived, a
+ * hand-out must first record that the member took none of them.
+ */
 const isOpenOrTakenOut: BasketRule = (round, command, known) => {
   // The lines are read last, since `viewerActions` asks without them.
   const isByOfficer = round.order && consentOf(command, known, 'COMMIT').how !== 'DELEGATE';
   if (!isByOfficer || command.data.lines.length > 0) return basketsAreOpen(round, command, known);
   const basket = round.baskets.get(command.data.enterpriseId);
   if (!isInOrder(basket)) return refusal('NO_BASKET');
-  if (round.receipt && [...takenBy(round, basket).values()].some((quantity) => quantity !== '0'))
-    return refusal('BASKET_HAS_GOODS');
+  const hasGoods = round.receipt && [...takenBy(round, basket).values()].some((quantity) => quantity !== '0');
+  if (hasGoods) return refusal('BASKET_HAS_GOODS');
   return notInOwnMatter(round, command, known) ?? isNotBusy(round, command, known);
 };
 
 /** The lines as events store them, with their value and the most that they can cost. */
-export function pricedBasket(round: Round, articles: Articles, given: readonly BasketLine[]) {
-  const lines = wantedLines(given);
+export function pricedBasket(round: Round, articles: Articles, enteredLines: readonly BasketLine[]) {
+  const lines = wantedLines(enteredLines);
   const { goods, limit } = basketValue(round, articles, lines);
   return { lines, goods: money(goods, round.currency), limit: money(limit, round.currency) };
 }
 
-type GivenBasket = Pick<RoundData<'BasketSet'>, 'enterpriseId' | 'consent' | 'byPhone'> & {
+type EnteredBasket = Pick<RoundData<'BasketSet'>, 'enterpriseId' | 'consent' | 'byPhone'> & {
   readonly lines: readonly BasketLine[];
 };
 
 /** The event that makes these lines the member's whole basket. */
-export function basketSet(round: Round, given: GivenBasket, now: Instant, known: RoundLookups): RoundEvent {
+export function basketSet(round: Round, basket: EnteredBasket, now: Instant, known: RoundLookups): RoundEvent {
   const { roundId } = round;
-  const { enterpriseId, consent, byPhone } = given;
-  const { lines, ...value } = pricedBasket(round, articlesOf(known), given.lines);
+  const { enterpriseId, consent, byPhone } = basket;
+  const { lines, ...value } = pricedBasket(round, articlesOf(known), basket.lines);
+  // A waiver is the amount that a member with a good record of payments need not pay ahead.
   const waiver =
     isWaivedByRecord(round) && waiverFields(limitWithTax(round, articlesOf(known), lines), roundId, now, known);
   return {

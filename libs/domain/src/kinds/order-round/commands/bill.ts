@@ -9,15 +9,16 @@ import { bookOf, ownAccountStream } from '../../../framework/streams';
 import { acceptanceEvents, acceptsAllFigures, mostFiguresAtOnce } from '../extras/accepting';
 import { articlesIn } from '../extras/articles';
 import { refusal } from '../refusals';
+import { requireReceipt } from '../required-parts';
 import { billingEvents } from '../rules/billing';
 import { awaitsInvoice } from '../rules/invoice';
 import { exceedsAgreed } from '../rules/invoice-approval';
-import { noInvoiceWaits } from './invoice';
+import { noInvoiceWaits } from './invoice-rules';
 import { isNotBusy, isReceived, roundCommand, withRound, type RoundLookups, type RoundRule } from './round-command';
 
 const hasChanged: RoundRule = ({ isUnbilled }) => (isUnbilled ? undefined : refusal('NOTHING_TO_BILL'));
 
-const billing = {
+const billingFields = {
   isBeforeInvoice: optional(
     Type.Boolean(),
     'True to bill at the agreed prices although the supplier has not invoiced yet. The biller must not have recorded the receipt.',
@@ -28,36 +29,40 @@ const billing = {
   ),
 };
 
-/** The invoice is a second person's word on the receipt. Without it, the biller has to be that person. */
+/**
+ * Whoever records the supplier's invoice is a second witness of what arrived. To bill without an invoice, the biller
+ * has to be that witness, and so must not have recorded the receipt.
+ */
 const hasInvoice: RoundRule<{ readonly isBeforeInvoice?: boolean }> = (round, { actor, data }, known) => {
   if (!awaitsInvoice(round, articlesIn(round, known))) return undefined;
-  if (!data.isBeforeInvoice && !round.hasLateGoods && !round.billing?.awaited) return refusal('INVOICE_MISSING');
-  return round.receipt!.recordedBy === actor ? refusal('SAME_PERSON') : undefined;
+  const mayBillWithoutInvoice = data.isBeforeInvoice || round.hasLateGoods || round.billing?.awaited;
+  if (!mayBillWithoutInvoice) return refusal('INVOICE_MISSING');
+  return requireReceipt(round).recordedBy === actor ? refusal('SAME_PERSON') : undefined;
 };
 
 /** The receipt may have been corrected after the last invoice was compared with it. */
 const isInvoicedAsAgreed: RoundRule = (round, { actor }, known) => {
   const { invoiceTolerance } = getRules(known.association);
   if (!exceedsAgreed(round, articlesIn(round, known), invoiceTolerance)) return undefined;
-  if (round.invoices.findLast(({ owed }) => !owed.credits)?.approval !== 'GIVEN')
-    return refusal('INVOICE_ABOVE_RECEIPT');
+  const lastInvoice = round.invoices.findLast(({ owed }) => !owed.credits);
+  if (lastInvoice?.approval !== 'GIVEN') return refusal('INVOICE_ABOVE_RECEIPT');
   // An approved invoice may ask for more than was agreed. But its approver did not see a later count.
   return round.receipt?.isRecounted && round.receipt.recordedBy === actor ? refusal('SAME_PERSON') : undefined;
 };
 
 /** The person who bills must not have recorded any of the hand-outs or empties that are billed now. */
-const recordedNoHandOut: RoundRule = ({ handOuts, empties }, { actor }) =>
-  [handOuts, empties].some((all) => all?.some((lines) => lines.some(({ by }) => by === actor)))
-    ? refusal('SAME_PERSON')
-    : undefined;
+const recordedNoHandOut: RoundRule = ({ handOuts, empties }, { actor }) => {
+  const hasEntryByActor = (entries: typeof empties) => entries?.some((lines) => lines.some(({ by }) => by === actor));
+  return hasEntryByActor(handOuts) || hasEntryByActor(empties) ? refusal('SAME_PERSON') : undefined;
+};
 
 const newBillingId = newIdOf('billing');
 
-export const BillRound = roundCommand<RoundLookups & AccountLookups, typeof billing>({
+export const BillRound = roundCommand<RoundLookups & AccountLookups, typeof billingFields>({
   type: 'BillRound',
   description:
     'A treasurer who recorded none of the hand-outs bills the members for what they took. After a correction, only members whose invoice changed get the difference. It takes two people.',
-  fields: billing,
+  fields: billingFields,
   lookups: withRound,
   lookupsOf: ({ roundId }, association) => ({ account: ownAccountStream(association, bookOf(roundId)) }),
   allowed: [requiresRole('TREASURER'), isNotClusterAgent],

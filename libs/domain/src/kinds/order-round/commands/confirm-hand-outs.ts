@@ -1,10 +1,12 @@
-// A treasurer can't bill what they recorded. Another person can confirm it, and then counts as its recorder.
+// A treasurer can't bill the hand-outs and empties that they recorded. Another person can confirm these entries, and
+// then counts as their recorder.
 import { Type, type Static } from '@sinclair/typebox';
-import { accept, described, groupBy, named, optional, type PersonId } from '@jointly/kernel';
+import { accept, described, groupBy, named, optional, type EnterpriseId, type PersonId } from '@jointly/kernel';
 import { requiresRole } from '../../../authority';
 import { secondPersonRefusal } from '../../../framework/approval';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { enterpriseIdSchema, nonEmptyListSchema, objectSchema } from '../../../framework/schemas';
+import type { RoundEvent } from '../events';
 import { articleQuantitySchema } from '../events/billing';
 import { refusal } from '../refusals';
 import type { Round } from '../state';
@@ -23,20 +25,21 @@ const entrySchema = named(
 );
 type Entry = Static<typeof entrySchema>;
 
-/** The hand-outs and empties that are not billed yet, each with the person who recorded it. */
-const listUnbilled = ({ handOuts, empties }: Round) =>
-  [handOuts, empties].flatMap((members) =>
-    [...(members ?? [])].flatMap(([enterpriseId, lines]) =>
-      [...lines].flatMap(([article, { quantity, by }]) =>
-        by ? { enterpriseId, article, quantity, isEmpties: members === empties, by } : [],
-      ),
-    ),
-  );
+/** Lists the hand-outs or the empties that are not billed yet. Only those still name the person who recorded them. */
+function listUnbilled(entriesByMember: Round['empties'], { isEmpties }: { readonly isEmpties: boolean }) {
+  const entries = [];
+  for (const [enterpriseId, lines] of entriesByMember ?? [])
+    for (const [article, { quantity, by }] of lines)
+      if (by) entries.push({ enterpriseId, article, quantity, isEmpties, by });
+  return entries;
+}
 
-/** The entries of treasurers, while every treasurer has some. Otherwise one of them can bill, and there are none. */
-export function entriesToConfirm(round: Round, treasurers: ReadonlySet<PersonId>) {
-  const entries = listUnbilled(round).filter(({ by }) => treasurers.has(by));
-  return new Set(entries.map(({ by }) => by)).size === treasurers.size ? entries : [];
+/** Lists the unbilled entries of treasurers. The list is empty if one treasurer has none, since that one can bill. */
+export function entriesToConfirm({ handOuts, empties }: Round, treasurers: ReadonlySet<PersonId>) {
+  const unbilled = [...listUnbilled(handOuts, { isEmpties: false }), ...listUnbilled(empties, { isEmpties: true })];
+  const entries = unbilled.filter(({ by }) => treasurers.has(by));
+  const recorders = new Set(entries.map(({ by }) => by));
+  return recorders.size === treasurers.size ? entries : [];
 }
 
 /** The quantities are named, so that nobody confirms what was changed after they looked. */
@@ -49,6 +52,12 @@ const areRecordedByOthers: RoundRule<{ readonly entries: readonly Entry[] }> = (
 
 const toLines = (entries: readonly Entry[]) => entries.map(({ article, quantity }) => ({ article, quantity }));
 
+function confirmedEvent(roundId: string, enterpriseId: EnterpriseId, entries: readonly Entry[]): RoundEvent {
+  const lines = toLines(entries.filter(({ isEmpties }) => !isEmpties));
+  const empties = toLines(entries.filter(({ isEmpties }) => isEmpties));
+  return { type: 'RoundHandOutConfirmed', data: { roundId, enterpriseId, lines, empties } };
+}
+
 export const ConfirmRoundHandOuts = roundCommand({
   type: 'ConfirmRoundHandOuts',
   description:
@@ -58,16 +67,10 @@ export const ConfirmRoundHandOuts = roundCommand({
   },
   allowed: [requiresRole('COORDINATOR', 'INSPECTOR')],
   rules: [isReceived, isNotBusy, areRecordedByOthers],
-  decide: ({ data: { roundId, entries } }) =>
-    accept(
-      ...[...groupBy(entries, ({ enterpriseId }) => enterpriseId)].map(([enterpriseId, own]) => ({
-        type: 'RoundHandOutConfirmed' as const,
-        data: {
-          roundId,
-          enterpriseId,
-          lines: toLines(own.filter(({ isEmpties }) => !isEmpties)),
-          empties: toLines(own.filter(({ isEmpties }) => isEmpties)),
-        },
-      })),
-    ),
+  decide: ({ data: { roundId, entries } }) => {
+    const entriesByMember = groupBy(entries, ({ enterpriseId }) => enterpriseId);
+    return accept(
+      ...[...entriesByMember].map(([member, memberEntries]) => confirmedEvent(roundId, member, memberEntries)),
+    );
+  },
 });

@@ -33,14 +33,18 @@ import { isNotBusy, memberRoundCommand, type RoundRule } from './round-command';
 
 type CorrectionRule = RoundRule<BasketCorrection, MemberLookups>;
 
-const wantedIn = ({ enterpriseId, lines }: BasketCorrection) => ({ enterpriseId, lines: wantedLines(lines) });
+const withoutEmptyLines = ({ enterpriseId, lines }: BasketCorrection) => ({ enterpriseId, lines: wantedLines(lines) });
 
 const isInPlacedOrder: CorrectionRule = ({ order, baskets }, { data }) => {
   if (!order) return refusal('ROUND_NOT_ORDERED');
   return isInOrder(baskets.get(data.enterpriseId)) ? undefined : refusal('NO_BASKET');
 };
 
-/** All changed articles are shared anew in one append. Each is shared twice, and four shares are as large as one line. */
+/**
+ * All changed articles must be shared anew in one append, whose size is counted in lines of an invoice. Each article is
+ * shared twice, as ordered and as received. Four shares are as large as one line, and so each basket adds half a line.
+ * The article's second event adds four.
+ */
 function fitsOneAppend(round: Round, codes: readonly string[]): boolean {
   const claims = groupBy(
     basketsIn(round).flatMap(({ lines }) => lines),
@@ -53,7 +57,7 @@ const isAnotherBasket: CorrectionRule = (round, { data }, known) => {
   const refused = basketRefusal(round, articlesOf(known), data.lines);
   if (refused) return refused;
   if (wantedLines(data.lines).length === 0) return refusal('BASKET_EMPTIED');
-  const changed = changedArticles(round, wantedIn(data));
+  const changed = changedArticles(round, withoutEmptyLines(data));
   if (changed.length === 0) return inputRefusal('lines', 'must differ from the present ones');
   return fitsOneAppend(round, changed) ? undefined : refusal('BASKET_CORRECTION_TOO_LONG');
 };
@@ -61,8 +65,9 @@ const isAnotherBasket: CorrectionRule = (round, { data }, known) => {
 /** Once goods were handed out or billed, only a hand-out changes what a member pays for. */
 const coversPlannedGoods: CorrectionRule = (round, { data }, known) => {
   const { enterpriseId: member } = data;
-  const accepted = acceptedIn(withCorrectedLines(round, wantedIn(data)).baskets.get(member));
-  return firstRefusalIn(isPlanFixed(round) ? changedArticles(round, wantedIn(data)) : [], (code) => {
+  const accepted = acceptedIn(withCorrectedLines(round, withoutEmptyLines(data)).baskets.get(member));
+  if (!isPlanFixed(round)) return undefined;
+  return firstRefusalIn(changedArticles(round, withoutEmptyLines(data)), (code) => {
     const article = getOrThrow(articlesOf(known), code);
     const isCovered = heaviestFor(article, accepted.get(code) ?? '0').gte(plannedFor(round, member, code));
     if (isCovered || round.handOuts.get(member)?.has(code)) return undefined;
@@ -70,16 +75,17 @@ const coversPlannedGoods: CorrectionRule = (round, { data }, known) => {
   });
 };
 
-const netCostOf = ({ goods, freight }: Pick<OrderFigures, 'goods' | 'freight'>): number => goods.minor + freight.minor;
+const sumNetCost = ({ goods, freight }: Pick<OrderFigures, 'goods' | 'freight'>): number => goods.minor + freight.minor;
 
 /** A dearer order stays within the limits of a new one. A cheaper one may fall below the supplier's minimum. */
 const leavesValidOrder: CorrectionRule = (round, { data, now }, known) => {
-  const order = followingOrder(round, articlesOf(known), wantedIn(data));
+  const order = followingOrder(round, articlesOf(known), withoutEmptyLines(data));
   if (order.lines.length === 0) return refusal('NOTHING_STAYS_ORDERED');
-  if (netCostOf(order) <= netCostOf(round.order ?? order)) return undefined;
+  if (sumNetCost(order) <= sumNetCost(round.order ?? order)) return undefined;
   const agreement = requireExisting((known as typeof known & AgreementLookups).agreement.state);
+  const agreementWithoutRound = { ...agreement, orders: agreement.orders.delete(round.roundId) };
   return (
-    orderRefusal(round, order, { ...agreement, orders: agreement.orders.delete(round.roundId) }, now) ??
+    orderRefusal(round, order, agreementWithoutRound, now) ??
     roundSpendingRefusal(round, withCorrectedOrder(round, order), known)
   );
 };
@@ -98,6 +104,6 @@ export const CorrectBasket = memberRoundCommand({
   decide: ({ data }, round, known) =>
     accept<RoundEvent>(
       { type: 'BasketCorrected', data: { ...data, ...pricedBasket(round, articlesOf(known), data.lines) } },
-      ...followingRound(round, articlesOf(known), wantedIn(data)).events,
+      ...followingRound(round, articlesOf(known), withoutEmptyLines(data)).events,
     ),
 });

@@ -26,17 +26,17 @@ import {
 } from './round-command';
 
 /** The most articles of one member, so that its corrections still fit in one invoice. */
-const most = 100;
+const mostArticles = 100;
 
-const empties = {
+const emptiesFields = {
   enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it. It needs no basket.'),
   lines: described(
-    nonEmptyListSchema(articleQuantitySchema, most),
+    nonEmptyListSchema(articleQuantitySchema, mostArticles),
     'All that it has returned of these articles in this round. Zero takes an entry back.',
   ),
   isFromEarlierRounds: optional(Type.Boolean(), 'Has to be true if it returns more than it took in this round.'),
 };
-type Empties = FieldValues<typeof empties>;
+type Empties = FieldValues<typeof emptiesFields>;
 type EmptiesRule = RoundRule<Empties, MemberLookups>;
 
 /** A former member can return what it took. */
@@ -47,7 +47,8 @@ const mayTakePart: EmptiesRule = (round, command, known) =>
 
 const hasValidLines: EmptiesRule = (round, { data: { enterpriseId, lines, isFromEarlierRounds } }, known) => {
   const codes = uniq([...(round.empties?.get(enterpriseId)?.keys() ?? []), ...lines.map(({ article }) => article)]);
-  if (codes.length > most) return refusal('HAND_OUT_TOO_LONG', { most, each: most, field: 'lines' });
+  if (codes.length > mostArticles)
+    return refusal('HAND_OUT_TOO_LONG', { most: mostArticles, each: mostArticles, field: 'lines' });
   return linesRefusal(articlesIn(round, known), lines, 'lines', ({ quantity }, article, field) => {
     const { code, name, deposit } = article;
     // The empties of a listed article are returned under its own code, at whatever price it was taken.
@@ -60,7 +61,7 @@ const hasValidLines: EmptiesRule = (round, { data: { enterpriseId, lines, isFrom
   });
 };
 
-/** An entry can always be lowered. */
+/** A member can return only the empties that it holds. An earlier entry can always be lowered. */
 const areHeld: EmptiesRule = (round, { data: { enterpriseId, lines } }, known) => {
   const nearby = listNearbyRounds(round, known);
   return linesRefusal(articlesIn(round, known), lines, 'lines', ({ quantity }, { code, name, unit }, field) => {
@@ -72,31 +73,30 @@ const areHeld: EmptiesRule = (round, { data: { enterpriseId, lines } }, known) =
   });
 };
 
-/** The returned articles that this round does not have. They become its own. */
+/** Finds the returned articles that only earlier rounds had. They are added to this round as unlisted articles. */
 const findFormerArticles = (round: Round, { association, data }: Command<Empties>, known: RoundLookups) =>
   uniq(data.lines.map(({ article }) => article))
     .filter((code) => !articlesIn(round, known).has(code))
     .flatMap((code) => findFormerArticle(round, { association, member: data.enterpriseId, code }, known) ?? []);
 
-export const RecordRoundEmpties = roundCommand<RoundLookups & MemberLookups, typeof empties>({
+export const RecordRoundEmpties = roundCommand<RoundLookups & MemberLookups, typeof emptiesFields>({
   type: 'RecordRoundEmpties',
   description:
     'A coordinator or an inspector records the empties that a member returned, at most what it got with a deposit in this round and the 26 before it, and has not returned. Another person bills it, and the member gets the deposit back. It takes two people.',
-  fields: empties,
+  fields: emptiesFields,
   lookups: withRoundMember,
   // Only the decision reads the other rounds, so that a page need not load them to offer the form.
   lookupsOf: (round, association, data) => (data ? nearbyRoundStreams(round, association) : {}),
   allowed: [requiresRole('COORDINATOR', 'INSPECTOR')],
   rules: [isReceived, isNotBusy, mayTakePart],
-  decide(command, present, known) {
+  decide(command, presentRound, known) {
     const { roundId, enterpriseId, lines } = command.data;
-    const former = findFormerArticles(present, command, known).map((extra) => ({ roundId, ...extra }));
-    const round = former.reduce((state, extra) => withExtra(state, extra, command.actor), present);
+    const addedArticles = findFormerArticles(presentRound, command, known).map((extra) => ({ roundId, ...extra }));
+    // The lines are checked here and not in `rules`, because they need these added articles.
+    const round = addedArticles.reduce((state, extra) => withExtra(state, extra, command.actor), presentRound);
     const refused = hasValidLines(round, command, known) ?? areHeld(round, command, known);
     if (refused) return refuse(refused);
-    return accept<RoundEvent>(...former.map((data) => ({ type: 'RoundExtraSet' as const, data })), {
-      type: 'RoundEmptiesReturned',
-      data: { roundId, enterpriseId, lines },
-    });
+    const additions = addedArticles.map((data): RoundEvent => ({ type: 'RoundExtraSet', data }));
+    return accept<RoundEvent>(...additions, { type: 'RoundEmptiesReturned', data: { roundId, enterpriseId, lines } });
   },
 });

@@ -1,8 +1,9 @@
-// What arrived. It is recorded only where it differs from the order.
+// Records the receipt of a round's goods. It lists only the quantities that differ from the order.
 import { Type } from '@sinclair/typebox';
 import { Map } from 'immutable';
 import { accept, Decimal, described, optional } from '@jointly/kernel';
 import { requiresRole } from '../../../authority';
+import { getOrThrow } from '../../../framework/get-or-throw';
 import { amountRefusal } from '../../../joint-action/amounts';
 import { evidenceSchema } from '../../../parts/evidence';
 import { isNotBefore } from '../../../joint-action/in-order';
@@ -11,6 +12,7 @@ import { articleQuantitySchema, type ArticleQuantity } from '../events/billing';
 import { deliverableIn } from '../extras/articles';
 import { articleLimits, articlesOf, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
+import { requireOrder } from '../required-parts';
 import { allotmentEvents, isPlanFixed } from '../rules/allotment';
 import { orderedOf, receivedOf } from '../rules/quantities';
 import { isWeighed } from '../rules/weighing';
@@ -23,7 +25,10 @@ const isOrdered: RoundRule = (round) => {
   return isOrderSkipped(round) ? refusal('ORDER_SKIPPED') : undefined;
 };
 
-/** Otherwise one person could record an invoice, and then the goods that justify it. */
+/**
+ * The sender must not have recorded an invoice that no second person has seen. Otherwise one person could record an
+ * invoice, and then the goods that justify it.
+ */
 export const didNotRecordInvoice: RoundRule = ({ invoices }, { actor }) =>
   invoices.some(({ recordedBy, approval, isSeenByTwo }) => recordedBy === actor && !approval && !isSeenByTwo)
     ? refusal('SAME_PERSON')
@@ -37,14 +42,20 @@ const hasValidReceiptLines: RoundRule<{ readonly lines: readonly ArticleQuantity
   linesRefusal(deliverableIn(round, known), lines, 'lines', decimalsRefusal) ??
   amountRefusal(new Decimal(valueAtListPrices(deliverableIn(round, known), lines)), 'lines');
 
-/** The articles of which members get another quantity than before. Once the plan is fixed, those that were short and came late. */
+/**
+ * Lists the articles that have to be shared among the baskets again, because their quantity has changed. Once goods
+ * were handed out or billed, the plan is fixed. Only articles that were short and came late are shared again then.
+ */
 function articlesToReplan(before: Round, after: Round, articles: Articles): string[] {
   const cameLate = (code: string): boolean =>
     Decimal.min(orderedOf(before, code), receivedOf(after, code)).gt(receivedOf(before, code));
-  const quantityToShare = (round: Round, code: string) =>
-    Decimal.min(isWeighed(articles.get(code)!) ? Infinity : orderedOf(round, code), receivedOf(round, code));
+  // A surplus of counted goods is not shared, but a higher weight is.
+  const quantityToShare = (round: Round, code: string): Decimal => {
+    const limit = isWeighed(getOrThrow(articles, code)) ? Infinity : orderedOf(round, code);
+    return Decimal.min(limit, receivedOf(round, code));
+  };
   const hasChanged = (code: string): boolean => !quantityToShare(before, code).eq(quantityToShare(after, code));
-  return [...before.order!.lines.keys()].filter(isPlanFixed(before) ? cameLate : hasChanged).sort();
+  return [...requireOrder(before).lines.keys()].filter(isPlanFixed(before) ? cameLate : hasChanged).sort();
 }
 
 export const RecordRoundReceipt = roundCommand({

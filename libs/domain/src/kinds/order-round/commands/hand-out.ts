@@ -1,9 +1,11 @@
-// What members took, where it differs from the plan: weighed goods, leftovers and replacements.
+// Records what members took where it differs from the plan: weighed goods, leftovers and replacements. A member that
+// takes more than its basket accepts signs a slip, or is asked to confirm the goods.
 import { Type, type Static } from '@sinclair/typebox';
 import { uniq } from 'es-toolkit';
-import { accept, Decimal, described, named, optional, type Refusal, type StreamState } from '@jointly/kernel';
+import { accept, Decimal, described, named, optional, orThrow, type Refusal, type StreamState } from '@jointly/kernel';
 import { requiresRole } from '../../../authority';
 import { firstRefusalIn } from '../../../framework/first-refusal';
+import { getOrThrow } from '../../../framework/get-or-throw';
 import { enterpriseIdSchema, nonEmptyListSchema, objectSchema } from '../../../framework/schemas';
 import { enterpriseStream } from '../../../framework/streams';
 import { isMember, type EnterpriseState } from '../../../party-states/enterprise/state';
@@ -51,7 +53,7 @@ const takingSchema = named(
 );
 type Taking = Static<typeof takingSchema>;
 
-const handOut = objectSchema({
+const handOutSchema = objectSchema({
   members: described(nonEmptyListSchema(takingSchema, 150), 'The members, 150 at most at once.'),
   isAdded: optional(Type.Boolean(), 'True for leftovers: the quantities are added to what the members have taken.'),
   evidence: optional(
@@ -63,12 +65,12 @@ const handOut = objectSchema({
     'True to ask members for their yes where a slip is needed and missing. Those goods are billed once they have said it.',
   ),
 });
-type HandOut = Static<typeof handOut>;
+type HandOut = Static<typeof handOutSchema>;
 export type Enterprises = Readonly<Record<`enterprise:${string}`, StreamState<EnterpriseState>>>;
 type HandOutRule = RoundRule<HandOut, Enterprises>;
 
 /** The members with the whole quantities that they take of the stated articles. */
-const wholeTakings = (round: Round, { members, isAdded }: HandOut): Taking[] =>
+const listWholeTakings = (round: Round, { members, isAdded }: HandOut): Taking[] =>
   members.map(({ enterpriseId, lines }) => ({
     enterpriseId,
     lines: lines.map(({ article, quantity }) => ({
@@ -79,18 +81,18 @@ const wholeTakings = (round: Round, { members, isAdded }: HandOut): Taking[] =>
 
 /** A former member still gets what it ordered, and what it took can be corrected. */
 const areMembers: HandOutRule = (round, { data: { members } }, known) =>
-  membersRefusal(members, 'members', (id, field) =>
-    isInOrder(round.baskets.get(id)) || round.handOuts.has(id) || isMember(known[`enterprise:${id}`]!.state)
-      ? undefined
-      : refusal('NOT_A_MEMBER', { field }),
-  ) ?? roomRefusal(round, members);
+  membersRefusal(members, 'members', (id, field) => {
+    if (isInOrder(round.baskets.get(id)) || round.handOuts.has(id)) return undefined;
+    const enterprise = orThrow(known[`enterprise:${id}`], 'the enterprise of a hand-out');
+    return isMember(enterprise.state) ? undefined : refusal('NOT_A_MEMBER', { field });
+  }) ?? roomRefusal(round, members);
 
 const isWithinLimits: HandOutRule = (round, { data: { members } }) => {
   const countArticles = ({ enterpriseId, lines }: Taking): number => {
     const basket = round.baskets.get(enterpriseId);
-    const asked = round.asked?.get(enterpriseId)?.keys() ?? [];
-    return uniq([...(basket ? takenBy(round, basket).keys() : []), ...asked, ...lines.map(({ article }) => article)])
-      .length;
+    const takenCodes = basket ? takenBy(round, basket).keys() : [];
+    const unconfirmedCodes = round.asked?.get(enterpriseId)?.keys() ?? [];
+    return uniq([...takenCodes, ...unconfirmedCodes, ...lines.map(({ article }) => article)]).length;
   };
   const isTooLong =
     members.flatMap(({ lines }) => lines).length > handOutLimits.most ||
@@ -108,7 +110,7 @@ export function quantityRefusal({ quantity }: ArticleQuantity, article: Article,
 }
 
 const hasValidLines: HandOutRule = (round, { data }, known) =>
-  firstRefusalIn(wholeTakings(round, data), ({ lines }, index) =>
+  firstRefusalIn(listWholeTakings(round, data), ({ lines }, index) =>
     linesRefusal(articlesIn(round, known), lines, `members.${index}.lines`, quantityRefusal),
   );
 
@@ -119,42 +121,43 @@ const addsOnlyWhatIsLeft: HandOutRule = (round, { data: { members, isAdded } }, 
   const added = members.flatMap(({ lines }) => lines).filter(({ article }) => sharesCharges(round, article));
   for (const { article, quantity } of added) taken.set(article, Decimal.sum(quantity, taken.get(article) ?? 0));
   return firstRefusalIn(added, ({ article }) =>
-    overdrawnRefusal(round, articlesIn(round, known).get(article)!, taken.get(article)!),
+    overdrawnRefusal(round, getOrThrow(articlesIn(round, known), article), getOrThrow(taken, article)),
   );
 };
 
 /** Among several members, the refusal points to the line, so that the officer sees who has to sign. */
-const hasSlips: HandOutRule = (round, { data }, known) =>
-  firstRefusalIn(
-    data.evidence || data.asksMember ? [] : wholeTakings(round, data),
-    ({ enterpriseId, lines }, index) => {
-      const line = findLineToSign(round, articlesIn(round, known), enterpriseId, lines);
-      if (!line) return undefined;
-      const field = data.members.length > 1 ? `members.${index}.lines.${lines.indexOf(line)}.quantity` : 'evidence';
-      const { code, name } = articlesIn(round, known).get(line.article)!;
-      return refusal('SLIP_NEEDED', { code, name, field });
-    },
-  );
+const hasSlips: HandOutRule = (round, { data }, known) => {
+  if (data.evidence || data.asksMember) return undefined;
+  return firstRefusalIn(listWholeTakings(round, data), ({ enterpriseId, lines }, index) => {
+    const articles = articlesIn(round, known);
+    const line = findLineToSign(round, articles, enterpriseId, lines);
+    if (!line) return undefined;
+    const field = data.members.length > 1 ? `members.${index}.lines.${lines.indexOf(line)}.quantity` : 'evidence';
+    const { code, name } = getOrThrow(articles, line.article);
+    return refusal('SLIP_NEEDED', { code, name, field });
+  });
+};
 
-/** The checks of a hand-out that is recorded together with its article. */
-export const handOutRefusal: HandOutRule = (...judged) =>
-  firstRefusalIn([areMembers, isWithinLimits, hasValidLines, hasSlips], (rule) => rule(...judged));
+/** Checks a hand-out that is recorded together with its unlisted article. */
+export const handOutRefusal: HandOutRule = (round, command, known) =>
+  firstRefusalIn([areMembers, isWithinLimits, hasValidLines, hasSlips], (rule) => rule(round, command, known));
 
 export function handOutEvents(round: Round, data: HandOut, known: RoundLookups): RoundEvent[] {
   const { members, evidence, isAdded } = data;
   const articles = articlesIn(round, known);
-  return wholeTakings(round, data).flatMap(({ enterpriseId, lines }) => {
+  return listWholeTakings(round, data).flatMap(({ enterpriseId, lines }) => {
+    // Among several members, the evidence counts only for those that need a slip.
     const isSigned = !!evidence && (members.length === 1 || !!findLineToSign(round, articles, enterpriseId, lines));
     const events = takingEvents(round, articles, { enterpriseId, lines, isSigned, evidence, isAdded });
     return events.map((event) => ({ ...event, reliesOn: ['association', 'priceList', `enterprise:${enterpriseId}`] }));
   });
 }
 
-export const RecordRoundHandOut = roundCommand<RoundLookups & Enterprises, typeof handOut.properties>({
+export const RecordRoundHandOut = roundCommand<RoundLookups & Enterprises, typeof handOutSchema.properties>({
   type: 'RecordRoundHandOut',
   description:
     'A coordinator or an inspector records what members took, where it differs from the plan: weighed goods, leftovers and replacements, also after the billing. Another person bills it. It takes two people.',
-  fields: handOut.properties,
+  fields: handOutSchema.properties,
   lookups: ({ association, data }) => ({
     ...withRound({ association, data }),
     ...Object.fromEntries(

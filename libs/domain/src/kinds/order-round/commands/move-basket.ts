@@ -22,11 +22,15 @@ const onlyWrongMemberTakesPart: RoundRule<MovedBetween> = (round, { data }) => {
   return takesPart(round, data.enterpriseId) ? refusal('HAS_OWN_BASKET') : roomRefusal(round, [data]);
 };
 
-/** If other changes wait to be billed, a treasurer bills the move with them. The reserve pays no more than it did. */
-function billsAgain({ id, now, data }: Command<MovedBetween>, round: Round, known: RoundLookups) {
+/**
+ * Bills a move at once in a round that was billed. If other changes wait, a treasurer bills the move with them instead.
+ */
+function rebillingEvents({ id, now, data }: Command<MovedBetween>, round: Round, known: RoundLookups) {
   if (!round.billing || round.isUnbilled) return [];
   const dueAt = daysAfter(now, getRules(known.association).paymentDueDays);
-  return billingEvents(withMovedBasket(round, data), articlesIn(round, known), 0, {
+  // The association's reserve pays no more than it did before the move.
+  const freeReserve = 0;
+  return billingEvents(withMovedBasket(round, data), articlesIn(round, known), freeReserve, {
     billingId: newIdOf('billing')(id),
     dueAt,
   });
@@ -43,8 +47,9 @@ export const MoveRoundBasket = roundCommand<RoundLookups & MemberLookups, typeof
   decide(command, round, known) {
     const { roundId, enterpriseId, fromEnterpriseId } = command.data;
     const consent = findConsent(command.data);
+    // The move is only recorded at first. It is carried out once a second person has confirmed it.
     if (!consent) return recordMove(command, round);
     const moved = { type: 'BasketMoved' as const, data: { roundId, enterpriseId, fromEnterpriseId, consent } };
-    return accept(moved, ...billsAgain(command, round, known));
+    return accept(moved, ...rebillingEvents(command, round, known));
   },
 });

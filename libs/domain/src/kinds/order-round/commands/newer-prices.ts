@@ -29,11 +29,11 @@ import {
   type RoundRule,
 } from './round-command';
 
-const taking = {
+const versionField = {
   version: described(versionNumberSchema, 'The newest approved version of the agreement, as `newerPrices` shows it.'),
 };
 
-const isNewestVersion: RoundRule<FieldValues<typeof taking>, AgreementLookups> = (round, { data }, known) => {
+const isNewestVersion: RoundRule<FieldValues<typeof versionField>, AgreementLookups> = (round, { data }, known) => {
   const { approved } = requireExisting(known.agreement.state);
   if (!approved) return refusal('AGREEMENT_ENDED');
   if (approved.version <= round.version) return refusal('NO_NEWER_PRICES');
@@ -41,11 +41,11 @@ const isNewestVersion: RoundRule<FieldValues<typeof taking>, AgreementLookups> =
   return data.version === approved.version ? undefined : refusal('NOT_THE_NEWEST_PRICES');
 };
 
-export const TakeNewerPrices = roundCommand<RoundLookups & AgreementLookups, typeof taking>({
+export const TakeNewerPrices = roundCommand<RoundLookups & AgreementLookups, typeof versionField>({
   type: 'TakeNewerPrices',
   description:
     'A coordinator lets a round that is not ordered yet take the newest approved version of its agreement. Lower prices apply at once. Lines that cost more count only if their member accepts that, and dearer freight is not passed on. One person is enough: another person has approved the prices, and no member owes more than it accepted.',
-  fields: taking,
+  fields: versionField,
   lookups: withRound,
   lookupsOf: ({ agreementId }, association) => ({ agreement: supplyAgreementStream(association, agreementId) }),
   allowed: coordinatorsOnly,
@@ -64,14 +64,14 @@ export const TakeNewerPrices = roundCommand<RoundLookups & AgreementLookups, typ
   },
 });
 
-const answer = {
+const answerFields = {
   version: described(versionNumberSchema, 'The round’s `version` whose prices the member has seen.'),
   accepts: described(
     listSchema(articleCodeSchema, 200),
     'The codes of the waiting lines that the member orders at the new prices. The others drop out.',
   ),
 };
-export type PriceAnswer = FieldValues<typeof answer> & Pick<Basket, 'enterpriseId'>;
+export type PriceAnswer = FieldValues<typeof answerFields> & Pick<Basket, 'enterpriseId'>;
 type AnswerRule = RoundRule<PriceAnswer, MemberLookups>;
 
 /** The member's basket with the waiting lines that it accepts. */
@@ -85,8 +85,8 @@ const namesWaitingLines: AnswerRule = (round, { data }, known) => {
   const waiting = linesAwaitingYes(round.baskets.get(data.enterpriseId)).map(({ article }) => article);
   if (waiting.length === 0) return refusal('NO_LINE_WAITS');
   return (
-    firstRefusalIn(data.accepts, (code, place) =>
-      waiting.includes(code) ? undefined : refusal('LINE_DOES_NOT_WAIT', { code, field: `accepts.${place}` }),
+    firstRefusalIn(data.accepts, (code, index) =>
+      waiting.includes(code) ? undefined : refusal('LINE_DOES_NOT_WAIT', { code, field: `accepts.${index}` }),
     ) ?? basketRefusal(round, articlesOf(known), linesAfterAnswer(round, data))
   );
 };
@@ -103,7 +103,7 @@ export const AnswerNewPrices = memberRoundCommand({
   type: 'AnswerNewPrices',
   description:
     'A member says which of its waiting lines it orders at the round’s new prices. It can do so until the order is placed, also after the deadline. It takes two people unless the member’s own delegate does it.',
-  fields: answer,
+  fields: answerFields,
   mandate: 'COMMIT',
   binds: true,
   replacesUnconfirmed: 'SAME_MATTER',

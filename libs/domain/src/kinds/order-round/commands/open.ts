@@ -8,6 +8,7 @@ import {
   firstRefusal,
   ifSet,
   optional,
+  orThrow,
   type Instant,
   type Policy,
   type Refusal,
@@ -78,9 +79,12 @@ export const OpenOrderRound = defineCommand<Opening, RoundState, Lookups, RoundE
     // The association takes a fee only in its own book.
     const fee = known.owner ? '0' : purchaseFee;
     const { code, supplierId, approved } = requireExisting(known.agreement.state);
-    const { version, priceListId, terms, basis, unprovenArticles } = approved!;
+    const { version, priceListId, terms, basis, unprovenArticles } = orThrow(
+      approved,
+      'the approved version of the agreement',
+    );
     const reference = `${code}-${data.number}`;
-    const agreed = {
+    const fromAgreement = {
       reference,
       supplierId,
       version,
@@ -89,14 +93,16 @@ export const OpenOrderRound = defineCommand<Opening, RoundState, Lookups, RoundE
       basis,
       ...(unprovenArticles && { unprovenArticles }),
     };
-    const frozen = { currency, disclosure, fee, ...(Number(salesTax) > 0 && { salesTax }) };
+    const fromAssociation = { currency, disclosure, fee, ...(Number(salesTax) > 0 && { salesTax }) };
     const round = { roundId: roundIdOf(data.agreementId, data.number), title: reference, ...data };
     const places = placesOf(known.previous.state);
-    return accept({ type: 'OrderRoundOpened', data: { ...round, ...agreed, ...frozen, ...places } });
+    return accept({ type: 'OrderRoundOpened', data: { ...round, ...fromAgreement, ...fromAssociation, ...places } });
   },
 });
 
-/** Records nothing where a coordinator would be refused, such as when the round exists. So it can be sent again. */
+/**
+ * This records nothing where a coordinator would be refused, such as when the round exists. So it can be sent again.
+ */
 export const OpenDueRound = defineCommand<Opening, RoundState, Lookups, RoundEvent>({
   ...OpenOrderRound,
   type: 'OpenDueRound',
@@ -104,8 +110,8 @@ export const OpenDueRound = defineCommand<Opening, RoundState, Lookups, RoundEve
   policies: [systemOnly],
   decide: (command, state, known) => {
     if (firstRefusal(openingRules, command, state, known)) return accept();
-    const { state: last } = known.previous;
-    const collection = last.status !== 'ABSENT' && ifSet(pick(last, ['pickUp', 'deliveryAddress']));
+    const { state: previousRound } = known.previous;
+    const collection = previousRound.status !== 'ABSENT' && ifSet(pick(previousRound, ['pickUp', 'deliveryAddress']));
     return OpenOrderRound.decide({ ...command, data: { ...collection, ...command.data } }, state, known);
   },
 });

@@ -12,8 +12,9 @@ import { articleCodeSchema } from '../price-list/article';
 import { articlesIn } from '../extras/articles';
 import { articlesOf } from '../price-list/price-list';
 import { refusal } from '../refusals';
+import { isBilled } from '../required-parts';
 import { allotmentEvents } from '../rules/allotment';
-import { memberBillEvents } from '../rules/billing';
+import { memberBillEvents } from '../rules/member-documents';
 import { demandsIn, orderOf, type OrderFigures } from '../rules/order';
 import { roundSpendingRefusal } from '../rules/spending';
 import { isBusy, isInOrder, withLeftOut, type Round } from '../state';
@@ -36,7 +37,7 @@ const leftOutSchema = named(
     reason: described(nameSchema, 'Why, such as a payment that is missing.'),
   }),
 );
-const ordering = {
+const orderingFields = {
   leftOut: optional(listSchema(leftOutSchema, 300), 'Baskets to leave out, 300 at most.'),
   roundUp: optional(
     listSchema(articleCodeSchema, 200),
@@ -50,7 +51,7 @@ export const basketsAreBinding: RoundRule = ({ status, words: unconfirmed, repri
   return unconfirmed.isEmpty() ? undefined : refusal('PAPER_BASKETS_WAIT');
 };
 
-const namesBasketsAndArticles: RoundRule<FieldValues<typeof ordering>> = ({ baskets }, { data }, known) =>
+const namesBasketsAndArticles: RoundRule<FieldValues<typeof orderingFields>> = ({ baskets }, { data }, known) =>
   membersRefusal(data.leftOut ?? [], 'leftOut', (member, field) =>
     isInOrder(baskets.get(member)) ? undefined : refusal('NO_BASKET', { field }),
   ) ??
@@ -74,11 +75,11 @@ export function orderRefusal(
   return total.minor > ceiling.minor ? refusal('ABOVE_CEILING', { total, ceiling }) : undefined;
 }
 
-export const PlaceRoundOrder = roundCommand<RoundLookups & AgreementLookups, typeof ordering>({
+export const PlaceRoundOrder = roundCommand<RoundLookups & AgreementLookups, typeof orderingFields>({
   type: 'PlaceRoundOrder',
   description:
     'A coordinator places the order, within 14 days after the deadline. Whole cases are ordered and shared among the baskets. One person is enough: it carries out what members agreed to.',
-  fields: ordering,
+  fields: orderingFields,
   lookups: withRound,
   lookupsOf: ({ agreementId }, association) => ({ agreement: supplyAgreementStream(association, agreementId) }),
   allowed: coordinatorsOnly,
@@ -104,7 +105,7 @@ export const PlaceRoundOrder = roundCommand<RoundLookups & AgreementLookups, typ
   },
 });
 
-/** Does nothing if there is nothing to continue. */
+/** One append has a limited size, so large rounds record their members' parts in batches. This records the next one. */
 export const ContinueRound = roundCommand({
   type: 'ContinueRound',
   description:
@@ -114,6 +115,8 @@ export const ContinueRound = roundCommand({
   decide: ({ association }, round, known: RoundLookups) => {
     if (!isBusy(round)) return accept();
     if (round.repricing) return accept(...repricingEvents(round, lookUpLists(known, association, listIdsIn(round))));
-    return accept(...(round.allotting ? allotmentEvents : memberBillEvents)(round, articlesIn(round, known)));
+    const articles = articlesIn(round, known);
+    if (round.allotting) return accept(...allotmentEvents(round, articles));
+    return isBilled(round) ? accept(...memberBillEvents(round, articles)) : accept();
   },
 });

@@ -1,5 +1,5 @@
 // An officer enters a basket without a paper. It binds once the member or a second person confirms it, or a day after
-// the member was sent a message about it.
+// the member was sent a message about it. Until then it waits among the round's unconfirmed commands (`words`).
 import { accept, described, type Deadline } from '@jointly/kernel';
 import {
   consentIn,
@@ -21,26 +21,26 @@ import type { Round } from '../state';
 import { basketInput, basketRules, pricedBasket, shownVersionField, type BasketRule } from './basket';
 import { roundCommand, withRoundMember, type RoundLookups } from './round-command';
 
-export const isByPhone = ({ said }: UnconfirmedCommand): boolean => said['byPhone'] === true;
+export const isByPhone = ({ said: input }: UnconfirmedCommand): boolean => input['byPhone'] === true;
 
-/** What the member entered or signed stands, also if it is empty or still waits for a second person. */
+/** An order by phone never replaces a basket that the member entered or signed, even an empty or unconfirmed one. */
 const leavesOwnBasket: BasketRule = ({ baskets, words }, { data: { enterpriseId } }) => {
-  const hasPaper = words.some((word) => word.enterpriseId === enterpriseId && !isByPhone(word));
+  const hasPaper = words.some((unconfirmed) => unconfirmed.enterpriseId === enterpriseId && !isByPhone(unconfirmed));
   const basket = baskets.get(enterpriseId);
   return hasPaper || (basket && !basket.byPhone) ? refusal('MEMBER_HAS_ANSWERED') : undefined;
 };
 
-const order = {
+const phoneOrderFields = {
   enterpriseId: described(enterpriseIdSchema, 'The member that ordered.'),
   ...basketInput,
   ...shownVersionField,
 };
 
-export const RecordPhoneOrder = roundCommand<RoundLookups & MemberLookups, typeof order>({
+export const RecordPhoneOrder = roundCommand<RoundLookups & MemberLookups, typeof phoneOrderFields>({
   type: 'RecordPhoneOrder',
   description:
     'A coordinator or a treasurer enters a basket without a paper. It binds once the member or another officer confirms it with `decide`, or a day after the member was sent a message. It never replaces the member’s own basket. It takes two people.',
-  fields: order,
+  fields: phoneOrderFields,
   lookups: withRoundMember,
   allowed: coordinatorsAndTreasurers,
   rules: [...basketRules, leavesOwnBasket],
@@ -51,29 +51,34 @@ export const RecordPhoneOrder = roundCommand<RoundLookups & MemberLookups, typeo
     }),
 });
 
-const told = { wordId: idSchema, enterpriseId: enterpriseIdSchema, personId: personIdSchema };
+const notificationFields = { wordId: idSchema, enterpriseId: enterpriseIdSchema, personId: personIdSchema };
 
-export const NotePhoneOrderTold = roundCommand<RoundLookups & MemberLookups, typeof told>({
+export const NotePhoneOrderTold = roundCommand<RoundLookups & MemberLookups, typeof notificationFields>({
   type: 'NotePhoneOrderTold',
   description: 'The system records that it sent a member’s delegate a message about an order by phone.',
-  fields: told,
+  fields: notificationFields,
   lookups: withRoundMember,
   allowed: [systemOnly],
   decide: ({ data: { enterpriseId, ...data }, now }, { words, phoneOrdersBindAt }, { enterprise }) => {
-    const word = words.get(data.wordId);
-    const isUntold = word?.enterpriseId === enterpriseId && isByPhone(word) && !phoneOrdersBindAt?.has(data.wordId);
+    const unconfirmed = words.get(data.wordId);
+    const isFirstMessage =
+      unconfirmed?.enterpriseId === enterpriseId && isByPhone(unconfirmed) && !phoneOrdersBindAt?.has(data.wordId);
     // A message to the officer who entered the order shows it to nobody else.
-    const counts = isUntold && word.recordedBy !== data.personId && actsFor(enterprise.state, data.personId, now);
+    const counts =
+      isFirstMessage && unconfirmed.recordedBy !== data.personId && actsFor(enterprise.state, data.personId, now);
     return counts ? accept({ type: 'PhoneOrderTold', data }) : accept();
   },
 });
 
-/** Each has the id of its order as its name. */
+/** Lists when the waiting orders by phone become binding. Each deadline is named after the id of its order. */
 export const phoneOrderDeadlines = ({ words, phoneOrdersBindAt }: Round): Deadline[] =>
   [...(phoneOrdersBindAt ?? [])].flatMap(([name, due]) => (words.has(name) ? { name, due } : []));
 
 /** The order that nobody has rejected in time becomes the member's basket. */
 export function unopposedOrder({ words }: Round, wordId: string): RoundEvent {
-  const word = getOrThrow(words, wordId);
-  return { type: 'BasketSet', data: { ...(word.said as RoundData<'BasketSet'>), consent: consentIn(word) } };
+  const unconfirmed = getOrThrow(words, wordId);
+  return {
+    type: 'BasketSet',
+    data: { ...(unconfirmed.said as RoundData<'BasketSet'>), consent: consentIn(unconfirmed) },
+  };
 }

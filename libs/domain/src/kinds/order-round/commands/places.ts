@@ -25,8 +25,8 @@ const hasDistinctPlaces: RoundRule<{ readonly places: readonly EnteredPlace[] }>
     const { placeId, name } = place;
     if (placeId && !findPlace(round.places, placeId))
       return refusal('PLACE_NOT_OFFERED', { field: `places.${index}.placeId` });
-    const isSame = (other: EnteredPlace) =>
-      plainName(other) === plainName(place) || (placeId !== undefined && other.placeId === placeId);
+    const isSame = (earlier: EnteredPlace) =>
+      plainName(earlier) === plainName(place) || (placeId !== undefined && earlier.placeId === placeId);
     return places.slice(0, index).some(isSame)
       ? refusal('PLACE_REPEATED', { name, field: `places.${index}.name` })
       : undefined;
@@ -36,10 +36,10 @@ const longestPickUp = 200;
 
 /** One place becomes the round's `pickUp`. Several places replace the `pickUp` that named the only one. */
 function collectionWith(round: Round, entered: readonly EnteredPlace[]) {
-  const [only, second] = entered;
-  if (!only || second) return ifSet({ places: withPlaceIds(round, entered), pickUp: round.places && round.pickUp });
-  const whole = describePlace(only);
-  return { pickUp: whole.length <= longestPickUp ? whole : (only.details ?? only.name) };
+  const onlyPlace = entered.length === 1 ? entered[0] : undefined;
+  if (!onlyPlace) return ifSet({ places: withPlaceIds(round, entered), pickUp: round.places && round.pickUp });
+  const description = describePlace(onlyPlace);
+  return { pickUp: description.length <= longestPickUp ? description : (onlyPlace.details ?? onlyPlace.name) };
 }
 
 /** The purchase order names `pickUp` unless there is a `deliveryAddress`. The supplier goes on delivering there. */
@@ -62,8 +62,8 @@ export const SetRoundPlaces = roundCommand({
     const { roundId, places, pickUp } = round;
     const collection = collectionWith(round, data.places);
     if (isEqual(collection, ifSet({ places, pickUp }))) return accept();
-    const kept = collection.pickUp ? [] : keepDeliveryAddress(round);
-    return accept<RoundEvent>(...kept, { type: 'RoundPlacesSet', data: { roundId, ...collection } });
+    const addressEvents = collection.pickUp ? [] : keepDeliveryAddress(round);
+    return accept<RoundEvent>(...addressEvents, { type: 'RoundPlacesSet', data: { roundId, ...collection } });
   },
 });
 

@@ -17,11 +17,15 @@ import { isBusy, isCalledOff, type Basket, type Round } from '../state';
 
 type OfMember = Pick<Basket, 'enterpriseId'>;
 export type RoundLookups = AssociationLookups & PriceListLookups;
-export type RoundRule<Data = unknown, More = unknown> = ActionRule<Round, Data, RoundLookups & More>;
+export type RoundRule<Data = unknown, FurtherLookups = unknown> = ActionRule<
+  Round,
+  Data,
+  RoundLookups & FurtherLookups
+>;
 
 /** The lookups that follow from a command's input. Their type also has the streams that `lookupsOf` adds. */
-type Lookups<Of extends (request: never) => unknown, Names extends PropertyKey> = (
-  ...request: Parameters<Of>
+type Lookups<Lookup extends (request: never) => unknown, Names extends PropertyKey> = (
+  ...request: Parameters<Lookup>
 ) => Record<Names, StreamId>;
 export const withRound = withAssociation as Lookups<
   typeof withAssociation,
@@ -42,6 +46,7 @@ export const {
   stream: orderRoundStream,
   notFound,
   lookupsOf: ({ priceListId }, association) => ({ priceList: priceListStream(association, priceListId) }),
+  // A command may name an article by an alias. The rules see only its code.
   resolve(data, known) {
     const list = (known as Partial<PriceListLookups>).priceList?.state;
     return list?.status === 'COMPLETE' ? withCodes(list.articles, data) : data;
@@ -66,14 +71,14 @@ export const isNotBusy: RoundRule = (round) => (isBusy(round) ? refusal('ROUND_B
 export function linesRefusal<Line extends { readonly article: string }>(
   articles: Articles,
   lines: readonly Line[],
-  list: string,
+  listField: string,
   lineRefusal: (line: Line, article: Article, field: string) => Refusal | undefined,
 ): Refusal | undefined {
   const seen = new Set<string>();
   return firstRefusalIn(lines, (line, index) => {
     const code = line.article;
     const article = articles.get(line.article);
-    const field = `${list}.${index}`;
+    const field = `${listField}.${index}`;
     if (!article) return refusal('ARTICLE_NOT_LISTED', { code, field: `${field}.article` });
     if (seen.has(code)) return refusal('ARTICLE_REPEATED', { code, row: index + 1, field: `${field}.article` });
     seen.add(code);
@@ -91,7 +96,7 @@ export const decimalsRefusal = (
     ? refusal('QUANTITY_TOO_FINE', { decimals, field: `${field}.quantity` })
     : undefined;
 
-/** Checks that each entry names another member, and then the member itself. */
+/** Checks that no member is named twice, and then each member itself. */
 export function membersRefusal(
   entries: readonly OfMember[],
   list: string,

@@ -1,4 +1,5 @@
-// What happens in a round from the arrival of the goods on.
+// The events of a round from the arrival of the goods on: the receipt, hand-outs, suppliers' invoices and the billing
+// of the members. A "paper" is a supplier's invoice or credit note.
 import { Type, type Static } from '@sinclair/typebox';
 import {
   defineEvent,
@@ -68,7 +69,7 @@ export const RoundHandOutConfirmed = defineEvent(
   { ...ofMember, lines: confirmedLines, empties: confirmedLines },
 );
 
-/** A crate has only a deposit. */
+/** A price with up to 12 digits and 6 decimals, which may be zero: a crate has only a deposit. */
 const priceOrNothingSchema = {
   ...unitPriceSchema,
   properties: {
@@ -182,7 +183,7 @@ const sumsSchema = objectSchema({
   other: optional(Type.Integer()),
   tax: Type.Integer(),
   total: Type.Integer(),
-  /** The goods that have a price alone. */
+  /** The value of the goods for which the price of buying alone is known. */
   covered: Type.Integer(),
   /** What those would have cost alone. */
   alone: Type.Integer(),
@@ -202,7 +203,9 @@ export const RoundBilled = defineEvent('RoundBilled', 'The members of a round we
       objectSchema({
         invoiceId: idSchema,
         weights: Type.Array(Type.Integer()),
-        /** The same goods at list prices, which show whether a member takes less later. Earlier versions left it out. */
+        /**
+         * The same goods at list prices, which show whether a member takes less later. Earlier versions left it out.
+         */
         listValues: optional(Type.Array(Type.Integer())),
       }),
     ),
@@ -214,7 +217,9 @@ export const RoundBilled = defineEvent('RoundBilled', 'The members of a round we
   supplierTotal: moneySchema,
   /** The cost of the invoice that is awaited, without tax that is paid back. */
   awaited: optional(moneySchema),
+  /** The cost that members don't pay, and that the association bears. Negative for a gain. */
   borne: moneySchema,
+  /** The part of that which its reserve pays. */
   fromReserve: moneySchema,
   /** What this billing changes in the association's own accounts. */
   change: objectSchema({ borne: moneySchema, fromReserve: moneySchema, tax: moneySchema, fee: moneySchema }),

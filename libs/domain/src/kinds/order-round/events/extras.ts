@@ -1,4 +1,6 @@
-// Goods that are not on the list, takings that wait for their member, and figures that a second officer accepts.
+// The events about what a round did not plan. An "extra" is an article that is not on the price list, or has another
+// price. A member may be asked to confirm goods that it took, and a second officer has to accept such prices before a
+// billing.
 import { Type, type Static } from '@sinclair/typebox';
 import { defineEvent, described, enumSchema, moneySchema, optional, quantityValueSchema } from '@jointly/kernel';
 import { unitPriceSchema } from '../../../framework/price';

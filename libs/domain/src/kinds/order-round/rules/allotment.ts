@@ -1,5 +1,7 @@
-// Shares each article among the baskets: after the order, after the receipt, and when goods come late.
-import { allocateQuantity, Decimal, sumDecimalsBy } from '@jointly/kernel';
+// Shares each article among the baskets: after the order, after the receipt, and when goods come late. The result is
+// the plan of who gets what. A step is the smallest quantity in which an article can be ordered, such as 0.5 kg.
+import { allocateQuantity, Decimal, orThrow, sumDecimalsBy } from '@jointly/kernel';
+import { getOrThrow } from '../../../framework/get-or-throw';
 import { firstThatFit } from '../../../parts/appends';
 import type { RoundEvent } from '../events';
 import type { Article } from '../price-list/article';
@@ -8,120 +10,180 @@ import { basketsIn, type Basket, type Round } from '../state';
 import { allottedTo, orderedOf, plannedFor, receivedOf, takenInAll, takenOf } from './quantities';
 import { heaviestFor, isWeighed, lightestFor, stepsIn } from './weighing';
 
-/** One basket's line for an article, in steps. */
+/** One basket's line for an article: the quantity that the member wants, and the most that it accepts. */
 interface Claim {
   readonly basket: Basket;
-  readonly wanted: Decimal;
-  readonly more: Decimal;
+  readonly quantity: string;
+  readonly most: string;
+}
+
+/** A number of steps that a basket asks for, or gets. */
+interface BasketSteps {
+  readonly basket: Basket;
+  readonly steps: Decimal;
+}
+
+interface Allotment {
+  readonly basket: Basket;
+  readonly quantity: Decimal;
 }
 
 /**
- * Shares whole steps in proportion to one field of the claims. No claim gets more than that field says. Ties are
- * decided by the round's number and the baskets' numbers, never by generated ids.
+ * Shares whole steps in proportion to the requests, and returns the parts in their order. No basket gets more than it
+ * asks for. Ties are decided by the round's number and the baskets' numbers, never by generated ids.
  */
-function shareSteps(round: Round, article: string, claims: readonly Claim[], field: 'wanted' | 'more', steps: Decimal) {
-  if (steps.gte(sumDecimalsBy(claims, (claim) => claim[field]))) return claims.map((claim) => claim[field]);
-  // Nothing is left, so every claim gets zero.
-  if (steps.isZero()) return claims.map(() => steps);
-  const shares = claims.map((claim) => ({ id: String(claim.basket.number), weight: claim[field] }));
-  return [...allocateQuantity(steps, shares, 0, { action: String(round.number), line: article }).values()];
+function shareSteps(round: Round, code: string, requests: readonly BasketSteps[], available: Decimal): Decimal[] {
+  if (available.gte(sumDecimalsBy(requests, ({ steps }) => steps))) return requests.map(({ steps }) => steps);
+  // Nothing is left, so every basket gets zero.
+  if (available.isZero()) return requests.map(() => available);
+  const shares = requests.map(({ basket, steps }) => ({ id: String(basket.number), weight: steps }));
+  return [...allocateQuantity(available, shares, 0, { action: String(round.number), line: code }).values()];
 }
 
-/**
- * Shares steps in proportion to what members want. What is left then is shared in proportion to how much more each of
- * them accepts.
- */
-function allotSteps(round: Round, code: string, claims: readonly Claim[], steps: Decimal) {
-  const wantedSteps = shareSteps(round, code, claims, 'wanted', steps);
-  const extraSteps = shareSteps(round, code, claims, 'more', steps.minus(Decimal.sum(0, ...wantedSteps)));
+const requirePart = (parts: readonly Decimal[], index: number): Decimal =>
+  orThrow(parts[index], 'a basket’s part of an article');
+
+/** Shares steps by what members want. What is left is shared by how much more each of them accepts. */
+function allotSteps(
+  round: Round,
+  { code, step }: Article,
+  claims: readonly Claim[],
+  available: Decimal,
+): BasketSteps[] {
+  const wanted = claims.map(({ basket, quantity }) => ({ basket, steps: new Decimal(quantity).divToInt(step) }));
+  const acceptedOnTop = claims.map(({ basket, quantity, most }) => ({
+    basket,
+    steps: new Decimal(most).minus(quantity).divToInt(step),
+  }));
+  const firstParts = shareSteps(round, code, wanted, available);
+  const topUps = shareSteps(round, code, acceptedOnTop, available.minus(Decimal.sum(0, ...firstParts)));
   return claims
-    .map(({ basket }, index) => ({ basket, steps: wantedSteps[index]!.plus(extraSteps[index]!) }))
-    .filter((share) => !share.steps.isZero());
+    .map(({ basket }, index) => ({ basket, steps: requirePart(firstParts, index).plus(requirePart(topUps, index)) }))
+    .filter(({ steps }) => !steps.isZero());
 }
 
-/** Shares what arrived, or the order until then. Each step of weighed goods gets its part of the weight. */
-function allot(round: Round, article: Article, claims: readonly Claim[]) {
+/**
+ * Shares what arrived or, before the receipt, what was ordered. Each step of weighed goods gets an equal part of the
+ * real weight: if 3.8 kg arrive for four steps of 1 kg, a member with two steps gets 1.9 kg.
+ */
+function allot(round: Round, article: Article, claims: readonly Claim[]): Allotment[] {
   const { code, step, unitDecimals } = article;
-  const ordered = orderedOf(round, code);
   const received = receivedOf(round, code);
-  const steps = stepsIn(article, ordered, received);
-  const allotted = allotSteps(round, code, claims, steps);
-  if (allotted.length === 0) return [];
-  const allottedSteps = Decimal.sum(...allotted.map((share) => share.steps));
-  const total = Decimal.min(allottedSteps.times(received).div(steps), heaviestFor(article, allottedSteps.times(step)));
+  const availableSteps = stepsIn(article, orderedOf(round, code), received);
+  const parts = allotSteps(round, article, claims, availableSteps);
+  if (parts.length === 0) return [];
+  const allottedSteps = Decimal.sum(...parts.map(({ steps }) => steps));
+  const realQuantity = allottedSteps.times(received).div(availableSteps);
+  const total = Decimal.min(realQuantity, heaviestFor(article, allottedSteps.times(step)));
   const quantities = allocateQuantity(
     total.toDecimalPlaces(unitDecimals, Decimal.ROUND_DOWN),
-    allotted.map((share) => ({ id: String(share.basket.number), weight: share.steps })),
+    parts.map(({ basket, steps }) => ({ id: String(basket.number), weight: steps })),
     unitDecimals,
     { action: String(round.number), line: code },
   );
-  return allotted.map(({ basket }) => ({ basket, quantity: quantities.get(String(basket.number))! }));
+  return parts.map(({ basket }) => ({
+    basket,
+    quantity: orThrow(quantities.get(String(basket.number)), 'a basket’s quantity of an article'),
+  }));
 }
-
-/** The first hand-out or billing fixes the plan. From then on, it only grows by goods that come late. Goods from the shelf don't. */
-export const isPlanFixed = ({ billing, handOuts, extras }: Round): boolean =>
-  billing !== undefined || handOuts.some((lines) => lines.some((_line, code) => extras?.get(code)?.source !== 'SHELF'));
 
 /**
- * Adds what is left to what members have, in proportion to what they lack of their part of the order. A member that left
- * some of its planned goods lacks nothing, unless others took them. It is not listed, and keeps its plan, so that the next
- * late goods pass it by as well.
- * @param taken what all members take of the article
+ * The first hand-out or billing fixes the plan. From then on, it only grows by goods that come late. A hand-out of
+ * goods from the association's shelf does not fix it.
  */
-function allotLateGoods(round: Round, article: Article, claims: readonly Claim[], taken: Decimal | 0) {
-  const { code, step, unitDecimals } = article;
-  const unit = isWeighed(article) ? Decimal.pow(10, -unitDecimals) : step;
-  const ordered = orderedOf(round, code);
-  const received = Decimal.min(receivedOf(round, code), heaviestFor(article, ordered));
-  const planned = sumDecimalsBy(claims, ({ basket }) => plannedFor(round, basket.enterpriseId, code));
-  const hasLeftovers = planned.gt(taken);
-  const lacks = claims.flatMap(({ basket, basket: { enterpriseId } }) => {
-    const allotted = allottedTo(round, enterpriseId, code);
-    const due = Decimal.max(received, ordered).times(allotted).div(ordered).toNearest(unit, Decimal.ROUND_DOWN);
-    const has = Decimal.min(due, takenOf(round, enterpriseId, code));
-    const isHandedOut = round.handOuts.get(enterpriseId)?.has(code);
-    const plan = plannedFor(round, enterpriseId, code);
-    if (hasLeftovers && lightestFor(article, plan).gt(takenOf(round, enterpriseId, code))) return [];
-    // A piece that was weighed a little light lacks nothing.
-    const lacking = isHandedOut && lightestFor(article, allotted).lte(has) ? 0 : due.minus(has);
-    const kept = isHandedOut ? has : plan;
-    return { basket, kept, wanted: new Decimal(lacking).divToInt(unit), more: new Decimal(0) };
-  });
-  const left = Decimal.max(0, received.minus(Decimal.max(planned, taken)));
-  const added = shareSteps(round, code, lacks, 'wanted', left.divToInt(unit));
-  return lacks.map(({ basket, kept }, at) => ({ basket, quantity: added[at]!.times(unit).plus(kept) }));
+export function isPlanFixed({ billing, handOuts, extras }: Round): boolean {
+  if (billing !== undefined) return true;
+  return handOuts.some((lines) => lines.some((_line, code) => extras?.get(code)?.source !== 'SHELF'));
 }
 
-/** The events for the next articles that wait to be allotted. */
-export function allotmentEvents(round: Round, articles: Articles): RoundEvent[] {
-  if (!round.allotting) return [];
-  const { of, articles: articleCodes, done } = round.allotting;
-  const claimants = new Map(articleCodes.slice(done).map((code) => [code, [] as [Basket, string, string][]]));
+/**
+ * Adds late goods to what members have, in proportion to what they lack of their part of the order. A member that left
+ * some of its planned goods lacks nothing, unless others took them. Such a member is not in the result and keeps its
+ * plan, so that it gets none of the next late goods either.
+ */
+function allotLateGoods(
+  round: Round,
+  article: Article,
+  claims: readonly Claim[],
+  takenByAll: Decimal | 0,
+): Allotment[] {
+  const { code, unitDecimals } = article;
+  // Late goods that are weighed are shared to their last decimal.
+  const step = isWeighed(article) ? Decimal.pow(10, -unitDecimals) : article.step;
+  const ordered = orderedOf(round, code);
+  const received = Decimal.min(receivedOf(round, code), heaviestFor(article, ordered));
+  const plannedForAll = sumDecimalsBy(claims, ({ basket }) => plannedFor(round, basket.enterpriseId, code));
+  const hasLeftovers = plannedForAll.gt(takenByAll);
+
+  const shortfalls: (BasketSteps & { readonly quantitySoFar: Decimal | string })[] = [];
+  for (const { basket } of claims) {
+    const member = basket.enterpriseId;
+    const planned = plannedFor(round, member, code);
+    const taken = takenOf(round, member, code);
+    const hasLeftGoods = hasLeftovers && lightestFor(article, planned).gt(taken);
+    if (hasLeftGoods) continue;
+
+    const allotted = allottedTo(round, member, code);
+    const due = Decimal.max(received, ordered).times(allotted).div(ordered).toNearest(step, Decimal.ROUND_DOWN);
+    const takenOfDue = Decimal.min(due, taken);
+    const isHandedOut = round.handOuts.get(member)?.has(code);
+    // A piece that was weighed a little light counts as complete.
+    const isComplete = isHandedOut && lightestFor(article, allotted).lte(takenOfDue);
+    const lacking = isComplete ? new Decimal(0) : due.minus(takenOfDue);
+    shortfalls.push({ basket, steps: lacking.divToInt(step), quantitySoFar: isHandedOut ? takenOfDue : planned });
+  }
+
+  const available = Decimal.max(0, received.minus(Decimal.max(plannedForAll, takenByAll)));
+  const addedSteps = shareSteps(round, code, shortfalls, available.divToInt(step));
+  return shortfalls.map(({ basket, quantitySoFar }, index) => ({
+    basket,
+    quantity: requirePart(addedSteps, index).times(step).plus(quantitySoFar),
+  }));
+}
+
+/** Collects the baskets' lines for these articles, by the articles' codes. */
+function collectClaims(round: Round, codes: readonly string[]): Map<string, Claim[]> {
+  const claims = new Map<string, Claim[]>(codes.map((code) => [code, []]));
   for (const basket of basketsIn(round))
     for (const { article, quantity, most = quantity } of basket.lines)
-      claimants.get(article)?.push([basket, quantity, most]);
-  // Four shares are as large as one line of an invoice.
-  const articlesThatFit = firstThatFit([...claimants], ([, lines]) => lines.length / 4);
-  const takenSoFar = isPlanFixed(round) && articlesThatFit.length > 0 && takenInAll(round);
-  return articlesThatFit.map(([code, lines], index) => {
-    const article = articles.get(code)!;
-    const claims = lines.map(([basket, quantity, most]) => ({
-      basket,
-      wanted: new Decimal(quantity).divToInt(article.step),
-      more: new Decimal(most).minus(quantity).divToInt(article.step),
-    }));
-    const parts = takenSoFar
-      ? allotLateGoods(round, article, claims, takenSoFar.get(code) ?? 0)
+      claims.get(article)?.push({ basket, quantity, most });
+  return claims;
+}
+
+/** The size of an append is counted in lines of an invoice. So many shares are as large as one such line. */
+const sharesPerLine = 4;
+
+/** Builds the events for the next articles that wait to be allotted, as many as fit in one append. */
+export function allotmentEvents(round: Round, articles: Articles): RoundEvent[] {
+  if (!round.allotting) return [];
+  const { of: stage, articles: codes, done } = round.allotting;
+  const claimsByCode = collectClaims(round, codes.slice(done));
+  const batch = firstThatFit([...claimsByCode], ([, claims]) => claims.length / sharesPerLine);
+  if (batch.length === 0) return [];
+  const areGoodsLate = isPlanFixed(round);
+  const takenByCode = areGoodsLate ? takenInAll(round) : undefined;
+
+  return batch.map(([code, claims], index) => {
+    const article = getOrThrow(articles, code);
+    const allotments = areGoodsLate
+      ? allotLateGoods(round, article, claims, takenByCode?.get(code) ?? 0)
       : allot(round, article, claims);
-    const othersStay = takenSoFar && parts.length < claims.length && { othersStay: true as const };
-    const shares = parts
+    // With `othersStay`, a member that is not listed keeps its plan. So a quantity of zero has to be listed then.
+    const othersStay = areGoodsLate && allotments.length < claims.length;
+    const shares = allotments
       .filter(({ quantity }) => othersStay || !quantity.isZero())
-      .map(({ basket: { enterpriseId }, quantity }) => ({ enterpriseId, quantity: quantity.toFixed() }));
-    const goesOn = index === articlesThatFit.length - 1 &&
-      articlesThatFit.length < claimants.size && { goesOn: true as const };
+      .map(({ basket, quantity }) => ({ enterpriseId: basket.enterpriseId, quantity: quantity.toFixed() }));
+    const goesOn = index === batch.length - 1 && batch.length < claimsByCode.size;
     return {
       type: 'ArticleAllotted',
-      data: { roundId: round.roundId, article: code, of, shares, ...othersStay, ...goesOn },
+      data: {
+        roundId: round.roundId,
+        article: code,
+        of: stage,
+        shares,
+        ...(othersStay && { othersStay }),
+        ...(goesOn && { goesOn }),
+      },
     };
   });
 }

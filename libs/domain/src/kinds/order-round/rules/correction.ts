@@ -1,27 +1,29 @@
 // A member's correction takes back each line that changed, and states it again as it is now.
 import { uniq, compact } from 'es-toolkit';
-import { Decimal, groupBy, indexBy, sumMinor } from '@jointly/kernel';
+import { Decimal, groupBy, indexBy, orThrow, sumMinor } from '@jointly/kernel';
 import { computeTaxes, type BilledLine, type BilledTax } from '../../../invoices/content';
 
-const keyOf = ({ kind, code, name, taxRate }: BilledLine): string =>
+/** Two lines with the same key bill the same thing. Shared lines and reliefs have no article code. */
+const buildLineKey = ({ kind, code, name, taxRate }: BilledLine): string =>
   kind === 'OTHER' || kind === 'RELIEF' ? `${kind} ${taxRate} ${name}` : `${kind} ${code}`;
 
-/** Adds up shared lines of the same name, so that a correction can tell all lines apart. Lines of nothing are left out. */
+/**
+ * Adds up shared lines of the same name, so that a correction can tell all lines apart. Charges of zero are left out.
+ */
 export const merged = (lines: readonly BilledLine[]): BilledLine[] =>
-  [...groupBy(lines, keyOf).values()]
-    .map((all) => ({ ...all[0]!, minor: sumMinor(all) }))
+  [...groupBy(lines, buildLineKey).values()]
+    .map((group) => ({ ...orThrow(group[0], 'the first line of a group'), minor: sumMinor(group) }))
     .filter(({ kind, minor }) => minor !== 0 || kind === 'GOODS');
 
-const isSame = (one: BilledLine, other: BilledLine | undefined): boolean =>
-  other !== undefined &&
-  one.name === other.name &&
-  one.unit === other.unit &&
-  one.minor === other.minor &&
-  one.quantity === other.quantity &&
-  one.unitPrice === other.unitPrice &&
-  one.taxRate === other.taxRate;
+const isSame = (billed: BilledLine, right: BilledLine): boolean =>
+  billed.name === right.name &&
+  billed.unit === right.unit &&
+  billed.minor === right.minor &&
+  billed.quantity === right.quantity &&
+  billed.unitPrice === right.unitPrice &&
+  billed.taxRate === right.taxRate;
 
-const byKey = (lines: readonly BilledLine[]) => new Map(lines.map((line) => [keyOf(line), line]));
+const indexLines = (lines: readonly BilledLine[]) => new Map(lines.map((line) => [buildLineKey(line), line]));
 
 /** The line with the opposite sign. `0 - minor` avoids the negative zero that `-minor` would give. */
 export const takenBack = (line: BilledLine): BilledLine => ({
@@ -33,12 +35,13 @@ export const takenBack = (line: BilledLine): BilledLine => ({
 /** The lines of the document that leads from what was billed to what is right. Empty if nothing changed. */
 export function correctingLines(billed: readonly BilledLine[], right: readonly BilledLine[]): readonly BilledLine[] {
   if (billed.length === 0) return right;
-  const before = byKey(billed);
-  const after = byKey(right);
+  const before = indexLines(billed);
+  const after = indexLines(right);
   return uniq([...before.keys(), ...after.keys()]).flatMap((key) => {
     const billedLine = before.get(key);
     const rightLine = after.get(key);
-    return billedLine && isSame(billedLine, rightLine) ? [] : compact([billedLine && takenBack(billedLine), rightLine]);
+    if (billedLine && rightLine && isSame(billedLine, rightLine)) return [];
+    return compact([billedLine && takenBack(billedLine), rightLine]);
   });
 }
 
@@ -55,8 +58,12 @@ export function correctingTaxes(billed: readonly BilledLine[], right: readonly B
 /** What is billed after a document with these lines. */
 export function afterCorrection(billed: readonly BilledLine[], lines: readonly BilledLine[]): readonly BilledLine[] {
   if (billed.length === 0) return lines;
-  const result = byKey(billed);
+  const result = indexLines(billed);
   // A line that was billed is always taken back before it is stated again.
-  for (const line of lines) if (!result.delete(keyOf(line))) result.set(keyOf(line), line);
+  for (const line of lines) {
+    const key = buildLineKey(line);
+    if (result.has(key)) result.delete(key);
+    else result.set(key, line);
+  }
   return [...result.values()];
 }

@@ -1,10 +1,11 @@
-// Tells whoever confirms an empty basket what follows from it.
+// An officer can empty a member's basket, and another person has to confirm that. This file describes the consequences
+// for that person, as codes that the pages translate.
 import { money, type EnterpriseId } from '@jointly/kernel';
 import type { Values } from '../../../framework/changes';
 import { isInOrder, type Round } from '../state';
 
 /** Later billings keep the parts of the freight that the first one gave. */
-function whoPaysFreight({ billing, baskets, order }: Round, member: EnterpriseId) {
+function findFreightBearer({ billing, baskets, order }: Round, member: EnterpriseId) {
   if (!order?.freight.minor) return undefined;
   if (billing && billing.weights.length > 0) {
     const hasPart = billing.weights.some(({ enterpriseId, weight }) => enterpriseId === member && weight !== '0');
@@ -22,6 +23,6 @@ export function describeEmptiedBasket(round: Round, member: EnterpriseId): Value
     billOfMember: 'NOT_BILLED',
     leftovers: 'STAY_ORDERED',
     leftoverValue: money(round.baskets.get(member)?.goods ?? 0, round.currency),
-    freightOfOrder: whoPaysFreight(round, member),
+    freightOfOrder: findFreightBearer(round, member),
   };
 }

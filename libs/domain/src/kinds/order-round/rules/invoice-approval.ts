@@ -1,10 +1,12 @@
-// When the papers of a round ask for more than was agreed, and need a second person.
+// Decides whether a supplier's invoice or credit note (a "paper") needs the approval of a second person. The main
+// ground is that the papers of a round ask for more than was agreed. Amounts are in minor units, without tax.
 import { clamp, sumBy } from 'es-toolkit';
 import { Decimal, indexBy, oncePerState, type PersonId } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { ApprovalGround, InvoicedLine } from '../events/billing';
 import { minorAt } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
+import { requireLastPaper, requireReceipt } from '../required-parts';
 import type { Round } from '../state';
 import {
   agreedAmount,
@@ -25,9 +27,13 @@ import {
  * association keeps does not make up for what members are charged.
  */
 export const excessIn = oncePerState((round: Round, articles: Articles): number => {
-  const all = together(invoicedIn(round), { ...awaitedInvoice(round, articles), freight: 0 });
-  const kept = sumBy(all.freeLines!, ({ amount, borneBy }) => (borneBy === 'ASSOCIATION' ? amount.minor : 0));
-  return netAmountOf(all) - Math.min(0, kept) - agreedAmount(round, articles);
+  const charged = together(invoicedIn(round), { ...awaitedInvoice(round, articles), freight: 0 });
+  const associationLines = charged.freeLines.filter(({ borneBy }) => borneBy === 'ASSOCIATION');
+  const keptDiscount = Math.min(
+    0,
+    sumBy(associationLines, ({ amount }) => amount.minor),
+  );
+  return netAmountOf(charged) - keptDiscount - agreedAmount(round, articles);
 });
 
 export const exceedsAgreed = (round: Round, articles: Articles, tolerance: string): boolean =>
@@ -44,10 +50,10 @@ export function unlistedBeyondOrder(round: Round, articles: Articles): number {
   const { extras, order } = round;
   if (!extras || !order) return 0;
   const { lines } = invoicedIn(round);
-  const valueOf = ({ article, quantity }: InvoicedLine) =>
+  const valueAtAgreedPrice = ({ article, quantity }: InvoicedLine) =>
     minorAt(agreedLine(round, getOrThrow(articles, article)).unitPrice, quantity);
-  const unlisted = sumBy(lines, (line) => (extras.has(line.article) ? valueOf(line) : 0));
-  return clamp(sumBy(lines, valueOf) - order.goods.minor, 0, unlisted);
+  const unlisted = sumBy(lines, (line) => (extras.has(line.article) ? valueAtAgreedPrice(line) : 0));
+  return clamp(sumBy(lines, valueAtAgreedPrice) - order.goods.minor, 0, unlisted);
 }
 
 /** What free lines, further invoices and unlisted goods add to the order, for the ceiling. */
@@ -55,10 +61,13 @@ export const amountBeyondOrder = (round: Round, articles: Articles): number =>
   unlistedBeyondOrder(round, articles) + (hasPlainInvoice(round) ? 0 : Math.max(0, excessIn(round, articles)));
 
 /** Whether the discounts that members share are worth more than the goods. */
-const isBelowZero = ({ lines, ...rest }: Invoiced): boolean =>
+const hasDiscountAboveGoods = ({ lines, ...rest }: Invoiced): boolean =>
   lines.length > 0 && netAmountOf({ lines, freight: 0, freeLines: sharedLinesOf(rest) }) < 0;
 
-/** The round's own articles raise the agreed amount, also for a paper that does not charge them. */
+/**
+ * Whether this person has recorded unlisted goods as delivered. Such goods raise the agreed amount, also for a paper
+ * that does not charge them.
+ */
 const hasEnteredDelivery = ({ extras }: Round, person: PersonId): boolean =>
   extras?.some(({ source, recordedBy }) => source === 'DELIVERY' && recordedBy === person) === true;
 
@@ -72,28 +81,31 @@ interface Circumstances {
   readonly creditsApproved: boolean;
 }
 
-/** Why the last paper of the round needs a second person. */
-export function approvalGrounds(round: Round, articles: Articles, known: Circumstances): ApprovalGround[] {
-  const { recorder, tolerance, credited, exceedsCeiling } = known;
-  const paper = round.invoices.at(-1)!;
-  const earlier = indexBy(credited?.lines ?? [], 'article');
-  const lineBefore = ({ article }: InvoicedLine) => earlier.get(article) ?? agreedLine(round, articles.get(article)!);
+/** Lists the reasons why the last paper of the round needs a second person. */
+export function approvalGrounds(round: Round, articles: Articles, circumstances: Circumstances): ApprovalGround[] {
+  const { recorder, tolerance, credited, exceedsCeiling, correctsApproved, creditsApproved } = circumstances;
+  const paper = requireLastPaper(round);
+  const creditedLines = indexBy(credited?.lines ?? [], 'article');
+  const expectedLine = ({ article }: InvoicedLine) =>
+    creditedLines.get(article) ?? agreedLine(round, getOrThrow(articles, article));
+  // A credit note repeats the free lines of its invoice, and adds its own after them.
   const newFreeLines = paper.freeLines?.slice(credited?.freeLines?.length) ?? [];
+  const raisesAnyCharge = (invoice: Invoiced): boolean =>
+    paper.freight > invoice.freight ||
+    paper.lines.some((line) => isHigher(line.unitPrice, expectedLine(line).unitPrice)) ||
+    newFreeLines.some(({ amount }) => amount.minor > 0);
+
   const grounds: Record<ApprovalGround, boolean> = {
-    SAME_RECORDER: round.receipt!.recordedBy === recorder || hasEnteredDelivery(round, recorder),
-    OTHER_TAX_RATE: paper.lines.some((line) => !new Decimal(line.taxRate).eq(lineBefore(line).taxRate)),
+    SAME_RECORDER: requireReceipt(round).recordedBy === recorder || hasEnteredDelivery(round, recorder),
+    OTHER_TAX_RATE: paper.lines.some((line) => !new Decimal(line.taxRate).eq(expectedLine(line).taxRate)),
     OTHER_SUPPLIER: !credited && paper.lines.length > 0 && paper.owed.supplierId !== round.supplierId,
-    ABOVE_AGREED: credited
-      ? paper.freight > credited.freight ||
-        paper.lines.some((line) => isHigher(line.unitPrice, lineBefore(line).unitPrice)) ||
-        newFreeLines.some(({ amount }) => amount.minor > 0)
-      : exceedsAgreed(round, articles, tolerance),
+    ABOVE_AGREED: credited ? raisesAnyCharge(credited) : exceedsAgreed(round, articles, tolerance),
     ABOVE_CEILING: exceedsCeiling,
-    CORRECTS_APPROVED: known.correctsApproved,
-    CREDITS_APPROVED: known.creditsApproved && !known.correctsApproved,
+    CORRECTS_APPROVED: correctsApproved,
+    CREDITS_APPROVED: creditsApproved && !correctsApproved,
     DISCOUNT_ABOVE_GOODS:
       sharedLinesOf({ freeLines: newFreeLines }).length > 0 &&
-      [paper, standingInvoice(round, articles)].some(isBelowZero),
+      [paper, standingInvoice(round, articles)].some(hasDiscountAboveGoods),
   };
   return (Object.keys(grounds) as ApprovalGround[]).filter((ground) => grounds[ground]);
 }

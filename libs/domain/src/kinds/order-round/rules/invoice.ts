@@ -1,11 +1,24 @@
-// The suppliers' invoices beside what was received and agreed.
+// Compares the suppliers' invoices of a round with what was received and agreed. A "paper" is an invoice or a credit
+// note. A "free line" is a line that is no article, such as packaging or a discount. Plain numbers are in minor units.
 import { sumBy } from 'es-toolkit';
-import { oncePerState, Decimal, groupBy, ifSet, indexBy, sumDecimalsBy, sumMinor, type Money } from '@jointly/kernel';
+import {
+  Decimal,
+  groupBy,
+  ifSet,
+  indexBy,
+  oncePerState,
+  orThrow,
+  sumDecimalsBy,
+  sumMinor,
+  type Money,
+} from '@jointly/kernel';
+import { getOrThrow } from '../../../framework/get-or-throw';
 import type { UnitPrice } from '../../../framework/price';
 import { sumWithTax } from '../../../invoices/content';
 import type { FreeLine, InvoicedLine } from '../events/billing';
 import { listPriceOf, minorAt, type Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
+import { requireOrder } from '../required-parts';
 import { isForGoods, type Round, type SupplierInvoice } from '../state';
 import { deliveredArticles, receivedOf } from './quantities';
 import { depositAmounts } from './order';
@@ -27,29 +40,31 @@ export const agreedLine = (round: Round, article: Article): InvoicedLine => ({
   ...ifSet({ deposit: article.deposit, depositTaxRate: article.depositTaxRate }),
 });
 
-const isInvoiced = ({ quantity }: InvoicedLine): boolean => Number(quantity) > 0;
+const hasQuantity = ({ quantity }: InvoicedLine): boolean => Number(quantity) > 0;
 
 /** What all invoices together should state. */
 export const agreedInvoice = (round: Round, articles: Articles): Invoiced => ({
   lines: deliveredArticles(round, articles)
     .map((article) => agreedLine(round, article))
-    .filter(isInvoiced),
-  freight: round.order!.freight.minor,
+    .filter(hasQuantity),
+  freight: requireOrder(round).freight.minor,
 });
 
 /** The last paper of each invoice, by the invoice's id. It states the invoice after all its credit notes. */
 export const standingPapers = ({ invoices }: Pick<Round, 'invoices'>): Map<string, SupplierInvoice> =>
   new Map(invoices.map((paper) => [paper.owed.credits ?? paper.owed.invoiceId, paper]));
 
-export const together = (...all: readonly Invoiced[]): Invoiced => ({
-  lines: all.flatMap(({ lines }) => lines),
-  freight: sumBy(all, ({ freight }) => freight),
-  freeLines: all.flatMap(({ freeLines = [] }) => freeLines),
+export const together = (...invoices: readonly Invoiced[]): Required<Invoiced> => ({
+  lines: invoices.flatMap(({ lines }) => lines),
+  freight: sumBy(invoices, ({ freight }) => freight),
+  freeLines: invoices.flatMap(({ freeLines = [] }) => freeLines),
 });
 
-export const invoicedIn = (round: Round): Invoiced => together(...standingPapers(round).values());
+/** What all recorded invoices charge together, after their credit notes. */
+export const invoicedIn = (round: Round): Required<Invoiced> => together(...standingPapers(round).values());
 
-const quantityIn = (lines: readonly InvoicedLine[] = []): Decimal => sumDecimalsBy(lines, ({ quantity }) => quantity);
+const sumQuantities = (lines: readonly InvoicedLine[] = []): Decimal =>
+  sumDecimalsBy(lines, ({ quantity }) => quantity);
 
 const hasInvoiceForGoods = (round: Round): boolean => round.invoices.some((paper) => isForGoods(round, paper));
 
@@ -59,8 +74,9 @@ const unstatedFreight = (round: Round): number =>
 
 /** What members share of invoices without goods. A driver's bill is often typed as such a free line. */
 function chargedWithoutGoods(round: Round): number {
-  const { freeLines = [] } = together(...[...standingPapers(round).values()].filter(({ lines }) => lines.length === 0));
-  return Math.max(0, sumMinor(sharedLinesOf({ freeLines }).map(({ amount }) => amount)));
+  const invoicesWithoutGoods = [...standingPapers(round).values()].filter(({ lines }) => lines.length === 0);
+  const sharedLines = sharedLinesOf(together(...invoicesWithoutGoods));
+  return Math.max(0, sumMinor(sharedLines.map(({ amount }) => amount)));
 }
 
 /** The agreed goods and freight that no invoice has charged yet. */
@@ -70,10 +86,10 @@ export const uninvoiced = oncePerState((round: Round, articles: Articles): Invoi
   const charged = groupBy(invoiced.lines, ({ article }) => article);
   const lines = agreed.lines.map((line) => ({
     ...line,
-    quantity: new Decimal(line.quantity).minus(quantityIn(charged.get(line.article))).toFixed(),
+    quantity: new Decimal(line.quantity).minus(sumQuantities(charged.get(line.article))).toFixed(),
   }));
   const freight = Math.max(0, unstatedFreight(round) - chargedWithoutGoods(round));
-  return { lines: lines.filter(isInvoiced), freight };
+  return { lines: lines.filter(hasQuantity), freight };
 });
 
 /** What the supplier has still to invoice: its goods until their first invoice, and goods that came late. */
@@ -99,24 +115,23 @@ export interface Stated {
 /** The invoice as it stands after what is stated. Free lines are added to its earlier ones. */
 export function restated(round: Round, articles: Articles, before: Invoiced, stated: Stated): Invoiced {
   const lines = indexBy(before.lines, 'article');
-  for (const line of stated.lines)
-    lines.set(line.article, {
-      ...(lines.get(line.article) ?? agreedLine(round, articles.get(line.article)!)),
-      ...line,
-    });
+  for (const line of stated.lines) {
+    const earlierLine = lines.get(line.article) ?? agreedLine(round, getOrThrow(articles, line.article));
+    lines.set(line.article, { ...earlierLine, ...line });
+  }
   const freeLines = [...(before.freeLines ?? []), ...(stated.freeLines ?? [])];
   const freight = stated.freight?.minor ?? before.freight;
-  return { lines: [...lines.values()].filter(isInvoiced), freight, ...(freeLines.length > 0 && { freeLines }) };
+  return { lines: [...lines.values()].filter(hasQuantity), freight, ...(freeLines.length > 0 && { freeLines }) };
 }
 
-const amountsOf = ({ lines, freight, freeLines = [] }: Invoiced, freightTaxRate = '0') => [
+const listTaxableAmounts = ({ lines, freight, freeLines = [] }: Invoiced, freightTaxRate = '0') => [
   ...lines.map(({ unitPrice, quantity, taxRate }) => ({ minor: minorAt(unitPrice, quantity), taxRate })),
   ...lines.flatMap((line) => depositAmounts(line, line.quantity)),
   ...freeLines.map(({ amount, taxRate }) => ({ minor: amount.minor, taxRate })),
   { minor: freight, taxRate: freightTaxRate },
 ];
 
-export const netAmountOf = (invoice: Invoiced): number => sumMinor(amountsOf(invoice));
+export const netAmountOf = (invoice: Invoiced): number => sumMinor(listTaxableAmounts(invoice));
 
 /** What all invoices together should ask for, without tax. */
 export const agreedAmount = oncePerState((round: Round, articles: Articles): number =>
@@ -124,9 +139,12 @@ export const agreedAmount = oncePerState((round: Round, articles: Articles): num
 );
 
 export const grossAmountOf = ({ terms }: Round, invoice: Invoiced): number =>
-  sumWithTax(amountsOf(invoice, terms.freightTaxRate));
+  sumWithTax(listTaxableAmounts(invoice, terms.freightTaxRate));
 
-/** What a paper of the round's supplier starts from. After a bill without goods, its total shows whether it has the freight. */
+/**
+ * What a new invoice of the round's supplier is expected to charge. If a bill without goods came first, such as a
+ * driver's, it is unclear whether the supplier still charges the freight. The reading nearer to the printed total wins.
+ */
 export function expectedOfSupplier(
   round: Round,
   articles: Articles,
@@ -135,29 +153,33 @@ export function expectedOfSupplier(
   const expected = uninvoiced(round, articles);
   const withFreight = { ...expected, freight: unstatedFreight(round) };
   if (withFreight.freight === expected.freight) return expected;
-  const gapOf = (before: Invoiced) =>
+  const distanceFromTotal = (before: Invoiced) =>
     Math.abs(grossAmountOf(round, restated(round, articles, before, paper)) - paper.total.minor);
-  return gapOf(withFreight) < gapOf(expected) ? withFreight : expected;
+  return distanceFromTotal(withFreight) < distanceFromTotal(expected) ? withFreight : expected;
 }
 
 /** The printed total may differ by a minor unit for each taxed line, since suppliers round in different ways. */
 export const taxedLinesIn = ({ terms }: Round, invoice: Invoiced): number =>
-  amountsOf(invoice, terms.freightTaxRate).filter(({ minor, taxRate }) => minor !== 0 && Number(taxRate) > 0).length;
+  listTaxableAmounts(invoice, terms.freightTaxRate).filter(({ minor, taxRate }) => minor !== 0 && Number(taxRate) > 0)
+    .length;
+
+/** Merges the lines of one article into a line with the whole quantity, at the average price. */
+function mergeAtAveragePrice(lines: readonly InvoicedLine[]): InvoicedLine {
+  const first = orThrow(lines[0], 'an invoiced line of the article');
+  if (lines.length === 1) return first;
+  const quantity = sumQuantities(lines);
+  const value = Decimal.sum(...lines.map((line) => new Decimal(line.unitPrice.amount).times(line.quantity)));
+  const amount = value.div(quantity).toDecimalPlaces(6).toFixed();
+  return { ...first, quantity: quantity.toFixed(), unitPrice: { ...first.unitPrice, amount } };
+}
 
 /** One line for each invoiced article. If several invoices charge it, it has their average price. */
 export function linesByArticle({ lines }: Invoiced): Map<string, InvoicedLine> {
-  const merge = (all: readonly InvoicedLine[]): InvoicedLine => {
-    const first = all[0]!;
-    const quantity = quantityIn(all);
-    if (all.length === 1) return first;
-    const value = Decimal.sum(...all.map((line) => new Decimal(line.unitPrice.amount).times(line.quantity)));
-    const amount = value.div(quantity).toDecimalPlaces(6).toFixed();
-    return { ...first, quantity: quantity.toFixed(), unitPrice: { ...first.unitPrice, amount } };
-  };
-  return new Map([...groupBy(lines, ({ article }) => article)].map(([code, all]) => [code, merge(all)]));
+  const groups = groupBy(lines, ({ article }) => article);
+  return new Map([...groups].map(([code, group]) => [code, mergeAtAveragePrice(group)]));
 }
 
-export const isHigher = (one: UnitPrice, other: UnitPrice): boolean => new Decimal(one.amount).gt(other.amount);
+export const isHigher = (price: UnitPrice, limit: UnitPrice): boolean => new Decimal(price.amount).gt(limit.amount);
 
 /** What members pay for an article: the invoiced price, but at most the list price, and the invoiced rate of tax. */
 export function membersPrices(round: Round): (article: Article) => Omit<InvoicedLine, 'quantity'> {

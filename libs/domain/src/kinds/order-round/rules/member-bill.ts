@@ -1,6 +1,6 @@
-// What one member pays in a round, and what it saves.
-import { sumBy } from 'es-toolkit';
+// Calculates what one member pays in a round, and what it saves over buying alone. Amounts are in minor units.
 import { Decimal, ifSet, sumMinor } from '@jointly/kernel';
+import { getOrThrow } from '../../../framework/get-or-throw';
 import { taxOnLines, type BilledLine } from '../../../invoices/content';
 import { roundedPart } from '../../../parts/tax';
 import type { Sums } from '../events/billing';
@@ -16,102 +16,130 @@ import { reliefLines } from './relief';
 
 export const noSums: Sums = { goods: 0, freight: 0, fee: 0, tax: 0, total: 0, covered: 0, alone: 0, saving: 0 };
 
-/** Makes the function that prices what a member takes. */
-export function basketPricer(round: Round, articles: Articles): (basket: Basket) => BilledLine[] {
-  const priceOf = membersPrices(round);
-  return (basket) =>
-    [...takenBy(round, basket)].flatMap(([code, quantity]) => {
-      if (quantity === '0') return [];
-      const article = articles.get(code)!;
+/** A line for goods. Unlike a line for freight or the fee, it always names an article and a quantity. */
+export type GoodsLine = BilledLine & { readonly code: string; readonly quantity: string };
+
+/** Returns a function that prices the goods that a member takes. It finds the invoiced prices once for all members. */
+export function basketPricer(round: Round, articles: Articles): (basket: Basket) => GoodsLine[] {
+  const findPrice = membersPrices(round);
+  return (basket) => {
+    const lines: GoodsLine[] = [];
+    for (const [code, quantity] of takenBy(round, basket)) {
+      if (quantity === '0') continue;
+      const article = getOrThrow(articles, code);
       const { name, unit } = article;
-      const { unitPrice, taxRate } = priceOf(article);
+      const { unitPrice, taxRate } = findPrice(article);
       const minor = minorAt(unitPrice, quantity);
-      return { kind: 'GOODS', code, name, quantity, unit, unitPrice: unitPrice.amount, minor, taxRate };
-    });
+      lines.push({ kind: 'GOODS', code, name, quantity, unit, unitPrice: unitPrice.amount, minor, taxRate });
+    }
+    return lines;
+  };
 }
 
-/** The goods that bear freight and free lines. */
-export const deliveredAmong = (round: Round, goods: readonly BilledLine[]): BilledLine[] =>
+/** Keeps the goods that came with this round's delivery. Only they bear freight and the supplier's other charges. */
+export const deliveredAmong = (round: Round, goods: readonly GoodsLine[]): GoodsLine[] =>
   goods.filter(({ code }) => sharesCharges(round, code));
 
-/** The deposit on a quantity of an article, if it has one. */
-function depositLines(article: Article, quantity: string, kind: 'DEPOSIT' | 'EMPTIES'): BilledLine[] {
+/** Builds the line for the deposit on a quantity. An article without a deposit gets none. */
+function buildDepositLines(article: Article, quantity: string, kind: 'DEPOSIT' | 'EMPTIES'): BilledLine[] {
   const { code, name, unit, deposit } = article;
-  return depositAmounts(article, quantity).map((amount) => ({
-    kind,
-    code,
-    name,
-    quantity,
-    unit,
-    unitPrice: deposit!.amount,
-    ...amount,
-  }));
+  if (!deposit) return [];
+  const line = { kind, code, name, quantity, unit, unitPrice: deposit.amount };
+  return depositAmounts(article, quantity).map((amount) => ({ ...line, ...amount }));
 }
 
-const emptiesOf = ({ empties }: Round, articles: Articles, { enterpriseId }: Basket): BilledLine[] =>
-  [...(empties?.get(enterpriseId)?.sortBy((_line, code) => code) ?? [])]
-    .flatMap(([code, { quantity }]) => depositLines(articles.get(code)!, quantity, 'EMPTIES'))
+/** Builds the negative lines that pay back the deposits on the empties that the member returned. */
+function buildEmptiesLines({ empties }: Round, articles: Articles, { enterpriseId }: Basket): BilledLine[] {
+  const returned = empties?.get(enterpriseId)?.sortBy((_line, code) => code) ?? [];
+  return [...returned]
+    .flatMap(([code, { quantity }]) => buildDepositLines(getOrThrow(articles, code), quantity, 'EMPTIES'))
     .map(takenBack);
+}
 
-/** A member's goods, and its parts of the freight and of the free lines. */
-interface Parts {
-  readonly goodsLines: readonly BilledLine[];
+interface MemberCharges {
+  readonly goodsLines: readonly GoodsLine[];
+  /** The member's part of the freight. */
   readonly freight: number;
+  /** Its parts of the suppliers' lines that are no articles, such as packaging or a discount. */
   readonly sharedLines: readonly BilledLine[];
 }
 
-/** The member's whole invoice. Without goods, it has only the empties that the member returned. */
-export function billOf(round: Round, articles: Articles, basket: Basket, parts: Parts): Omit<MemberBill, 'billingId'> {
-  const { terms, salesTax } = round;
-  const { goodsLines, sharedLines } = parts;
-  const goods = sumMinor(goodsLines);
-  const shared = sumMinor(sharedLines);
-  const delivered = deliveredAmong(round, goodsLines);
-  const freight = delivered.length > 0 ? parts.freight : 0;
-  const feeOn = (minor: number) => roundedPart(Math.max(0, minor + freight + shared), round.fee).toNumber();
-  const fee = feeOn(goods);
-  const charged: BilledLine[] = [
+/** The association's fee is a percentage of goods, freight and shared lines. */
+const calculateFee = (round: Round, base: number): number => roundedPart(Math.max(0, base), round.fee).toNumber();
+
+/** Lists all that the member is charged, before a relief and returned empties. */
+function listChargedLines(round: Round, articles: Articles, charges: MemberCharges, fee: number): BilledLine[] {
+  const { goodsLines, freight, sharedLines } = charges;
+  return [
     ...goodsLines,
-    ...goodsLines.flatMap(({ code, quantity }) => depositLines(articles.get(code!)!, quantity!, 'DEPOSIT')),
-    { kind: 'FREIGHT', minor: freight, taxRate: terms.freightTaxRate },
+    ...goodsLines.flatMap(({ code, quantity }) => buildDepositLines(getOrThrow(articles, code), quantity, 'DEPOSIT')),
+    { kind: 'FREIGHT', minor: freight, taxRate: round.terms.freightTaxRate },
     ...sharedLines,
-    { kind: 'FEE', minor: fee, ...ifSet({ taxRate: salesTax }) },
+    { kind: 'FEE', minor: fee, ...ifSet({ taxRate: round.salesTax }) },
   ];
-  const relief = reliefLines(round, articles, basket, charged);
-  const shown = charged.filter(({ kind, code }) => kind !== 'GOODS' || !isDepositOnly(round, code));
-  const lines = merged([...shown, ...relief, ...emptiesOf(round, articles, basket)]);
-  const net = sumMinor(lines);
-  const tax = taxOnLines(lines);
-  const other = net - goods - freight - fee;
-  const saving = computeSaving(
-    round,
-    delivered,
-    articles,
-    freight + feeOn(sumMinor(delivered)) + shared - Math.min(-sumMinor(relief), Math.max(0, shared)),
-  );
-  const sums = { goods, freight, fee, ...(other !== 0 && { other }), tax, total: net + tax, ...saving };
-  return { lines: salesTax === undefined ? withTaxAsCost(lines, tax) : lines, sums };
 }
 
-/** An association that is not registered for tax may state none, so it passes the supplier's tax on as a cost. */
-const withTaxAsCost = (lines: readonly BilledLine[], tax: number): BilledLine[] =>
-  merged([...lines.map(({ taxRate: _taxRate, ...line }) => line), { kind: 'SUPPLIER_TAX', minor: tax }]);
+/** Calculates the member's whole bill. Without goods, it has only the empties that the member returned. */
+export function billOf(
+  round: Round,
+  articles: Articles,
+  basket: Basket,
+  charges: MemberCharges,
+): Omit<MemberBill, 'billingId'> {
+  const { goodsLines, sharedLines } = charges;
+  const goods = sumMinor(goodsLines);
+  const shared = sumMinor(sharedLines);
+  const deliveredLines = deliveredAmong(round, goodsLines);
+  const freight = deliveredLines.length > 0 ? charges.freight : 0;
+  const fee = calculateFee(round, goods + freight + shared);
+  const chargedLines = listChargedLines(round, articles, { goodsLines, freight, sharedLines }, fee);
+
+  // A relief is a negative line. It takes off whatever exceeds the limit that the member accepted with its basket.
+  const relief = reliefLines(round, articles, basket, chargedLines);
+  // An article without a price, such as a crate, shows only its deposit.
+  const shownLines = chargedLines.filter(({ kind, code }) => kind !== 'GOODS' || !isDepositOnly(round, code));
+  const lines = merged([...shownLines, ...relief, ...buildEmptiesLines(round, articles, basket)]);
+  const net = sumMinor(lines);
+  const tax = taxOnLines(lines);
+  const otherCharges = net - goods - freight - fee;
+
+  const reliefOnSharedLines = Math.min(-sumMinor(relief), Math.max(0, shared));
+  const feeOnDelivered = calculateFee(round, sumMinor(deliveredLines) + freight + shared);
+  const surcharges = freight + feeOnDelivered + shared - reliefOnSharedLines;
+  const sums = {
+    goods,
+    freight,
+    fee,
+    ...(otherCharges !== 0 && { other: otherCharges }),
+    tax,
+    total: net + tax,
+    ...calculateSaving(round, articles, deliveredLines, surcharges),
+  };
+  return { lines: round.salesTax === undefined ? withTaxAsCost(lines, tax) : lines, sums };
+}
+
+/** An association that is not registered for tax must not state any, so it passes the supplier's tax on as a cost. */
+function withTaxAsCost(lines: readonly BilledLine[], tax: number): BilledLine[] {
+  const untaxedLines = lines.map(({ taxRate: _taxRate, ...line }) => line);
+  return merged([...untaxedLines, { kind: 'SUPPLIER_TAX', minor: tax }]);
+}
 
 /**
- * The saving against the prices alone. Only goods that have such a price count (`covered`), together with their
- * proportional part of freight, shared lines and fee. An unproven price on a proven list counts as none.
+ * Calculates the saving over buying alone. Only goods with a proven price for buying alone count (`covered`), with
+ * their proportional part of the surcharges: freight, fee and shared lines. If 80 of goods for 100 are covered and
+ * would cost 95 alone, and the surcharges are 10, the saving is 95 - 80 - 8 = 7.
  */
-function computeSaving(
-  { unprovenArticles = [] }: Round,
-  lines: readonly BilledLine[],
-  articles: Articles,
-  charges: number,
-) {
-  const priceAloneOf = ({ code }: BilledLine) => articles.get(code!)!.priceAlone;
-  const compared = lines.filter((line) => priceAloneOf(line) && !unprovenArticles.includes(line.code ?? ''));
-  const covered = sumMinor(compared);
+function calculateSaving(round: Round, articles: Articles, goods: readonly GoodsLine[], surcharges: number) {
+  const { unprovenArticles = [] } = round;
+  let covered = 0;
+  let alone = 0;
+  for (const { code, quantity, minor } of goods) {
+    const { priceAlone } = getOrThrow(articles, code);
+    if (!priceAlone || unprovenArticles.includes(code)) continue;
+    covered += minor;
+    alone += minorAt(priceAlone, quantity);
+  }
   if (covered === 0) return { covered, alone: 0, saving: 0 };
-  const alone = sumBy(compared, (line) => minorAt(priceAloneOf(line)!, line.quantity!));
-  const theirCharges = new Decimal(charges).times(covered).div(sumMinor(lines)).round().toNumber();
-  return { covered, alone, saving: alone - covered - theirCharges };
+  const coveredSurcharges = new Decimal(surcharges).times(covered).div(sumMinor(goods)).round().toNumber();
+  return { covered, alone, saving: alone - covered - coveredSurcharges };
 }

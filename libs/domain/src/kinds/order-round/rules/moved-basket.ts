@@ -18,6 +18,7 @@ const noLines = { lines: [], goods: 0, limit: 0 };
 function moveBaskets({ baskets, numbered }: Round, move: MovedBetween, statedIn?: EventId) {
   const { fromEnterpriseId: wrong, enterpriseId: right } = move;
   const basket = getOrThrow(baskets, wrong);
+  // `isInOrder` is a type guard. It gets a copy, so that it does not narrow the type of `basket`.
   const { lines, goods, limit } = isInOrder({ ...basket }) ? basket : noLines;
   const moved: Basket = {
     enterpriseId: right,
@@ -28,6 +29,7 @@ function moveBaskets({ baskets, numbered }: Round, move: MovedBetween, statedIn?
     statedIn,
     ...ifSet({ changes: basket.changes }),
   };
+  // The wrong member gets the right member's former number. Zero means that there was none.
   const number = baskets.get(right)?.number || numbered + 1;
   return {
     baskets: baskets.set(right, moved).set(wrong, { enterpriseId: wrong, number, ...noLines }),
@@ -38,23 +40,27 @@ function moveBaskets({ baskets, numbered }: Round, move: MovedBetween, statedIn?
 /** A wrong member that was billed keeps an empty hand-out, so that the next billing credits it. */
 export function withMovedBasket(round: Round, move: MovedBetween, eventId?: EventId): Round {
   const { fromEnterpriseId: wrong, enterpriseId: right } = move;
-  const swap = (id: EnterpriseId) => (id === wrong ? right : id === right ? wrong : id);
+  const swap = (id: EnterpriseId): EnterpriseId => {
+    if (id === wrong) return right;
+    return id === right ? wrong : id;
+  };
   const moveEntry = <Value>(entries: Map<EnterpriseId, Value>) => entries.delete(right).mapKeys(swap);
   const { allotted, replanned, handOuts, bills, billing } = round;
-  const credited = [wrong, right].filter((id) => bills.has(id)).map((id) => [id, Map<string, never>()] as const);
+  const billedMembers = [wrong, right].filter((id) => bills.has(id));
+  const emptyHandOuts: Round['handOuts'] = Map(billedMembers.map((id) => [id, Map<string, never>()] as const));
   const weights = billing?.weights.map((share) => ({ ...share, enterpriseId: swap(share.enterpriseId) })) ?? [];
   return {
     ...withWaiver(round, wrong, 0),
     ...moveBaskets(round, move, eventId),
     allotted: allotted.map(moveEntry),
     replanned: replanned.map(moveEntry),
-    handOuts: (Map(credited) as Round['handOuts']).merge(moveEntry(handOuts)),
+    handOuts: emptyHandOuts.merge(moveEntry(handOuts)),
     ...(billing && { billing: { ...billing, weights } }),
     isUnbilled: true,
   };
 }
 
-/** For whoever confirms: the goods that the right member gets, and what was billed for them. */
+/** Shows the person who confirms the move which goods the right member gets, and what was billed for them. */
 export function describeMovedBasket({ fromEnterpriseId: wrong }: MovedBetween, round: Round): Values {
   const basket = round.baskets.get(wrong);
   const bill = round.bills.get(wrong);

@@ -1,5 +1,6 @@
 // How baskets become an order: which cases are ordered, and what they cost.
-import { Decimal, money, sumMinor, type Money } from '@jointly/kernel';
+import { Decimal, money, orThrow, sumMinor, type Money } from '@jointly/kernel';
+import { getOrThrow } from '../../../framework/get-or-throw';
 import { sumWithTax } from '../../../invoices/content';
 import { roundedPart } from '../../../parts/tax';
 import { unitPriceAt } from '../../../parts/tiers';
@@ -29,7 +30,7 @@ export function demandsIn(round: Pick<Round, 'baskets'>): Map<string, ArticleDem
 
 /**
  * The full cases that members want. One more is ordered if they want a part of it, and accept at least the share
- * `fillFrom` of it.
+ * `fillFrom` of it. With cases of 12 and a `fillFrom` of 0.5, a demand of 17 orders 12, and a demand of 18 orders 24.
  */
 export function orderedQuantity({ caseSize }: Article, demand: ArticleDemand | undefined, fillFrom: string): Decimal {
   if (!demand) return new Decimal(0);
@@ -50,7 +51,7 @@ export const depositAmounts = (
 ) => (deposit ? [{ minor: minorAt(deposit, quantity), taxRate: depositTaxRate }] : []);
 
 export const depositsOn = (articles: Articles, lines: readonly Pick<OrderLine, 'article' | 'quantity'>[]) =>
-  lines.flatMap(({ article, quantity }) => depositAmounts(articles.get(article)!, quantity));
+  lines.flatMap(({ article, quantity }) => depositAmounts(getOrThrow(articles, article), quantity));
 
 export type OrderFigures = Readonly<Omit<RoundData<'RoundOrderPlaced'>, 'roundId' | 'agreementId'>>;
 
@@ -74,33 +75,37 @@ export function orderWith(
   { terms, currency }: Round,
   articles: Articles,
   demands: ReadonlyMap<string, ArticleDemand>,
-  quantityOf: (article: Article) => Decimal,
+  chooseQuantity: (article: Article) => Decimal,
 ): OrderFigures {
   const lines = [...articles.values()].flatMap((article) => {
-    const quantity = quantityOf(article);
+    const quantity = chooseQuantity(article);
     if (quantity.isZero()) return [];
     const rest = Decimal.max(0, quantity.minus(demands.get(article.code)?.accepted ?? 0)).toFixed();
     return {
       article: article.code,
       quantity: quantity.toFixed(),
-      unitPrice: unitPriceAt(article.tiers, quantity)!,
+      unitPrice: orThrow(unitPriceAt(article.tiers, quantity), 'the price tier of an ordered quantity'),
       rest,
     };
   });
   const amounts = lines.map(({ article, unitPrice, quantity }) => ({
     minor: minorAt(unitPrice, quantity),
-    taxRate: articles.get(article)!.taxRate,
+    taxRate: getOrThrow(articles, article).taxRate,
   }));
   const goods = sumMinor(amounts);
   const freight = freightFor(terms, goods);
-  const all = [...amounts, ...depositsOn(articles, lines), { minor: freight, taxRate: terms.freightTaxRate }];
-  const total = sumWithTax(all);
+  const amountsWithCharges = [
+    ...amounts,
+    ...depositsOn(articles, lines),
+    { minor: freight, taxRate: terms.freightTaxRate },
+  ];
+  const total = sumWithTax(amountsWithCharges);
   return { lines, goods: money(goods, currency), freight: money(freight, currency), total: money(total, currency) };
 }
 
 const atListPrices = (articles: Articles, lines: readonly BasketLine[]) =>
   lines.map(({ article: code, quantity }) => {
-    const article = articles.get(code)!;
+    const article = getOrThrow(articles, code);
     return { minor: minorAt(listPriceOf(article), quantity), taxRate: article.taxRate };
   });
 

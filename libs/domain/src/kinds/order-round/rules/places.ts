@@ -19,12 +19,13 @@ export const plainName = ({ name }: EnteredPlace): string => name.trim().replace
 
 /** A new place's id follows from its name. So a place that was removed gets its members back if it is added again. */
 export function withPlaceIds({ agreementId }: Round, entered: readonly EnteredPlace[]): CollectionPlace[] {
-  const taken = new Set(entered.map(({ placeId }) => placeId));
-  const takeId = (name: string): string => {
+  const usedIds = new Set(entered.map(({ placeId }) => placeId));
+  const reserveId = (name: string): string => {
     const placeId = partId('place', agreementId, name);
-    if (taken.has(placeId)) return takeId(placeId);
-    taken.add(placeId);
+    // A renamed place may still have this id. The next one is then derived from the id itself.
+    if (usedIds.has(placeId)) return reserveId(placeId);
+    usedIds.add(placeId);
     return placeId;
   };
-  return entered.map((place) => ({ ...place, placeId: place.placeId ?? takeId(plainName(place)) }));
+  return entered.map((place) => ({ ...place, placeId: place.placeId ?? reserveId(plainName(place)) }));
 }

@@ -16,12 +16,15 @@ export const receivedOf = (round: WithGoods, article: string): string =>
 export const deliveredArticles = ({ order, receipt }: WithGoods, articles: Articles): Article[] =>
   [...articles.values()].filter(({ code }) => order?.lines.has(code) || receipt?.differences.has(code));
 
+/** The member's part of the order. */
 export const allottedTo = ({ allotted }: Round, member: EnterpriseId, article: string): string =>
   allotted.get(article)?.get(member) ?? '0';
 
+/** The member's part of what arrived. It is its part of the order, unless the article was shared again. */
 export const plannedFor = ({ allotted, replanned }: Round, member: EnterpriseId, article: string): string =>
   (replanned.get(article) ?? allotted.get(article))?.get(member) ?? '0';
 
+/** What the member takes. A hand-out is recorded only where that differs from the plan. */
 export const takenOf = (round: Round, member: EnterpriseId, article: string): string =>
   round.handOuts.get(member)?.get(article)?.quantity ?? plannedFor(round, member, article);
 

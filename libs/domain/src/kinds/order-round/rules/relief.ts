@@ -1,4 +1,6 @@
-// What the association takes off a bill, so that no member pays more than the most of its basket.
+// With its basket, a member accepts a limit: its largest quantities at list prices, with all the freight, the fee and
+// the deposits. A supplier's surcharge or a higher rate of tax can take a bill above that limit. The association then
+// takes the excess off the bill as a "relief", and bears it. Amounts are in minor units.
 import { allocate, Decimal, groupBy, money, sumMinor } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { sumWithTax, type BilledLine } from '../../../invoices/content';
@@ -7,26 +9,29 @@ import type { Basket, Round } from '../state';
 import { basketLimit, limitWithTax } from './order';
 import { acceptedIn } from './slips';
 
-/** What earlier versions billed at a higher rate of tax stays. A bill with an article of the round is not one of theirs. */
-function totalThatStays({ bills, extras }: Round, { enterpriseId }: Basket): number {
+/**
+ * Earlier releases billed a higher rate of tax without a relief, and such a total stays valid. They had no unlisted
+ * articles, so a bill with one is not theirs.
+ */
+function findTotalThatStays({ bills, extras }: Round, { enterpriseId }: Basket): number {
   const bill = bills.get(enterpriseId);
   return !bill || bill.lines.some(({ code = '' }) => extras?.has(code)) ? 0 : bill.sums.total;
 }
 
-/** Makes the function that says by how much lines exceed the most of the basket, without tax or with it. */
-function excessMeter(round: Round, articles: Articles, basket: Basket, charged: readonly BilledLine[]) {
-  // The most grows by the goods that the member takes beyond it.
+/** Returns a function that says by how much lines exceed the basket's limit, without tax or with it. */
+function createExcessMeter(round: Round, articles: Articles, basket: Basket, charged: readonly BilledLine[]) {
+  // The limit grows by the goods that the member takes beyond it.
   const accepted = acceptedIn(basket);
   for (const { kind, code = '', quantity = '0' } of charged)
     if (kind === 'GOODS') accepted.set(code, Decimal.max(quantity, accepted.get(code) ?? 0).toFixed());
-  const most = [...accepted].map(([article, quantity]) => ({ article, quantity }));
-  const billed = charged.some(({ kind }) => kind === 'OTHER') ? 0 : totalThatStays(round, basket);
-  const mostWithTax = Math.max(billed, limitWithTax(round, articles, most).minor);
-  const limit = basketLimit(round, articles, most);
+  const mostQuantities = [...accepted].map(([article, quantity]) => ({ article, quantity }));
+  const billed = charged.some(({ kind }) => kind === 'OTHER') ? 0 : findTotalThatStays(round, basket);
+  const mostWithTax = Math.max(billed, limitWithTax(round, articles, mostQuantities).minor);
+  const limit = basketLimit(round, articles, mostQuantities);
   return (lines: readonly BilledLine[]) => Math.max(0, sumMinor(lines) - limit, sumWithTax(lines) - mostWithTax);
 }
 
-/** Only shared lines and other rates of tax can take a bill above the most. */
+/** Only shared lines and other rates of tax can take a bill above the limit. */
 const findCauses = (articles: Articles, charged: readonly BilledLine[]): BilledLine[] =>
   charged.filter(
     ({ kind, code = '', minor, taxRate }) =>
@@ -34,15 +39,15 @@ const findCauses = (articles: Articles, charged: readonly BilledLine[]): BilledL
   );
 
 /** A reduction by this amount without tax, shared among the rates of the lines that caused it. */
-function reductionOf({ currency, number }: Round, causes: readonly BilledLine[], net: number): BilledLine[] {
+function buildReduction({ currency, number }: Round, causes: readonly BilledLine[], net: number): BilledLine[] {
   const byRate = groupBy(causes, ({ taxRate = '0' }) => new Decimal(taxRate).toFixed());
   const shares = [...byRate].map(([id, lines]) => ({ id, weight: new Decimal(sumMinor(lines)) }));
   const parts = allocate(money(-net, currency), shares, { action: String(number), line: 'relief' });
   return [...parts].map(([taxRate, { minor }]) => ({ kind: 'RELIEF', minor, taxRate }));
 }
 
-/** The smallest reduction of the taxed amounts that is enough. `enough` is an amount that is. */
-function smallestReduction(
+/** Finds the smallest reduction that makes the bill fit, by a binary search between zero and `enough`. */
+function findSmallestReduction(
   reduce: (net: number) => BilledLine[],
   fits: (lines: BilledLine[]) => boolean,
   enough: number,
@@ -63,18 +68,20 @@ const wasBilledUntaxed = ({ bills }: Round, { enterpriseId }: Basket, excess: nu
     ({ kind, minor, taxRate }) => kind === 'RELIEF' && taxRate === undefined && minor === -excess,
   );
 
-/** The lines that bring a bill down to the most of its basket. Where the invoice states tax, they lower the taxed amounts. */
+/**
+ * The lines that bring a bill down to its basket's limit. Where the invoice states tax, they lower the taxed amounts.
+ */
 export function reliefLines(round: Round, articles: Articles, basket: Basket, charged: readonly BilledLine[]) {
   const causes = findCauses(articles, charged);
   if (causes.length === 0) return [];
-  const excessOf = excessMeter(round, articles, basket, charged);
-  const excess = excessOf(charged);
+  const measureExcess = createExcessMeter(round, articles, basket, charged);
+  const excess = measureExcess(charged);
   if (excess === 0) return [];
   const untaxed: BilledLine[] = [{ kind: 'RELIEF', minor: -excess }];
   if (round.salesTax === undefined || wasBilledUntaxed(round, basket, excess)) return untaxed;
-  return smallestReduction(
-    (net) => reductionOf(round, causes, net),
-    (reduction) => excessOf([...charged, ...reduction]) === 0,
+  return findSmallestReduction(
+    (net) => buildReduction(round, causes, net),
+    (reduction) => measureExcess([...charged, ...reduction]) === 0,
     excess,
   );
 }

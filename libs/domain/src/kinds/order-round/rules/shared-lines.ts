@@ -1,6 +1,7 @@
-// Shares the free lines of an invoice among the members, by the value of their goods on that invoice.
-import { pick, sumBy, xor } from 'es-toolkit';
-import { allocate, Decimal, sumMinor } from '@jointly/kernel';
+// A free line is a line of a supplier's invoice that is no article, such as packaging or a discount. Members share it
+// by the value of their goods on that invoice: of a discount of 30, members with goods for 600 and 400 get 18 and 12.
+import { pick, range, sumBy, xor } from 'es-toolkit';
+import { allocate, Decimal, orThrow, sumMinor, type Money } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { BilledLine } from '../../../invoices/content';
 import type { RoundData } from '../events';
@@ -8,72 +9,98 @@ import { listPriceOf, minorAt } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import type { Round, SupplierInvoice } from '../state';
 import { sharedLinesOf, standingPapers, type Invoiced } from './invoice';
+import type { GoodsLine } from './member-bill';
 
+/** For each invoice, the value of each basket's goods on it. The basket with the number 1 has the index 0. */
 type InvoiceWeights = NonNullable<RoundData<'RoundBilled'>['invoiceWeights']>;
 
-const articlesOn = ({ lines }: Invoiced): string[] => lines.map(({ article }) => article);
+const listArticleCodes = ({ lines }: Invoiced): string[] => lines.map(({ article }) => article);
 
-/** Makes the function that picks a member's goods on an invoice. An invoice without goods is about all. */
-function goodsOn(invoice: Invoiced): (goods: readonly BilledLine[]) => BilledLine[] {
-  const codes = new Set(articlesOn(invoice));
-  return (goods) => goods.filter(({ code }) => codes.size === 0 || codes.has(code!));
+/** Returns a function that picks those of a member's goods that an invoice charges. One without goods concerns all. */
+function createGoodsPicker(invoice: Invoiced): (goods: readonly GoodsLine[]) => GoodsLine[] {
+  const codes = new Set(listArticleCodes(invoice));
+  return (goods) => goods.filter(({ code }) => codes.size === 0 || codes.has(code));
 }
 
-const listValueOf = (goods: readonly BilledLine[], articles: Articles): number =>
-  sumBy(goods, ({ code = '', quantity = '0' }) => minorAt(listPriceOf(getOrThrow(articles, code)), quantity));
+const sumAtListPrices = (goods: readonly GoodsLine[], articles: Articles): number =>
+  sumBy(goods, ({ code, quantity }) => minorAt(listPriceOf(getOrThrow(articles, code)), quantity));
 
-/** The weights that an earlier billing gave this invoice, or a voided one of the same supplier for the same articles. */
+/** Finds the weights that an earlier billing gave this invoice, or a voided one with the same supplier and articles. */
 function findEarlierWeights({ billing, voidedSharings = [] }: Round, invoiceId: string, invoice: SupplierInvoice) {
-  const isReplaced = ({ paper }: (typeof voidedSharings)[number]): boolean =>
-    paper.owed.supplierId === invoice.owed.supplierId && xor(articlesOn(paper), articlesOn(invoice)).length === 0;
-  const sharing = billing?.invoiceWeights?.find((billed) => billed.invoiceId === invoiceId);
-  const earlier = sharing ?? voidedSharings.findLast(isReplaced);
+  const isPredecessor = (voided: SupplierInvoice): boolean =>
+    voided.owed.supplierId === invoice.owed.supplierId &&
+    xor(listArticleCodes(voided), listArticleCodes(invoice)).length === 0;
+  const earlier =
+    billing?.invoiceWeights?.find((sharing) => sharing.invoiceId === invoiceId) ??
+    voidedSharings.findLast(({ paper }) => isPredecessor(paper));
   return earlier && pick(earlier, ['weights', 'listValues']);
 }
 
-/**
- * The weights of each invoice with shared lines. Later billings keep them, as they keep those of the freight.
- * @param goods the members' goods by the numbers of their baskets
- */
+/** Calculates the weights of each invoice that has shared lines. Later billings keep the weights of the first. */
 export function invoiceWeightsIn(
   round: Round,
   articles: Articles,
-  goods: ReadonlyMap<number, readonly BilledLine[]>,
+  goodsByBasketNumber: ReadonlyMap<number, readonly GoodsLine[]>,
 ): InvoiceWeights {
-  return [...standingPapers(round)].flatMap(([invoiceId, paper]) => {
-    if (sharedLinesOf(paper).length === 0) return [];
-    const pickGoods = goodsOn(paper);
-    const baskets = Array.from({ length: round.numbered }, (_, at) => pickGoods(goods.get(at + 1) ?? []));
+  const invoiceWeights: InvoiceWeights = [];
+  for (const [invoiceId, paper] of standingPapers(round)) {
+    if (sharedLinesOf(paper).length === 0) continue;
+    const pickGoods = createGoodsPicker(paper);
+    const basketGoods = range(1, round.numbered + 1).map((number) => pickGoods(goodsByBasketNumber.get(number) ?? []));
     const sharing = findEarlierWeights(round, invoiceId, paper) ?? {
-      weights: baskets.map((lines) => sumMinor(lines)),
-      listValues: baskets.map((lines) => listValueOf(lines, articles)),
+      weights: basketGoods.map((goods) => sumMinor(goods)),
+      listValues: basketGoods.map((goods) => sumAtListPrices(goods, articles)),
     };
-    return sharing.weights.some((weight) => weight > 0) ? { invoiceId, ...sharing } : [];
+    if (sharing.weights.some((weight) => weight > 0)) invoiceWeights.push({ invoiceId, ...sharing });
+  }
+  return invoiceWeights;
+}
+
+/** A free line, divided among the baskets. */
+interface DividedLine {
+  readonly name: string;
+  readonly taxRate: string;
+  readonly partsByBasketNumber: ReadonlyMap<string, Money>;
+  /** The value of each basket's goods when the line was first billed. */
+  readonly firstValues: readonly number[];
+  /** Values a member's present goods in the same way. */
+  readonly valueGoods: (goods: readonly GoodsLine[]) => number;
+}
+
+function divideLines(
+  round: Round,
+  articles: Articles,
+  paper: Invoiced,
+  sharing: InvoiceWeights[number],
+): DividedLine[] {
+  const { weights, listValues } = sharing;
+  const pickGoods = createGoodsPicker(paper);
+  // Billings of earlier releases have no `listValues`. They compare the billed values.
+  const valueGoods = (goods: readonly GoodsLine[]): number =>
+    listValues ? sumAtListPrices(pickGoods(goods), articles) : sumMinor(pickGoods(goods));
+  const shares = weights.map((weight, index) => ({ id: String(index + 1), weight: new Decimal(weight) }));
+  return sharedLinesOf(paper).map(({ name, amount, taxRate }) => {
+    const partsByBasketNumber = allocate(amount, shares, { action: String(round.number), line: name });
+    return { name, taxRate, partsByBasketNumber, firstValues: listValues ?? weights, valueGoods };
   });
 }
 
 /**
- * Makes the function that gives a basket's parts of the shared lines. They fall if it takes less than at first, but not
- * if a price falls.
+ * Returns a function that gives a basket's parts of the shared lines. A part falls in proportion if the member takes
+ * less than it was first billed for. It stays if only a price falls.
  */
 export function lineSharer(round: Round, articles: Articles, invoiceWeights: InvoiceWeights = []) {
   const papers = standingPapers(round);
-  const sharings = invoiceWeights.flatMap(({ invoiceId, weights, listValues }) => {
-    const paper = papers.get(invoiceId)!;
-    const pickGoods = goodsOn(paper);
-    const valueOf = (goods: readonly BilledLine[]): number =>
-      listValues ? listValueOf(pickGoods(goods), articles) : sumMinor(pickGoods(goods));
-    const shares = weights.map((weight, at) => ({ id: String(at + 1), weight: new Decimal(weight) }));
-    return sharedLinesOf(paper).map(({ name, amount, taxRate }) => {
-      const parts = allocate(amount, shares, { action: String(round.number), line: name });
-      return { name, taxRate, parts, firstValues: listValues ?? weights, valueOf };
-    });
-  });
-  return (number: number, goods: readonly BilledLine[]): BilledLine[] =>
-    sharings.flatMap(({ name, taxRate, parts, firstValues, valueOf }) => {
-      const first = firstValues[number - 1];
-      if (!first) return [];
-      const part = new Decimal(parts.get(String(number))!.minor).times(Math.min(first, valueOf(goods))).div(first);
+  const dividedLines = invoiceWeights.flatMap((sharing) =>
+    divideLines(round, articles, getOrThrow(papers, sharing.invoiceId), sharing),
+  );
+  return (basketNumber: number, goods: readonly GoodsLine[]): BilledLine[] =>
+    dividedLines.flatMap(({ name, taxRate, partsByBasketNumber, firstValues, valueGoods }) => {
+      const firstValue = firstValues[basketNumber - 1];
+      if (!firstValue) return [];
+      const fullPart = orThrow(partsByBasketNumber.get(String(basketNumber)), 'a basket’s part of a shared line');
+      const presentValue = Math.min(firstValue, valueGoods(goods));
+      const part = new Decimal(fullPart.minor).times(presentValue).div(firstValue);
       return { kind: 'OTHER', name, minor: part.round().toNumber(), taxRate };
     });
 }

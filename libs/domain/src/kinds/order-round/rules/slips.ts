@@ -1,6 +1,8 @@
-// What a member agreed to take, and when it has to sign a slip for more.
+// A member agrees to quantities with its basket. If it takes more at the hand-out, it signs a slip. Small excesses need
+// no slip. They are billed all the same, but marked as "unsigned".
 import { compact, sumBy } from 'es-toolkit';
-import { Decimal, indexBy, sumDecimalsBy, type EnterpriseId } from '@jointly/kernel';
+import { Decimal, indexBy, orThrow, sumDecimalsBy, type EnterpriseId } from '@jointly/kernel';
+import { getOrThrow } from '../../../framework/get-or-throw';
 import type { ArticleQuantity } from '../events/billing';
 import { listPriceOf, minorAt } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
@@ -9,8 +11,10 @@ import { plannedFor, takenOf } from './quantities';
 import { heaviestFor } from './weighing';
 
 /** The most that a basket accepts of each article. One that is not in the order accepts nothing. */
-export const acceptedIn = (basket: Basket | undefined): Map<string, string> =>
-  new Map((isInOrder(basket) ? basket.lines : []).map(({ article, quantity, most = quantity }) => [article, most]));
+export function acceptedIn(basket: Basket | undefined): Map<string, string> {
+  const lines = isInOrder(basket) ? basket.lines : [];
+  return new Map(lines.map(({ article, quantity, most = quantity }) => [article, most]));
+}
 
 /** Makes the function that gives the part of a quantity that a member has not agreed to, in its basket or on a slip. */
 export function unsignedBy(round: Round, member: EnterpriseId): (article: string, quantity: string) => Decimal {
@@ -25,16 +29,16 @@ export function unsignedBy(round: Round, member: EnterpriseId): (article: string
 
 /** The parts of these new quantities that the member has not agreed to. */
 export function unsignedParts(round: Round, member: EnterpriseId, lines: readonly ArticleQuantity[]) {
-  const unsignedOf = unsignedBy(round, member);
+  const measureUnsigned = unsignedBy(round, member);
   return lines
-    .map(({ article, quantity }) => ({ article, quantity: unsignedOf(article, quantity).toFixed() }))
+    .map(({ article, quantity }) => ({ article, quantity: measureUnsigned(article, quantity).toFixed() }))
     .filter(({ quantity }) => quantity !== '0');
 }
 
 /**
- * The first of these new quantities for which the member has to sign. That is one that raises its excess, if its whole
- * unsigned excess in the round then reaches `slipFrom` at list prices. 10 % more of weighed goods are no excess.
- * An article of the round counts with its deposit, which nobody has approved either.
+ * Finds the first of these new quantities for which the member has to sign. It has to sign once all its unsigned
+ * excesses in the round are worth `slipFrom` at list prices, and then for each line that raises an excess. 10 % more of
+ * weighed goods are no excess. An unlisted article counts with its deposit, since nobody has approved that either.
  */
 export function findLineToSign(
   round: Round,
@@ -43,22 +47,22 @@ export function findLineToSign(
   lines: readonly ArticleQuantity[],
 ): ArticleQuantity | undefined {
   const accepted = acceptedIn(round.baskets.get(member));
-  const unsignedOf = unsignedBy(round, member);
-  const excessOf = ({ article: code, quantity }: ArticleQuantity): Decimal => {
-    const heaviest = heaviestFor(articles.get(code)!, accepted.get(code) ?? '0');
+  const measureUnsigned = unsignedBy(round, member);
+  const measureExcess = ({ article: code, quantity }: ArticleQuantity): Decimal => {
+    const heaviest = heaviestFor(getOrThrow(articles, code), accepted.get(code) ?? '0');
     const allowed = Decimal.max(heaviest, plannedFor(round, member, code));
-    return new Decimal(quantity).minus(allowed).clamp(0, unsignedOf(code, quantity));
+    return new Decimal(quantity).minus(allowed).clamp(0, measureUnsigned(code, quantity));
   };
   const earlier = [...(round.handOuts.get(member) ?? [])].map(([article, { quantity }]) => ({ article, quantity }));
-  const standing = [...indexBy([...earlier, ...lines], 'article').values()];
-  const value = sumBy(standing, (line) => {
-    const article = articles.get(line.article)!;
+  const linesAfterHandOut = [...indexBy([...earlier, ...lines], 'article').values()];
+  const excessValue = sumBy(linesAfterHandOut, (line) => {
+    const article = getOrThrow(articles, line.article);
     const deposit = round.extras?.has(line.article) ? article.deposit : undefined;
-    return sumBy(compact([listPriceOf(article), deposit]), (price) => minorAt(price, excessOf(line)));
+    return sumBy(compact([listPriceOf(article), deposit]), (price) => minorAt(price, measureExcess(line)));
   });
-  if (value < (round.terms.slipFrom?.minor ?? 0)) return undefined;
+  if (excessValue < (round.terms.slipFrom?.minor ?? 0)) return undefined;
   return lines.find(
-    (line) => excessOf(line).gt(0) && new Decimal(line.quantity).gt(takenOf(round, member, line.article)),
+    (line) => measureExcess(line).gt(0) && new Decimal(line.quantity).gt(takenOf(round, member, line.article)),
   );
 }
 
@@ -72,14 +76,18 @@ export function unsignedAmount(
   member: EnterpriseId,
   { lines, sums }: Pick<MemberBill, 'lines' | 'sums'>,
 ): number {
-  const unsignedOf = unsignedBy(round, member);
-  const values = lines.flatMap(({ code, quantity, minor }) => {
+  const measureUnsigned = unsignedBy(round, member);
+  const grossValues = lines.flatMap((line) => {
+    const { code, minor } = line;
     if (code === undefined || minor <= 0) return [];
-    const whole = Decimal.sum(1, articles.get(code)!.taxRate).times(minor);
-    return { whole, unsigned: whole.times(unsignedOf(code, quantity!)).div(quantity!) };
+    const quantity = orThrow(line.quantity, 'the quantity of a billed article');
+    const whole = Decimal.sum(1, getOrThrow(articles, code).taxRate).times(minor);
+    return { whole, unsigned: whole.times(measureUnsigned(code, quantity)).div(quantity) };
   });
+  if (grossValues.length === 0) return 0;
+  const wholeValue = sumDecimalsBy(grossValues, ({ whole }) => whole);
+  const unsignedValue = sumDecimalsBy(grossValues, ({ unsigned }) => unsigned);
   // Empties that the member returned don't make these goods cheaper.
   const charged = sums.total - sumBy(lines, ({ kind, minor }) => (kind === 'EMPTIES' ? minor : 0));
-  const sumOf = (part: 'whole' | 'unsigned') => sumDecimalsBy(values, (value) => value[part]);
-  return values.length === 0 ? 0 : sumOf('unsigned').times(charged).div(sumOf('whole')).round().toNumber();
+  return unsignedValue.times(charged).div(wholeValue).round().toNumber();
 }

@@ -1,4 +1,5 @@
-// The events of one member's hand-out: what is recorded at once, and what waits for the member.
+// Builds the events of one member's hand-out. Goods that need no slip, or have one, are recorded at once. For the
+// others, the member is asked to confirm that it took them.
 import { Decimal, type EnterpriseId } from '@jointly/kernel';
 import type { RoundData, RoundEvent } from '../events';
 import type { ArticleQuantity } from '../events/billing';
@@ -11,37 +12,45 @@ interface Taking {
   readonly enterpriseId: EnterpriseId;
   /** The whole quantities. */
   readonly lines: readonly ArticleQuantity[];
-  /** The slip, if the member signed it. */
+  /** Whether the member signed a slip, which is the `evidence`. */
   readonly isSigned: boolean;
   readonly evidence?: RoundData<'RoundGoodsHandedOut'>['evidence'];
+  /** True if the officer entered these goods as an addition to what the member had taken. */
   readonly isAdded?: boolean | undefined;
 }
 
 /** The lines that can be recorded without a slip. */
 function withoutLinesToSign(round: Round, articles: Articles, member: EnterpriseId, lines: readonly ArticleQuantity[]) {
-  let rest = [...lines];
-  for (let line; (line = findLineToSign(round, articles, member, rest));) rest = rest.toSpliced(rest.indexOf(line), 1);
-  return rest;
+  const remaining = [...lines];
+  let lineToSign = findLineToSign(round, articles, member, remaining);
+  while (lineToSign) {
+    remaining.splice(remaining.indexOf(lineToSign), 1);
+    lineToSign = findLineToSign(round, articles, member, remaining);
+  }
+  return remaining;
 }
 
-/** What is added to goods that wait already, waits with them. A whole quantity takes their place. */
+/**
+ * Calculates the quantities that the member has to confirm, beyond what it takes anyway. An addition joins the goods
+ * that already wait for its answer. Any other hand-out replaces them.
+ */
 function linesToAsk(round: Round, { enterpriseId, isAdded }: Taking, lines: readonly ArticleQuantity[]) {
+  const waitingLines = isAdded ? round.asked?.get(enterpriseId) : undefined;
   return lines.map(({ article, quantity }) => {
-    const waiting = (isAdded && round.asked?.get(enterpriseId)?.get(article)?.quantity) || 0;
-    return {
-      article,
-      quantity: Decimal.sum(quantity, waiting)
-        .minus(takenOf(round, enterpriseId, article))
-        .toFixed(),
-    };
+    const waiting = waitingLines?.get(article)?.quantity ?? 0;
+    const toConfirm = Decimal.sum(quantity, waiting).minus(takenOf(round, enterpriseId, article));
+    return { article, quantity: toConfirm.toFixed() };
   });
 }
 
-/** The articles that no longer wait for the member, since another whole quantity is recorded. */
-const findReplaced = (round: Round, { enterpriseId: member, isAdded }: Taking, lines: readonly ArticleQuantity[]) =>
-  lines.flatMap(({ article, quantity }) =>
-    !isAdded && round.asked?.get(member)?.has(article) && quantity !== takenOf(round, member, article) ? article : [],
-  );
+/** Finds the articles that stop waiting for the member's answer, because another whole quantity is recorded. */
+function findReplaced(round: Round, { enterpriseId, isAdded }: Taking, lines: readonly ArticleQuantity[]): string[] {
+  const waitingLines = round.asked?.get(enterpriseId);
+  if (isAdded || !waitingLines) return [];
+  return lines
+    .filter(({ article, quantity }) => waitingLines.has(article) && quantity !== takenOf(round, enterpriseId, article))
+    .map(({ article }) => article);
+}
 
 export function takingEvents(round: Round, articles: Articles, taking: Taking): RoundEvent[] {
   const { enterpriseId, isSigned, evidence } = taking;

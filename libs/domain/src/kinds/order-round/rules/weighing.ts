@@ -1,4 +1,5 @@
-// Goods with decimals are weighed. Their steps become lighter or heavier, since nobody can deliver an exact weight.
+// Goods whose quantities have decimals are weighed. Members order them in steps, such as cheeses of 1 kg. Nobody can
+// deliver an exact weight, so a step may be a little lighter or heavier.
 import { Decimal } from '@jointly/kernel';
 import type { Article } from '../price-list/article';
 
@@ -23,6 +24,7 @@ export function stepsIn(article: Article, ordered: string, received: string): De
   const { step } = article;
   if (lightestFor(article, ordered).lte(received)) return new Decimal(ordered).divToInt(step);
   if (!isWeighed(article) || received === '0') return new Decimal(received).divToInt(step);
+  // Weighed goods came short. One more step is counted if each would otherwise be more than 10 % too heavy.
   const nearest = Decimal.max(1, new Decimal(received).div(step).round());
   return heaviestFor(article, step).times(nearest).lt(received) ? nearest.plus(1) : nearest;
 }
