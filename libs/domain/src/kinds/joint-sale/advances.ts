@@ -1,4 +1,5 @@
-// What members are credited when they hand over, and how a corrected price or share changes that.
+// A member is credited an advance when it hands over goods: a share of their price in the contract. This file
+// calculates advances, and how they change if the price or that share is corrected.
 import { isEqual } from 'es-toolkit';
 import { Decimal, ifSet, partId, roundMoney, subtractMoney, sumMoney, type CommandId } from '@jointly/kernel';
 import type { AssociationLookups } from '../../authority';
@@ -20,39 +21,46 @@ export const advanceFor = (sale: Sale, { grade, quantity }: Pick<Delivery, 'grad
     sale.currency,
   );
 
-/** These events must fit in one append. Sharing the proceeds evens out the advances of later deliveries. */
+/**
+ * The most advances that one correction changes, so that its events fit in one append. Sharing the proceeds evens out
+ * the rest.
+ */
 const mostCorrected = 400;
 
-/** The advances that followed from the wrong terms and change with the corrected ones. */
-const listCorrectedAdvances = (wrong: Sale, corrected: Sale) =>
-  [...corrected.deliveries]
-    .flatMap(([deliveryId, delivery]) => {
-      const advance = advanceFor(corrected, delivery);
-      const isOfWrongTerms = isEqual(delivery.advance, advanceFor(wrong, wrong.deliveries.get(deliveryId, delivery)));
-      const amount = subtractMoney(advance, delivery.advance);
-      return isOfWrongTerms && amount.minor !== 0 ? [{ deliveryId, delivery, advance, amount }] : [];
-    })
-    .slice(0, mostCorrected);
+/** Lists the advances that followed from the wrong terms and change with the corrected ones. */
+function listCorrectedAdvances(wrong: Sale, corrected: Sale) {
+  const corrections = [];
+  for (const [deliveryId, delivery] of corrected.deliveries) {
+    const advance = advanceFor(corrected, delivery);
+    // The correction may have renamed the delivery's grade.
+    const formerDelivery = wrong.deliveries.get(deliveryId, delivery);
+    const followedWrongTerms = isEqual(delivery.advance, advanceFor(wrong, formerDelivery));
+    const change = subtractMoney(advance, delivery.advance);
+    if (followedWrongTerms && change.minor !== 0) corrections.push({ deliveryId, delivery, advance, change });
+  }
+  return corrections.slice(0, mostCorrected);
+}
 
 export const correctAdvances = (wrong: Sale, corrected: Sale, id: CommandId): JointSaleEvent[] =>
-  listCorrectedAdvances(wrong, corrected).map(({ deliveryId, delivery: { enterpriseId, creditId }, ...figures }) => ({
+  listCorrectedAdvances(wrong, corrected).map(({ deliveryId, delivery, advance, change }) => ({
     type: 'SaleAdvanceCorrected',
     data: {
       saleId: wrong.saleId,
-      enterpriseId,
+      enterpriseId: delivery.enterpriseId,
       deliveryId,
-      ...figures,
+      advance,
+      amount: change,
       creditId: partId('credit', id, deliveryId),
-      ...(figures.amount.minor < 0 && ifSet({ undoes: creditId })),
+      ...(change.minor < 0 && ifSet({ undoes: delivery.creditId })),
     },
   }));
 
 /** The sum of the advances that a correction changes, before and after it. Undefined if it changes none. */
 export function sumCorrectedAdvances(wrong: Sale, corrected: Sale) {
-  const all = listCorrectedAdvances(wrong, corrected);
-  if (all.length === 0) return undefined;
-  const before = all.map(({ delivery }) => delivery.advance);
-  const after = all.map(({ advance }) => advance);
+  const corrections = listCorrectedAdvances(wrong, corrected);
+  if (corrections.length === 0) return undefined;
+  const before = corrections.map(({ delivery }) => delivery.advance);
+  const after = corrections.map(({ advance }) => advance);
   return { before: sumMoney(before, wrong.currency), after: sumMoney(after, wrong.currency) };
 }
 

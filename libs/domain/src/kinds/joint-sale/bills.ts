@@ -1,4 +1,5 @@
-// What the buyer owes for a lot, and how a corrected contract changes that.
+// Members' goods go to the buyer in lots. The buyer judges each lot, and that `result` says how much it accepts. This
+// file calculates what the buyer owes for a lot, and how a corrected contract changes that.
 import { isEqual } from 'es-toolkit';
 import {
   money,
@@ -18,12 +19,15 @@ import { listCurrency } from './rules';
 import type { Contract, Lot, Sale } from './state';
 
 /** A buyer with its prices. */
-type Agreed = PriceList & Pick<Contract, 'buyerId'>;
+type BuyerPrices = PriceList & Pick<Contract, 'buyerId'>;
 
-/** `worth` is the price in the buyer's currency. `owed` is what is left of it after the deduction, in the sale's currency. */
-export function billBuyer(sale: Sale, grade: string, contract: Agreed, result: LotResult) {
+/**
+ * Calculates the bill for a lot. `worth` is the price of the accepted quantity in the buyer's currency. `owed` is what
+ * is left of it after the buyer's deduction, in the sale's currency.
+ */
+export function billBuyer(sale: Sale, grade: string, contract: BuyerPrices, result: LotResult) {
   const { accepted, deduction, exchange: rate } = result;
-  const price = contract.prices.find((one) => one.grade === grade)?.unitPrice;
+  const price = contract.prices.find((gradePrice) => gradePrice.grade === grade)?.unitPrice;
   const nothing = money(0, listCurrency(sale, contract));
   const worth = price && accepted ? amountAt(price, accepted) : nothing;
   const exchange = contract.exchange && (rate ?? contract.exchange);
@@ -31,11 +35,17 @@ export function billBuyer(sale: Sale, grade: string, contract: Agreed, result: L
   return { worth, owed, buyerId: contract.buyerId };
 }
 
-const pricing = (contract: Agreed | undefined) => [contract?.buyerId, contract?.prices, contract?.exchange?.rate];
+const pickPricing = (contract: BuyerPrices | undefined) => [
+  contract?.buyerId,
+  contract?.prices,
+  contract?.exchange?.rate,
+];
 
-/** The present contract's prices apply to a lot, unless it was judged under other prices that were right at the time. */
+/**
+ * The present contract's prices apply to a lot, unless it was judged under other prices that were right at the time.
+ */
 const hasPresentPrices = (sale: Sale, lot: Lot): boolean =>
-  isEqual(pricing(lot.correctedContract ?? lot.contract), pricing(sale.contract));
+  isEqual(pickPricing(lot.correctedContract ?? lot.contract), pickPricing(sale.contract));
 
 /** A lot whose bill would change keeps the correction beside its contract until it is billed again. */
 export const lotsAfterCorrectedContract = (sale: Sale, corrected: Contract): Sale['lots'] =>
@@ -47,7 +57,9 @@ export const lotsAfterCorrectedContract = (sale: Sale, corrected: Contract): Sal
     return isSameBill ? { ...billed, contract: corrected } : { ...billed, correctedContract: corrected };
   });
 
-/** What the buyer will owe for a lot. Undefined if it keeps its bill, or if its result doesn't fit the corrected prices. */
+/**
+ * What the buyer will owe for a lot. Undefined if it keeps its bill, or if its result doesn't fit the corrected prices.
+ */
 function findCorrectedAmount(sale: Sale, { grade, result, correctedContract }: Lot): Money | undefined {
   if (!result || !correctedContract?.prices.some((price) => price.grade === grade)) return undefined;
   const { worth, owed } = billBuyer(sale, grade, correctedContract, result);
@@ -58,13 +70,14 @@ function findCorrectedAmount(sale: Sale, { grade, result, correctedContract }: L
 /** The lots whose bills would change if the contract were corrected to these terms. */
 export function listCorrectedBills(sale: Sale, corrected: Contract | undefined) {
   const lots = corrected ? lotsAfterCorrectedContract(sale, corrected) : sale.lots;
-  return [...lots].flatMap(([lotId, lot]) => {
+  const bills = [];
+  for (const [lotId, lot] of lots) {
     const amount = findCorrectedAmount(sale, lot);
-    const { result, correctedContract: contract } = lot;
-    return amount && result && contract
-      ? [{ lotId, lot, buyerId: contract.buyerId, before: result.amount, amount }]
-      : [];
-  });
+    const { result, correctedContract } = lot;
+    if (!amount || !result || !correctedContract) continue;
+    bills.push({ lotId, lot, buyerId: correctedContract.buyerId, before: result.amount, amount });
+  }
+  return bills;
 }
 
 interface Billing {
@@ -77,11 +90,12 @@ interface Billing {
 export function takeBackFromWrongBuyer({ saleId, id, dueAt }: Billing, lotId: string, lot: Lot): JointSaleEvent[] {
   const { result, contract, correctedContract } = lot;
   if (!result || !contract || !correctedContract || contract.buyerId === correctedContract.buyerId) return [];
-  const nothing = { amount: money(0, result.amount.currency), difference: negateMoney(result.amount) };
+  const reversal = { amount: money(0, result.amount.currency), difference: negateMoney(result.amount) };
   const charge = { buyerId: contract.buyerId, chargeId: partId('charge', id, `${lotId}_removal`), dueAt };
-  return [{ type: 'SaleLotBilledAgain', data: { saleId, lotId, ...charge, ...nothing } }];
+  return [{ type: 'SaleLotBilledAgain', data: { saleId, lotId, ...charge, ...reversal } }];
 }
 
+/** Builds the events that charge the difference to the lot's buyer, or the whole amount to a new buyer. */
 export function billAgain(billing: Billing, bill: ReturnType<typeof listCorrectedBills>[number]) {
   const { saleId, id, dueAt } = billing;
   const { lotId, lot, buyerId, before, amount } = bill;

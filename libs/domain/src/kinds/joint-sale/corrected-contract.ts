@@ -15,7 +15,10 @@ export function withCorrectedContract(sale: Sale, { buyerId, prices, exchange }:
   return { ...sale, contract: { ...contract, buyerId, prices, ...(exchange && { exchange }) } };
 }
 
-/** Such a correction leaves deliveries closed. A higher price can bind a member that asked for a least price. */
+/**
+ * Whether a corrected contract needs no further deliveries, so that they can stay closed. A higher price may need some:
+ * it binds members whose least price was not met before.
+ */
 export const asksForNoMoreGoods = (sale: Sale, contract: Contract): boolean =>
   contract.corrects !== undefined &&
   contract.deliveryDueAt === sale.contract?.deliveryDueAt &&
@@ -31,9 +34,9 @@ export const listBillsAfter = (sale: Sale, corrected: Corrected) =>
 /** The totals that a correction changes, each before and after it. One that stays is undefined. */
 export function previewCorrectedContract(sale: Sale, corrected: Corrected) {
   const bills = listBillsAfter(sale, corrected);
-  const amounts = new Map(bills.map(({ lotId, amount }) => [lotId, amount]));
+  const correctedAmounts = new Map(bills.map(({ lotId, amount }) => [lotId, amount]));
   const before = [...sale.lots.values()].flatMap(({ result }) => result?.amount ?? []);
-  const after = [...sale.lots].flatMap(([lotId, { result }]) => amounts.get(lotId) ?? result?.amount ?? []);
+  const after = [...sale.lots].flatMap(([lotId, { result }]) => correctedAmounts.get(lotId) ?? result?.amount ?? []);
   const billed = { before: sumMoney(before, sale.currency), after: sumMoney(after, sale.currency) };
   return {
     billed: bills.length > 0 ? billed : undefined,

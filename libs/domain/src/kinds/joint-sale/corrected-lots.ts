@@ -11,9 +11,13 @@ interface Correction {
   readonly movedFrom?: string;
 }
 
-/** The lot that contains a delivery, with its id. */
-export const findLotOf = ({ lots }: Sale, id: string): [string, Lot] | undefined =>
-  lots.findEntry(({ deliveries }) => deliveries.some(({ deliveryId }) => deliveryId === id));
+/** Finds the lot that contains a delivery, and the lot's id. */
+export function findLotOf({ lots }: Sale, id: string): { lotId: string; lot: Lot } | undefined {
+  const entry = lots.findEntry(({ deliveries }) => deliveries.some(({ deliveryId }) => deliveryId === id));
+  if (!entry) return undefined;
+  const [lotId, lot] = entry;
+  return { lotId, lot };
+}
 
 /**
  * The corrected delivery takes the place of the wrong one. A lot has one grade, so a delivery of another grade becomes
@@ -22,20 +26,23 @@ export const findLotOf = ({ lots }: Sale, id: string): [string, Lot] | undefined
 export function lotsAfterCorrection(sale: Sale, correction: Correction): Sale['lots'] {
   const { deliveryId, grade, quantity } = correction;
   const wrongId = correction.corrects ?? correction.movedFrom;
-  const found = wrongId && findLotOf(sale, wrongId);
-  if (!found) return sale.lots;
-  const [lotId, lot] = found;
+  const containingLot = wrongId && findLotOf(sale, wrongId);
+  if (!containingLot) return sale.lots;
+  const { lotId, lot } = containingLot;
   const firstWeight = getOrThrow(sale.deliveries, wrongId).quantity.value;
-  const others = lot.deliveries.filter((sent) => sent.deliveryId !== wrongId);
+  const otherDeliveries = lot.deliveries.filter((sent) => sent.deliveryId !== wrongId);
   // A second weighing stands, since it did not rest on the first one.
   const secondWeighing = lot.deliveries.find(
     (sent) => sent.deliveryId === wrongId && sent.quantity.value !== firstWeight,
   );
   const corrected = { deliveryId, quantity: secondWeighing?.quantity ?? quantity };
-  const lots = others.length > 0 ? sale.lots.set(lotId, { ...lot, deliveries: others }) : sale.lots.delete(lotId);
-  if (quantity.value === '0') return lots;
-  if (grade === lot.grade || others.length === 0)
-    return sale.lots.set(lotId, { ...lot, grade, deliveries: [...others, corrected] });
+  const lotsWithoutWrong =
+    otherDeliveries.length > 0
+      ? sale.lots.set(lotId, { ...lot, deliveries: otherDeliveries })
+      : sale.lots.delete(lotId);
+  if (quantity.value === '0') return lotsWithoutWrong;
+  if (grade === lot.grade || otherDeliveries.length === 0)
+    return sale.lots.set(lotId, { ...lot, grade, deliveries: [...otherDeliveries, corrected] });
   const ownLot = { reference: lot.reference, sentBy: lot.sentBy, grade, deliveries: [corrected] };
-  return lots.set(partId('lot', lotId, deliveryId), ownLot);
+  return lotsWithoutWrong.set(partId('lot', lotId, deliveryId), ownLot);
 }

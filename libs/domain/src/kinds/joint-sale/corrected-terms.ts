@@ -26,14 +26,14 @@ export function withCorrectedTerms(sale: Sale, corrected: CorrectedTerms): Sale 
 export const changesWhatMembersRelyOn = (before: Sale, after: Sale): boolean =>
   !isEqual(omit(before.terms, ['target']), omit(after.terms, ['target']));
 
-/** Prices of a grade that was removed go with it. */
+/** Renames the grades wherever the sale names them. The prices of a grade that was removed are dropped. */
 function withRenamedGrades(sale: Sale, grades: CorrectedTerms['grades']): Sale {
   const names = new Map(grades.map(({ name, formerName }) => [formerName, name]));
   const rename = <Graded extends { readonly grade: string }>(graded: Graded): Graded => ({
     ...graded,
     grade: names.get(graded.grade) ?? graded.grade,
   });
-  const renameIn = <List extends PriceList>(list: List): List => ({
+  const renamePrices = <List extends PriceList>(list: List): List => ({
     ...list,
     prices: list.prices.filter(({ grade }) => names.has(grade)).map(rename),
   });
@@ -41,15 +41,15 @@ function withRenamedGrades(sale: Sale, grades: CorrectedTerms['grades']): Sale {
   return {
     ...sale,
     promises: promises.map((promised) => promised.map(rename)),
-    offers: offers.map(renameIn).filter(({ prices }) => prices.length > 0),
-    gatePrices: gatePrices.map(renameIn),
-    gatePricesThen: mapValues(gatePricesThen, (noted) => noted && renameIn(noted)),
-    ...(contract && { contract: renameIn(contract) }),
+    offers: offers.map(renamePrices).filter(({ prices }) => prices.length > 0),
+    gatePrices: gatePrices.map(renamePrices),
+    gatePricesThen: mapValues(gatePricesThen, (noted) => noted && renamePrices(noted)),
+    ...(contract && { contract: renamePrices(contract) }),
     deliveries: deliveries.map(rename),
     lots: lots.map((lot) => ({
       ...rename(lot),
-      ...(lot.contract && { contract: renameIn(lot.contract) }),
-      ...(lot.correctedContract && { correctedContract: renameIn(lot.correctedContract) }),
+      ...(lot.contract && { contract: renamePrices(lot.contract) }),
+      ...(lot.correctedContract && { correctedContract: renamePrices(lot.correctedContract) }),
     })),
   };
 }

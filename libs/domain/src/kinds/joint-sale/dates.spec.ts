@@ -35,7 +35,7 @@ describe('The last day for deliveries', () => {
     expect(story.wait(35).sale.ended).toBe(false);
   });
 
-  it('binds for longer only those who do not withdraw', () => {
+  it('lets members withdraw without a penalty if it is moved later', () => {
     const story = new SaleStory().contracts(100, 100);
     expect(answers(story, 1, false)).toBe('DATE_NOT_MOVED');
     moves(story, 40)();
@@ -43,7 +43,7 @@ describe('The last day for deliveries', () => {
     expect([outcomes(story.ends()), answers(story, 2, false)]).toEqual([['NEUTRAL', '0'], 'DEADLINE_PASSED']);
   });
 
-  it('binds earlier only those who agree', () => {
+  it('binds only the members that agree if it is moved earlier', () => {
     const story = new SaleStory().contracts(100, 100);
     moves(story, 20)();
     answers(story, 2, true);

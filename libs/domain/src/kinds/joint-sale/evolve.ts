@@ -1,7 +1,7 @@
 // Makes the state of a joint sale from its events.
 import { Map, Set } from 'immutable';
 import { mapValues, sortBy } from 'es-toolkit';
-import { addMoney, ifSet, type RecordedEvent, type Money, type PersonId } from '@jointly/kernel';
+import { addMoney, ifSet, type Instant, type Money, type PersonId, type RecordedEvent } from '@jointly/kernel';
 import { withDelegate } from '../../authority/delegates';
 import { withUnconfirmedCommands } from '../../authority/unconfirmed-commands';
 import { evolveByType } from '../../framework/fold-table';
@@ -66,16 +66,7 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     proposed: { ...data, proposedBy: metadata.actor },
     gatePricesThen: { ...sale.gatePricesThen, proposed: findComparedPrices(sale, data) },
   }),
-  // A contract can replace an earlier one. It has a deadline of its own for handing over.
-  SaleContracted: ({ proposed: _, ...sale }, { data: { askedIds, ...contract }, recordedAt: contractedAt }) => ({
-    ...sale,
-    ...(askedIds && { dateStandings: standingsAfterMove(sale, { ...contract, askedIds }) }),
-    ...(contract.corrects && { lots: lotsAfterCorrectedContract(sale, contract) }),
-    contract,
-    contractedAt,
-    ended: sale.ended && (contract.deliveryDueAt <= contractedAt || asksForNoMoreGoods(sale, contract)),
-    gatePricesThen: { contracted: findComparedPrices(sale, contract) },
-  }),
+  SaleContracted: (sale, { data, recordedAt }) => withContract(sale, data, recordedAt),
   SaleContractRejected: ({ proposed: _, ...sale }) => sale,
   SaleDelivered: (sale, { data }) => withDelivery(sale, data),
   SaleDateMoved: (sale, { data }) => withMovedDate(sale, data),
@@ -102,9 +93,9 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   // `exchange` is the rate if the buyer pays in another currency.
   SaleLotJudged: (sale, { data: { lotId, accepted, deduction, exchange, amount, difference, chargeId } }) => {
     const { result: _, contract: billed, correctedContract, ...lot } = getOrThrow(sale.lots, lotId);
-    const contract = correctedContract ?? billed ?? sale.contract!;
+    const contract = correctedContract ?? billed ?? sale.contract;
     const result = accepted && { accepted, amount, ...ifSet({ deduction, exchange }) };
-    const lots = sale.lots.set(lotId, { ...lot, ...(result && { result, contract }) });
+    const lots = sale.lots.set(lotId, { ...lot, ...(result && { result, ...ifSet({ contract }) }) });
     return withOpenItem({ ...withoutSharedProceeds(sale), lots }, chargeId, lotId, difference);
   },
   SaleLotBilledAgain: (sale, { data }) => withNewBill(sale, data),
@@ -131,7 +122,7 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     const credits = sale.credits.set(enterpriseId, { advances, inAll: due, share });
     return withOpenItem({ ...sale, credits }, creditId, ofMembers, amount);
   },
-  SaleGainVerified: (sale) => ({ ...sale, shared: { ...sale.shared!, isVerified: true } }),
+  SaleGainVerified: (sale) => ({ ...sale, shared: { ...sale.shared, isVerified: true } }),
   SaleGainRejected: (sale) => (sale.shared ? { ...sale, shared: { ...sale.shared, isRejected: true } } : sale),
   SaleSettlementRecorded: (sale, { data: { itemId, settled } }) =>
     withItemStatus(sale, itemId, getOrThrow(sale.items, itemId).of, settled),
@@ -144,22 +135,42 @@ export const evolveJointSale = withUnconfirmedCommands(
     withDelegate(evolveSaleEvents(state, event), event),
 );
 
+/**
+ * A contract can replace an earlier one. It has a deadline of its own for handing over, which may reopen deliveries.
+ */
+function withContract({ proposed: _, ...sale }: Sale, data: SaleData<'SaleContracted'>, contractedAt: Instant): Sale {
+  const { askedIds, ...contract } = data;
+  return {
+    ...sale,
+    ...(askedIds && { dateStandings: standingsAfterMove(sale, { ...contract, askedIds }) }),
+    ...(contract.corrects && { lots: lotsAfterCorrectedContract(sale, contract) }),
+    contract,
+    contractedAt,
+    ended: sale.ended && (contract.deliveryDueAt <= contractedAt || asksForNoMoreGoods(sale, contract)),
+    gatePricesThen: { contracted: findComparedPrices(sale, contract) },
+  };
+}
+
 function withGatePrices(sale: Sale, data: SaleData<'GatePricesNoted'>): Sale {
   const { prices, notedAt, corrects, isCorrectedAfterOffer } = data;
   const noted = { prices, notedAt, ...ifSet({ isCorrectedAfterOffer }) };
-  const others = sale.gatePrices.filter((other) => other.notedAt !== notedAt && other.notedAt !== corrects);
+  const otherPrices = sale.gatePrices.filter((earlier) => earlier.notedAt !== notedAt && earlier.notedAt !== corrects);
   // Expected gains that were measured against the wrong prices are measured against the corrected ones.
-  const corrected = (then: GatePrices | undefined) => (then?.notedAt === corrects ? noted : then);
+  const corrected = (earlierPrices: GatePrices | undefined) =>
+    earlierPrices?.notedAt === corrects ? noted : earlierPrices;
   const gatePricesThen = corrects ? mapValues(sale.gatePricesThen, corrected) : sale.gatePricesThen;
-  return { ...sale, gatePricesThen, gatePrices: sortBy([...others, noted], ['notedAt']) };
+  return { ...sale, gatePricesThen, gatePrices: sortBy([...otherPrices, noted], ['notedAt']) };
 }
 
+/** Says for each asked member whether it must agree to the moved deadline, or may only withdraw. */
 function standingsAfterMove(sale: Sale, { deliveryDueAt, askedIds }: SaleData<'SaleDateMoved'>) {
   const { contract, dateStandings: before = Map() } = sale;
   const standing = contract && deliveryDueAt < contract.deliveryDueAt ? 'MUST_AGREE' : 'MAY_WITHDRAW';
   // A member that has not agreed to an earlier deadline is not bound by the next one either.
-  const asked = Map(askedIds.map((id) => [id, before.get(id) === 'MUST_AGREE' ? 'MUST_AGREE' : standing] as const));
-  return before.merge(asked);
+  const newStandings = Map(
+    askedIds.map((id) => [id, before.get(id) === 'MUST_AGREE' ? 'MUST_AGREE' : standing] as const),
+  );
+  return before.merge(newStandings);
 }
 
 function withMovedDate(sale: Sale, moved: SaleData<'SaleDateMoved'>): Sale {
@@ -183,8 +194,8 @@ export function withDelivery(sale: Sale, data: SaleData<'SaleDelivered'>): Sale 
   const advance = earlier ? addMoney(earlier.advance, amount) : amount;
   const details = ifSet({ plots, creditId: amount.minor > 0 ? creditId : earlier?.creditId });
   const delivery = { enterpriseId, grade, quantity, weighedAt, advance, ...details };
-  const others = sale.deliveries.delete(corrects ?? '');
-  const deliveries = quantity.value === '0' ? others : others.set(deliveryId, delivery);
+  const otherDeliveries = sale.deliveries.delete(corrects ?? '');
+  const deliveries = quantity.value === '0' ? otherDeliveries : otherDeliveries.set(deliveryId, delivery);
   return withAdvance({ ...sale, deliveries, lots: lotsAfterCorrection(sale, data) }, data);
 }
 
@@ -207,7 +218,7 @@ function withNewBill(sale: Sale, { lotId, buyerId, amount, difference, chargeId 
   return withOpenItem({ ...withoutSharedProceeds(sale), lots }, chargeId, lotId, difference);
 }
 
-/** For a change after which the members' parts have to be calculated again. */
+/** Forgets the last sharing, after a change that requires the members' parts to be calculated again. */
 const withoutSharedProceeds = ({ shared: _, ...sale }: Sale): Sale => sale;
 
 /** Notes an item that was posted to an account and is open. Items of zero are not posted. */
@@ -216,8 +227,10 @@ const withOpenItem = (sale: Sale, itemId: string, purpose: string, { minor }: Mo
 
 function withItemStatus(sale: Sale, itemId: string, purpose: string, settled: boolean): Sale {
   const wasOpen = sale.items.get(itemId)?.settled === false;
-  const openCounts = sale.open.update(purpose, 0, (count) => count + Number(!settled) - Number(wasOpen));
-  return { ...sale, items: sale.items.set(itemId, { of: purpose, settled }), open: openCounts };
+  let openCount = sale.open.get(purpose, 0);
+  if (wasOpen) openCount -= 1;
+  if (!settled) openCount += 1;
+  return { ...sale, items: sale.items.set(itemId, { of: purpose, settled }), open: sale.open.set(purpose, openCount) };
 }
 
 /** Notes who replaces a cost after the proceeds were shared. */

@@ -6,8 +6,9 @@ import {
   quantityOf,
   quantityOutcome,
   type EnterpriseId,
-  type RecordedEvent,
   type NewFact,
+  type RecordedEvent,
+  type RecordedEventOfType,
   type SavingStage,
 } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
@@ -16,36 +17,19 @@ import type { JointSaleEvent, PriceList, SaleData } from './events';
 import { isComplete } from './phase';
 import { findBindingPromises, isReleased, participants, noPrices, totalOf, worthOf } from './rules';
 import { expectedCosts } from './sharing';
-import { latestShares, type JointSaleState, type Sale } from './state';
+import { latestShares, requireContract, type JointSaleState, type Sale } from './state';
 
-/** Translates a joint sale into facts: what members promised and delivered, and what they gained over selling alone. */
+/**
+ * Translates a joint sale into facts: what members promised and delivered, and what they gained over selling alone. A
+ * gain is ESTIMATED by a proposed contract, then CONTRACTED, REALISED by the final sharing, and at last VERIFIED.
+ */
 export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   // The terms say which traders' prices gains are measured against. So this is fixed before any offer arrives. `HARD`
   // means that these prices do not depend on the offers.
   JointSaleOpened: (_before, { data }) => [
     saleFact(data, { fact: 'baselineLocked', baseline: data.saleId, basis: gatePrice, class: 'HARD' }),
   ],
-  SalePromised: (before, event, sale) => {
-    const { enterpriseId: enterprise, promised } = event.data;
-    const { item, promises } = requireExisting(before);
-    return [
-      ...(promises.has(enterprise)
-        ? []
-        : [saleFact(event.data, { fact: 'responded', enterprise, response: 'JOINED' })]),
-      saleFact(event.data, { fact: 'intended', enterprise, quantity: quantityOf(totalOf(promised), item.unit) }),
-      ...(event.data.movedTo ? [saleFact(sale, { fact: 'responded', enterprise, response: 'NONE' })] : []),
-      // Under a contract, a promise changes only by a correction.
-      ...commitmentsOf(uniq([enterprise, ...sale.promises.keys()]), event, sale),
-      ...(sale.contract && promised.length === 0 ? withdrawnGains(sale, enterprise) : []),
-      // While a contract waits, a promise changes only by a move to the right member.
-      ...(sale.proposed
-        ? [
-            gainFact(promisedGain(sale, enterprise, noPrices), 'ESTIMATED'),
-            ...gainFacts(sale, sale.proposed, 'ESTIMATED'),
-          ]
-        : []),
-    ];
-  },
+  SalePromised: promiseFacts,
   SalePromiseLapsed: (_before, { data: { enterpriseId: enterprise } }, sale) => {
     const nothing = promisedGain(sale, enterprise, noPrices);
     return [
@@ -69,16 +53,7 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   SaleDateAnswered: (_before, event, sale) => deliveryObligation(sale, event.data.enterpriseId, event),
   SaleCostRecorded: (_before, _event, sale) => expectedGains(sale),
   GatePricesNoted: (_before, { data }, sale) => (data.corrects ? expectedGains(sale) : []),
-  SaleProceedsShared: (before, { data }) => {
-    const parties = new Set([...requireExisting(before).deliveries.values()].map(({ enterpriseId }) => enterpriseId));
-    // A `tie` says that these parties acted together.
-    const isTiedWrongly = latestShares(requireExisting(before)).some(
-      ({ enterpriseId, isFinal, quantity }) => isFinal && quantity.value !== '0' && !parties.has(enterpriseId),
-    );
-    if (data.isFinal && isTiedWrongly)
-      return [saleFact(data, { fact: 'tie', parties: [...parties].sort(), isCorrection: true })];
-    return data.isFinal && parties.size > 1 ? [saleFact(data, { fact: 'tie', parties: [...parties].sort() })] : [];
-  },
+  SaleProceedsShared: (before, { data }) => (data.isFinal ? tieFacts(requireExisting(before)) : []),
   MemberProceedsShared: (_before, { data }) => (data.isFinal ? [gainFact(data, 'REALISED')] : []),
   SaleGainVerified: (_before, _event, sale) =>
     // If the buyer's payment was returned, `withdrawnOrRestoredGains` counts the gain once the buyer pays again.
@@ -105,15 +80,52 @@ const saleFact = ({ saleId: id }: { readonly saleId: string }, fact: FactWithout
   action: { kind: 'jointSale', id },
 });
 
+function promiseFacts(
+  before: JointSaleState,
+  event: RecordedEventOfType<JointSaleEvent, 'SalePromised'>,
+  sale: Sale,
+): NewFact[] {
+  const { enterpriseId: enterprise, promised, movedTo } = event.data;
+  const { item, promises: earlierPromises } = requireExisting(before);
+  const facts: NewFact[] = [];
+  if (!earlierPromises.has(enterprise))
+    facts.push(saleFact(sale, { fact: 'responded', enterprise, response: 'JOINED' }));
+  facts.push(saleFact(sale, { fact: 'intended', enterprise, quantity: quantityOf(totalOf(promised), item.unit) }));
+  // The promise was entered for this member by mistake, so the member has not responded after all.
+  if (movedTo) facts.push(saleFact(sale, { fact: 'responded', enterprise, response: 'NONE' }));
+  // Under a contract, a promise changes only by a correction.
+  facts.push(...listCommitments(uniq([enterprise, ...sale.promises.keys()]), event, sale));
+  if (sale.contract && promised.length === 0) facts.push(...withdrawnGains(sale, enterprise));
+  // While a contract waits, a promise changes only by a move to the right member.
+  if (sale.proposed) {
+    facts.push(gainFact(promisedGain(sale, enterprise, noPrices), 'ESTIMATED'));
+    facts.push(...gainFacts(sale, sale.proposed, 'ESTIMATED'));
+  }
+  return facts;
+}
+
+/**
+ * A `tie` says which members sold together. It is corrected if an earlier one has a member without any delivery now.
+ */
+function tieFacts(sale: Sale): NewFact[] {
+  const deliverers = new Set([...sale.deliveries.values()].map(({ enterpriseId }) => enterpriseId));
+  const parties = [...deliverers].sort();
+  const isTiedWrongly = latestShares(sale).some(
+    ({ enterpriseId, isFinal, quantity }) => isFinal && quantity.value !== '0' && !deliverers.has(enterpriseId),
+  );
+  if (isTiedWrongly) return [saleFact(sale, { fact: 'tie', parties, isCorrection: true })];
+  return parties.length > 1 ? [saleFact(sale, { fact: 'tie', parties })] : [];
+}
+
 /** What a member earns in the sale (`due`), beside what traders would have paid it at the gate (`alone`). */
 type Gain = Readonly<Pick<SaleData<'MemberProceedsShared'>, 'saleId' | 'enterpriseId' | 'quantity' | 'alone' | 'due'>>;
 
 /** In a sale, `baselineCost` and `jointCost` contain income. The saving is how much higher the joint income is. */
 const gainFact = ({ saleId, enterpriseId: enterprise, quantity, alone, due }: Gain, stage: SavingStage): NewFact => {
-  const against = { baseline: saleId, basis: gatePrice, class: 'HARD' as const };
+  const baseline = { baseline: saleId, basis: gatePrice, class: 'HARD' as const };
   return saleFact(
     { saleId },
-    { fact: 'saving', stage, enterprise, ...against, quantity, baselineCost: alone, jointCost: due },
+    { fact: 'saving', stage, enterprise, ...baseline, quantity, baselineCost: alone, jointCost: due },
   );
 };
 
@@ -124,8 +136,8 @@ function withdrawnOrRestoredGains(before: JointSaleState, _event: RecordedEvent,
   const nothing = money(0, sale.currency);
   const stages = sale.shared.isVerified ? (['REALISED', 'VERIFIED'] as const) : (['REALISED'] as const);
   return latestShares(sale).flatMap((share) => {
-    const none = { ...share, quantity: { ...share.quantity, value: '0' }, alone: nothing, due: nothing };
-    return stages.map((stage) => gainFact(isPaid ? share : none, stage));
+    const withdrawnShare = { ...share, quantity: { ...share.quantity, value: '0' }, alone: nothing, due: nothing };
+    return stages.map((stage) => gainFact(isPaid ? share : withdrawnShare, stage));
   });
 }
 
@@ -170,7 +182,10 @@ function estimatedGains(_before: JointSaleState, _event: RecordedEvent, sale: Sa
 const withdrawnGains = (sale: Sale, enterprise: EnterpriseId): NewFact[] =>
   (['ESTIMATED', 'CONTRACTED'] as const).map((stage) => gainFact(promisedGain(sale, enterprise, noPrices), stage));
 
-/** What is expected of the proposed contract, and of the one that is approved. Costs and corrected gate prices change it. */
+/**
+ * What is expected of the proposed contract, and of the one that is approved. Costs and corrected gate prices change
+ * it.
+ */
 const expectedGains = (sale: Sale): NewFact[] => [
   ...(sale.proposed ? gainFacts(sale, sale.proposed, 'ESTIMATED') : []),
   ...(sale.contract ? gainFacts(sale, pricesInForce(sale), 'CONTRACTED') : []),
@@ -180,10 +195,10 @@ const pricesInForce = ({ status, contract }: Sale): PriceList =>
   status === 'CANCELLED' ? noPrices : (contract ?? noPrices);
 
 function commitmentFacts(_before: JointSaleState, event: RecordedEvent, sale: Sale): NewFact[] {
-  return commitmentsOf([...sale.promises.keys()], event, sale);
+  return listCommitments([...sale.promises.keys()], event, sale);
 }
 
-function commitmentsOf(members: readonly EnterpriseId[], event: RecordedEvent, sale: Sale): NewFact[] {
+function listCommitments(members: readonly EnterpriseId[], event: RecordedEvent, sale: Sale): NewFact[] {
   if (!sale.contract) return [];
   const commitments = members.flatMap((enterprise) => {
     const { quantity, due: value } = promisedGain(sale, enterprise, pricesInForce(sale));
@@ -203,9 +218,9 @@ function deliveryObligation(
   enterprise: EnterpriseId,
   { association: counterparty }: RecordedEvent,
 ): NewFact[] {
-  const { saleId, deliveries, contract, ended, item } = sale;
+  const { saleId, deliveries, ended, item } = sale;
   const { quantity, due: value } = promisedGain(sale, enterprise, pricesInForce(sale));
-  const { deliveryDueAt: dueAt } = contract!;
+  const { deliveryDueAt: dueAt } = requireContract(sale);
   const obligation = `${saleId}_${enterprise}`;
   const owing = { counterparty, dueAt, graceDays: 0, value };
   const due = saleFact(sale, { fact: 'obligationDue', obligation, of: 'QUANTITY', enterprise, ...owing });

@@ -18,7 +18,7 @@ export const deliveriesOf = ({ deliveries }: Sale, member: EnterpriseId): [strin
 export const isSharedAgain = (sale: Sale, { fromEnterpriseId }: MovedBetween): boolean =>
   sale.shared?.isFinal === true && !hasSomethingToShare(sale) && !isReleased(sale, fromEnterpriseId);
 
-/** For whoever confirms: what passes to the right member. */
+/** Shows the person who confirms the move what passes to the right member. */
 export function describeMovedPromise(move: MovedBetween, sale: Sale): Values {
   const deliveries = deliveriesOf(sale, move.fromEnterpriseId).map(([, delivery]) => {
     const { grade, quantity, weighedAt } = delivery;

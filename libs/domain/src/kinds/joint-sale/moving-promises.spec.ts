@@ -40,7 +40,7 @@ const figures = (story: SaleStory) => ({
 
 describe('A promise that was entered for the wrong member', () => {
   it.each(['promises', 'proposal', 'contract', 'deliveries', 'lot', 'payment', 'sharing'])(
-    'leaves no trace if it is moved after the %s',
+    'gives the same figures as a right entry if it is moved after the %s',
     (stage) => expect(figures(play(wrong, stage))).toEqual(figures(play(right))),
   );
 
@@ -51,7 +51,7 @@ describe('A promise that was entered for the wrong member', () => {
     expect(story.sale.shared).toMatchObject({ isFinal: true, isVerified: false });
   });
 
-  it('shares nothing else that waits', () => {
+  it('is moved without sharing the proceeds again if other changes wait to be shared', () => {
     const story = play(wrong);
     story.delivers(other, 5);
     expect(moves(story).events.map(({ type }) => type)).not.toContain('SaleProceedsShared');

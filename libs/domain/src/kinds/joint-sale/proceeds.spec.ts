@@ -65,7 +65,7 @@ describe('The proceeds of a sale', () => {
 
   it('count as no gain while the buyer’s payment is reversed', () => {
     const story = harvest();
-    story.does(VerifySaleGain, { shareId: story.sale.shared!.shareId }, verifier);
+    story.does(VerifySaleGain, { shareId: story.sale.shared!.shareId! }, verifier);
     const payment = story.account(exporter).items.findKey(({ kind }) => kind === 'PAYMENT')!;
     story.reverse(exporter, payment);
     expect([gainOf(story, 'REALISED'), gainOf(story, 'VERIFIED')]).toEqual([0, 0]);
@@ -79,7 +79,7 @@ describe('The proceeds of a sale', () => {
       exporter,
       story.account(exporter).items.findKey(({ kind }) => kind === 'PAYMENT')!,
     );
-    story.does(VerifySaleGain, { shareId: story.sale.shared!.shareId }, verifier);
+    story.does(VerifySaleGain, { shareId: story.sale.shared!.shareId! }, verifier);
     expect(gainOf(story, 'VERIFIED')).toBe(0);
     story.buyerPays();
     expect(gainOf(story, 'VERIFIED')).toBe(10_400_00);
@@ -92,7 +92,7 @@ describe('The proceeds of a sale', () => {
     expect(story.balance(clearing)).toBe(0);
   });
 
-  it('let the member keep that advance otherwise, at the cost of the buyer or the reserve', () => {
+  it('let a member with a rejected lot keep its advance if the terms say so, at the cost of the buyer or the reserve', () => {
     const kept = { overpaid: 'KEPT' } as const;
     const byBuyer = harvest(kept);
     expect([byBuyer.owes(third), byBuyer.owes(exporter)]).toEqual([0, 4_680_00]);
@@ -224,7 +224,7 @@ describe('The proceeds of a sale', () => {
 describe('The members’ gain from a joint sale', () => {
   it('is verified only once, by a verifier', () => {
     const story = harvest();
-    const { shareId } = story.sale.shared!;
+    const shareId = story.sale.shared!.shareId!;
     const verifies = (actor = verifier) => story.tries(VerifySaleGain, { shareId }, actor).refusal?.code;
     expect([verifies(inspector), verifies(), verifies()]).toEqual(['NOT_PERMITTED', undefined, 'ALREADY_DECIDED']);
     expect(gainOf(story, 'VERIFIED')).toBe(10_400_00);
@@ -243,7 +243,7 @@ describe('The members’ gain from a joint sale', () => {
   it('ends the sale when it is verified, which releases an advance to the carrier', () => {
     const story = harvest();
     story.pay(supplierId, 50_00, { advanceFor: { kind: 'jointSale', id: story.id } });
-    story.does(VerifySaleGain, { shareId: story.sale.shared!.shareId }, verifier);
+    story.does(VerifySaleGain, { shareId: story.sale.shared!.shareId! }, verifier);
     expect(story.account(supplierId).items.some(({ bound }) => bound === true)).toBe(false);
   });
 

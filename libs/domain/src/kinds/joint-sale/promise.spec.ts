@@ -74,7 +74,7 @@ describe('A promise to sell', () => {
     expect(new SaleStory().wait(2).sale.progress.told).toBe(0);
   });
 
-  it('on paper waits for another person', () => {
+  it('waits for another person if it is recorded from a paper', () => {
     const story = new SaleStory();
     const promised = [{ grade: 'ordinary', quantity: kg(200) }];
     const recorded = story.does(PromiseToSell, { enterpriseId: first, promised, evidence: paper }, coordinator);

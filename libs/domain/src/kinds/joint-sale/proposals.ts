@@ -24,7 +24,7 @@ function describeGain(sale: Sale) {
 }
 
 /** The totals that the correction of a contract calculates again. */
-function describeRedone(proposed: SaleData<'SaleContractProposed'>, sale: Sale, side: 'before' | 'after') {
+function describeRecalculatedTotals(proposed: SaleData<'SaleContractProposed'>, sale: Sale, side: 'before' | 'after') {
   const totals = proposed.corrects ? previewCorrectedContract(sale, proposed) : undefined;
   return { billedForLots: totals?.billed?.[side], advances: totals?.advances?.[side] };
 }
@@ -58,12 +58,12 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
   changes: {
     SaleContractProposed: {
       leftOut: ['corrects'],
-      effects: (proposed, sale) => describeRedone(proposed, sale, 'after'),
+      effects: (proposed, sale) => describeRecalculatedTotals(proposed, sale, 'after'),
       before: (proposed, sale) => ({
         buyerId: sale.contract?.buyerId,
         prices: sale.contract?.prices,
         deliveryDueAt: sale.contract?.deliveryDueAt,
-        ...describeRedone(proposed, sale, 'before'),
+        ...describeRecalculatedTotals(proposed, sale, 'before'),
       }),
     },
     // The proceeds are shared already. What waits is the gain.
@@ -87,23 +87,23 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
       effects: (_, sale) => ({ buyerId: sale.contract?.buyerId, lostCosts: money(totalCost(sale), sale.currency) }),
     },
     CorrectSaleTerms: {
-      effects: (said, sale) => ({
-        grades: (said as CorrectedTerms).grades.map(({ name }) => name),
-        advances: findCorrectedAdvances(said as CorrectedTerms, sale)?.after,
+      effects: (input, sale) => ({
+        grades: (input as CorrectedTerms).grades.map(({ name }) => name),
+        advances: findCorrectedAdvances(input as CorrectedTerms, sale)?.after,
       }),
-      before: (said, sale) => ({
+      before: (input, sale) => ({
         ...pick(sale.terms, [
           'target',
           'grades',
           'priceAlone',
           'advance',
-          ...sharingTerms.filter((sharingTerm) => sharingTerm in said),
+          ...sharingTerms.filter((sharingTerm) => sharingTerm in input),
         ]),
         unitDecimals: sale.item.unitDecimals,
-        advances: findCorrectedAdvances(said as CorrectedTerms, sale)?.before,
+        advances: findCorrectedAdvances(input as CorrectedTerms, sale)?.before,
       }),
     },
-    MoveSalePromise: { effects: (said, sale) => describeMovedPromise(said as unknown as MovedBetween, sale) },
+    MoveSalePromise: { effects: (input, sale) => describeMovedPromise(input as unknown as MovedBetween, sale) },
     MoveSaleDate: { before: (_, { contract }) => ({ deliveryDueAt: contract?.deliveryDueAt }) },
   },
   approved: {

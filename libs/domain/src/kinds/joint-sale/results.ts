@@ -1,4 +1,5 @@
-// Who delivered to a sale, and what their proceeds are compared with.
+// Translates a sale into the facts behind members' results: who delivered (`tookPart`), when (`happened`), and what
+// each member's proceeds are compared with (`compared`).
 import {
   gatePrice,
   latest,
@@ -16,8 +17,8 @@ import { creditedTo, latestShares, type JointSaleState, type Sale } from './stat
 export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
   SaleDelivered: (before, event, sale) => {
     const { enterpriseId: enterprise } = event.data;
-    const own = [...sale.deliveries.values()].filter(({ enterpriseId }) => enterpriseId === enterprise);
-    const times = own.map(({ weighedAt }) => weighedAt);
+    const memberDeliveries = [...sale.deliveries.values()].filter(({ enterpriseId }) => enterpriseId === enterprise);
+    const times = memberDeliveries.map(({ weighedAt }) => weighedAt);
     return [{ fact: 'tookPart', action: actionOf(sale), enterprise, times }, ...changedGains(before, event, sale)];
   },
 
@@ -37,13 +38,16 @@ export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
 
 const actionOf = ({ saleId: id }: Sale) => ({ kind: 'jointSale', id });
 
-/** All shares if the sale has become complete or incomplete, and else those of members whose advance has changed. */
+/**
+ * Compares members' shares again. That concerns all of them if the sale has become complete or incomplete, and
+ * otherwise only the members whose advance has changed.
+ */
 function changedGains(state: JointSaleState, { occurredAt }: RecordedEvent, sale: Sale): ResultFact[] {
   const before = requireExisting(state);
-  const hasTurned = isComplete(sale) !== isComplete(before);
+  const hasCompletenessChanged = isComplete(sale) !== isComplete(before);
   const isCreditedAnew = (id: EnterpriseId) => creditedTo(sale, id).inAll.minor !== creditedTo(before, id).inAll.minor;
   return latestShares(sale)
-    .filter(({ enterpriseId }) => hasTurned || isCreditedAnew(enterpriseId))
+    .filter(({ enterpriseId }) => hasCompletenessChanged || isCreditedAnew(enterpriseId))
     .map((share) => compareShare(sale, share, occurredAt));
 }
 
@@ -57,6 +61,7 @@ function compareShare(sale: Sale, share: SaleData<'MemberProceedsShared'>, at: I
     fact: 'compared',
     action: actionOf(sale),
     enterprise,
+    // Results are stated as costs, so income is negative.
     bill: -due.minor,
     compared: -due.minor,
     baselines,

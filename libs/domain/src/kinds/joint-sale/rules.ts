@@ -1,7 +1,9 @@
-// Rules and calculations that several commands on joint sales share.
+// Rules and calculations that several commands on joint sales share. Goods are sold by grade, which is a class of
+// quality. "Gate prices" are what traders pay at the farm gate to a member that sells alone.
 import { isEqual } from 'es-toolkit';
 import {
   Decimal,
+  orThrow,
   roundMoney,
   sumDecimalsBy,
   sumMoney,
@@ -19,7 +21,7 @@ import { moneyRefusal } from '../../joint-action/amounts';
 import { toBookCurrency } from '../../parts/exchange';
 import type { PriceList, Promised } from './events';
 import { refusal } from './refusals';
-import type { Offer, Sale } from './state';
+import { requireContract, type Offer, type Sale } from './state';
 
 /** A rule about the sale itself. */
 export type SaleRule<Data = unknown, Lookups = unknown> = ActionRule<Sale, Data, Lookups>;
@@ -45,38 +47,45 @@ export const isNotShared: SaleRule = ({ shared }) =>
 
 export const isContracted: SaleRule = ({ contract }) => (contract ? undefined : refusal('NOT_CONTRACTED'));
 
-/** The refusal if a list names an unknown grade or one twice, or if `all` are required and one is missing. */
+/** Refuses a list that names an unknown grade, names one twice, or lacks one although it needs every grade. */
 export function gradesRefusal(
   grades: readonly string[],
-  named: readonly { readonly grade: string }[],
-  { field, all = false }: { readonly field: string; readonly all?: boolean },
+  entries: readonly { readonly grade: string }[],
+  { field, needsEveryGrade = false }: { readonly field: string; readonly needsEveryGrade?: boolean },
 ): Refusal | undefined {
-  const distinct = new Set(named.map(({ grade }) => grade));
-  const areKnown = [...distinct].every((grade) => grades.includes(grade));
-  return areKnown && distinct.size === named.length && (!all || distinct.size === grades.length)
-    ? undefined
-    : refusal('WRONG_GRADES', { grades: grades.join(', '), field });
+  const namedGrades = new Set(entries.map(({ grade }) => grade));
+  const hasUnknown = [...namedGrades].some((grade) => !grades.includes(grade));
+  const hasRepeated = namedGrades.size !== entries.length;
+  const lacksGrade = needsEveryGrade && namedGrades.size !== grades.length;
+  return hasUnknown || hasRepeated || lacksGrade
+    ? refusal('WRONG_GRADES', { grades: grades.join(', '), field })
+    : undefined;
 }
 
 /** The currency of all prices in a list. A list in another currency than the sale's has an `exchange` rate. */
 export const listCurrency = ({ currency }: Pick<Sale, 'currency'>, { prices, exchange }: PriceList): Currency =>
   (exchange && prices[0]?.unitPrice.currency) ?? currency;
 
-/** Checks a price list for some or all grades. */
-export const arePrices =
-  (options: { readonly all?: true } = {}): SaleRule<PriceList> =>
-  (sale, { data: list }) =>
+/**
+ * Makes the rule that checks a price list. Each price must be valid in the list's currency, and once it is converted.
+ */
+export function arePrices(options: { readonly needsEveryGrade?: true } = {}): SaleRule<PriceList> {
+  return (sale, { data: list }) =>
     gradesRefusal(sale.terms.grades, list.prices, { field: 'prices', ...options }) ??
-    firstRefusalIn(list.prices, ({ grade, unitPrice }, place) => {
-      const field = `prices.${place}.unitPrice`;
-      const price = { amount: priceOf(list, grade)!.toFixed(), currency: sale.currency };
-      return moneyRefusal({ currency: listCurrency(sale, list) }, unitPrice, field) ?? moneyRefusal(sale, price, field);
+    firstRefusalIn(list.prices, ({ grade, unitPrice }, index) => {
+      const field = `prices.${index}.unitPrice`;
+      const amount = orThrow(priceOf(list, grade), 'the price of a listed grade').toFixed();
+      const converted = { amount, currency: sale.currency };
+      return (
+        moneyRefusal({ currency: listCurrency(sale, list) }, unitPrice, field) ?? moneyRefusal(sale, converted, field)
+      );
     });
+}
 
 /** The price of a grade in the sale's currency. */
 export function priceOf({ prices, exchange }: PriceList, grade: string): Decimal | undefined {
-  const found = prices.find((price) => price.grade === grade);
-  return found && toBookCurrency(new Decimal(found.unitPrice.amount), exchange);
+  const gradePrice = prices.find((price) => price.grade === grade);
+  return gradePrice && toBookCurrency(new Decimal(gradePrice.unitPrice.amount), exchange);
 }
 
 /** The prices at the gate at this time, or the first known ones. Traders pay them to members who sell alone. */
@@ -103,8 +112,8 @@ export const worthOf = ({ currency }: Sale, graded: readonly Graded[], prices: P
   return roundMoney(Decimal.sum(0, ...amounts), currency);
 };
 
-export const totalOf = (all: readonly Pick<Graded, 'quantity'>[]): Decimal =>
-  sumDecimalsBy(all, ({ quantity }) => quantity.value);
+export const totalOf = (entries: readonly Pick<Graded, 'quantity'>[]): Decimal =>
+  sumDecimalsBy(entries, ({ quantity }) => quantity.value);
 
 /** The part of a promise that binds the member at these prices. Grades below its least price do not. */
 export const findBindingPromises = (
@@ -122,22 +131,25 @@ export const isReleased = ({ excused, dateStandings }: Sale, id: EnterpriseId): 
 
 /** The members that have delivered less than the contract binds them to, and have neither an excuse nor withdrawn. */
 export const findShortMembers = (sale: Sale): EnterpriseId[] => {
-  const delivered = sale.deliveries.groupBy(({ enterpriseId }) => enterpriseId);
-  return [...sale.promises.keys()].filter(
-    (id) =>
-      !sale.excused.has(id) &&
-      sale.dateStandings?.get(id) !== 'WITHDRAWN' &&
-      totalOf([...(delivered.get(id)?.values() ?? [])]).lt(totalOf(findBindingPromises(sale, sale.contract!, id))),
-  );
+  const deliveriesByMember = sale.deliveries.groupBy(({ enterpriseId }) => enterpriseId);
+  return [...sale.promises.keys()].filter((member) => {
+    if (sale.excused.has(member) || sale.dateStandings?.get(member) === 'WITHDRAWN') return false;
+    const delivered = totalOf([...(deliveriesByMember.get(member)?.values() ?? [])]);
+    const promised = totalOf(findBindingPromises(sale, requireContract(sale), member));
+    return delivered.lt(promised);
+  });
 };
 
-/** After the deadline, a new one is only a second chance. Nobody is bound for longer by it. */
+/**
+ * Whether this date moves a deadline that is still running, so that members have to be asked. After the deadline, a new
+ * one is only a second chance, and binds nobody for longer.
+ */
 export const movesDeadline = ({ contract, ended }: Sale, deliveryDueAt: Instant): boolean =>
   contract !== undefined && !ended && contract.deliveryDueAt !== deliveryDueAt;
 
 /**
- * Whether an offer has the contract's buyer and last day, and binds the members to the same quantities. Such a correction
- * is still possible once the offer has expired or the last day has passed.
+ * Whether an offer has the contract's buyer and last day, and binds the members to the same quantities. Such a
+ * correction is still possible once the offer has expired or the last day has passed.
  */
 export function changesOnlyPrices(sale: Sale, offer: Omit<Offer, 'expiresAt'>): boolean {
   const { contract, promises } = sale;

@@ -1,4 +1,6 @@
-// Shares what a buyer paid, and the costs, among the members of a sale.
+// Shares what a buyer paid, and the costs, among the members of a sale. If the buyer pays 1,000 for a lot to which two
+// members delivered 60 kg and 40 kg, and costs are 100, they get 540 and 360, less the advances that they were
+// credited.
 import { sumBy } from 'es-toolkit';
 import {
   allocate,
@@ -14,7 +16,7 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import type { PriceList } from './events';
 import { isComplete, isOpen } from './phase';
 import { findBindingPromises, gatePricesAt, isReleased, participants, noPrices, totalOf, worthOf } from './rules';
-import { creditedTo, type Cost, type Delivery, type Sale } from './state';
+import { creditedTo, type Cost, type Credit, type Delivery, type Lot, type Sale } from './state';
 
 /** An amount or a quantity for each member. */
 type Parts = ReadonlyMap<EnterpriseId, Decimal>;
@@ -36,8 +38,8 @@ function shareByMeasure(
   line: string,
   ...measures: readonly Parts[]
 ): Part[] {
-  const measured = measures.map((parts) => [...parts].filter(([, weight]) => weight.gt(0)));
-  const weights = measured.find(({ length }) => length > 0);
+  const positiveMeasures = measures.map((parts) => [...parts].filter(([, weight]) => weight.gt(0)));
+  const weights = positiveMeasures.find((measure) => measure.length > 0);
   if (!weights || minor === 0) return [];
   const shares = weights.map(([id, weight]) => ({ id, weight }));
   const parts = allocate(money(minor, currency), shares, { action, line });
@@ -45,22 +47,27 @@ function shareByMeasure(
 }
 
 /**
+ * Lists the member and the weight of each delivery in a lot. The terms say whether the first or the second one counts.
+ */
+function listLotWeights({ deliveries, terms }: Sale, lot: Lot): Part[] {
+  return lot.deliveries.map(({ deliveryId, quantity: secondWeight }) => {
+    const { enterpriseId, quantity: firstWeight } = getOrThrow(deliveries, deliveryId);
+    return [enterpriseId, quantityToDecimal(terms.countedWeight === 'SECOND' ? secondWeight : firstWeight)];
+  });
+}
+
+/**
  * A member's proceeds are the sum over all lots of: payment × its kilograms ÷ all kilograms. If all who delivered a
  * grade bear its rejected goods together, the sum is over grades instead of lots.
  */
 function shareProceeds(sale: Sale): Parts {
-  const { deliveries, lots, terms } = sale;
+  const { lots, terms } = sale;
   const groups = lots.groupBy(({ grade }, lotId) => (terms.rejectsBorneBy === 'GRADE' ? grade : lotId));
   const parts = [...groups].flatMap(([group, groupLots]) => {
-    const paid = [...groupLots].filter(([lotId]) => !isOpen(sale, lotId));
-    const minor = sumBy(paid, ([, { result }]) => result?.amount.minor ?? 0);
-    const weights = [...groupLots.values()].flatMap((lot) =>
-      lot.deliveries.map(({ deliveryId, quantity: latestQuantity }): Part => {
-        const { enterpriseId, quantity } = getOrThrow(deliveries, deliveryId);
-        return [enterpriseId, quantityToDecimal(terms.countedWeight === 'SECOND' ? latestQuantity : quantity)];
-      }),
-    );
-    return shareByMeasure(sale, minor, group, sumByMember(weights));
+    const paidLots = groupLots.filter((_lot, lotId) => !isOpen(sale, lotId));
+    const paid = sumBy([...paidLots.values()], ({ result }) => result?.amount.minor ?? 0);
+    const weights = [...groupLots.values()].flatMap((lot) => listLotWeights(sale, lot));
+    return shareByMeasure(sale, paid, group, sumByMember(weights));
   });
   return sumByMember(parts);
 }
@@ -104,41 +111,51 @@ interface MemberPart {
   readonly alone: Money;
 }
 
-function partsOf(sale: Sale): ReadonlyMap<EnterpriseId, MemberPart> {
-  const { deliveries, currency, terms } = sale;
-  const byMember = (measure: (one: Delivery) => Decimal): Parts =>
+/**
+ * Finds the least that is due to a member, in minor units. Until all income is known, that is what it was credited. The
+ * final part can be less. The member then owes the difference, unless the terms let it keep its advances.
+ */
+function findLeastDue({ terms }: Sale, { advances, inAll }: Credit, isFinal: boolean): number {
+  if (!isFinal) return inAll.minor;
+  return terms.overpaid === 'KEPT' ? advances.minor : -Infinity;
+}
+
+function calculateMemberParts(sale: Sale): ReadonlyMap<EnterpriseId, MemberPart> {
+  const { deliveries, currency } = sale;
+  const byMember = (measure: (delivery: Delivery) => Decimal): Parts =>
     sumByMember([...deliveries.values()].map((delivery) => [delivery.enterpriseId, measure(delivery)]));
   const handedOver = byMember(({ quantity }) => quantityToDecimal(quantity));
-  const alone = byMember((one) => new Decimal(worthOf(sale, [one], gatePricesAt(sale, one.weighedAt)).minor));
+  const valueAtGate = byMember((delivery) => {
+    const gatePrices = gatePricesAt(sale, delivery.weighedAt);
+    return new Decimal(worthOf(sale, [delivery], gatePrices).minor);
+  });
   const allProceeds = shareProceeds(sale);
   const allCosts = shareCosts(sale, handedOver);
   const isFinal = isComplete(sale);
   const amountFor = (parts: Parts, id: EnterpriseId): Money => money(parts.get(id)?.toNumber() ?? 0, currency);
-  return new Map(
-    [...participants(sale)].sort().map((id) => {
-      const proceeds = amountFor(allProceeds, id);
-      const costs = amountFor(allCosts, id);
-      const { advances, inAll: credited } = creditedTo(sale, id);
-      // The final part can be less than what was credited. The member then owes the difference, or keeps its advances.
-      const leastDue = !isFinal ? credited.minor : terms.overpaid === 'KEPT' ? advances.minor : -Infinity;
-      const due = money(Math.max(proceeds.minor - costs.minor, leastDue), currency);
-      return [
-        id,
-        { proceeds, costs, quantity: handedOver.get(id) ?? new Decimal(0), due, alone: amountFor(alone, id) },
-      ];
-    }),
-  );
+
+  const memberParts = new Map<EnterpriseId, MemberPart>();
+  for (const id of [...participants(sale)].sort()) {
+    const proceeds = amountFor(allProceeds, id);
+    const costs = amountFor(allCosts, id);
+    const leastDue = findLeastDue(sale, creditedTo(sale, id), isFinal);
+    const due = money(Math.max(proceeds.minor - costs.minor, leastDue), currency);
+    const quantity = handedOver.get(id) ?? new Decimal(0);
+    memberParts.set(id, { proceeds, costs, quantity, due, alone: amountFor(valueAtGate, id) });
+  }
+  return memberParts;
 }
 
 /** Advances that members keep although less came in, in minor units. */
-export const totalKeptAdvances = (sale: Sale): number =>
-  sumBy([...partsOf(sale).values()], ({ due }) => due.minor) +
-  totalCost(sale) -
-  sumBy([...sale.lots.values()], ({ result }) => result?.amount.minor ?? 0);
+export function totalKeptAdvances(sale: Sale): number {
+  const dueToMembers = sumBy([...calculateMemberParts(sale).values()], ({ due }) => due.minor);
+  const income = sumBy([...sale.lots.values()], ({ result }) => result?.amount.minor ?? 0);
+  return dueToMembers + totalCost(sale) - income;
+}
 
 /** Each member's result by now. `amount` is the part of it that was not credited yet. */
 export const listShares = (sale: Sale) =>
-  [...partsOf(sale)].map(([enterpriseId, part]) => ({
+  [...calculateMemberParts(sale)].map(([enterpriseId, part]) => ({
     enterpriseId,
     ...part,
     quantity: quantityOf(part.quantity, sale.item.unit),

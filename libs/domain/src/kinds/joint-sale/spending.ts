@@ -8,7 +8,7 @@ import type { Sale } from './state';
 export const ownerRisksAdvances = ({ terms }: Sale): boolean =>
   terms.overpaid === 'KEPT' && terms.advancesFrom !== 'BUYER';
 
-/** In minor units. A cost without a supplier is the owner's commission, so it is no spending. */
+/** Sums the costs and the risked advances, in minor units. A cost without a supplier is the owner's own commission. */
 function totalSpending(sale: Sale): number {
   const owed = sumBy([...sale.costs.values()], ({ supplierId, amount }) => (supplierId ? amount.minor : 0));
   const risked = ownerRisksAdvances(sale) ? [...sale.deliveries.values()] : [];

@@ -1,9 +1,11 @@
-// The state of a joint sale.
+// The state of a joint sale. Members promise goods, and a contract with one buyer binds them. Their deliveries go to
+// the buyer in lots, and what the buyer pays is shared among them.
 import type { Static } from '@sinclair/typebox';
 import type { Map, Set } from 'immutable';
 import {
   enumSchema,
   money,
+  orThrow,
   type EnterpriseId,
   type EventId,
   type Instant,
@@ -71,6 +73,24 @@ export interface Credit {
   readonly share?: SaleData<'MemberProceedsShared'>;
 }
 
+/** One sharing of the proceeds. */
+interface Sharing {
+  readonly shareId: string;
+  readonly by: PersonId;
+  readonly isFinal: boolean;
+  readonly isVerified: boolean;
+  readonly isRejected?: true;
+}
+
+/** What remains if a log has the verification of a gain after a change that had already outdated its sharing. */
+interface VerificationOnly {
+  readonly shareId?: undefined;
+  readonly by?: undefined;
+  readonly isFinal?: undefined;
+  readonly isVerified: true;
+  readonly isRejected?: true;
+}
+
 /** The state of a joint sale. Its phase is derived by `salePhase`. */
 export interface Sale extends Readonly<SaleData<'JointSaleOpened'>> {
   readonly status: 'UNDERWAY' | 'CANCELLED';
@@ -93,7 +113,10 @@ export interface Sale extends Readonly<SaleData<'JointSaleOpened'>> {
   readonly proposed?: Proposal & { readonly proposedBy: PersonId };
   readonly contract?: Contract;
   readonly contractedAt?: Instant;
-  /** The traders' prices when the last contract was proposed, and when it was approved. Later ones leave these gains as they are. */
+  /**
+   * The traders' prices when the last contract was proposed, and when it was approved. Later ones leave these gains as
+   * they are.
+   */
   readonly gatePricesThen: { readonly proposed?: GatePrices | undefined; readonly contracted?: GatePrices | undefined };
   /** Whether the time to deliver has ended. */
   readonly ended: boolean;
@@ -109,13 +132,7 @@ export interface Sale extends Readonly<SaleData<'JointSaleOpened'>> {
    */
   readonly borne: number;
   /** The latest time that the proceeds were shared; absent if something has changed since. */
-  readonly shared?: {
-    readonly shareId: string;
-    readonly by: PersonId;
-    readonly isFinal: boolean;
-    readonly isVerified: boolean;
-    readonly isRejected?: true;
-  };
+  readonly shared?: Sharing | VerificationOnly;
   /** The items on accounts, each with its purpose: the id of a lot, `ofBuyer`, `ofMembers` or `ofSuppliers`. */
   readonly items: Map<string, { readonly of: string; readonly settled: boolean }>;
   /** The number of open items for each purpose. */
@@ -127,6 +144,9 @@ export type JointSaleState = Absent | Sale;
 export const ofBuyer = 'buyer';
 export const ofMembers = 'members';
 export const ofSuppliers = 'suppliers';
+
+/** Returns the approved contract, where a rule or an earlier event has made sure that there is one. */
+export const requireContract = ({ contract }: Sale): Contract => orThrow(contract, 'the contract of the sale');
 
 export const creditedTo = ({ credits, currency }: Sale, enterprise: EnterpriseId): Credit =>
   credits.get(enterprise) ?? { advances: money(0, currency), inAll: money(0, currency) };

@@ -1,4 +1,4 @@
-// What is due in a sale.
+// Lists the steps that people should take next in a sale.
 import type { Instant } from '@jointly/kernel';
 import { findShortMembers, hasAllGatePrices, isSent, poolValue } from './rules';
 import { hasSomethingToShare } from './sharing';
@@ -26,16 +26,16 @@ function stepsBeforeContract(sale: Sale, now: Instant) {
 }
 
 function stepsUnderContract(sale: Sale) {
-  const { ended, deliveries, lots, words } = sale;
-  const short = ended ? [] : findShortMembers(sale);
+  const { ended, deliveries, lots, words: unconfirmed } = sale;
+  const shortMembers = ended ? [] : findShortMembers(sale);
   return [
-    !ended && short.length === 0 && words.isEmpty() && 'closeSaleDeliveries',
+    !ended && shortMembers.length === 0 && unconfirmed.isEmpty() && 'closeSaleDeliveries',
     lots.some(({ result, correctedContract }) => !result || !!correctedContract) && 'recordSaleLotResult',
     hasSomethingToShare(sale) && 'shareSaleProceeds',
     // A delivery that waits for confirmation is not recorded again.
-    short.some((id) => !words.some(({ enterpriseId }) => enterpriseId === id)) && 'recordSaleDelivery',
+    shortMembers.some((id) => !unconfirmed.some(({ enterpriseId }) => enterpriseId === id)) && 'recordSaleDelivery',
     // A lot waits for those confirmations, so that it is complete.
-    words.isEmpty() && deliveries.some((_delivery, id) => !isSent(sale, id)) && 'sendSaleLot',
+    unconfirmed.isEmpty() && deliveries.some((_delivery, id) => !isSent(sale, id)) && 'sendSaleLot',
     sale.open.some((count) => count > 0) && 'enterPayments',
   ];
 }

@@ -26,7 +26,7 @@ describe('The terms of a sale', () => {
     expect(corrects(story, { target: kg(200) }).events).toEqual([]);
   });
 
-  it('show members the step for the right target', () => {
+  it('publish the progress towards the new target when the target is corrected', () => {
     const story = new SaleStory();
     for (const member of [1, 2, 3]) story.promises(member, 400);
     corrects(story.wait(1), { target: kg(2_000) });
@@ -36,7 +36,7 @@ describe('The terms of a sale', () => {
     expect(story.sale.progress.told).toBe(100);
   });
 
-  it('get another unit until a figure was given for it', () => {
+  it('can get another unit only until a quantity or a price is recorded', () => {
     const story = new SaleStory();
     corrects(story, { target: { value: '20', unit: 'sack' }, unitDecimals: 0 });
     expect(story.sale.item).toMatchObject({ unit: 'sack', unitDecimals: 0 });

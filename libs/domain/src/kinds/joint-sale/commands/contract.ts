@@ -1,11 +1,13 @@
-// The contract with one buyer.
+// A coordinator proposes a contract with one buyer, and another person approves or rejects it. A contract that corrects
+// an earlier one also changes the buyer's bills and the members' advances.
 import {
   accept,
   daysAfter,
   Decimal,
+  described,
   ifSet,
   newId,
-  described,
+  orThrow,
   recordAs,
   type Command,
   type CommandId,
@@ -74,13 +76,15 @@ export const ProposeSaleContract = saleCommand({
     accept(contractProposedEvent(sale, getOrThrow(sale.offers, data.buyerId), id, data.reason)),
 });
 
+const requireProposed = ({ proposed }: Sale) => orThrow(proposed, 'the proposed contract');
+
+/** An offer that has expired can still be approved as a correction that changes only prices. */
 const isNotExpired: SaleRule = (sale, { now }) => {
-  const offer = sale.proposed!;
+  const offer = requireProposed(sale);
   const isValid = offer.expiresAt > now && offer.deliveryDueAt > now;
+  if (isValid) return undefined;
   const isCorrection = offer.corrects !== undefined || offer.deliveryDueAt <= now;
-  return isValid || (isCorrection && changesOnlyPrices(sale, offer))
-    ? undefined
-    : refusal('OFFER_EXPIRED', { field: 'contractId' });
+  return isCorrection && changesOnlyPrices(sale, offer) ? undefined : refusal('OFFER_EXPIRED', { field: 'contractId' });
 };
 
 const ownerMayAdvance: SaleRule<unknown, AssociationLookups> = (sale, _command, known) =>
@@ -88,16 +92,20 @@ const ownerMayAdvance: SaleRule<unknown, AssociationLookups> = (sale, _command, 
     ? correctedAdvancesRefusal(sale, withCorrectedContract(sale, sale.proposed), known)
     : undefined;
 
-/** These bills fit in one append beside the advances. Further lots stay among the due steps. */
+/** So many bills fit in one append beside the advances. Further lots wait until their result is recorded again. */
 const mostBilledAgain = 50;
 
-/** A lot is billed at once if the proposer or the approver could record its result. Otherwise it waits for such a person. */
+/**
+ * A lot is billed at once if the proposer or the approver could record its result. Otherwise it waits for such a
+ * person.
+ */
 function redoBillsAndAdvances(sale: Sale, command: Command<unknown>, known: AssociationLookups): JointSaleEvent[] {
   const { saleId, proposed, delegates } = sale;
   if (!proposed?.corrects) return [];
   const { id, now } = command;
+  // A policy returns a refusal, so undefined means that the person is allowed.
   const recorders = [proposed.proposedBy, command.actor].filter(
-    (actor) => !mayRecordResults({ ...command, actor }, sale, known),
+    (actor) => mayRecordResults({ ...command, actor }, sale, known) === undefined,
   );
   const mayBeBilled = ({ sentBy: by }: Lot) =>
     recorders.some((recorder) => !secondPersonRefusal(recorder, { by, delegates }));
@@ -120,13 +128,13 @@ export const [ApproveSaleContract, RejectSaleContract] = saleApproval({
       'Another person approves the contract. Members are then bound to what they promised at its prices. If it moves the deadline of an earlier contract, they answer as after `moveSaleDate`.',
     rules: [isNotExpired, ownerMayAdvance],
     decide: (command, sale, known) => {
-      const { buyerId, prices, exchange, deliveryDueAt, corrects } = sale.proposed!;
+      const { buyerId, prices, exchange, deliveryDueAt, corrects } = requireProposed(sale);
       // The amount from which a payment counts fully in its payer's reliability.
       const { paymentReference: reference } = getRules(known.association);
       const contract = { ...command.data, buyerId, prices, ...ifSet({ exchange, corrects }), deliveryDueAt, reference };
-      const asked = movesDeadline(sale, deliveryDueAt) && { askedIds: findShortMembers({ ...sale, contract }) };
-      const redone = redoBillsAndAdvances(sale, command, known);
-      return accept({ type: 'SaleContracted', data: { ...contract, ...asked } }, ...redone);
+      const membersToAsk = movesDeadline(sale, deliveryDueAt) && { askedIds: findShortMembers({ ...sale, contract }) };
+      const corrections = redoBillsAndAdvances(sale, command, known);
+      return accept({ type: 'SaleContracted', data: { ...contract, ...membersToAsk } }, ...corrections);
     },
   },
   reject: {

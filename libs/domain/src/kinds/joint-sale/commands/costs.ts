@@ -26,11 +26,16 @@ import { saleCommand } from './sale-command';
 export const newSaleCostId = newIdOf('cost');
 
 /** A cost that replaces an earlier one must be owed to the same supplier. */
-const isOfTheSameParty: SaleRule<{ readonly costId?: string; readonly supplierId?: string }> = ({ costs }, { data }) =>
-  data.costId === undefined || (costs.has(data.costId) && costs.get(data.costId)!.supplierId === data.supplierId)
-    ? undefined
-    : noSuch('cost', 'costId');
+const isOfTheSameParty: SaleRule<{ readonly costId?: string; readonly supplierId?: string }> = (
+  { costs },
+  { data },
+) => {
+  if (data.costId === undefined) return undefined;
+  const earlier = costs.get(data.costId);
+  return earlier && earlier.supplierId === data.supplierId ? undefined : noSuch('cost', 'costId');
+};
 
+/** `corrects` must name a recorded cost, and can't be given together with `costId`. */
 const correctsACost: SaleRule<{ readonly costId?: string; readonly corrects?: string }> = ({ costs }, { data }) =>
   data.corrects === undefined || (costs.has(data.corrects) && data.costId === undefined)
     ? undefined
@@ -38,6 +43,7 @@ const correctsACost: SaleRule<{ readonly costId?: string; readonly corrects?: st
 
 type NewCost = Pick<Cost, 'amount' | 'supplierId'> & { readonly costId?: string; readonly corrects?: string };
 
+/** A consortium that owns the sale's book has a limit on spending. Only costs that are owed to a supplier count. */
 const ownerMaySpend: SaleRule<NewCost, AssociationLookups> = (sale, { data }, known) => {
   const owedFor = (cost?: NewCost): number => (cost?.supplierId ? cost.amount.minor : 0);
   const replaced = sale.costs.get(data.corrects ?? data.costId ?? '');
@@ -75,12 +81,14 @@ export const RecordSaleCost = saleCommand({
     const { id, data } = command;
     const wrong = costs.get(data.corrects ?? '');
     const isSameCreditor = wrong?.supplierId === data.supplierId;
+    // A correction keeps the cost's id. If the creditor changes, the wrong cost is removed and a new one is recorded.
     const keptId = isSameCreditor ? wrong?.costId : undefined;
     const { costId = keptId ?? newSaleCostId(id), dueAt: _dueAt, corrects: _corrects, ...cost } = data;
     const difference = subtractMoney(cost.amount, costs.get(costId)?.amount ?? money(0, currency));
     // The first amount is posted as the item `costId`. Each later difference is posted as an item with its own id.
     const itemId = costs.has(costId) ? newSaleCostId(id) : costId;
-    return accept<JointSaleEvent>(...(wrong && !isSameCreditor ? [removedEvent(data.saleId, wrong)] : []), {
+    const removal = wrong && !isSameCreditor ? [removedEvent(data.saleId, wrong)] : [];
+    return accept<JointSaleEvent>(...removal, {
       type: 'SaleCostRecorded',
       data: { ...cost, ...supplierDebt(command, known), costId, difference, itemId },
     });

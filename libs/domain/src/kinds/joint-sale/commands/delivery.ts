@@ -1,4 +1,5 @@
-// Members hand over their goods, which are weighed.
+// Records the goods that members hand over, as they were weighed and graded, and credits an advance for them. The same
+// command corrects a wrong delivery, or removes it with a quantity of 0.
 import {
   accept,
   Decimal,
@@ -44,7 +45,7 @@ import {
   type SaleRule,
 } from '../rules';
 import { ownerRisksAdvances, saleSpendingRefusal } from '../spending';
-import type { Delivery, Sale } from '../state';
+import { requireContract, type Delivery, type Sale } from '../state';
 import { memberSaleCommand, saleCommand } from './sale-command';
 
 interface Weighed {
@@ -66,7 +67,7 @@ const takesPart: SaleRule<Weighed, MemberLookups> = (sale, command, known) =>
  */
 const isValidDelivery: SaleRule<Weighed> = (sale, { data: { grade, quantity, corrects } }) => {
   const isRemoved = quantity.value === '0';
-  const grades = isRemoved ? sale.terms.grades : sale.contract!.prices.map((price) => price.grade);
+  const grades = isRemoved ? sale.terms.grades : requireContract(sale).prices.map((price) => price.grade);
   const worth = () =>
     totalOf([...sale.deliveries.values()])
       .plus(quantity.value)
@@ -79,7 +80,7 @@ const isValidDelivery: SaleRule<Weighed> = (sale, { data: { grade, quantity, cor
   );
 };
 
-/** Nothing takes the place of a delivery that is removed, so its removal names its own member. */
+/** The corrected delivery must exist. A correction can move it to another member, but a removal must name its own. */
 const correctsADelivery: SaleRule<Weighed> = ({ deliveries }, { data }) => {
   if (data.corrects === undefined) return undefined;
   const wrong = deliveries.get(data.corrects);
@@ -87,10 +88,14 @@ const correctsADelivery: SaleRule<Weighed> = ({ deliveries }, { data }) => {
   return isFound ? undefined : noSuch('delivery', 'corrects');
 };
 
-/** The buyer's result is what the buyer wrote, and makes it owe money. So the corrected lot must still fit it. */
+/**
+ * Once the buyer has judged a lot, a correction must keep its grade, and at least the quantity that the buyer accepted.
+ */
 const fitsTheResult: SaleRule<Weighed> = (sale, { data }) => {
-  const [lotId = '', lot] = (data.corrects && findLotOf(sale, data.corrects)) || [];
-  if (!lot?.result) return undefined;
+  const sent = data.corrects ? findLotOf(sale, data.corrects) : undefined;
+  if (!sent) return undefined;
+  const { lotId, lot } = sent;
+  if (!lot.result) return undefined;
   const corrected = lotsAfterCorrection(sale, { ...data, deliveryId: 'corrected' }).get(lotId);
   if (!corrected || data.grade !== lot.grade) return refusal('LOT_JUDGED', { field: 'corrects' });
   const { accepted } = lot.result;
@@ -104,15 +109,17 @@ type WrongMemberLookups = { readonly wrongMember?: StreamState<EnterpriseState> 
 function takesFromOthers(sale: Sale, { corrects = '', enterpriseId, quantity }: Weighed): boolean {
   const wrong = sale.deliveries.get(corrects);
   if (!wrong) return false;
-  const isJudged = findLotOf(sale, corrects)?.[1].result !== undefined;
+  const isJudged = findLotOf(sale, corrects)?.lot.result !== undefined;
   return wrong.enterpriseId !== enterpriseId || (isJudged && new Decimal(quantity.value).gt(wrong.quantity.value));
 }
 
 /** The member that gains can't confirm what others lose, and the member that loses a delivery can't record that. */
 const isImpartialCorrection: SaleRule<Weighed & OnBehalf, MemberLookups> = (sale, command, known) => {
   if (!takesFromOthers(sale, command.data)) return undefined;
-  if (command.data.confirmed)
-    return (requiresOffice(command, sale, known) ?? notInOwnMatter(sale, command, known)) && refusal('OFFICER_NEEDED');
+  if (command.data.confirmed) {
+    const refused = requiresOffice(command, sale, known) ?? notInOwnMatter(sale, command, known);
+    return refused ? refusal('OFFICER_NEEDED') : undefined;
+  }
   const { wrongMember } = known as WrongMemberLookups;
   return wrongMember && everMandated(wrongMember.state, command.actor) ? refusal('OWN_MATTER') : undefined;
 };
@@ -125,14 +132,18 @@ const ownerMayAdvance: SaleRule<Weighed, MemberLookups> = (sale, { data }, known
 
 type Weighing = Omit<SaleData<'SaleDelivered'>, 'deliveryId' | 'amount' | 'creditId'>;
 
+/**
+ * Builds the event of a delivery. For a correction, its amount is only the change of the advance.
+ * @param part makes the ids distinct if one command records several deliveries
+ */
 export function deliveredEvent(sale: Sale, { id }: Pick<Command, 'id'>, weighing: Weighing, part = ''): JointSaleEvent {
   const wrong = sale.deliveries.get(weighing.corrects ?? '');
-  const { advance: before = money(0, sale.currency), plots } = wrong ?? {};
-  const amount = subtractMoney(advanceFor(sale, weighing), before);
+  const earlierAdvance = wrong?.advance ?? money(0, sale.currency);
+  const amount = subtractMoney(advanceFor(sale, weighing), earlierAdvance);
   const undone = amount.minor < 0 && ifSet({ undoes: wrong?.creditId });
   const credited = { amount, creditId: newId('credit', id, part), ...undone };
   // A corrected weight keeps the plots, unless the correction names others.
-  const origin = plots && { plots: [...plots] };
+  const origin = wrong?.plots && { plots: [...wrong.plots] };
   return {
     type: 'SaleDelivered',
     data: { ...origin, ...weighing, deliveryId: newId('delivery', id, part), ...credited },
@@ -143,10 +154,10 @@ export function deliveredEvent(sale: Sale, { id }: Pick<Command, 'id'>, weighing
 export function removedEvent(corrects: string, wrong: Delivery, { saleId, consent }: Weighing): JointSaleEvent {
   const { enterpriseId, grade, weighedAt, advance, creditId: undoes } = wrong;
   const ids = { deliveryId: partId('delivery', corrects, 'removal'), creditId: partId('credit', corrects, 'removal') };
-  const nothing = { quantity: { ...wrong.quantity, value: '0' }, amount: negateMoney(advance), ...ifSet({ undoes }) };
+  const reversal = { quantity: { ...wrong.quantity, value: '0' }, amount: negateMoney(advance), ...ifSet({ undoes }) };
   return {
     type: 'SaleDelivered',
-    data: { saleId, enterpriseId, grade, weighedAt, corrects, consent, ...ids, ...nothing },
+    data: { saleId, enterpriseId, grade, weighedAt, corrects, consent, ...ids, ...reversal },
   };
 }
 

@@ -1,4 +1,4 @@
-// Members' goods are sent to the buyer in lots, and judged there.
+// Members' deliveries are sent to the buyer in lots of one grade. The buyer judges each lot, and owes what it accepts.
 import { isEqual } from 'es-toolkit';
 import {
   daysAfter,
@@ -28,7 +28,7 @@ import { billBuyer, takeBackFromWrongBuyer } from '../bills';
 import { lotResultFields, type LotResult } from '../events/delivery';
 import { refusal } from '../refusals';
 import { isSent, totalOf, type SaleRule } from '../rules';
-import type { Sale } from '../state';
+import { requireContract, type Sale } from '../state';
 import { mayRecordResults, saleCommand } from './sale-command';
 
 /** The id of the lot that this command sends. */
@@ -49,19 +49,19 @@ interface Sending {
 }
 
 /** The deliveries with their latest weights. */
-const weigh = (sale: Sale, { deliveries }: Sending) =>
+const listLatestWeights = (sale: Sale, { deliveries }: Sending) =>
   deliveries.map(({ deliveryId, quantity }) => ({
     deliveryId,
     quantity: quantity ?? getOrThrow(sale.deliveries, deliveryId).quantity,
   }));
 
-/** Of a lot that the buyer has judged, only the waybill number can change. */
+/** The lot to change must exist. Once the buyer has judged it, only its waybill number can change. */
 function lotRefusal(sale: Sale, sending: Sending) {
   const lot = sale.lots.get(sending.lotId ?? '');
   if (!lot) return noSuch('lot', 'lotId');
   if (!lot.result) return undefined;
   const areKnown = sending.deliveries.every(({ deliveryId }) => sale.deliveries.has(deliveryId));
-  return areKnown && isEqual(weigh(sale, sending), lot.deliveries) ? undefined : refusal('LOT_JUDGED');
+  return areKnown && isEqual(listLatestWeights(sale, sending), lot.deliveries) ? undefined : refusal('LOT_JUDGED');
 }
 
 const canBeSent: SaleRule<Sending> = (sale, { data }) => {
@@ -69,22 +69,20 @@ const canBeSent: SaleRule<Sending> = (sale, { data }) => {
   // Without deliveries, a lot is dissolved. So it must exist.
   const isNewLot = lotId === undefined && deliveries.length > 0;
   const refused = isNewLot ? undefined : lotRefusal(sale, data);
+  if (refused) return refused;
   const seen = new Set<string>();
-  const { grade } = sale.deliveries.get(deliveries[0]?.deliveryId ?? '') ?? {};
-  return (
-    refused ??
-    firstRefusalIn(deliveries, ({ deliveryId, quantity }, place) => {
-      const field = `deliveries.${place}`;
-      const delivery = sale.deliveries.get(deliveryId);
-      if (!delivery) return noSuch('delivery', field);
-      if (delivery.grade !== grade) return refusal('WRONG_GRADES', { grades: grade!, field });
-      if (seen.has(deliveryId) || isSent(sale, deliveryId, lotId)) return refusal('IN_A_LOT', { field });
-      seen.add(deliveryId);
-      return (
-        quantityRefusal(sale, quantity, `${field}.quantity`) ?? largeQuantityRefusal(quantity, `${field}.quantity`)
-      );
-    })
-  );
+  // The first delivery sets the grade of the lot.
+  let grade: string | undefined;
+  return firstRefusalIn(deliveries, ({ deliveryId, quantity }, index) => {
+    const field = `deliveries.${index}`;
+    const delivery = sale.deliveries.get(deliveryId);
+    if (!delivery) return noSuch('delivery', field);
+    grade ??= delivery.grade;
+    if (delivery.grade !== grade) return refusal('WRONG_GRADES', { grades: grade, field });
+    if (seen.has(deliveryId) || isSent(sale, deliveryId, lotId)) return refusal('IN_A_LOT', { field });
+    seen.add(deliveryId);
+    return quantityRefusal(sale, quantity, `${field}.quantity`) ?? largeQuantityRefusal(quantity, `${field}.quantity`);
+  });
 };
 
 /**
@@ -110,7 +108,7 @@ export const SendSaleLot = saleCommand({
     const { saleId, lotId = newLotId(id), reference } = data;
     return sale.lots.get(lotId)?.result
       ? accept({ type: 'SaleWaybillCorrected', data: { saleId, lotId, reference } })
-      : accept({ type: 'SaleLotSent', data: { ...data, lotId, deliveries: weigh(sale, data) } });
+      : accept({ type: 'SaleLotSent', data: { ...data, lotId, deliveries: listLatestWeights(sale, data) } });
   },
 });
 
@@ -121,24 +119,21 @@ const isSentByAnother: SaleRule<Judged> = ({ lots, delegates }, { actor, data })
   return lot ? secondPersonRefusal(actor, { by: lot.sentBy, delegates }) : noSuch('lot', 'lotId');
 };
 
-function billLot(sale: Sale, judged: Judged) {
-  const { grade, correctedContract, contract = sale.contract! } = getOrThrow(sale.lots, judged.lotId);
-  return billBuyer(sale, grade, correctedContract ?? contract, judged);
+function calculateBill(sale: Sale, judged: Judged) {
+  const { grade, correctedContract, contract } = getOrThrow(sale.lots, judged.lotId);
+  return billBuyer(sale, grade, correctedContract ?? contract ?? requireContract(sale), judged);
 }
 
 const resultFitsTheLot: SaleRule<Judged> = (sale, { data }) => {
   const { lotId, accepted, deduction } = data;
   const lot = getOrThrow(sale.lots, lotId);
-  const { worth, owed } = billLot(sale, data);
-  return (
-    quantityRefusal(sale, accepted, 'accepted', { zero: true }) ??
-    moneyRefusal(worth, deduction, 'deduction') ??
-    (accepted && quantityToDecimal(accepted).gt(totalOf(lot.deliveries))
-      ? refusal('MORE_THAN_DELIVERED')
-      : undefined) ??
-    ((deduction?.minor ?? 0) > worth.minor ? refusal('ABOVE_WORTH') : undefined) ??
-    amountRefusal(inMinor(owed, sale.currency), 'exchange')
-  );
+  const { worth, owed } = calculateBill(sale, data);
+  const refused =
+    quantityRefusal(sale, accepted, 'accepted', { zero: true }) ?? moneyRefusal(worth, deduction, 'deduction');
+  if (refused) return refused;
+  if (accepted && quantityToDecimal(accepted).gt(totalOf(lot.deliveries))) return refusal('MORE_THAN_DELIVERED');
+  if ((deduction?.minor ?? 0) > worth.minor) return refusal('ABOVE_WORTH');
+  return amountRefusal(inMinor(owed, sale.currency), 'exchange');
 };
 
 export const RecordSaleLotResult = saleCommand({
@@ -154,7 +149,7 @@ export const RecordSaleLotResult = saleCommand({
   rules: [isSentByAnother, resultFitsTheLot],
   decide: ({ id, now, data }, sale, { association }) => {
     const lot = getOrThrow(sale.lots, data.lotId);
-    const { owed, buyerId } = billLot(sale, data);
+    const { owed, buyerId } = calculateBill(sale, data);
     const amount = roundMoney(owed, sale.currency);
     const dueAt = daysAfter(now, getRules(association).paymentDueDays);
     const takenBack = takeBackFromWrongBuyer({ saleId: sale.saleId, id, dueAt }, data.lotId, lot);

@@ -19,7 +19,7 @@ import { saleCommand } from './sale-command';
 
 type Confirmed = Command<MovedBetween & { readonly saleId: string; readonly consent: Consent }>;
 
-/** Each takes two events, which have to fit in one append with the parts of all members. */
+/** Each moved delivery takes two events, which have to fit in one append with the parts of all members. */
 const mostDeliveries = 50;
 
 const onlyWrongMemberHasPromised: SaleRule<MovedBetween> = (sale, { data }) => {
@@ -48,6 +48,7 @@ function movingEvents(command: Confirmed, sale: Sale): JointSaleEvent[] {
   ];
 }
 
+/** Returns the sale as it will be after these events, so that the same command can share the proceeds again. */
 function withMove(sale: Sale, { enterpriseId, fromEnterpriseId }: MovedBetween, events: readonly JointSaleEvent[]) {
   const promises = sale.promises.mapKeys((id) => (id === fromEnterpriseId ? enterpriseId : id));
   return events.reduce<Sale>(
@@ -75,6 +76,7 @@ export const MoveSalePromise = saleCommand<MemberLookups, typeof moveFields>({
   rules: [onlyWrongMemberHasPromised, hasRoomForMember],
   decide(command, sale, known) {
     const consent = findConsent(command.data);
+    // The move is only recorded at first. It is carried out once a second person has confirmed it.
     if (!consent) return recordMove(command, sale);
     return carryOut({ ...command, data: { ...command.data, consent } }, sale, known);
   },

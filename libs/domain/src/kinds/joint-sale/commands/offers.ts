@@ -1,4 +1,5 @@
-// Buyers' offers, and the prices that traders pay.
+// Records buyers' offers, and the "gate prices": what traders pay at the farm gate to a member that sells alone. The
+// gain of the sale is measured against those.
 import { isEqual } from 'es-toolkit';
 import { accept, Decimal, described, firstRefusal, ifSet, optional, type Command, type Instant } from '@jointly/kernel';
 import {
@@ -25,8 +26,8 @@ import type { Offer, Sale } from '../state';
 import { contractProposedEvent } from './contract';
 import { saleCommand } from './sale-command';
 
-const buyerIsActive: PolicyOn<SupplierLookups> = (...asked) => {
-  const refusal = supplierIsActive(...asked);
+const buyerIsActive: PolicyOn<SupplierLookups> = (...args) => {
+  const refusal = supplierIsActive(...args);
   return refusal && { ...refusal, field: 'buyerId' };
 };
 
@@ -64,7 +65,10 @@ const contractTerms = ({ buyerId, prices, exchange, deliveryDueAt }: Omit<Offer,
   deliveryDueAt,
 ];
 
-/** The corrected offer takes the place of a contract that waits. An approved contract stands until another one is approved. */
+/**
+ * The corrected offer takes the place of a contract that waits. An approved contract stands until another one is
+ * approved.
+ */
 function proposeAgain(
   sale: Sale,
   offer: Offer,
@@ -77,12 +81,11 @@ function proposeAgain(
   const corrects = proposed ? proposed.corrects : contract?.contractId;
   const isAgreed = contract !== undefined && isEqual(contractTerms(contract), contractTerms(offer));
   const isNeeded = !isAgreed && poolValue(sale, offer).minor > 0;
-  return [
-    ...(proposed
-      ? [{ type: 'SaleContractRejected' as const, data: { saleId, contractId: proposed.contractId, reason } }]
-      : []),
-    ...(isNeeded ? [contractProposedEvent(sale, { ...offer, ...ifSet({ corrects }) }, id, reason)] : []),
-  ];
+  const events: JointSaleEvent[] = [];
+  if (proposed)
+    events.push({ type: 'SaleContractRejected', data: { saleId, contractId: proposed.contractId, reason } });
+  if (isNeeded) events.push(contractProposedEvent(sale, { ...offer, ...ifSet({ corrects }) }, id, reason));
+  return events;
 }
 
 export const RecordSaleOffer = saleCommand({
@@ -105,23 +108,27 @@ export const RecordSaleOffer = saleCommand({
     const { exchange, corrects, evidence, ...terms } = command.data;
     const isForeign = terms.prices[0]?.unitPrice.currency !== sale.currency;
     const offer = { ...terms, ...(exchange && isForeign && { exchange }) };
-    const ofWrongBuyer = corrects && corrects !== offer.buyerId ? [{ ...terms, buyerId: corrects, prices: [] }] : [];
-    return accept<JointSaleEvent>(
-      ...[...ofWrongBuyer, offer].map((data) => ({ type: 'SaleOfferRecorded' as const, data: { ...data, evidence } })),
-      ...proposeAgain(sale, offer, command),
-    );
+    const events: JointSaleEvent[] = [];
+    // An offer without prices withdraws the one that was recorded for the wrong buyer.
+    if (corrects && corrects !== offer.buyerId)
+      events.push({ type: 'SaleOfferRecorded', data: { ...terms, buyerId: corrects, prices: [], evidence } });
+    events.push({ type: 'SaleOfferRecorded', data: { ...offer, evidence } });
+    return accept(...events, ...proposeAgain(sale, offer, command));
   },
 });
 
-const couldVerify = requiresRole('VERIFIER', 'COORDINATOR', 'TREASURER');
+const verifierRoleRefusal = requiresRole('VERIFIER', 'COORDINATOR', 'TREASURER');
 
-/** If all who could verify also sell, the sale would never get a buyer. One of them does it, and the gain stays unverified. */
-const isImpartialIfAnyoneIs: SaleRule<unknown, AssociationLookups> = (sale, command, known) =>
-  listOfficers(known, command.now).some(
-    (actor) => !isDelegate(sale, actor) && !couldVerify({ ...command, actor }, sale, known),
-  )
-    ? isNoDelegate(sale, command, known)
-    : undefined;
+/**
+ * Gate prices must be noted by an officer who acts for no selling member, if there is one. If all of them sell, the
+ * sale would never get a buyer. One of them notes the prices then, and the gain stays unverified.
+ */
+const isImpartialIfAnyoneIs: SaleRule<unknown, AssociationLookups> = (sale, command, known) => {
+  const hasImpartialOfficer = listOfficers(known, command.now).some(
+    (actor) => !isDelegate(sale, actor) && !verifierRoleRefusal({ ...command, actor }, sale, known),
+  );
+  return hasImpartialOfficer ? isNoDelegate(sale, command, known) : undefined;
+};
 
 const correctsNotedPrices: SaleRule<{ readonly wrongNotedAt?: Instant }> = (
   { gatePrices },
@@ -144,8 +151,7 @@ export const NoteGatePrices = saleCommand({
     ),
   },
   allowed: [requiresRole('VERIFIER')],
-  // With `all`, every grade needs a price.
-  rules: [isImpartialIfAnyoneIs, isPast('notedAt'), arePrices({ all: true }), correctsNotedPrices],
+  rules: [isImpartialIfAnyoneIs, isPast('notedAt'), arePrices({ needsEveryGrade: true }), correctsNotedPrices],
   decide: ({ data: { wrongNotedAt: corrects, ...data } }, { gatePrices, offers, proposed, contract }) => {
     const replacesOthers = gatePrices.some(({ notedAt }) => notedAt === (corrects ?? data.notedAt));
     const hasOffer = !offers.isEmpty() || (proposed ?? contract) !== undefined;

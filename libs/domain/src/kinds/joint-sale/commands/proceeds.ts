@@ -1,4 +1,5 @@
-// How the proceeds of a sale are shared among the members.
+// Shares the proceeds of a sale among its members. After the final sharing, a verifier confirms or rejects the gain:
+// how much more the members got than traders would have paid them.
 import { Type } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import { accept, daysAfter, money, newId, partId, described, recordAs } from '@jointly/kernel';
@@ -22,17 +23,34 @@ import { isComplete } from '../phase';
 import { refusal } from '../refusals';
 import { isContracted, type SaleRule } from '../rules';
 import { hasSomethingToShare, isGainOutdated, listShares, totalKeptAdvances } from '../sharing';
-import type { Cost } from '../state';
+import { requireContract, type Cost, type Sale } from '../state';
 import { saleCommand } from './sale-command';
 
 const somethingIsNew: SaleRule = (sale) => (hasSomethingToShare(sale) ? undefined : refusal('NOTHING_TO_SHARE'));
 
-/** Costs above the association's limit for one person need a second person before members bear them, or no longer do. */
+/** Whoever recorded or corrected costs above the association's limit for one person can't also share the proceeds. */
 const costsAreSeenByAnother: SaleRule<unknown, AssociationLookups> = (sale, { actor }, { association }) => {
   const sumOwn = (costs: Iterable<Cost>) => sumBy([...costs], ({ by, amount }) => (by === actor ? amount.minor : 0));
   const ownCosts = Math.max(sumOwn(sale.costs.values()), sumOwn(sale.replacedCosts ?? []));
   return ownCosts > getRules(association).costLimit.minor ? refusal('SAME_PERSON') : undefined;
 };
+
+/**
+ * The terms may let members keep advances above what they earned. This says who bears that amount, as far as no earlier
+ * sharing has covered it: the buyer or the free reserve if they paid the advances, and otherwise the association.
+ */
+function coverKeptAdvances(sale: Sale, { account }: AccountLookups) {
+  const { currency, terms } = sale;
+  const uncovered = isComplete(sale) ? totalKeptAdvances(sale) - sale.borne : 0;
+  const fromBuyer = terms.advancesFrom === 'BUYER' ? uncovered : 0;
+  const fromReserve =
+    terms.advancesFrom === 'RESERVE' ? Math.min(uncovered, Math.max(0, freeReserve(account.state))) : 0;
+  return {
+    fromBuyer: money(fromBuyer, currency),
+    fromReserve: money(fromReserve, currency),
+    lost: money(uncovered - fromBuyer - fromReserve, currency),
+  };
+}
 
 export const ShareSaleProceeds = saleCommand({
   type: 'ShareSaleProceeds',
@@ -44,24 +62,12 @@ export const ShareSaleProceeds = saleCommand({
   }),
   allowed: mayKeepBooks,
   rules: [isContracted, somethingIsNew, costsAreSeenByAnother],
-  decide: ({ id, now, data: { saleId } }, sale, { association, account }: AssociationLookups & AccountLookups) => {
-    const { currency, terms, contract } = sale;
+  decide: ({ id, now, data: { saleId } }, sale, known: AssociationLookups & AccountLookups) => {
     const isFinal = isComplete(sale);
     const shareId = newId('charge', id);
-    const dueAt = daysAfter(now, getRules(association).paymentDueDays);
+    const dueAt = daysAfter(now, getRules(known.association).paymentDueDays);
     const shareFields = { saleId, shareId, dueAt, ...(isFinal && { isFinal: true as const }) };
-    // Members may keep advances above what they earned. Others bear the difference, less what they have borne before.
-    const keptAdvances = isFinal ? totalKeptAdvances(sale) - sale.borne : 0;
-    const fromBuyer = terms.advancesFrom === 'BUYER' ? keptAdvances : 0;
-    const fromReserve =
-      terms.advancesFrom === 'RESERVE' ? Math.min(keptAdvances, Math.max(0, freeReserve(account.state))) : 0;
-    const shared = {
-      ...shareFields,
-      buyerId: contract!.buyerId,
-      fromBuyer: money(fromBuyer, currency),
-      fromReserve: money(fromReserve, currency),
-      lost: money(keptAdvances - fromBuyer - fromReserve, currency),
-    };
+    const shared = { ...shareFields, buyerId: requireContract(sale).buyerId, ...coverKeptAdvances(sale, known) };
     const credits = listShares(sale).filter(({ amount }) => isFinal || amount.minor !== 0);
     return accept<JointSaleEvent>(
       { type: 'SaleProceedsShared', data: shared },

@@ -77,10 +77,10 @@ const promisesAreOpen: SaleRule = ({ proposed, contract }) =>
 
 const isValidPromise: SaleRule<Promising> = (sale, { data: { promised } }) =>
   gradesRefusal(sale.terms.grades, promised, { field: 'promised' }) ??
-  firstRefusalIn(promised, ({ quantity, leastPrice }, place) => {
-    const field = `promised.${place}.quantity`;
+  firstRefusalIn(promised, ({ quantity, leastPrice }, index) => {
+    const field = `promised.${index}.quantity`;
     const refused = quantityRefusal(sale, quantity, field) ?? largeQuantityRefusal(quantity, field);
-    return refused ?? moneyRefusal(sale, leastPrice, `promised.${place}.leastPrice`);
+    return refused ?? moneyRefusal(sale, leastPrice, `promised.${index}.leastPrice`);
   });
 
 export const PromiseToSell = memberSaleCommand({
@@ -132,8 +132,8 @@ export const EndPromiseOfLeaver = leaverSaleCommand({
     const { saleId, status, promises, contract, contractedAt } = sale;
     // If the contract was approved after the member left, it is unknown whether an earlier one bound the member. So its
     // promise stays.
-    const isBound =
-      contract && (contractedAt! > leftAt || findBindingPromises(sale, contract, enterpriseId).length > 0);
+    const isContractedSince = contractedAt !== undefined && contractedAt > leftAt;
+    const isBound = contract && (isContractedSince || findBindingPromises(sale, contract, enterpriseId).length > 0);
     const isOpen = status === 'UNDERWAY' && promises.has(enterpriseId) && !isBound;
     return isOpen ? [{ type: 'SalePromiseLapsed', data: { saleId, enterpriseId } }] : [];
   },

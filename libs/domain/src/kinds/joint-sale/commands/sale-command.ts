@@ -22,9 +22,9 @@ export const {
 });
 
 /** Those who approve a contract also approve a change of what it binds members to. */
-export const mayApproveContracts: Policy<unknown, unknown, AssociationLookups> = (...deciding) =>
-  requiresRole('COORDINATOR', 'AWARD_COMMITTEE')(...deciding) ?? isNotClusterAgent(...deciding);
+export const mayApproveContracts: Policy<unknown, unknown, AssociationLookups> = (...args) =>
+  requiresRole('COORDINATOR', 'AWARD_COMMITTEE')(...args) ?? isNotClusterAgent(...args);
 
 /** Those who record a buyer's result, and so bill the buyer. */
-export const mayRecordResults: Policy<unknown, unknown, AssociationLookups> = (...recording) =>
-  requiresRole('TREASURER', 'COORDINATOR', 'INSPECTOR')(...recording) ?? isNotClusterAgent(...recording);
+export const mayRecordResults: Policy<unknown, unknown, AssociationLookups> = (...args) =>
+  requiresRole('TREASURER', 'COORDINATOR', 'INSPECTOR')(...args) ?? isNotClusterAgent(...args);

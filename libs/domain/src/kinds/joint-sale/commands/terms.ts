@@ -15,7 +15,10 @@ import { ownerRisksAdvances } from '../spending';
 import type { Sale } from '../state';
 import { mayApproveContracts, saleCommand } from './sale-command';
 
-/** Quantities and prices were given for the present unit. More decimals change none of them. */
+/**
+ * Once quantities or prices were given, the unit must stay. Its decimals can still rise, since that changes none of
+ * them.
+ */
 const hasValidMeasure: SaleRule<CorrectedTerms> = (sale, { data: { target, unitDecimals } }) => {
   const { item, promises, words, offers, gatePrices } = sale;
   const hasFigures = promises.size + words.size + offers.size + gatePrices.length > 0;
@@ -25,20 +28,25 @@ const hasValidMeasure: SaleRule<CorrectedTerms> = (sale, { data: { target, unitD
 };
 
 const hasValidGrades: SaleRule<CorrectedTerms> = ({ terms, promises, contract }, { data: { grades } }) => {
-  const kept = compact(grades.map(({ formerName }) => formerName));
-  const areKnown = uniq(kept).length === kept.length && kept.every((name) => terms.grades.includes(name));
+  const formerNames = compact(grades.map(({ formerName }) => formerName));
+  const areKnown =
+    uniq(formerNames).length === formerNames.length && formerNames.every((name) => terms.grades.includes(name));
   if (!areKnown) return inputRefusal('grades', 'must have each present grade at most once as a former name');
   if (uniq(grades.map(({ name }) => name)).length < grades.length)
     return inputRefusal('grades', 'must have different names');
   // Otherwise prices and promises could move from one grade to another while the list of names stays.
   if (grades.some(({ name, formerName }) => name !== formerName && terms.grades.includes(name)))
     return inputRefusal('grades', 'must not give a grade the present name of another one');
-  if (contract && (kept.length < grades.length || kept.length < terms.grades.length)) return refusal('GRADES_AGREED');
-  const lost = [...promises.values()].flat().find(({ grade }) => !kept.includes(grade));
-  return lost && refusal('GRADE_PROMISED', { grade: lost.grade });
+  const addsOrRemovesGrades = formerNames.length < grades.length || formerNames.length < terms.grades.length;
+  if (contract && addsOrRemovesGrades) return refusal('GRADES_AGREED');
+  const promiseOfRemovedGrade = [...promises.values()].flat().find(({ grade }) => !formerNames.includes(grade));
+  return promiseOfRemovedGrade && refusal('GRADE_PROMISED', { grade: promiseOfRemovedGrade.grade });
 };
 
-/** A paper that waits names its grades, and a contract that waits was proposed under the present terms. */
+/**
+ * Grades can't change while signed papers (`words`) wait for confirmation, since these name the present grades. Nothing
+ * that members rely on can change while a proposed contract waits.
+ */
 const nothingWaits: SaleRule<CorrectedTerms> = (sale, command, known) => {
   const corrected = withCorrectedTerms(sale, command.data);
   if (!changesWhatMembersRelyOn(sale, corrected)) return undefined;
@@ -51,8 +59,8 @@ const nothingWaits: SaleRule<CorrectedTerms> = (sale, command, known) => {
  * change, as long as nobody has borne any and the book's owner gets no new risk.
  */
 const keepsWhatWasReliedOn: SaleRule<CorrectedTerms> = (sale, { data }) => {
-  if (sale.deliveries.isEmpty() && !sale.words.some(({ command }) => command === 'RecordSaleDelivery'))
-    return undefined;
+  const hasUnconfirmedDelivery = sale.words.some(({ command }) => command === 'RecordSaleDelivery');
+  if (sale.deliveries.isEmpty() && !hasUnconfirmedDelivery) return undefined;
   const corrected = withCorrectedTerms(sale, data);
   const isSourceOpen = sale.borne === 0 && (ownerRisksAdvances(sale) || !ownerRisksAdvances(corrected));
   const field = sharingTerms.find(
@@ -64,7 +72,10 @@ const keepsWhatWasReliedOn: SaleRule<CorrectedTerms> = (sale, { data }) => {
 const ownerMayAdvance: SaleRule<CorrectedTerms, AssociationLookups> = (sale, { data }, known) =>
   data.correctsAdvances ? correctedAdvancesRefusal(sale, withCorrectedTerms(sale, data), known) : undefined;
 
-/** The pool is as it was last published only if no part has changed since. */
+/**
+ * Publishes the progress towards a new target. It does so only if no promise has changed since the last publication, so
+ * that it reveals no member's change.
+ */
 function progressEvents(before: Sale, { promises, terms, progress, openedIn }: Sale): JointSaleEvent[] {
   if (isEqual(before.terms.target, terms.target) || !progress.changedBy.isEmpty()) return [];
   const published = progressPublished(totalOf([...promises.values()].flat()), terms.target, openedIn);

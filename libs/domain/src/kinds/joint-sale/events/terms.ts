@@ -15,9 +15,13 @@ import {
 export const saleIdField = { saleId: idSchema };
 export const saleMemberFields = { ...saleIdField, enterpriseId: enterpriseIdSchema };
 
-/** Records that wait for confirmation leave out free text, which has the format `visible`. They need the grade, so it has none. */
+/**
+ * A record that waits for confirmation leaves out free text, which has the format `visible`. Such a record needs its
+ * grade, so this schema has a pattern instead of that format.
+ */
 export const gradeSchema = Type.String({
   says: 'A class of quality, by the name that the sale’s terms give it.',
+  // The pattern allows 1 to 40 characters, without control characters or a leading space.
   // The server compiles patterns without the flag u, so they can't name a class of Unicode.
   pattern: '^[^\\s\\x00-\\x1f\\x7f][^\\x00-\\x1f\\x7f]{0,39}$',
   must: 'have 1 to 40 characters and not begin with a space',
