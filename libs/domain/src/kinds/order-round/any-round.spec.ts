@@ -92,7 +92,7 @@ function tryAndBill(story: RoundStory, { does, at, code, freeLine }: LaterStep, 
     takes: () => story.tries(rounds.RecordRoundHandOut, { members: takes('0.25'), isAdded: true, evidence }),
     'gives back': () => story.tries(rounds.RecordRoundHandOut, { members: takes('0') }),
     'returns empties': () => story.tries(rounds.RecordRoundEmpties, empties),
-    'late goods': () => story.received(Object.fromEntries(codes.map((one) => [one, atLeastOrdered(round, one)]))),
+    'late goods': () => story.received(Object.fromEntries(codes.map((code) => [code, atLeastOrdered(round, code)]))),
     invoice: () => records(rounds.uninvoiced(round, articles), {}),
     driver: () => records(rounds.nothingInvoiced, { supplierId: driver }),
     void: () => story.tries(rounds.VoidRoundInvoice, { invoiceId, reason: 'Wrong.' }, treasurer),
@@ -130,7 +130,7 @@ function expectFairShares({ round, articles }: RoundStory): void {
   for (const { article: code, quantity, rest } of round.order!.lines.values()) {
     const { step, caseSize } = articles.get(code)!;
     const shares = rounds.basketsIn(round).map(({ enterpriseId, lines }) => {
-      const line = lines.find((one) => one.article === code);
+      const line = lines.find((basketLine) => basketLine.article === code);
       return { got: new Decimal(rounds.allottedTo(round, enterpriseId, code)), most: line?.most ?? 0 };
     });
     expect(new Decimal(quantity).mod(caseSize).isZero()).toBe(true);

@@ -68,12 +68,12 @@ describe('A basket that is corrected after the order', () => {
     [{ RICE: 2 }, { RICE: 20 }],
     [{ OIL: 6 }, { RICE: 6 }],
     [{ RICE: 6 }, { OIL: [4, 6] }],
-  ])('leaves no trace of %j, which should have been %j', (mistake, right) => {
+  ])('gives the same figures after a wrong %j as if %j had been ordered at first', (mistake, right) => {
     const mended = corrects(ordered(mistake), right).received().billed();
     expect(figures(mended)).toEqual(figures(ordered(right).received().billed()));
   });
 
-  it('leaves no trace if the right quantity has arrived meanwhile', () => {
+  it('gives the same figures as a right order if the right quantity has arrived meanwhile', () => {
     const mended = corrects(ordered({ RICE: 20 }).received({ RICE: 5 }), { RICE: 2 }).billed();
     expect(figures(mended)).toEqual(figures(ordered({ RICE: 2 }).received().billed()));
   });

@@ -13,12 +13,12 @@ function returns(story: RoundStory, count: number, more: object = {}) {
   return story.tries(rounds.RecordRoundEmpties, { ...empties, isFromEarlierRounds: true, ...more }).refusal;
 }
 
-describe('Empties are credited', () => {
-  it('not to a member that never got any', () => {
+describe('Returning empties', () => {
+  it('is refused for a member that never got any', () => {
     expect(returns(firstRound(), 500, { enterpriseId: memberId(2) })?.code).toBe('MORE_EMPTIES_THAN_HELD');
   });
 
-  it('up to what the member got in this round and earlier ones, less what it returned', () => {
+  it('is credited up to what the member got in this round and earlier ones, less what it returned', () => {
     const story = firstRound();
     returns(story, 5);
     expect(returns(nextRound(story), 11)?.message).toContain('can return 10 piece');
@@ -27,7 +27,7 @@ describe('Empties are credited', () => {
     expect(story.billed().owes(memberId(1)) - owed).toBe(3 * 2_25 - 10 * 25);
   });
 
-  it('not in an earlier round again, after they came back in a later one', () => {
+  it('is refused in an earlier round if the same empties came back in a later one', () => {
     const story = firstRound();
     const { roundId } = story.round;
     returns(nextRound(story), 13);
@@ -40,8 +40,11 @@ describe('Empties are credited', () => {
   it.each([
     ['with', milk, 15],
     ['without', article('MILK', '2'), 3],
-  ])('by what was billed %s a deposit under an earlier price list', (_how, bottled, most) => {
-    const story = nextRound(firstRound(bottled).agreed([milk, article('RICE', '10')]));
-    expect([returns(story, most + 1)?.code, returns(story, most)]).toEqual(['MORE_EMPTIES_THAN_HELD', undefined]);
-  });
+  ])(
+    'is limited by the member’s invoice for goods that an earlier price list had %s a deposit',
+    (_how, bottled, most) => {
+      const story = nextRound(firstRound(bottled).agreed([milk, article('RICE', '10')]));
+      expect([returns(story, most + 1)?.code, returns(story, most)]).toEqual(['MORE_EMPTIES_THAN_HELD', undefined]);
+    },
+  );
 });

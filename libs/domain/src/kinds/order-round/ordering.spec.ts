@@ -32,7 +32,7 @@ const open = (terms: Partial<rounds.SupplyTerms> = {}, rules = {}) =>
   new RoundStory({ rules }).agreed(list, terms).opened();
 const allotted = ({ round, members }: RoundStory) =>
   members.map((member) => Number(rounds.plannedFor(round, member, 'SOAP')));
-const command = (type: string) => allCommands.find((one) => one.type === type)!;
+const command = (type: string) => allCommands.find((definition) => definition.type === type)!;
 
 describe('a member’s basket in an order round', () => {
   it.each<[string, Parameters<RoundStory['fill']>[1], string]>([
@@ -80,7 +80,7 @@ describe('a member’s basket in an order round', () => {
     expect(story.tries(rounds.PlaceRoundOrder, {}).refusal?.code).toBe('BASKETS_STILL_OPEN');
   });
 
-  it('on paper blocks the order until another person has confirmed it, which they can do after the deadline', () => {
+  it('blocks the order if it is on paper, until another person confirms it, also after the deadline', () => {
     const story = open();
     const paper = story.does(rounds.SetBasket, {
       enterpriseId: ama,

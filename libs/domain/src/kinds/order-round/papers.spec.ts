@@ -51,7 +51,7 @@ const addDriver = ({ world }: RoundStory) =>
 function expectSettled(story: RoundStory, borne = 0): void {
   const documents = story.events.flatMap((event) => findMemberInvoice(event) ?? []);
   const invoiced = (member: string) =>
-    documents.reduce((sum, one) => sum + (one.enterpriseId === member ? one.total.minor : 0), 0);
+    documents.reduce((sum, { enterpriseId, total }) => sum + (enterpriseId === member ? total.minor : 0), 0);
   expect(story.members.map(invoiced)).toEqual(story.members.map((member) => story.owes(member)));
   expect([story.round.billing!.borne, story.balance(/^action/), story.world.startOver()]).toEqual([etb(borne), 0, []]);
 }
@@ -68,7 +68,7 @@ describe.each(['0', '0.1'])('Deposits, with a sales tax of %s', (salesTax) => {
     story.tries(rounds.RecordRoundEmpties, { enterpriseId, lines: [{ article: 'MILK', quantity }], ...more }).refusal
       ?.code;
 
-  it('are part of the order, of the invoice, of members’ bills and of the most of a basket', () => {
+  it('are part of the order, of the invoice, of members’ bills and of a basket’s limit', () => {
     const story = bottles();
     expect(groundsOf(story.invoice({ total: etb(44.1) }))).toEqual([]);
     const most = rounds.limitWithTax(story.round, story.articles, story.round.baskets.get(ama)!.lines);
@@ -100,7 +100,7 @@ describe.each(['0', '0.1'])('Deposits, with a sales tax of %s', (salesTax) => {
 
 describe('Another supplier’s invoice', () => {
   it.each([{ freight: etb(30) }, { freeLines: free('Transport', etb(30)) }])(
-    'brings the agreed freight: %j',
+    'charges the agreed freight without needing approval: %j',
     (lines) => {
       const story = rice({ freight: etb(30) });
       const driver = addDriver(story);
@@ -139,7 +139,8 @@ describe('Another supplier’s invoice', () => {
     const discount = story.invoice({ freeLines: free('Bonus', etb(-100)), total: etb(20) });
     const charge = { supplierId: addDriver(story), freeLines: free('Transport', etb(100), 'ASSOCIATION') };
     const paper = story.invoice({ ...charge, total: etb(100) });
-    expect([discount, paper, discount].map((one) => voids(story, one))).toEqual(['RELIED_ON', undefined, undefined]);
+    const refusals = [discount, paper, discount].map((invoice) => voids(story, invoice));
+    expect(refusals).toEqual(['RELIED_ON', undefined, undefined]);
   });
 
   it('leaves no freight to be assumed on the supplier’s later papers', () => {
@@ -173,7 +174,7 @@ describe('Free lines', () => {
     expectSettled(story);
   });
 
-  it('cost no member more than the most of its basket, and neither does a higher rate of tax', () => {
+  it('cost no member more than its basket’s limit, and neither does a higher rate of tax', () => {
     const story = rice({ freight: etb(15) });
     approve(story, story.invoice({ freeLines: free('Pallet', etb(12)), total: etb(147) }));
     expect(owed(story.billed())).toEqual([95, 49]);
@@ -285,17 +286,4 @@ describe('One invoice for two rounds', () => {
     story.received({}, treasurer);
     expect(story.tries(rounds.BillRound, { isBeforeInvoice: true }, treasurer).refusal?.code).toBe('SAME_PERSON');
   });
-});
-
-it('Freight by weight needs a weight for every article that is not sold by the kilogram', () => {
-  const story = new RoundStory();
-  const propose = (oil: Partial<rounds.Article>) => {
-    const list = [article('RICE', '1', { unit: 'kg' }), article('OIL', '1', { unit: 'l', ...oil })];
-    return story.tries(rounds.ProposeSupplyTerms, story.proposal(list, { freight: etb(10), freightBy: 'WEIGHT' }))
-      .refusal;
-  };
-  expect([propose({}), propose({ weight: '0.9' })]).toMatchObject([
-    { code: 'WEIGHT_MISSING', values: { name: 'oil' } },
-    undefined,
-  ]);
 });

@@ -5,7 +5,7 @@ import { article, basketLines, coordinator, delegateOf, memberId, RoundStory, tr
 
 const enterpriseId = memberId(1);
 const delegate = delegateOf(enterpriseId);
-const commandOf = (type: string) => allCommands.find((one) => one.type === type)!;
+const commandOf = (type: string) => allCommands.find((definition) => definition.type === type)!;
 
 class PhoneStory extends RoundStory {
   phones = (SOAP: number) => this.tries(RecordPhoneOrder, { enterpriseId, lines: basketLines({ SOAP }) });
@@ -61,9 +61,12 @@ describe('An order by phone', () => {
   });
 
   it.each<[string, (story: PhoneStory) => unknown, string?]>([
-    ['rejects it', (one) => one.does(commandOf('TurnDownOrderRoundWord'), { ...one.word, reason: 'No' }, delegate)],
-    ['fills its own basket', (one) => one.fill(enterpriseId, { SOAP: 1 }), '1'],
-    ['phones again', (one) => one.phones(9)],
+    [
+      'rejects it',
+      (story) => story.does(commandOf('TurnDownOrderRoundWord'), { ...story.word, reason: 'No' }, delegate),
+    ],
+    ['fills its own basket', (story) => story.fill(enterpriseId, { SOAP: 1 }), '1'],
+    ['phones again', (story) => story.phones(9)],
   ])('does not bind by its message if the member then %s', (_what, answer, quantity = undefined) => {
     const story = phoned();
     story.told();
@@ -73,9 +76,12 @@ describe('An order by phone', () => {
   });
 
   it.each<[string, (story: PhoneStory) => unknown]>([
-    ['basket', (one) => one.fill(enterpriseId, { SOAP: 1 })],
-    ['empty basket', (one) => one.fill(enterpriseId, {})],
-    ['paper', (one) => one.does(SetBasket, { enterpriseId, lines: basketLines({ SOAP: 1 }), evidence: one.paper })],
+    ['basket', (story) => story.fill(enterpriseId, { SOAP: 1 })],
+    ['empty basket', (story) => story.fill(enterpriseId, {})],
+    [
+      'paper',
+      (story) => story.does(SetBasket, { enterpriseId, lines: basketLines({ SOAP: 1 }), evidence: story.paper }),
+    ],
   ])('never replaces the member’s own %s', (_what, answer) => {
     const story = phoned();
     answer(story);

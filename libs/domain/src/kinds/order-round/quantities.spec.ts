@@ -97,7 +97,7 @@ describe('a slip', () => {
     expect([6, 4, 5].map((SALT) => unsigned(story, ama, { SALT }))).toEqual([undefined, undefined, 'SLIP_NEEDED']);
   });
 
-  it('among several members is asked for at the line that needs it, and counts only for that member', () => {
+  it('is asked for at the line that needs it in a hand-out to several members, and counts only for that member', () => {
     const story = delivered();
     const members = [takes(ama, { LEEK: 1.05 }), takes(bekele, { LEEK: 1, SALT: 3 })];
     expect(story.tries(rounds.RecordRoundHandOut, { members }).refusal?.field).toBe('members.1.lines.1.quantity');
@@ -129,14 +129,17 @@ describe('an excess that a member did not sign for', () => {
     [25_00, 0],
     [15_00, 5_00],
     [0, 20_00],
-  ])('is owed, but never counts against it: of an order of 20, %d paid leave %d', (paid, broken) => {
-    const atOnce = withExcess();
-    const afterwards = withExcess(delivered({ slipFrom: etb(20) }).billed());
-    for (const story of [atOnce, afterwards]) {
-      expect(story.owes(ama)).toBe(31_00);
-      expect(brokenAfter(story, paid)).toEqual({ unpaid: broken, missed: broken });
-    }
-  });
+  ])(
+    'is owed, but only the unpaid order of 2000 counts against the member: paying %d leaves %d as broken',
+    (paid, broken) => {
+      const atOnce = withExcess();
+      const afterwards = withExcess(delivered({ slipFrom: etb(20) }).billed());
+      for (const story of [atOnce, afterwards]) {
+        expect(story.owes(ama)).toBe(31_00);
+        expect(brokenAfter(story, paid)).toEqual({ unpaid: broken, missed: broken });
+      }
+    },
+  );
 
   it('counts like the order if the member signed for it', () => {
     expect(brokenAfter(delivered().handedOut(ama, { SALT: 4 }).billed(), 20_00)).toEqual({
@@ -172,7 +175,7 @@ describe('leftovers', () => {
   });
 });
 
-it('rounds an article up to a full case, and gives no member more than it accepts', () => {
+it('Placing an order rounds an article up to a full case, and gives no member more than it accepts', () => {
   const story = new RoundStory()
     .agreed(list)
     .opened()
@@ -206,10 +209,13 @@ it.each([0, 4])('Late goods don’t go to a member that took only %d of the good
   expect(story.members.map((member) => story.owes(member))).toEqual([300_00, 200_00, takes * 10_00]);
 });
 
-it.each([0, 4])('A second lot of late goods doesn’t go to a member that took only %d either', (takes) => {
-  const story = new RoundStory({ members: 3 }).agreed([article('RICE', '10')]).opened();
-  story.closedWith({ RICE: 30 }, { RICE: 20 }, { RICE: 10 }).ordered().received({ RICE: 54 });
-  story.billed().handedOut(memberId(3), { RICE: takes }).billed();
-  story.received({ RICE: 56 }).billed().received({ RICE: 58 }).billed().received().billed();
-  expect(story.members.map((member) => story.owes(member))).toEqual([300_00, 200_00, takes * 10_00]);
-});
+it.each([0, 4])(
+  'A second lot of late goods also skips a member that took only %d of the goods that were there for it',
+  (takes) => {
+    const story = new RoundStory({ members: 3 }).agreed([article('RICE', '10')]).opened();
+    story.closedWith({ RICE: 30 }, { RICE: 20 }, { RICE: 10 }).ordered().received({ RICE: 54 });
+    story.billed().handedOut(memberId(3), { RICE: takes }).billed();
+    story.received({ RICE: 56 }).billed().received({ RICE: 58 }).billed().received().billed();
+    expect(story.members.map((member) => story.owes(member))).toEqual([300_00, 200_00, takes * 10_00]);
+  },
+);

@@ -45,7 +45,7 @@ describe('A driver’s bill that is typed as a free line before the supplier’s
   }
   const owed = (story: RoundStory) => [ama, bekele].map((id) => story.owes(id) / 100);
 
-  it('is the agreed freight, also when members are billed before the invoice', () => {
+  it('counts as the agreed freight, also when members are billed before the invoice', () => {
     const story = driven();
     story.does(rounds.BillRound, { isBeforeInvoice: true }, treasurer);
     expect(owed(story)).toEqual([100, 50]);
@@ -59,7 +59,7 @@ describe('A driver’s bill that is typed as a free line before the supplier’s
   });
 });
 
-describe('The relief above the most of a basket', () => {
+describe('The relief on a bill that exceeds its basket’s limit', () => {
   function invoicedAtOtherRate(salesTax: string) {
     const story = received([article('TEA', '50', { taxRate: '0.07' })], [{ TEA: 1 }], {}, salesTax);
     approve(story, story.invoice({ lines: [{ article: 'TEA', taxRate: '0.19' }], total: etb(59.5) }));
@@ -86,7 +86,7 @@ describe('The relief above the most of a basket', () => {
     ]);
   });
 
-  it('leaves every line taxed and the total within a few cents of the most, for any rates and surcharges', () => {
+  it('leaves every line taxed and the total within a few cents of the limit, for any rates and surcharges', () => {
     const rate = fc.constantFrom('0', '0.055', '0.07', '0.19');
     const cents = fc.integer({ min: 1, max: 9_999 });
     const property = fc.property(rate, rate, rate, cents, cents, (listed, invoiced, onCharge, goods, charge) => {
@@ -100,7 +100,7 @@ describe('The relief above the most of a basket', () => {
       approve(story, story.invoice({ lines, freeLines, total: money(gross, 'ETB') }));
       const [document] = documentsIn(story.billed());
       const most = sumWithTax([{ minor: goods, taxRate: listed }]);
-      const net = sumBy(document?.taxes ?? [], (one) => one.net);
+      const net = sumBy(document?.taxes ?? [], (tax) => tax.net);
       expect(document?.lines.filter(({ taxRate }) => taxRate === undefined)).toEqual([]);
       expect([net <= goods, story.owes(ama) <= most]).toEqual([true, true]);
       expect(Math.min(goods - net, most - story.owes(ama))).toBeLessThan(3);

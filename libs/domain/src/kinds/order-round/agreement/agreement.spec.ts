@@ -140,3 +140,16 @@ describe('a supply agreement', () => {
     expect(story.world.startOver()).toEqual([]);
   });
 });
+
+it('Freight by weight needs a weight for every article that is not sold by the kilogram', () => {
+  const story = new RoundStory();
+  const propose = (oil: Partial<rounds.Article>) => {
+    const list = [article('RICE', '1', { unit: 'kg' }), article('OIL', '1', { unit: 'l', ...oil })];
+    return story.tries(rounds.ProposeSupplyTerms, story.proposal(list, { freight: etb(10), freightBy: 'WEIGHT' }))
+      .refusal;
+  };
+  expect([propose({}), propose({ weight: '0.9' })]).toMatchObject([
+    { code: 'WEIGHT_MISSING', values: { name: 'oil' } },
+    undefined,
+  ]);
+});

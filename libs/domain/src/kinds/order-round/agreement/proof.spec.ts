@@ -28,7 +28,7 @@ function comparison(story: RoundStory) {
   return [basis, bills.get(memberId(1))?.sums.alone];
 }
 
-describe('prices alone in a new version without new evidence', () => {
+describe('The prices for buying alone in a new version without new evidence', () => {
   const dearSalt = listed('SALT', '11');
 
   it.each<[string, Article[][], number]>([
@@ -48,15 +48,15 @@ describe('prices alone in a new version without new evidence', () => {
       12_00,
     ],
     ['an article gets another unit', [[flour, { ...salt, unit: 'pinch' }]], 12_00],
-  ])('stay hard as far as they were proven if %s', (_change, lists, alone) => {
+  ])('keep the basis STANDALONE for the articles that were proven if %s', (_change, lists, alone) => {
     expect(comparison(afterLists(lists))).toEqual(['STANDALONE', alone]);
   });
 
-  it('are soft if none of them was proven', () => {
+  it('count only as a benchmark if none of them was proven', () => {
     expect(comparison(afterLists([[dearSalt]]))).toEqual(['BENCHMARK', 11_00]);
   });
 
-  it('are soft if the terms are extended on evidence that is over a year old', () => {
+  it('count only as a benchmark if the terms are extended on evidence that is over a year old', () => {
     expect(comparison(afterLists([[flour], [flour]], 200))).toEqual(['BENCHMARK', 12_00]);
   });
 

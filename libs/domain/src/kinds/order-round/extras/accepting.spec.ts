@@ -39,7 +39,7 @@ describe.each([
   ['A difference of scales', figures.difference, 'MORE_THAN_RECEIVED'],
   ['A price that is not listed', figures.price, 'PRICE_NOT_ACCEPTED'],
 ])('%s', (_what, record, code) => {
-  it('is billed only with its acceptance, which later billings don’t ask for again', () => {
+  it('is billed only once a second officer accepts it, and later billings don’t ask again', () => {
     const story = invoiced();
     record(story);
     expect(billing(story)).toBe(code);
@@ -83,7 +83,7 @@ it('Members pay for the weight that they took, and the association gains the dif
   expect([story.owes(ama), story.round.billing?.borne.minor]).toEqual([5_20, -1_20]);
 });
 
-it('A price that an officer lowered is accepted with the name of her own firm', () => {
+it('Accepting a price that an officer lowered for her own firm records that firm', () => {
   const story = invoiced();
   story.world.tell(enterpriseStream(testAssociation, bekele), delegateAppointed(coordinator, { enterpriseId: bekele }));
   takeExtra(story, bekele, honey);

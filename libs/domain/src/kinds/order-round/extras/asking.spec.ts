@@ -30,7 +30,7 @@ describe('Goods without a slip', () => {
   it.each([
     [true, 22_00],
     [false, 0],
-  ])('wait for the member, hold up no other bill, and follow its answer: %s', (isAccepted, total) => {
+  ])('are billed only if the member says yes, and hold up no other bill (answer: %s)', (isAccepted, total) => {
     const story = received();
     withoutSlip(story, { asksMember: true });
     withoutSlip(story, { asksMember: true });
@@ -40,7 +40,7 @@ describe('Goods without a slip', () => {
     expect(answerTaking(story, bekele, true).refusal?.code).toBe('NOTHING_ASKED');
   });
 
-  it('can be listed ones beyond a basket', () => {
+  it('wait for the member also if they are listed goods beyond its basket', () => {
     const story = received();
     const members = [{ enterpriseId: ama, lines: [{ article: 'RICE', quantity: '5' }] }];
     story.does(rounds.RecordRoundHandOut, { members, asksMember: true });
@@ -88,7 +88,7 @@ describe.each([
     expect(billedTo(raised(received(), { evidence: story.paper }))).toEqual({ total, unsigned: 0 });
   });
 
-  it('are unsigned below slipFrom', () => {
+  it('are billed as unsigned if they are worth less than slipFrom', () => {
     expect(billedTo(raised(received(20)))).toEqual({ total, unsigned: total });
   });
 });

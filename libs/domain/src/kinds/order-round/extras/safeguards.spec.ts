@@ -72,7 +72,7 @@ it('A member keeps its relief from a higher rate of tax when goods from the shel
 it.each([
   ['beside the order count', 5, ['ABOVE_CEILING']],
   ['in place of ordered ones don’t count again', 0, []],
-])('Unlisted goods that are delivered %s for the ceiling', (_how, arrived, grounds) => {
+])('Unlisted goods that are delivered %s towards the ceiling of the agreement', (_how, arrived, grounds) => {
   const story = new RoundStory().agreed([article('MILK', '10')], { ceiling: etb(60) }).opened();
   story.closedWith({ MILK: 5 }).ordered().received({ MILK: arrived });
   takeExtra(story, bekele, { ...honey, source: 'DELIVERY', quantity: '5' });

@@ -32,7 +32,7 @@ describe('A round that failed', () => {
   });
 });
 
-it('A round that was called off stays so', () => {
+it('A cancelled round can’t go on without an order', () => {
   const story = opened().closedWith();
   story.does(rounds.CancelOrderRound, { reason: 'The mill is closed.' });
   expect(skips(story)).toBe('ROUND_CALLED_OFF');
@@ -45,7 +45,7 @@ describe('A basket in a round without an order', () => {
     return story;
   }
 
-  it('no longer stands in for a slip', () => {
+  it('does not spare its member the slip for goods that it takes', () => {
     const members = [{ enterpriseId: ama, lines: basketLines({ MILK: 5 }) }];
     expect(skipped().tries(rounds.RecordRoundHandOut, { members }).refusal?.code).toBe('SLIP_NEEDED');
   });

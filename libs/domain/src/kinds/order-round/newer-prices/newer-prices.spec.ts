@@ -36,7 +36,7 @@ function confirmWord(story: RepricingStory) {
 }
 
 describe('A round with newer approved prices', () => {
-  it('keeps its own unless it takes them', () => {
+  it('bills its former prices unless it takes the newer ones', () => {
     const story = withCheese(cheese('1.8')).agreed([cheese('18'), salt]);
     expect(billOf(story.closedWith())).toBe(2080);
   });
@@ -143,7 +143,7 @@ describe('A round with newer approved prices', () => {
     expect(story.takes([salt], { expiresAt: later(story.world.now, days(1)) }).refusal?.code).toBe('NO_AGREED_PRICES');
   });
 
-  it('holds a yes to the delegate’s mandate', () => {
+  it('refuses a yes to higher prices that exceeds the delegate’s mandate', () => {
     const story = withCheese(cheese('1.8'));
     const leader = delegateOf(memberId(9));
     const limited = delegateAppointed(leader, { enterpriseId: ama, scopes: ['COMMIT'] });

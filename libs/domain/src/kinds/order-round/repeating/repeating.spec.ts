@@ -87,14 +87,14 @@ describe('Rounds that repeat', () => {
     expect(story.world.startOver()).toEqual([]);
   });
 
-  it('return to a time of day that the clocks left out once', () => {
+  it('return to their usual time of day after a change of the clocks has skipped it once', () => {
     const story = new WeeklyStory();
     story.world.now = at('2027-03-20 00:00');
     story.repeats({ closesAt: at('2027-03-21 02:30') });
     expect(story.runsUntil('2027-03-29 00:00').deadlines).toEqual(['03-21 02:30', '03-28 03:30', '04-04 02:30']);
   });
 
-  it('open every few weeks, so many days before the deadline', () => {
+  it('open at the set interval of weeks, the set number of days before the deadline', () => {
     const story = new WeeklyStory();
     story.repeats({ everyWeeks: 3, daysOpen: 2 });
     expect(story.runsUntil('2026-10-13 17:00').deadlines).toEqual([]);
@@ -142,7 +142,7 @@ describe('Rounds that repeat', () => {
     expect(story.runsUntil('2026-10-23 00:00').deadlines).toEqual(['10-15 18:00', '10-22 18:00', '10-29 18:00']);
   });
 
-  it('open none for a week that has a round by hand, unless that was called off', () => {
+  it('skip a week for which a coordinator has opened a round, unless that round was cancelled', () => {
     const story = new WeeklyStory();
     story.repeats({ daysOpen: 2 });
     story.opensByHand('2026-10-20 12:00');
@@ -163,7 +163,7 @@ describe('Rounds that repeat', () => {
   it.each([
     ['2026-11-24 09:00', ['10-15 18:00', '11-26 18:00']],
     ['2026-11-27 09:00', ['10-15 18:00']],
-  ])('open only what can still be ordered from, if the server is down until %s', (backAt, deadlines) => {
+  ])('skip the rounds whose deadlines passed while the server was down until %s', (backAt, deadlines) => {
     const story = new WeeklyStory();
     story.repeats({ daysOpen: 4 });
     story.world.now = at(backAt);

@@ -1,0 +1,101 @@
+// What a treasurer enters of a supplier's invoice or credit note (a "paper"), and how that input is read.
+import { Type } from '@sinclair/typebox';
+import { described, named, optional, quantityValueSchema } from '@jointly/kernel';
+import type { AccountLookups } from '../../../accounts/lookups';
+import type { SupplierLookups } from '../../../authority';
+import { unitPriceSchema } from '../../../framework/price';
+import {
+  amountSchema,
+  idSchema,
+  instantSchema,
+  listSchema,
+  nameSchema,
+  objectSchema,
+  shareSchema,
+  type FieldValues,
+} from '../../../framework/schemas';
+import { evidenceSchema } from '../../../parts/evidence';
+import type { AgreementLookups } from '../agreement/state';
+import { freeLineSchema } from '../events/billing';
+import { articleCodeSchema } from '../price-list/article';
+import { articleLimits, type Articles } from '../price-list/price-list';
+import { expectedOfSupplier, grossAmountOf, nothingInvoiced, restated, standingPapers } from '../rules/invoice';
+import { withoutPaper, type Round } from '../state';
+import { findInvoice } from './deciding-invoices';
+import type { RoundLookups } from './round-command';
+
+const restatedSchema = named(
+  'RestatedLine',
+  'A line of a supplier’s invoice as it stands. What is left out is as expected, or as it was before a credit note.',
+  objectSchema({
+    article: articleCodeSchema,
+    quantity: optional(quantityValueSchema, 'The whole quantity that is charged.'),
+    unitPrice: optional(unitPriceSchema, 'The price without tax.'),
+    taxRate: optional(shareSchema, 'The tax as a fraction of the net price: "0.15" is 15 %.'),
+  }),
+);
+
+/** The most lines that are no articles on one paper, and the most that members share in a round. */
+export const mostFreeLines = 30;
+
+export const invoiceFields = {
+  supplierId: optional(idSchema, 'Who has sent it, such as a driver. Absent for the round’s supplier.'),
+  number: described(nameSchema, 'The number of the invoice or credit note.'),
+  credits: optional(idSchema, 'For a credit note: the invoice that it reduces.'),
+  corrects: optional(
+    idSchema,
+    'A paper that was entered wrongly. It is voided once this one counts. Its dates stay unless new ones are given.',
+  ),
+  lines: described(
+    Type.Array(restatedSchema, { maxItems: articleLimits.inList, default: [] }),
+    'The lines that differ from the received quantity that is not invoiced yet, the agreed price or the listed rate of tax. For another supplier: all lines. For a credit note: those that it changes.',
+  ),
+  freight: optional(amountSchema, 'The whole freight without tax, if it differs from the order or the invoice.'),
+  freeLines: optional(listSchema(freeLineSchema, mostFreeLines), 'Its lines that are no articles, 30 at most.'),
+  isPart: optional(
+    Type.Boolean(),
+    'True if the paper also covers other rounds. Lines and total are this round’s part.',
+  ),
+  total: described(amountSchema, 'The printed total with tax. For a credit note: the amount that is credited.'),
+  invoicedAt: optional(instantSchema, 'Its date. Absent for today.'),
+  dueAt: optional(instantSchema, 'When it is due. Absent for the payment time of the terms.'),
+  evidence: described(evidenceSchema, 'The invoice or credit note.'),
+};
+export type InvoiceInput = FieldValues<typeof invoiceFields>;
+export type InvoiceLookups = RoundLookups & AccountLookups & AgreementLookups & SupplierLookups;
+
+/** Finds the invoice that a credit note reduces, as it stands after earlier credit notes. */
+export const findCredited = (round: Round, { credits }: Pick<InvoiceInput, 'credits'>) =>
+  standingPapers(round).get(credits ?? '');
+
+/** Finds the supplier that sent the paper. A credit note comes from the supplier of its invoice. */
+export const findSender = (round: Round, data: Pick<InvoiceInput, 'credits' | 'supplierId'>): string =>
+  findCredited(round, data)?.owed.supplierId ?? data.supplierId ?? round.supplierId;
+
+/** Calculates the invoice before and after this paper, and by how much the paper raises it with tax (`grossChange`). */
+export function readPaper(round: Round, articles: Articles, data: InvoiceInput) {
+  const credited = findCredited(round, data);
+  const isFromRoundSupplier = findSender(round, data) === round.supplierId;
+  const expected = isFromRoundSupplier ? expectedOfSupplier(round, articles, data) : nothingInvoiced;
+  const before = credited ?? nothingInvoiced;
+  const after = restated(round, articles, credited ?? expected, data);
+  return { credited, before, after, grossChange: grossAmountOf(round, after) - grossAmountOf(round, before) };
+}
+export type PaperReading = ReturnType<typeof readPaper>;
+
+/** Removes the paper that the input corrects, if any. The new paper is judged as if that one did not exist. */
+export function withoutCorrected(round: Round, data: InvoiceInput): Round {
+  // For a form that is not filled in yet, reading a missing field of the data throws. The copy gives undefined.
+  const { corrects } = { ...data };
+  return corrects === undefined ? round : withoutPaper(round, corrects);
+}
+
+/**
+ * Finds the papers that a correction replaces: one that is owed (`counted`), and one that is `waiting` for approval.
+ */
+export function findReplaced(round: Round, { corrects = '' }: InvoiceInput) {
+  const corrected = findInvoice(round, corrects);
+  return corrected?.approval === 'AWAITED'
+    ? { counted: corrected.replaces?.paper, waiting: corrected }
+    : { counted: corrected, waiting: undefined };
+}

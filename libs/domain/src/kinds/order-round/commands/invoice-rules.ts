@@ -1,0 +1,127 @@
+// The rules that a supplier's invoice or credit note (a "paper") has to meet before it is recorded. A "free line" is a
+// line that is no article, such as packaging or a discount.
+import { compact, sumBy } from 'es-toolkit';
+import { Decimal, money } from '@jointly/kernel';
+import { usedNumberRefusal } from '../../../accounts/rules/supplier-invoice';
+import { supplierIsActive } from '../../../authority';
+import { firstRefusalIn } from '../../../framework/first-refusal';
+import { noSuch } from '../../../framework/refusals';
+import { amountRefusal, moneyRefusal } from '../../../joint-action/amounts';
+import { articlesIn, deliverableIn } from '../extras/articles';
+import { partRefusal } from '../price-list/article';
+import { refusal } from '../refusals';
+import { awaitsInvoice, invoicedIn, netAmountOf, sharedLinesOf, taxedLinesIn } from '../rules/invoice';
+import { canBeVoided } from './deciding-invoices';
+import {
+  findCredited,
+  findReplaced,
+  findSender,
+  mostFreeLines,
+  readPaper,
+  withoutCorrected,
+  type InvoiceInput,
+  type InvoiceLookups,
+} from './invoice-input';
+import { decimalsRefusal, isNotBusy, isReceived, linesRefusal, type RoundRule } from './round-command';
+
+type InvoiceRule = RoundRule<InvoiceInput, InvoiceLookups>;
+
+export const noInvoiceWaits: RoundRule = ({ invoices }) =>
+  invoices.at(-1)?.approval === 'AWAITED' ? refusal('INVOICE_WAITS') : undefined;
+
+const canBeCorrected: InvoiceRule = (round, command, known) => {
+  // For a form that is not filled in yet, reading a missing field of the data throws. The copy gives undefined.
+  const { corrects: invoiceId } = { ...command.data };
+  const refused = invoiceId === undefined ? undefined : canBeVoided(round, { ...command, data: { invoiceId } }, known);
+  return refused && { ...refused, field: 'corrects' };
+};
+
+const hasKnownSender: InvoiceRule = (round, command, known) => {
+  const { credits, supplierId = round.supplierId } = command.data;
+  if (credits !== undefined) return findCredited(round, command.data) ? undefined : noSuch('invoice', 'credits');
+  return supplierId === round.supplierId ? undefined : supplierIsActive(command, round, known);
+};
+
+/**
+ * A supplier uses each number once. But the parts of a paper for several rounds share it, and a correction may keep it.
+ */
+const hasNewNumber: InvoiceRule = (round, { data }, known) => {
+  const papersOfSender = round.invoices
+    .map(({ owed }) => owed)
+    .filter(({ supplierId }) => supplierId === findSender(round, data));
+  const isNewPart = data.isPart && papersOfSender.every(({ number }) => number !== data.number);
+  const { counted, waiting } = findReplaced(round, data);
+  const keepsNumber = compact([counted, waiting]).some(
+    ({ owed }) => owed.number === data.number && owed.supplierId === findSender(round, data),
+  );
+  return isNewPart || keepsNumber ? undefined : usedNumberRefusal(data.number, papersOfSender, known);
+};
+
+const hasValidFreeLines: InvoiceRule = (round, { data }) => {
+  const sharedLineCount = sharedLinesOf(invoicedIn(round)).length + sharedLinesOf(data).length;
+  if (sharedLineCount > mostFreeLines) return refusal('TOO_MANY_SHARED_LINES', { most: mostFreeLines });
+  return firstRefusalIn(data.freeLines ?? [], ({ amount }, index) => {
+    const field = `freeLines.${index}.amount`;
+    return moneyRefusal(round, amount, field) ?? partRefusal(Math.abs(amount.minor), field);
+  });
+};
+
+const hasValidLines: InvoiceRule = (round, { data }, known) =>
+  linesRefusal(
+    deliverableIn(round, known),
+    data.lines,
+    'lines',
+    (line, article, field) =>
+      decimalsRefusal(line, article, field) ?? moneyRefusal(round, line.unitPrice, `${field}.unitPrice`),
+  );
+
+/** All invoices of the round, with this paper, must add up to an amount that is not too large. */
+const hasValidSum: InvoiceRule = (round, { data }, known) => {
+  const { after } = readPaper(round, articlesIn(round, known), data);
+  return amountRefusal(new Decimal(sumBy([invoicedIn(round), after], netAmountOf)), 'lines');
+};
+
+const hasValidFigures: InvoiceRule = (round, command, known) => {
+  const { data, now } = command;
+  if (data.invoicedAt && data.invoicedAt > now) return refusal('OCCURRED_IN_THE_FUTURE', { field: 'invoicedAt' });
+  return (
+    moneyRefusal(round, data.freight, 'freight') ??
+    moneyRefusal(round, data.total, 'total') ??
+    hasValidLines(round, command, known) ??
+    hasValidSum(round, command, known)
+  );
+};
+
+/**
+ * The printed total must be the sum of the lines, apart from rounding. For a credit note, it must be the amount by
+ * which the invoice falls. An invoice of nothing only says that goods which await one are free.
+ */
+const totalMatchesLines: InvoiceRule = (round, { data }, known) => {
+  const { credited, after, grossChange } = readPaper(round, articlesIn(round, known), data);
+  if (credited && (grossChange >= 0 || data.total.minor === 0)) return refusal('CREDIT_NOT_LOWER');
+  const isEmpty = grossChange === 0 && !after.freeLines && round.invoices.length > 0;
+  if (isEmpty && !awaitsInvoice(round, articlesIn(round, known))) return refusal('ROUND_INVOICED');
+  // Each taxed line may be off by one minor unit. A credit note has only the lines that it changes, and the freight.
+  const roundingTolerance = credited
+    ? Math.min(taxedLinesIn(round, credited), data.lines.length + 1) + (data.freeLines?.length ?? 0)
+    : taxedLinesIn(round, after);
+  if (Math.abs(data.total.minor - Math.abs(grossChange)) <= roundingTolerance) return undefined;
+  return refusal('WRONG_TOTAL', { sum: money(Math.abs(grossChange), round.currency) });
+};
+
+/** Applies a rule to the round as it would be once the corrected paper is voided. */
+function afterVoiding(rule: InvoiceRule): InvoiceRule {
+  return (round, command, known) => rule(withoutCorrected(round, command.data), command, known);
+}
+
+export const newPaperRules: readonly InvoiceRule[] = [
+  isReceived,
+  isNotBusy,
+  canBeCorrected,
+  afterVoiding(noInvoiceWaits),
+  afterVoiding(hasKnownSender),
+  hasNewNumber,
+  afterVoiding(hasValidFreeLines),
+  afterVoiding(hasValidFigures),
+  afterVoiding(totalMatchesLines),
+];

@@ -1,0 +1,62 @@
+// How hand-outs and returned empties change the state of a round. Each entry names the person who recorded it (`by`)
+// until it is billed, because that person must not bill it.
+import { Map } from 'immutable';
+import { ifSet, type EnterpriseId, type PersonId } from '@jointly/kernel';
+import type { RoundData } from './events';
+import type { ArticleQuantity } from './events/billing';
+import { withRecorderOf } from './extras/folds';
+import { takenOf } from './rules/quantities';
+import type { HandedOut, Round } from './state';
+
+/** The hand-outs or the empties of a round, by member and article. */
+type Entries = Round['handOuts'];
+
+export const byArticle = <Line extends { readonly article: string }>(lines: readonly Line[]) =>
+  Map(lines.map((line) => [line.article, line]));
+
+/** A member that takes goods without having ordered gets an empty basket with the next number. */
+export function withTaker(round: Round, enterpriseId: EnterpriseId): Round {
+  if (round.baskets.get(enterpriseId)?.number) return round;
+  const number = round.numbered + 1;
+  const baskets = round.baskets.set(enterpriseId, { enterpriseId, number, lines: [], goods: 0, limit: 0 });
+  return { ...round, baskets, numbered: number };
+}
+
+export function withHandOut(round: Round, data: RoundData<'RoundGoodsHandedOut'>, by: PersonId): Round {
+  const { enterpriseId, lines } = data;
+  const unsigned = byArticle(data.unsigned ?? []);
+  const stated = byArticle(lines).map(({ article, quantity }): HandedOut => ({
+    quantity,
+    by,
+    ...ifSet({ unsigned: unsigned.get(article)?.quantity }),
+  }));
+  const handOuts = round.handOuts.update(enterpriseId, (earlier) => earlier?.merge(stated) ?? stated);
+  const changedLines = lines.filter(({ article, quantity }) => quantity !== takenOf(round, enterpriseId, article));
+  return withRecorderOf({ ...round, handOuts, isUnbilled: true }, [...byArticle(changedLines).keys()], by);
+}
+
+export function withEmpties(round: Round, data: RoundData<'RoundEmptiesReturned'>, by: PersonId): Round {
+  const { enterpriseId, lines } = data;
+  const stated = byArticle(lines).map(({ quantity }): HandedOut => ({ quantity, by }));
+  const empties = (round.empties ?? Map()).update(enterpriseId, (earlier) => earlier?.merge(stated) ?? stated);
+  const unlistedCodes = [...stated.keys()].filter((code) => round.extras?.has(code));
+  return { ...withRecorderOf(withTaker(round, enterpriseId), unlistedCodes, by), empties, isUnbilled: true };
+}
+
+/** The person who confirms entries becomes their recorder, so that the first recorder can bill them. */
+export function withConfirmation(round: Round, data: RoundData<'RoundHandOutConfirmed'>, by: PersonId): Round {
+  const replaceRecorder = (entries: Entries, confirmedLines: readonly ArticleQuantity[]): Entries => {
+    const confirmed = byArticle(confirmedLines);
+    return entries.update(data.enterpriseId, (lines) =>
+      lines?.map((line, code) => (confirmed.has(code) ? { ...line, by } : line)),
+    );
+  };
+  return {
+    ...round,
+    handOuts: replaceRecorder(round.handOuts, data.lines),
+    ...(round.empties && { empties: replaceRecorder(round.empties, data.empties) }),
+  };
+}
+
+/** Marks entries as billed by removing their recorders. */
+export const asBilled = (entries: Entries) => entries.map((lines) => lines.map(({ by: _by, ...line }) => line));

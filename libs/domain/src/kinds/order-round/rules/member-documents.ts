@@ -1,0 +1,97 @@
+// Builds the invoices and credit notes that members get in a billing. One append to the log has a limited size, so a
+// large round records them in several batches. The round can't change until all of them are recorded.
+import { ifSet, sumMinor, type EnterpriseId } from '@jointly/kernel';
+import { invoiceTotal } from '../../../invoices/content';
+import { firstThatFit } from '../../../parts/appends';
+import type { RoundData, RoundEvent } from '../events';
+import type { Articles } from '../price-list/price-list';
+import { requireBasket, requireReceipt, type BilledRound } from '../required-parts';
+import type { MemberBill, Round } from '../state';
+import { correctingLines, correctingTaxes } from './correction';
+import { invoicedIn } from './invoice';
+import { basketPricer, billOf, deliveredAmong } from './member-bill';
+import { lineSharer } from './shared-lines';
+import { unsignedAmount } from './slips';
+
+type MemberBilled = RoundData<'RoundMemberBilled'>;
+
+/** Lists the members that still wait for their document, as many as fit in one append. */
+function listNextBatch(round: BilledRound, articles: Articles) {
+  const { members, done } = round.billing;
+  // A deposit has a line of its own.
+  const linesPerArticle = articles.some(({ deposit }) => deposit !== undefined) ? 2 : 1;
+  const freeLineCount = invoicedIn(round).freeLines.length;
+  return firstThatFit(members.slice(done), ({ enterpriseId: member }) => {
+    const articleCount = requireBasket(round, member).lines.length + (round.handOuts.get(member)?.size ?? 0);
+    const emptiesCount = round.empties?.get(member)?.size ?? 0;
+    const mostLinesTakenBack = round.bills.get(member)?.lines.length ?? 0;
+    return linesPerArticle * articleCount + freeLineCount + emptiesCount + mostLinesTakenBack;
+  });
+}
+
+/** Whether a document with unlisted goods is a credit note only because of the empties that the member returned. */
+function isCreditByEmpties({ extras }: Round, { lines, total }: MemberBilled['memberInvoice']): boolean {
+  const hasEmpties = lines.some(({ kind }) => kind === 'EMPTIES');
+  const charges = lines.filter(({ kind }) => kind !== 'EMPTIES' && kind !== 'SUPPLIER_TAX');
+  const hasUnlistedGoods = charges.some(({ code = '' }) => extras?.has(code));
+  return total.minor < 0 && hasEmpties && sumMinor(charges) >= 0 && hasUnlistedGoods;
+}
+
+interface Recipient {
+  readonly enterpriseId: EnterpriseId;
+  /** The member's whole bill, as it is right now. */
+  readonly bill: Omit<MemberBill, 'billingId'>;
+  readonly isLastOfBilling: boolean;
+}
+
+/** Builds a member's first invoice, or the document that leads from its earlier ones to the right bill. */
+function buildDocument(round: BilledRound, articles: Articles, recipient: Recipient): MemberBilled {
+  const { enterpriseId, bill, isLastOfBilling } = recipient;
+  const { billingId, dueAt, members } = round.billing;
+  const earlierBill = round.bills.get(enterpriseId);
+  const earlierLines = earlierBill?.lines ?? [];
+  const lines = [...correctingLines(earlierLines, bill.lines)];
+  const taxes = correctingTaxes(earlierLines, bill.lines);
+  const unsignedChange = unsignedAmount(round, articles, enterpriseId, bill) - (earlierBill?.unsigned ?? 0);
+  const memberInvoice = {
+    billingId,
+    deliveredAt: requireReceipt(round).receivedAt,
+    dueAt,
+    lines,
+    taxes,
+    total: invoiceTotal(lines, taxes, round.currency),
+    ...ifSet({ corrects: earlierBill?.billingId }),
+    ...(isLastOfBilling && { lastOf: members.length }),
+  };
+  return {
+    roundId: round.roundId,
+    enterpriseId,
+    memberInvoice,
+    sums: bill.sums,
+    ...(unsignedChange !== 0 && { unsigned: unsignedChange }),
+    ...(earlierBill && isCreditByEmpties(round, memberInvoice) && { isForEmpties: true }),
+  };
+}
+
+/**
+ * Builds the events of the next batch. They end with the end of the billing, or with `goesOn` if another batch follows.
+ */
+export function memberBillEvents(round: BilledRound, articles: Articles): RoundEvent[] {
+  const { members, done, invoiceWeights } = round.billing;
+  const priceBasket = basketPricer(round, articles);
+  const shareLines = lineSharer(round, articles, invoiceWeights);
+  const batch = listNextBatch(round, articles);
+  const isLastBatch = done + batch.length === members.length;
+
+  const events = batch.map(({ enterpriseId, freight }, index): RoundEvent => {
+    const basket = requireBasket(round, enterpriseId);
+    const goodsLines = priceBasket(basket);
+    const sharedLines = shareLines(basket.number, deliveredAmong(round, goodsLines));
+    const bill = billOf(round, articles, basket, { goodsLines, freight, sharedLines });
+    const endsBatch = index === batch.length - 1;
+    const document = buildDocument(round, articles, { enterpriseId, bill, isLastOfBilling: endsBatch && isLastBatch });
+    return { type: 'RoundMemberBilled', data: endsBatch && !isLastBatch ? { ...document, goesOn: true } : document };
+  });
+  if (isLastBatch) events.push({ type: 'RoundBillingFinished', data: { roundId: round.roundId } });
+  return events;
+}
