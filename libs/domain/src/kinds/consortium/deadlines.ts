@@ -1,13 +1,13 @@
-import type { Deadline, Instant } from '@jointly/kernel';
+import { orThrow, type Deadline, type Instant } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import type { ConsortiumEvent } from './events';
 import { abandonedEvent, sharesRedeemedEvent } from './rules/decisions';
 import { countVotes } from './rules/members';
 import { voteEnded } from './rules/votes';
-import type { Consortium, ConsortiumState } from './state/consortium';
+import type { Consortium, ConsortiumState, Meeting } from './state/consortium';
 
 /** A deadline with the events that are recorded when it passes. */
-interface Due extends Deadline {
+interface DeadlineWithEvents extends Deadline {
   readonly passed: (now: Instant) => ConsortiumEvent[];
 }
 
@@ -15,31 +15,42 @@ interface Due extends Deadline {
  * Everything that happens at a fixed time without a command: a meeting begins, its votes are counted, a member leaves,
  * a budget ends, or the time to register ends.
  */
-function listDeadlines(consortium: Consortium): Due[] {
+function listDeadlines(consortium: Consortium): DeadlineWithEvents[] {
   const { consortiumId, status, enterpriseId, registrationDueAt, meetings, leaving, budget } = consortium;
   if (status === 'DISSOLVED' || status === 'ABANDONED') return [];
-  const registration = { name: 'registration', due: registrationDueAt, passed: () => [abandonedEvent(consortium)] };
-  const budgetEnded: ConsortiumEvent = { type: 'BudgetEnded', data: { consortiumId } };
-  return [
-    ...(enterpriseId === undefined ? [registration] : []),
-    ...(budget ? [{ name: 'budget', due: budget.endsAt, passed: () => [budgetEnded] }] : []),
-    ...[...meetings].flatMap(([meetingId, { opened, startsAt, endsAt, byTellers, items }]): Due[] => {
-      if (!opened)
-        return [{ name: meetingId, due: startsAt, passed: () => [meetingOpenedEvent(consortium, meetingId)] }];
-      // Votes that tellers count in the room are decided when their count is confirmed, not at a fixed time.
-      const undecidedItems = byTellers ? [] : [...items].filter(([, { result }]) => !result);
-      return undecidedItems.map(([itemId]) => ({
-        name: itemId,
-        due: endsAt,
-        passed: (now) => voteEnded(consortium, meetingId, itemId, now),
-      }));
-    }),
-    ...[...leaving].map(([id, leavesAt]) => ({
-      name: `leaving:${id}`,
+  const deadlines: DeadlineWithEvents[] = [];
+  const isRegistered = enterpriseId !== undefined;
+  if (!isRegistered)
+    deadlines.push({ name: 'registration', due: registrationDueAt, passed: () => [abandonedEvent(consortium)] });
+  if (budget)
+    deadlines.push({
+      name: 'budget',
+      due: budget.endsAt,
+      passed: () => [{ type: 'BudgetEnded', data: { consortiumId } }],
+    });
+  for (const [meetingId, meeting] of meetings) deadlines.push(...listMeetingDeadlines(consortium, meetingId, meeting));
+  for (const [memberId, leavesAt] of leaving) {
+    deadlines.push({
+      name: `leaving:${memberId}`,
       due: leavesAt,
-      passed: (now: Instant) => [sharesRedeemedEvent(consortium, id, 'LEFT', now)],
-    })),
-  ];
+      passed: (now) => [sharesRedeemedEvent(consortium, memberId, 'LEFT', now)],
+    });
+  }
+  return deadlines;
+}
+
+/** A meeting first waits for its beginning, and then for the count of each undecided item. */
+function listMeetingDeadlines(consortium: Consortium, meetingId: string, meeting: Meeting): DeadlineWithEvents[] {
+  const { opened, startsAt, endsAt, byTellers, items } = meeting;
+  if (!opened) return [{ name: meetingId, due: startsAt, passed: () => [meetingOpenedEvent(consortium, meetingId)] }];
+  // Votes that tellers count in the room are decided when their count is confirmed, not at a fixed time.
+  if (byTellers) return [];
+  const undecidedItems = [...items].filter(([, { result }]) => !result);
+  return undecidedItems.map(([itemId]) => ({
+    name: itemId,
+    due: endsAt,
+    passed: (now) => voteEnded(consortium, meetingId, itemId, now),
+  }));
 }
 
 const meetingOpenedEvent = (consortium: Consortium, meetingId: string): ConsortiumEvent => {
@@ -55,7 +66,7 @@ export const passConsortiumDeadline = (
   state: ConsortiumState,
   { name }: Deadline,
   now: Instant,
-): readonly ConsortiumEvent[] =>
-  listDeadlines(requireExisting(state))
-    .find((due) => due.name === name)!
-    .passed(now);
+): readonly ConsortiumEvent[] => {
+  const deadline = listDeadlines(requireExisting(state)).find((candidate) => candidate.name === name);
+  return orThrow(deadline, 'the deadline that has passed').passed(now);
+};

@@ -6,8 +6,11 @@ import type { ConsortiumState } from './state/consortium';
 
 const kind = 'consortium';
 
-const commitmentId = (state: ConsortiumState, chargeId: string): string =>
-  `${requireExisting(state).charges.get(chargeId)?.correctionId ?? chargeId}/committed`;
+/** The id of the latest fact that committed the member to this charge. A correction replaces the first fact. */
+function commitmentId(state: ConsortiumState, chargeId: string): string {
+  const correctionId = requireExisting(state).charges.get(chargeId)?.correctionId;
+  return `${correctionId ?? chargeId}/committed`;
+}
 
 /**
  * The facts that follow from each event of a consortium: who joined, and who commits to how much. The indicators are

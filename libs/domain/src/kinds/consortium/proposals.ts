@@ -5,7 +5,11 @@ import { outcomeOfCount } from './rules/votes';
 import type { Consortium } from './state/consortium';
 import { multiplyMoney, sharePrice } from './state/statutes';
 
-/** What a second person decides on in a consortium. */
+/**
+ * What a second person decides on in a consortium: the tellers' counts, and corrections. `opened`, `approved` and
+ * `rejected` name the events that begin and end a proposal. `changes` and `changesOfPapers` say what that person is
+ * shown: the values `before` the change, and its `effects`.
+ */
 export const consortiumProposals: ProposalsOf<ConsortiumEvent, Consortium> = {
   opened: {
     VotesReported: ({ consortiumId, reportId: id, votesFor, votesAgainst, abstained }) => ({
@@ -41,8 +45,8 @@ export const consortiumProposals: ProposalsOf<ConsortiumEvent, Consortium> = {
     CorrectFoundersPayee: { before: ({ isPaidDirectly }) => ({ isPaidDirectly: !isPaidDirectly }) },
     CorrectShares: {
       effects: ({ enterpriseId, shares }, consortium) => {
-        const more = Number(shares) - consortium.shares.get(enterpriseId as EnterpriseId, 0);
-        return { changedBy: multiplyMoney(sharePrice(consortium), more) };
+        const addedShares = Number(shares) - consortium.shares.get(enterpriseId as EnterpriseId, 0);
+        return { changedBy: multiplyMoney(sharePrice(consortium), addedShares) };
       },
       before: ({ enterpriseId }, { shares }) => ({ shares: shares.get(enterpriseId as EnterpriseId) }),
     },

@@ -4,7 +4,10 @@ import type { ConsortiumState } from './state/consortium';
 
 const kind = 'consortium';
 
-/** Who bought new shares follows from the accounts. Votes that tellers count name nobody. */
+/**
+ * The events that show that an enterprise took part in a consortium: it bought shares from a member, or cast a ballot.
+ * Who bought new shares follows from the accounts. Votes that tellers count name nobody.
+ */
 export const consortiumResults: ResultTable<ConsortiumState, ConsortiumEvent> = {
   SharesTransferred: (_before, { data, eventId, occurredAt }) => [
     tookPart({ kind, id: data.consortiumId, part: eventId }, data.enterpriseId, occurredAt),

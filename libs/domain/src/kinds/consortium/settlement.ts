@@ -1,4 +1,4 @@
-import { ifSet, partId, negateMoney, type JsonObject, type Money } from '@jointly/kernel';
+import { ifSet, negateMoney, orThrow, partId, type JsonObject, type Money } from '@jointly/kernel';
 import type { AccountEvent, Action, Party } from '../../accounts/events';
 import {
   creditor,
@@ -17,6 +17,7 @@ import { associationBook } from '../../framework/streams';
 import type { FundingEvent } from '../../funding/events';
 import type { ConsortiumEvent, Motion, RecordedConsortiumEvent } from './events';
 import { claimItemId } from './rules/guarantees';
+import { requireMotionField } from './state/motion-field';
 import { loanItemId } from './state/withdrawing';
 
 /**
@@ -36,7 +37,7 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
       }
       // A funding has already charged the member for these shares. Only the rest, which makes no whole share, is
       // deducted.
-      const { rest, fundingId } = called!;
+      const { rest, fundingId } = orThrow(called, 'the funding that called the shares');
       const deduction = { amount: negateMoney(rest), corrects: true as const };
       const action = { ...consortiumAction(data), part: fundingId };
       return postDebt(memberParty(enterpriseId), { ...capitalItem, itemId: `${itemId}_rest`, action, ...deduction });
@@ -83,11 +84,8 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
     GuaranteeCalled: ({ data }) => postCalledGuarantee(data),
     GuaranteeClaimWithdrawn: ({ data }) => cancelCalledGuarantee(data),
     OfficerDecisionWithdrawn: ({ data }) => {
-      const {
-        consortiumId,
-        decisionId,
-        motion: { subject, supplierId },
-      } = data;
+      const { consortiumId, decisionId } = data;
+      const { subject, supplierId } = data.motion;
       const action = consortiumAction(data);
       const itemId =
         subject === 'BORROW' ? loanItemId(decisionId) : spentItemId(decisionId, supplierId ?? consortiumId);
@@ -95,26 +93,7 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
     },
     ConsortiumAbandoned: ({ data }) =>
       data.charges.flatMap((charge) => cancelCharge(consortiumAction(data), charge, data.book)),
-    DecisionTaken: ({ data }) => {
-      const { consortiumId: actionId, decisionId, motion } = data;
-      const { subject, amount, supplierId, closesAt } = motion;
-      if (subject === 'SPEND')
-        return postCredit(creditor(consortiumAction(data), supplierId), {
-          itemId: spentItemId(decisionId, supplierId ?? actionId),
-          action: consortiumAction(data),
-          against: 'cost',
-          amount: amount!,
-          ...ifSet({ purpose: purposeOfBill(motion), dueAt: motion.dueAt }),
-        });
-      // The lender owes the loan until it pays it out. From then on the consortium owes it, see `LoanReceived`.
-      if (subject === 'BORROW')
-        return postDebt(supplierParty(supplierId!), {
-          itemId: loanItemId(decisionId),
-          action: consortiumAction(data),
-          amount: amount!,
-        });
-      return subject === 'CALL_CAPITAL' ? [request('OpenFunding', { actionId, target: amount, closesAt })] : [];
-    },
+    DecisionTaken: ({ data }) => carryOutDecision(data),
     ContributionCalled: ({ data: { action, fundingId, enterpriseId, chargeId, amount: called } }) => {
       const issue = { consortiumId: action.id, enterpriseId, chargeId, fundingId, called };
       return action.kind === kind ? [request('IssueCalledShares', issue)] : [];
@@ -139,19 +118,46 @@ const consortiumAction = ({ consortiumId: id }: { readonly consortiumId: string 
 /** The association can collect the founders' money. It then owes that to the consortium. */
 const inAssociationBook = { book: associationBook };
 
+/** A decision to spend or to borrow is posted to the accounts, and a call for capital opens a funding. */
+function carryOutDecision(decision: RecordedConsortiumEvent<'DecisionTaken'>['data']): Reaction[] {
+  const { consortiumId, decisionId, motion } = decision;
+  const action = consortiumAction(decision);
+  switch (motion.subject) {
+    case 'SPEND':
+      return postCredit(creditor(action, motion.supplierId), {
+        itemId: spentItemId(decisionId, motion.supplierId ?? consortiumId),
+        action,
+        against: 'cost',
+        amount: requireMotionField(motion, 'amount'),
+        ...ifSet({ purpose: purposeOfBill(motion), dueAt: motion.dueAt }),
+      });
+    case 'BORROW':
+      // The lender owes the loan until it pays it out. From then on the consortium owes it, see `LoanReceived`.
+      return postDebt(supplierParty(requireMotionField(motion, 'supplierId')), {
+        itemId: loanItemId(decisionId),
+        action,
+        amount: requireMotionField(motion, 'amount'),
+      });
+    case 'CALL_CAPITAL':
+      return [request('OpenFunding', { actionId: consortiumId, target: motion.amount, closesAt: motion.closesAt })];
+    default:
+      return [];
+  }
+}
+
 /** Reverses what a founder owes or has paid for shares, except what the consortium keeps. */
 const cancelCharge = (
   action: Action,
   { enterpriseId, chargeId: undoes }: FounderCharge,
   book = associationBook,
-  kept?: Money,
+  keptAmount?: Money,
 ): Reaction[] =>
   postCancellation(memberParty(enterpriseId), {
     itemId: cancellationId(undoes),
     action,
     book,
     undoes,
-    ...ifSet({ leaves: kept }),
+    ...ifSet({ leaves: keptAmount }),
   });
 type FounderCharge = RecordedConsortiumEvent<'ConsortiumAbandoned'>['data']['charges'][number];
 
@@ -213,16 +219,18 @@ const voidItem = (party: Party, undoes: string, place: { readonly action: Action
 
 /** A payee who is no registered supplier has no account, so the bill's purpose names it. */
 function purposeOfBill({ payee, purpose }: Motion): string | undefined {
-  const both = [payee, purpose].filter(Boolean).join(': ');
-  return both.length > (nameSchema.maxLength ?? 0) ? payee : both || undefined;
+  const payeeAndPurpose = [payee, purpose].filter(Boolean).join(': ');
+  const isTooLong = payeeAndPurpose.length > (nameSchema.maxLength ?? 0);
+  if (isTooLong) return payee;
+  return payeeAndPurpose === '' ? undefined : payeeAndPurpose;
 }
 
 const spentItemId = (decisionId: string, payeeId: string): string => partId('spent', decisionId, payeeId);
 
-type OfOfficer = RecordedConsortiumEvent<'OfficerElected' | 'OfficerDismissed'>;
+type OfficerEvent = RecordedConsortiumEvent<'OfficerElected' | 'OfficerDismissed'>;
 
 /** Before the registration, there is no legal person that an officer could act for. */
-function changeMandates({ type, data, occurredAt: start }: OfOfficer): readonly Reaction[] {
+function changeMandates({ type, data, occurredAt: start }: OfficerEvent): readonly Reaction[] {
   const { enterpriseId, personId, electionId } = data;
   if (enterpriseId === undefined) return [];
   const mandateIds = (election: string) => ({ enterpriseId, mandateId: partId('mandate', election, enterpriseId) });

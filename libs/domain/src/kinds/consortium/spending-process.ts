@@ -1,17 +1,18 @@
-// Finds the spending in a consortium's book, whatever kind of joint action it is for.
+// Finds the spending in a consortium's book and sends `NoteSpending` for it, so that it counts against the budget.
+// Money is spent on a joint action of any kind, or by an "own entry": an expense that belongs to no joint action.
 import { ifSet, money, type Money, type RecordedEvent } from '@jointly/kernel';
 import { categoryOfAccount, isJointAction } from '../../accounts/chart';
 import type { AccountEvent, NewItem, Posting } from '../../accounts/events';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import { associationBook, bookOf } from '../../framework/streams';
 
-const note = (consortiumId: string | undefined, spending: Reaction['data']): Reaction[] =>
+const noteSpending = (consortiumId: string | undefined, spending: Reaction['data']): Reaction[] =>
   consortiumId === undefined || consortiumId === associationBook
     ? []
     : [{ type: 'NoteSpending', data: { consortiumId, ...spending } }];
 
 /** The amount is above zero if money leaves the book, or if the book comes to owe it. */
-const outgoing = ({ kind, amount }: NewItem): Money =>
+const outgoingAmount = ({ kind, amount }: NewItem): Money =>
   money(kind === 'OBLIGATION' ? -amount.minor : amount.minor, amount.currency);
 
 const isOwnEntry = ({ kind, action, against, to = against }: NewItem): boolean =>
@@ -19,25 +20,28 @@ const isOwnEntry = ({ kind, action, against, to = against }: NewItem): boolean =
 
 function noteOwnEntry(posting: Posting, { occurredAt }: RecordedEvent): Reaction[] {
   const { book, itemId, undoes, against, to = against, paidAt, datedAt, aboveLimit } = posting;
-  const amount = outgoing(posting);
+  const amount = outgoingAmount(posting);
   const billed = { stage: 'BILLED', amount, spentAt: paidAt ?? datedAt ?? occurredAt };
-  if (amount.minor < 0) return undoes === undefined ? [] : note(book, { on: undoes, ...billed });
+  if (amount.minor < 0) return undoes === undefined ? [] : noteSpending(book, { on: undoes, ...billed });
   // Reversed income is no spending.
   const isSpent = undoes === undefined || to?.startsWith('expense');
-  return isSpent ? note(book, { on: itemId, ...billed, ...ifSet({ aboveLimit }) }) : [];
+  return isSpent ? noteSpending(book, { on: itemId, ...billed, ...ifSet({ aboveLimit }) }) : [];
 }
 
 /** Advances and suppliers' bills count, and so does taking them back. What members and buyers owe or get does not. */
 function noteJointAction(posting: Posting): Reaction[] {
   const { book, party, kind, action, against, undoes } = posting;
-  const amount = outgoing(posting);
+  const amount = outgoingAmount(posting);
   const isCounted = kind === 'PAYMENT' || (kind === 'OBLIGATION' && party.kind !== 'MEMBER');
   if (!action || !isJointAction(action) || action.kind === 'consortium' || !isCounted) return [];
-  if (amount.minor > 0 !== (undoes === undefined)) return [];
-  if (kind === 'PAYMENT') return note(book, { on: action.id, stage: 'ADVANCED', amount });
+  // Spending is outgoing, and its reversal is not. Anything else is income, or the reversal of income.
+  const isOutgoing = amount.minor > 0;
+  const isReversal = undoes !== undefined;
+  if (isOutgoing === isReversal) return [];
+  if (kind === 'PAYMENT') return noteSpending(book, { on: action.id, stage: 'ADVANCED', amount });
   // Each production run is judged alone, so its cost is kept apart from those of its asset.
   const runId = action.kind === 'sharedAsset' && against === undefined ? action.part : undefined;
-  return note(book, { on: runId ?? action.id, stage: against === 'asset' ? 'ACQUIRED' : 'BILLED', amount });
+  return noteSpending(book, { on: runId ?? action.id, stage: against === 'asset' ? 'ACQUIRED' : 'BILLED', amount });
 }
 
 /** What the events of a purchase or a round say about its order. A cancellation has no amount. */
@@ -59,24 +63,28 @@ const eventsOfOrders = new Set([
 
 function noteOrder({ type, data }: RecordedEvent): Reaction[] {
   if (!eventsOfOrders.has(type)) return [];
-  const { purchaseId, roundId: on = purchaseId, landedCost, total: amount = landedCost } = data as unknown as Order;
-  return note(bookOf(on), { on, stage: 'ORDERED', ...ifSet({ amount }) });
+  const order = data as unknown as Order;
+  const actionId = order.roundId ?? order.purchaseId;
+  const amount = order.total ?? order.landedCost;
+  return noteSpending(bookOf(actionId), { on: actionId, stage: 'ORDERED', ...ifSet({ amount }) });
 }
 
 /** An own expense counts from its entry, so that several that wait can't each use the same rest of the budget. */
 export const spendingProcess = defineProcessManager<AccountEvent>(
   'spending',
   {
-    ItemEntered: ({ data }) =>
-      isOwnEntry(data) && data.undoes === undefined && outgoing(data).minor > 0
-        ? note(data.book, {
-            on: data.itemId,
-            stage: 'ORDERED',
-            amount: outgoing(data),
-            ...ifSet({ replaces: data.replaces }),
-          })
-        : [],
-    ItemRejected: ({ data }) => note(data.book, { on: data.itemId, stage: 'ORDERED' }),
+    ItemEntered: ({ data }) => {
+      if (!isOwnEntry(data) || data.undoes !== undefined) return [];
+      const amount = outgoingAmount(data);
+      if (amount.minor <= 0) return [];
+      return noteSpending(data.book, {
+        on: data.itemId,
+        stage: 'ORDERED',
+        amount,
+        ...ifSet({ replaces: data.replaces }),
+      });
+    },
+    ItemRejected: ({ data }) => noteSpending(data.book, { on: data.itemId, stage: 'ORDERED' }),
     ItemPosted: (event) => (isOwnEntry(event.data) ? noteOwnEntry(event.data, event) : noteJointAction(event.data)),
   },
   noteOrder,

@@ -18,62 +18,82 @@ import { lookUpNamed, namesExistingThings, type NamedLookups } from './named';
 
 type Items = readonly ListedItem[];
 
-interface Occasion {
+interface ChangeContext {
   readonly meetingId: string;
   readonly now: Instant;
   readonly known: AssociationLookups;
 }
 
-/** The most items beside the one about the officers' excess. */
+/** The largest number of items on an agenda, without the item about spending above the officers' limit (the excess). */
 const mostItems = 50;
 
-const motionsOf = (items: Items): Motion[] => items.map(({ motion }) => motion);
+const listMotions = (items: Items): Motion[] => items.map(({ motion }) => motion);
 const isExcess = ({ subject }: Motion): boolean => subject === 'APPROVE_EXCESS';
-const meetingOfItem = ({ meetings }: Consortium, itemId: string): string =>
+const findMeetingId = ({ meetings }: Consortium, itemId: string): string =>
   meetings.findKey(({ items }) => items.has(itemId)) ?? '';
 
 const itemIsOpen: ConsortiumRule<{ readonly itemId: string }> = (consortium, { data: { itemId } }) => {
-  const meeting = consortium.meetings.get(meetingOfItem(consortium, itemId));
+  const meeting = consortium.meetings.get(findMeetingId(consortium, itemId));
   if (!meeting) return noSuch('item on an agenda', 'itemId');
   if (meeting.opened) return refusal('MEETING_BEGAN', { field: 'itemId' });
   return isExcess(getOrThrow(meeting.items, itemId).motion) ? refusal('EXCESS_ITEM_STAYS') : undefined;
 };
+
+/** The motions of an agenda before and after a change. */
+interface AgendaChange {
+  readonly before: readonly Motion[];
+  readonly after: readonly Motion[];
+}
+
+const countOccurrences = (agenda: readonly Motion[], motion: Motion): number =>
+  agenda.filter((listed) => isEqual(listed, motion)).length;
+
+/** A new motion must be possible. A motion that stays is refused only if the change makes it impossible. */
+function changedItemRefusal(consortium: Consortium, { before, after }: AgendaChange, motion: Motion, now: Instant) {
+  const occurrences = countOccurrences(after, motion);
+  const isNew = occurrences > countOccurrences(before, motion);
+  if (!isNew) {
+    const wasImpossible = itemRefusal(consortium, before, motion, now) !== undefined;
+    return wasImpossible ? undefined : itemRefusal(consortium, after, motion, now);
+  }
+  if (isExcess(motion)) return refusal('EXCESS_ITEM_STAYS');
+  if (occurrences > 1) return refusal('ON_AGENDA_ALREADY');
+  return itemRefusal(consortium, after, motion, now);
+}
 
 /** Checks the new motions, and that the change makes no other one impossible. */
 function agendaRefusal(consortium: Consortium, before: Motion[], after: Motion[], now: Instant) {
   if (after.length === 0) return refusal('LAST_AGENDA_ITEM');
   if (after.filter((motion) => !isExcess(motion)).length > mostItems)
     return refusal('AGENDA_FULL', { most: mostItems });
-  const refused = firstRefusalIn(after, (motion) => {
-    const timesIn = (agenda: Motion[]) => agenda.filter((other) => isEqual(other, motion)).length;
-    if (timesIn(after) <= timesIn(before))
-      return itemRefusal(consortium, before, motion, now) ? undefined : itemRefusal(consortium, after, motion, now);
-    if (isExcess(motion)) return refusal('EXCESS_ITEM_STAYS');
-    return timesIn(after) > 1 ? refusal('ON_AGENDA_ALREADY') : itemRefusal(consortium, after, motion, now);
-  });
-  return refused ?? (seatsRefusal(consortium, before) ? undefined : seatsRefusal(consortium, after));
+  const refused = firstRefusalIn(after, (motion) => changedItemRefusal(consortium, { before, after }, motion, now));
+  if (refused) return refused;
+  const wasBoardFull = seatsRefusal(consortium, before) !== undefined;
+  return wasBoardFull ? undefined : seatsRefusal(consortium, after);
 }
 
 /** A change that needs notice ends the proxies, also those on papers that wait for confirmation. */
 function changeAgenda(
   consortium: Consortium,
-  { now, known, meetingId }: Occasion,
+  { now, known, meetingId }: ChangeContext,
   change: (items: Items) => Items,
 ): Decision<ConsortiumEvent | PaperEvent> {
   const meeting = getOrThrow(consortium.meetings, meetingId);
   const before = [...meeting.items].map(([itemId, { motion }]) => ({ itemId, motion }));
   const items = [...change(before)];
   if (isEqual(before, items)) return accept();
-  const refused = agendaRefusal(consortium, motionsOf(before), motionsOf(items), now);
+  const refused = agendaRefusal(consortium, listMotions(before), listMotions(items), now);
   if (refused) return refuse(refused);
   const data = { consortiumId: consortium.consortiumId, meetingId, items };
   if (!needsNotice(before, items)) return accept({ type: 'AgendaChanged', data });
+
   if (meeting.secondCallOf !== undefined) return refuse(refusal('SECOND_CALL_STAYS'));
-  const missed = findMissedNotice(consortium, meeting.startsAt, now, known);
-  if (missed) return refuse(refusal('AGENDA_NEEDS_NOTICE', missed));
-  const papers = rejectOutdatedPapers(consortium, ({ said }) => said['meetingId'] === meetingId);
-  const endsProxies = (papers.length > 0 || !meeting.proxies.isEmpty()) && ({ endsProxies: true } as const);
-  return { events: [...papers, { type: 'AgendaChanged', data: { ...data, ...endsProxies } }] };
+  const missedNotice = findMissedNotice(consortium, meeting.startsAt, now, known);
+  if (missedNotice) return refuse(refusal('AGENDA_NEEDS_NOTICE', missedNotice));
+  const paperRejections = rejectOutdatedPapers(consortium, (paper) => paper.said['meetingId'] === meetingId);
+  const hasProxies = paperRejections.length > 0 || !meeting.proxies.isEmpty();
+  const changed = hasProxies ? { ...data, endsProxies: true as const } : data;
+  return { events: [...paperRejections, { type: 'AgendaChanged', data: changed }] };
 }
 
 const itemId = described(idSchema, 'One of the `items` of a meeting that has not begun.');
@@ -95,7 +115,7 @@ export const CorrectAgendaItem = consortiumCommand({
   ],
   decide: ({ now, data }, consortium, known: NamedLookups) => {
     const corrected = { itemId: data.itemId, motion: withNetAssets(consortium, data.motion) };
-    return changeAgenda(consortium, { now, known, meetingId: meetingOfItem(consortium, data.itemId) }, (items) =>
+    return changeAgenda(consortium, { now, known, meetingId: findMeetingId(consortium, data.itemId) }, (items) =>
       items.map((item) => (item.itemId === data.itemId ? corrected : item)),
     );
   },
@@ -109,7 +129,7 @@ export const WithdrawAgendaItem = consortiumCommand({
   allowed: [isNotClusterAgent],
   rules: [isOfficerOrCoordinator, itemIsOpen],
   decide: ({ now, data }, consortium, known) =>
-    changeAgenda(consortium, { now, known, meetingId: meetingOfItem(consortium, data.itemId) }, (items) =>
+    changeAgenda(consortium, { now, known, meetingId: findMeetingId(consortium, data.itemId) }, (items) =>
       items.filter((item) => item.itemId !== data.itemId),
     ),
 });

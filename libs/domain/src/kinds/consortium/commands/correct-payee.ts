@@ -14,6 +14,7 @@ interface Payee {
   readonly isPaidDirectly: boolean;
 }
 
+/** The founders' bills that name the wrong payee. A bill `isHeld` if the association collects the money. */
 const findWrongCharges = ({ charges }: Consortium, { isPaidDirectly }: Payee) =>
   charges.filter(({ isCorrectable, shares, isHeld }) => isCorrectable && shares > 0 && isHeld === isPaidDirectly);
 
@@ -45,18 +46,15 @@ export const CorrectFoundersPayee = needsSecondPerson(
       const decisionId = newId('correction', id);
       const charges = findWrongCharges(consortium, data).sortBy((_charge, chargeId) => chargeId);
       const issuing = { decisionId, now, isHeld: !data.isPaidDirectly };
-      const owed = charges.groupBy(({ enterpriseId }) => enterpriseId);
-      return accept(
-        ...[...charges].map(([chargeId, { shares }]) => loweredEvent(consortium, chargeId, shares, decisionId)),
-        ...[...owed].map(([founder, own]) =>
-          sharesIssuedEvent(
-            consortium,
-            founder,
-            sumBy([...own.values()], ({ shares }) => shares),
-            issuing,
-          ),
-        ),
+      const cancellations = [...charges].map(([chargeId, { shares }]) =>
+        loweredEvent(consortium, chargeId, shares, decisionId),
       );
+      const chargesByFounder = charges.groupBy(({ enterpriseId }) => enterpriseId);
+      const newBills = [...chargesByFounder].map(([founderId, founderCharges]) => {
+        const shares = sumBy([...founderCharges.values()], (charge) => charge.shares);
+        return sharesIssuedEvent(consortium, founderId, shares, issuing);
+      });
+      return accept(...cancellations, ...newBills);
     },
   }),
 );

@@ -20,51 +20,56 @@ type SharesCorrected = Extract<ConsortiumEvent, { type: 'SharesCorrected' }>;
 export function loweredEvent(
   consortium: Consortium,
   chargeId: string,
-  fewer: number,
+  removedShares: number,
   decisionId: string,
 ): SharesCorrected {
   const { consortiumId, enterpriseId: companyId, currency } = consortium;
   const { enterpriseId, isHeld, ...charge } = getOrThrow(consortium.charges, chargeId);
-  const shares = charge.shares - fewer;
+  const shares = charge.shares - removedShares;
   const minor = Math.round((charge.amount.minor * shares) / charge.shares);
   const open = minor - (charge.amount.minor - charge.open.minor);
   const ids = { consortiumId, enterpriseId, chargeId, correctionId: partId('correction', decisionId, chargeId) };
   const bill = { shares, amount: money(minor, currency), open: money(Math.max(0, open), currency) };
   // The association owes the registered consortium what was paid, but no more than the bill.
-  const overpaid = isHeld &&
-    companyId &&
-    open < 0 && { held: { enterpriseId: companyId, amount: money(open, currency) } };
-  return { type: 'SharesCorrected', data: { ...ids, ...bill, ...(isHeld && { isHeld }), ...overpaid } };
+  const isOverpaid = isHeld && companyId && open < 0;
+  const heldChange = isOverpaid && { held: { enterpriseId: companyId, amount: money(open, currency) } };
+  return { type: 'SharesCorrected', data: { ...ids, ...bill, ...(isHeld && { isHeld }), ...heldChange } };
 }
 
+/** Lowers the member's bills, one after the other, to the corrected number of shares. Empty if the number rises. */
 function loweredEvents(consortium: Consortium, { enterpriseId, shares }: Correction, decisionId: string) {
-  let rest = consortium.shares.get(enterpriseId, 0) - shares;
-  return [...correctableCharges(consortium, enterpriseId)].flatMap(([chargeId, charge]) => {
-    const fewer = Math.min(rest, charge.shares);
-    rest -= fewer;
-    return fewer > 0 ? loweredEvent(consortium, chargeId, fewer, decisionId) : [];
-  });
+  const events: SharesCorrected[] = [];
+  let sharesToRemove = consortium.shares.get(enterpriseId, 0) - shares;
+  for (const [chargeId, charge] of correctableCharges(consortium, enterpriseId)) {
+    const removedShares = Math.min(sharesToRemove, charge.shares);
+    sharesToRemove -= removedShares;
+    if (removedShares > 0) events.push(loweredEvent(consortium, chargeId, removedShares, decisionId));
+  }
+  return events;
 }
 
-const afterEvents = (consortium: Consortium, events: readonly SharesCorrected[]): Consortium =>
+const applyCorrections = (consortium: Consortium, events: readonly SharesCorrected[]): Consortium =>
   events.reduce((state, { data }) => withCorrectedShares(state, data), consortium);
 
-/** A meeting in which something was counted keeps its votes. */
-function votesEvents(consortium: Consortium, enterpriseId: EnterpriseId): ConsortiumEvent[] {
+/** Corrects the member's votes in each meeting that has begun and has counted nothing yet. */
+function correctedVotesEvents(consortium: Consortium, enterpriseId: EnterpriseId): ConsortiumEvent[] {
   const { consortiumId, meetings } = consortium;
   const votes = countVotes(consortium, enterpriseId);
-  return [...meetings].flatMap(([meetingId, { opened, items }]): ConsortiumEvent[] => {
+  const events: ConsortiumEvent[] = [];
+  for (const [meetingId, { opened, items }] of meetings) {
     const isUncounted = items.every(({ result, report }) => !result && !report);
-    if (!isUncounted || (opened?.electorate.get(enterpriseId) ?? votes) === votes) return [];
-    return [{ type: 'VotesOfMemberCorrected', data: { consortiumId, meetingId, enterpriseId, votes } }];
-  });
+    const votesAtOpening = opened?.electorate.get(enterpriseId);
+    if (isUncounted && votesAtOpening !== undefined && votesAtOpening !== votes)
+      events.push({ type: 'VotesOfMemberCorrected', data: { consortiumId, meetingId, enterpriseId, votes } });
+  }
+  return events;
 }
 
 /** Further shares get a bill of their own, which is due after the usual time. Unpaid, they add no votes. */
 function raisedEvent(consortium: Consortium, { enterpriseId, shares }: Correction, decisionId: string, now: Instant) {
   const isHeld = correctableCharges(consortium, enterpriseId).some((charge) => charge.isHeld && charge.shares > 0);
-  const more = shares - consortium.shares.get(enterpriseId, 0);
-  return sharesIssuedEvent(consortium, enterpriseId, more, { decisionId, now, isHeld });
+  const addedShares = shares - consortium.shares.get(enterpriseId, 0);
+  return sharesIssuedEvent(consortium, enterpriseId, addedShares, { decisionId, now, isHeld });
 }
 
 const isCorrectable: ConsortiumRule<Correction> = (consortium, { data: { enterpriseId, shares } }) => {
@@ -82,7 +87,7 @@ const keepsTheLimits: ConsortiumRule<Correction> = (consortium, { data }) => {
   return (
     capitalRefusal(consortium, holdings) ??
     holdingRefusal(consortium, holdings) ??
-    leverageRefusal(afterEvents(consortium, lowered), 0)
+    leverageRefusal(applyCorrections(consortium, lowered), 0)
   );
 };
 
@@ -105,6 +110,9 @@ export const CorrectShares = memberConsortiumCommand({
     });
     const lowered = loweredEvents(consortium, data, decisionId).map(withConsent);
     if (lowered.length === 0) return accept(withConsent(raisedEvent(consortium, data, decisionId, now)));
-    return accept<ConsortiumEvent>(...lowered, ...votesEvents(afterEvents(consortium, lowered), data.enterpriseId));
+    return accept<ConsortiumEvent>(
+      ...lowered,
+      ...correctedVotesEvents(applyCorrections(consortium, lowered), data.enterpriseId),
+    );
   },
 });

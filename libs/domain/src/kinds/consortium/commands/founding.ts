@@ -120,11 +120,11 @@ type Draft = FieldValues<typeof draftFields>;
 const namesLawOrNone: ConsortiumRule<Draft, PackLookups> = (_consortium, { data: { rulePackId = 'none' } }, { pack }) =>
   rulePackId === 'none' || packIn(rulePackId, pack) ? undefined : noSuch('rule pack', 'rulePackId');
 
-/** What the draft changes. It has a law only if that differs from the present one. */
+/** Returns what the draft changes. The result has a `law` only if that differs from the present one. */
 function draftedStatutes(consortium: Consortium, { rules, exchange, rulePackId }: Draft, { pack }: PackLookups) {
   const law = rulePackId === undefined ? undefined : lawIn(rulePackId, pack);
-  const otherLaw = law && !isEqual(law, consortium.law) && { law };
-  return { rules: amendedRules(consortium.rules, rules), ...ifSet({ exchange }), ...otherLaw };
+  const isOtherLaw = law !== undefined && !isEqual(law, consortium.law);
+  return { rules: amendedRules(consortium.rules, rules), ...ifSet({ exchange }), ...(isOtherLaw && { law }) };
 }
 
 export const DraftStatutes = consortiumCommand<AssociationLookups & PackLookups, typeof draftFields>({
@@ -147,10 +147,10 @@ export const DraftStatutes = consortiumCommand<AssociationLookups & PackLookups,
     const drafted = draftedStatutes(consortium, data, known);
     if (data.rules.length === 0 && !drafted.exchange && !drafted.law) return accept();
     const isHarmless = !drafted.law && !isDisadvantage(consortium, { ...consortium, ...drafted });
-    const next = { consortiumId: data.consortiumId, version: consortium.version + 1 };
+    const newVersion = { consortiumId: data.consortiumId, version: consortium.version + 1 };
     return accept({
       type: 'StatutesChanged',
-      data: { ...next, ...drafted, ...(isHarmless && { keepsSignatures: true as const }) },
+      data: { ...newVersion, ...drafted, ...(isHarmless && { keepsSignatures: true as const }) },
     });
   },
 });
@@ -163,8 +163,8 @@ const hasNotSigned: ConsortiumRule<ByEnterprise & { readonly corrects?: true }> 
 
 /** Checked only during the founding. Later, the number of members is checked when one is admitted. */
 const isBelowMemberLimit: ConsortiumRule<ByEnterprise> = (consortium, { data }) => {
-  const others = founders(consortium).filter(([id]) => id !== data.enterpriseId);
-  return consortium.status === 'PROPOSED' ? memberLimitRefusal(consortium, others.length + 1) : undefined;
+  const otherFounders = founders(consortium).filter(([id]) => id !== data.enterpriseId);
+  return consortium.status === 'PROPOSED' ? memberLimitRefusal(consortium, otherFounders.length + 1) : undefined;
 };
 
 export const SignStatutes = memberConsortiumCommand({
@@ -189,8 +189,8 @@ export const SignStatutes = memberConsortiumCommand({
 
 const hasEnoughMembers: ConsortiumRule = (consortium) => {
   const fewest = neededRule(consortium, 'FEWEST_MEMBERS');
-  const enough = founders(consortium).length >= ruleValue(fewest);
-  return enough ? undefined : refusal('TOO_FEW_MEMBERS', { fewest: fewest.value, clause: fewest.clause });
+  const hasEnough = founders(consortium).length >= ruleValue(fewest);
+  return hasEnough ? undefined : refusal('TOO_FEW_MEMBERS', { fewest: fewest.value, clause: fewest.clause });
 };
 
 const hasEnoughCapital: ConsortiumRule = (consortium) => {
@@ -245,10 +245,9 @@ export const RegisterConsortium = consortiumCommand({
   ],
   decide: ({ id, data }, consortium, _known: MemberLookups) => {
     const { charges, currency } = consortium;
-    const paid = charges
-      .valueSeq()
-      .flatMap(({ amount, open, isHeld }) => (isHeld ? [subtractMoney(amount, open)] : []));
-    const registered = { ...data, held: sumMoney([...paid], currency) };
+    const collectedByAssociation = [...charges.values()].filter(({ isHeld }) => isHeld);
+    const paidAmounts = collectedByAssociation.map(({ amount, open }) => subtractMoney(amount, open));
+    const registered = { ...data, held: sumMoney(paidAmounts, currency) };
     // The elections are repeated, so that officers get a mandate for the consortium's own record as an enterprise.
     return accept<ConsortiumEvent>(
       { type: 'ConsortiumRegistered', data: registered },

@@ -1,15 +1,17 @@
 // The consortium guarantees debts of its members, and pays if a member does not.
 import {
   accept,
+  described,
   ifSet,
   money,
-  described,
+  orThrow,
+  recordAs,
   type CommandDefinition,
   type DomainEvent,
   type Money,
-  recordAs,
   type StreamState,
 } from '@jointly/kernel';
+import { getOrThrow } from '../../../framework/get-or-throw';
 import { noSuch } from '../../../framework/refusals';
 import {
   isStillTrue,
@@ -30,13 +32,13 @@ import { claimItemId, guaranteedAmount, coverLoss, leverageRefusal } from '../ru
 import type { ConsortiumState } from '../state/consortium';
 import { consortiumCommand, isOfficerOrCoordinator, type ConsortiumRule } from './consortium-command';
 
-interface Owing {
+interface OutstandingDebt {
   readonly guaranteeId: string;
   readonly debt: Money;
 }
 
 /** The open amount of a guaranteed debt can fall, but never rise. */
-const debtHasNotRisen: ConsortiumRule<Owing> = (consortium, { data }) => {
+const debtHasNotRisen: ConsortiumRule<OutstandingDebt> = (consortium, { data }) => {
   const guarantee = consortium.guarantees.get(data.guaranteeId);
   if (!guarantee || guarantee.claimed) return noSuch('guarantee', 'guaranteeId');
   const invalidAmount = moneyRefusal(consortium, data.debt, 'debt');
@@ -62,17 +64,18 @@ export const RecordGuaranteedDebt = consortiumCommand({
   decide: recordAs('GuaranteedDebtRecorded'),
 });
 
-/** The cover may come back as far as the wrong record lowered it, if the fund still allows that. */
-const fitsTheEarlierDebt: ConsortiumRule<Owing & ByEnterprise> = (consortium, { data }) => {
+/** A correction can raise the debt up to its amount before the wrong record, if the fund still covers that. */
+const fitsTheEarlierDebt: ConsortiumRule<OutstandingDebt & ByEnterprise> = (consortium, { data }) => {
   const present = consortium.guarantees.get(data.guaranteeId);
   const earlier = consortium.earlierGuarantees?.get(data.guaranteeId);
   if (earlier?.enterpriseId !== data.enterpriseId || present?.claimed) return noSuch('guarantee', 'guaranteeId');
   const invalidAmount = moneyRefusal(consortium, data.debt, 'debt');
   if (invalidAmount) return invalidAmount;
   if (data.debt.minor > earlier.debt.minor) return refusal('DEBT_ROSE', { debt: earlier.debt });
-  const added =
-    guaranteedAmount({ ...earlier, debt: data.debt }).minor - (present ? guaranteedAmount(present).minor : 0);
-  return added > 0 ? leverageRefusal(consortium, added) : undefined;
+  const correctedCover = guaranteedAmount({ ...earlier, debt: data.debt }).minor;
+  const presentCover = present ? guaranteedAmount(present).minor : 0;
+  const addedCover = correctedCover - presentCover;
+  return addedCover > 0 ? leverageRefusal(consortium, addedCover) : undefined;
 };
 
 const correctGuaranteedDebt = consortiumCommand({
@@ -109,13 +112,15 @@ export const CallGuarantee = consortiumCommand({
   description:
     'An officer or a coordinator records a creditor’s claim for what a member did not pay. The consortium owes the covered part at once, regardless of the limit of guarantees. The member’s own contribution bears it first. One person is enough: each payment that follows takes two people.',
   decide: ({ now, data: { debt, ...claim } }, consortium) => {
-    const { enterpriseId: companyId, shares } = consortium;
-    const guarantee = { ...consortium.guarantees.get(claim.guaranteeId)!, debt };
+    const { shares } = consortium;
+    // Only a registered consortium can issue guarantees.
+    const companyId = orThrow(consortium.enterpriseId, 'the consortium’s own enterprise');
+    const guarantee = { ...getOrThrow(consortium.guarantees, claim.guaranteeId), debt };
     const { enterpriseId, supplierId } = guarantee;
-    // The member in debt, and its creditor. Without a supplier, the creditor is the association.
+    // Without a supplier, the creditor is the association.
     const debtorAndCreditor = { enterpriseId, ...ifSet({ supplierId }) };
     const loss = { amount: guaranteedAmount(guarantee), dueAt: now, ...coverLoss(consortium, guarantee) };
-    const called = { ...claim, ...debtorAndCreditor, companyId: companyId!, ...loss };
+    const called = { ...claim, ...debtorAndCreditor, companyId, ...loss };
     // The member loses its shares, which bear the loss first.
     return accept<ConsortiumEvent>(
       ...(shares.has(enterpriseId) ? [sharesRedeemedEvent(consortium, enterpriseId, 'DEFAULTED', now)] : []),

@@ -17,7 +17,7 @@ export interface Times {
 export const endsAfterItBegins: ConsortiumRule<Times> = (_consortium, { data }) =>
   data.endsAt > data.startsAt ? undefined : refusal('DEADLINES_OUT_OF_ORDER', { field: 'endsAt' });
 
-/** The notice period with its clause, if fewer days are left until `startsAt`. */
+/** Returns the notice period with its clause if fewer days are left until `startsAt`. */
 export function findMissedNotice(consortium: Consortium, startsAt: Instant, now: Instant, known: AssociationLookups) {
   const notice = neededRule(consortium, 'NOTICE_DAYS');
   const { timeZone } = requireExisting(known.association.state);

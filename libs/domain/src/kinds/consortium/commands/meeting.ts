@@ -18,20 +18,20 @@ import { isFounded, consortiumCommand, isOfficerOrCoordinator, type ConsortiumRu
 
 export const newMeetingId = newIdOf('meeting');
 
-interface Calling extends Times {
+interface MeetingCall extends Times {
   readonly agenda?: readonly Motion[];
   readonly secondCallOf?: string;
 }
 
-const ownMotions = (consortium: Consortium, agenda: readonly Motion[] = []): Motion[] =>
+const completeMotions = (consortium: Consortium, agenda: readonly Motion[] = []): Motion[] =>
   agenda.map((motion) => withNetAssets(consortium, motion));
 
 /** A second call has exactly the items that the first meeting could not decide for lack of a quorum. */
-const wholeAgenda = (consortium: Consortium, { agenda, secondCallOf }: Calling): readonly Motion[] => {
+const buildAgenda = (consortium: Consortium, { agenda, secondCallOf }: MeetingCall): readonly Motion[] => {
   const firstMeeting = secondCallOf === undefined ? undefined : consortium.meetings.get(secondCallOf);
-  const itemsWithoutQuorum =
-    firstMeeting?.items.valueSeq().filter(({ result }) => result?.outcome === 'NO_QUORUM') ?? [];
-  return [...ownMotions(consortium, agenda), ...[...itemsWithoutQuorum].map(({ motion }) => motion)];
+  const earlierItems = firstMeeting ? [...firstMeeting.items.values()] : [];
+  const itemsWithoutQuorum = earlierItems.filter(({ result }) => result?.outcome === 'NO_QUORUM');
+  return [...completeMotions(consortium, agenda), ...itemsWithoutQuorum.map(({ motion }) => motion)];
 };
 
 /** What officers spent above their limit comes last on every agenda, as it stands when the meeting is called. */
@@ -40,25 +40,27 @@ const withExcesses = (consortium: Consortium, agenda: readonly Motion[]): Motion
   ...excessMotions(consortium),
 ];
 
-const hasAnAgenda: ConsortiumRule<Calling> = (consortium, { data }) => {
+const hasAnAgenda: ConsortiumRule<MeetingCall> = (consortium, { data }) => {
   const hasItems = data.agenda !== undefined;
   const isSecondCall = data.secondCallOf !== undefined;
+  // A call must have either an agenda or a first meeting, but not both.
   if (hasItems === isSecondCall) return refusal('NO_AGENDA');
-  const agenda = wholeAgenda(consortium, data);
+  const agenda = buildAgenda(consortium, data);
   if (agenda.length === 0) return refusal('NO_SECOND_CALL');
   if (withExcesses(consortium, agenda).length === 0) return refusal(isSecondCall ? 'NO_SECOND_CALL' : 'NO_AGENDA');
-  // Otherwise the same payment could pass at two meetings.
+  // A meeting has only one second call. Otherwise the same payment could pass at two meetings.
   const isCalledAgain =
     isSecondCall && consortium.meetings.some((meeting) => meeting.secondCallOf === data.secondCallOf);
   return isCalledAgain ? refusal('SECOND_CALL_ALREADY') : undefined;
 };
 
-const canBeDecided: ConsortiumRule<Calling> = (consortium, { data, now }) => {
-  const agenda = ownMotions(consortium, data.agenda).filter(({ subject }) => subject !== 'APPROVE_EXCESS');
+const canBeDecided: ConsortiumRule<MeetingCall> = (consortium, { data, now }) => {
+  const agenda = completeMotions(consortium, data.agenda).filter(({ subject }) => subject !== 'APPROVE_EXCESS');
   return firstRefusalIn(agenda, (motion) => itemRefusal(consortium, agenda, motion, now));
 };
 
-const hasSeats: ConsortiumRule<Calling> = (consortium, { data: { agenda = [] } }) => seatsRefusal(consortium, agenda);
+const hasSeats: ConsortiumRule<MeetingCall> = (consortium, { data: { agenda = [] } }) =>
+  seatsRefusal(consortium, agenda);
 
 export const CallMeeting = consortiumCommand({
   type: 'CallMeeting',
@@ -85,11 +87,11 @@ export const CallMeeting = consortiumCommand({
     (...calling) => isTimely(...calling) ?? hasAnAgenda(...calling),
     canBeDecided,
     hasSeats,
-    namesExistingThings(({ agenda = [] }: Calling) => agenda),
+    namesExistingThings(({ agenda = [] }: MeetingCall) => agenda),
   ],
   decide: ({ id, data: { agenda, ...called } }, consortium, _known: NamedLookups) => {
     const meetingId = newMeetingId(id);
-    const motions = withExcesses(consortium, wholeAgenda(consortium, { ...called, ...ifSet({ agenda }) }));
+    const motions = withExcesses(consortium, buildAgenda(consortium, { ...called, ...ifSet({ agenda }) }));
     return accept({ type: 'MeetingCalled', data: { ...called, meetingId, items: numbered(meetingId, motions) } });
   },
 });
@@ -102,10 +104,10 @@ export const NoteNetAssets = consortiumCommand({
   fields: { netAssets: NetAssetsNoted.schema.properties.netAssets },
   isStep: true,
   allowedWhenClosed: true,
-  decide: ({ data }, consortium) =>
-    consortium.bookSurplus === data.netAssets.minor - shareCapital(consortium).minor
-      ? accept()
-      : accept({ type: 'NetAssetsNoted', data }),
+  decide: ({ data }, consortium) => {
+    const bookSurplus = data.netAssets.minor - shareCapital(consortium).minor;
+    return bookSurplus === consortium.bookSurplus ? accept() : accept({ type: 'NetAssetsNoted', data });
+  },
 });
 
 const meetingId = described(idSchema, 'The meeting, by the id that it got when it was called.');

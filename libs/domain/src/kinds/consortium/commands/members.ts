@@ -77,7 +77,7 @@ export const EndSignatureOfLeaver = leaverConsortiumCommand({
   rejects: ({ command }, { status }) => status === 'PROPOSED' || command === 'SignStatutes',
 });
 
-/** Ignores items of the account that are neither shares nor loans. Repeating it changes nothing. */
+/** This command ignores items of the account that are neither shares nor loans. Repeating it changes nothing. */
 export const RecordSharesPaid = consortiumCommand({
   type: 'RecordSharesPaid',
   description: 'The system records how much of the price of shares is still open, or that a loan was paid out.',
@@ -85,7 +85,7 @@ export const RecordSharesPaid = consortiumCommand({
   lookups: withCausingAccount,
   allowed: [systemOnly],
   allowedWhenClosed: true,
-  decide: ({ data }, { charges, loans, enterpriseId: company }, known: CausingAccountLookups) => {
+  decide: ({ data }, { charges, loans, enterpriseId: companyId }, known: CausingAccountLookups) => {
     // The account that caused this command may have changed since. Another command then reports its new status.
     if (!isStillTrue(known, data.chargeId, { open: data.open })) return accept();
     const loan = loans.get(data.chargeId);
@@ -99,15 +99,15 @@ export const RecordSharesPaid = consortiumCommand({
     const openAmount = money(data.open, charge.open.currency);
     // The association receives the money for shares that were issued before the registration (`isHeld`). Once the
     // consortium is registered, the association owes it what comes in.
-    const passedOn = { held: { enterpriseId: company!, amount: subtractMoney(charge.open, openAmount) } };
-    return accept({
-      type: 'SharesPaid',
-      data: { ...data, open: openAmount, enterpriseId, ...(isHeld && company !== undefined && passedOn) },
-    });
+    const isPassedOn = isHeld && companyId !== undefined;
+    const passedOn = isPassedOn && {
+      held: { enterpriseId: companyId, amount: subtractMoney(charge.open, openAmount) },
+    };
+    return accept({ type: 'SharesPaid', data: { ...data, open: openAmount, enterpriseId, ...passedOn } });
   },
 });
 
-/** The member does not owe the part of the amount that is less than a share. */
+/** Only whole shares are issued, and the rest is not owed: at a price of 100, a called 250 gives 2 shares. */
 export const IssueCalledShares = consortiumCommand({
   type: 'IssueCalledShares',
   description: 'The system issues shares for a member’s called contribution to the consortium’s capital.',

@@ -13,10 +13,11 @@ import { endsAfterItBegins, hasNotBegun, isTimely, type OnMeeting, type Times } 
 const keepsItsNotice: ConsortiumRule<OnMeeting & Times, AssociationLookups> = (consortium, command, known) => {
   const { startsAt: calledFor, endsAt: calledUntil } = getOrThrow(consortium.meetings, command.data.meetingId);
   const { timeZone } = requireExisting(known.association.state);
-  const dayOf = (at: Instant) => localTime(at, timeZone).toPlainDate();
+  const toLocalDate = (instant: Instant) => localTime(instant, timeZone).toPlainDate();
   const { startsAt, endsAt } = command.data;
-  const isCalledAlready = startsAt >= calledFor && endsAt >= calledUntil && dayOf(startsAt).equals(dayOf(calledFor));
-  return (isCalledAlready ? endsAfterItBegins : isTimely)(consortium, command, known);
+  const isNotEarlier = startsAt >= calledFor && endsAt >= calledUntil;
+  const isCoveredByNotice = isNotEarlier && toLocalDate(startsAt).equals(toLocalDate(calledFor));
+  return isCoveredByNotice ? endsAfterItBegins(consortium, command, known) : isTimely(consortium, command, known);
 };
 
 export const MoveMeeting = consortiumCommand({
@@ -34,6 +35,7 @@ export const MoveMeeting = consortiumCommand({
   decide: ({ data }, { meetings }) => {
     const present = pick(getOrThrow(meetings, data.meetingId), ['title', 'startsAt', 'endsAt']);
     const moved = { ...present, ...data };
-    return isEqual(moved, { ...data, ...present }) ? accept() : accept({ type: 'MeetingMoved', data: moved });
+    const isUnchanged = isEqual(moved, { ...data, ...present });
+    return isUnchanged ? accept() : accept({ type: 'MeetingMoved', data: moved });
   },
 });

@@ -1,5 +1,12 @@
 // Looks up the people, assets and suppliers that a motion is about, and checks them.
-import type { AssociationId, StreamState, StreamId } from '@jointly/kernel';
+import {
+  orThrow,
+  type AssociationId,
+  type Instant,
+  type Refusal,
+  type StreamId,
+  type StreamState,
+} from '@jointly/kernel';
 import { noSuch } from '../../../framework/refusals';
 import { isClusterAgent, type AssociationLookups } from '../../../authority';
 import {
@@ -19,44 +26,72 @@ import type { ConsortiumRule } from './consortium-command';
 /** The people, assets and suppliers that motions name, by their ids. */
 export type NamedLookups = AssociationLookups & Readonly<Record<string, StreamState>>;
 
-/** An id of any other kind names no sale, so it is not found. */
+/** The stream of a round, a campaign or a sale. An id of any other kind leads to an empty stream. */
 const actionStream = (association: AssociationId, id: string): StreamId => {
   if (id.startsWith('round_')) return orderRoundStream(association, id);
-  return (id.startsWith('campaign_') ? campaignStream : jointSaleStream)(association, id);
+  if (id.startsWith('campaign_')) return campaignStream(association, id);
+  return jointSaleStream(association, id);
 };
 
-/** The streams of everything that these motions name. */
-export const lookUpNamed = (association: AssociationId, motions: readonly Motion[]): Record<string, StreamId> =>
-  Object.fromEntries(
-    motions.flatMap(({ subject, personId, assetId, purchaseId, actionId, supplierId }) => [
-      ...(subject === 'ELECT' && personId ? [[personId, personStream(association, personId)]] : []),
-      ...(assetId ? [[assetId, sharedAssetStream(association, assetId)]] : []),
-      ...(purchaseId ? [[purchaseId, bulkPurchaseStream(association, purchaseId)]] : []),
-      ...(actionId ? [[actionId, actionStream(association, actionId)]] : []),
-      ...(supplierId ? [[supplierId, supplierStream(association, supplierId)]] : []),
-    ]),
-  ) as Record<string, StreamId>;
+/** Returns the streams of everything that these motions name, by its id. */
+export function lookUpNamed(association: AssociationId, motions: readonly Motion[]): Record<string, StreamId> {
+  const streams = new Map<string, StreamId>();
+  for (const { subject, personId, assetId, purchaseId, actionId, supplierId } of motions) {
+    if (subject === 'ELECT' && personId) streams.set(personId, personStream(association, personId));
+    if (assetId) streams.set(assetId, sharedAssetStream(association, assetId));
+    if (purchaseId) streams.set(purchaseId, bulkPurchaseStream(association, purchaseId));
+    if (actionId) streams.set(actionId, actionStream(association, actionId));
+    if (supplierId) streams.set(supplierId, supplierStream(association, supplierId));
+  }
+  return Object.fromEntries(streams);
+}
 
+/** The status of an asset that is not retired, and that of a purchase that is under way. */
 const underwayStatuses = new Set(['SHARED', 'UNDERWAY']);
+
+function getStatus(known: NamedLookups, id: string): string {
+  const { state } = orThrow(known[id], 'the stream that a motion names');
+  return (state as { readonly status: string }).status;
+}
 
 /**
  * Elected officers must be people of the association and no cluster development agents. Money may be spent only on what
- * belongs to the consortium. The id of such an asset or purchase ends with the consortium's id.
+ * belongs to the consortium. The id of such an asset or purchase ends with the consortium's id, which `bookOf` reads.
  */
-export const namesExistingThings =
-  <Data>(getMotions: (data: Data) => readonly Motion[]): ConsortiumRule<Data, NamedLookups> =>
-  ({ consortiumId }, { data, now }, known) => {
-    for (const { subject, personId, assetId, purchaseId, actionId, supplierId } of getMotions(data)) {
-      const getState = (id: string) => known[id]!.state as { readonly status: string };
-      if (supplierId && getState(supplierId).status !== 'ACTIVE') return noSuch('supplier', 'supplierId');
-      const spentOn = assetId ?? purchaseId;
-      if (spentOn && (!underwayStatuses.has(getState(spentOn).status) || bookOf(spentOn) !== consortiumId))
-        return refusal('NOT_ITS_OWN', { field: assetId ? 'assetId' : 'purchaseId' });
-      if (actionId && (getState(actionId).status === 'ABSENT' || bookOf(actionId) !== consortiumId))
-        return refusal('NOT_ITS_OWN', { field: 'actionId' });
-      if (subject !== 'ELECT' || !personId) continue;
-      if (getState(personId).status !== 'REGISTERED') return noSuch('person', 'personId');
-      if (isClusterAgent(known.association.state, { actor: personId, now })) return refusal('CDA_IS_IMPARTIAL');
+function namedThingsRefusal(
+  motion: Motion,
+  consortiumId: string,
+  known: NamedLookups,
+  now: Instant,
+): Refusal | undefined {
+  const { subject, personId, assetId, purchaseId, actionId, supplierId } = motion;
+  if (supplierId && getStatus(known, supplierId) !== 'ACTIVE') return noSuch('supplier', 'supplierId');
+
+  const spentOn = assetId ?? purchaseId;
+  if (spentOn) {
+    const isUnderway = underwayStatuses.has(getStatus(known, spentOn));
+    if (!isUnderway || bookOf(spentOn) !== consortiumId)
+      return refusal('NOT_ITS_OWN', { field: assetId ? 'assetId' : 'purchaseId' });
+  }
+  if (actionId) {
+    const exists = getStatus(known, actionId) !== 'ABSENT';
+    if (!exists || bookOf(actionId) !== consortiumId) return refusal('NOT_ITS_OWN', { field: 'actionId' });
+  }
+
+  if (subject !== 'ELECT' || !personId) return undefined;
+  if (getStatus(known, personId) !== 'REGISTERED') return noSuch('person', 'personId');
+  return isClusterAgent(known.association.state, { actor: personId, now }) ? refusal('CDA_IS_IMPARTIAL') : undefined;
+}
+
+/** Builds the rule that checks everything that the motions of a command name. */
+export function namesExistingThings<Data>(
+  getMotions: (data: Data) => readonly Motion[],
+): ConsortiumRule<Data, NamedLookups> {
+  return ({ consortiumId }, { data, now }, known) => {
+    for (const motion of getMotions(data)) {
+      const refused = namedThingsRefusal(motion, consortiumId, known, now);
+      if (refused) return refused;
     }
     return undefined;
   };
+}

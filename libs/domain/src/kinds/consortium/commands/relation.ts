@@ -26,13 +26,13 @@ function isOnlyOutsidersChanged({ relations }: Consortium, { enterpriseId, relat
 }
 
 /** `findGroupHead` returns the main enterprise of a group. Two enterprises with the same one belong together already. */
-const areNotRelatedYet: ConsortiumRule<Relating> = (consortium, { data }) =>
-  data.relatedId !== undefined &&
+const areNotRelatedYet: ConsortiumRule<Relating> = (consortium, { data }) => {
+  if (data.relatedId === undefined) return undefined;
   // The relation is named again when only the kind of outsider is corrected.
-  !isOnlyOutsidersChanged(consortium, data) &&
-  findGroupHead(consortium, data.relatedId) === findGroupHead(consortium, data.enterpriseId)
-    ? refusal('RELATED_ALREADY')
-    : undefined;
+  if (isOnlyOutsidersChanged(consortium, data)) return undefined;
+  const isSameGroup = findGroupHead(consortium, data.relatedId) === findGroupHead(consortium, data.enterpriseId);
+  return isSameGroup ? refusal('RELATED_ALREADY') : undefined;
+};
 
 export const RecordRelation = consortiumCommand({
   type: 'RecordRelation',

@@ -1,4 +1,5 @@
-// The system tells a consortium what is spent in its book.
+// The system tells a consortium what is spent in its book. The consortium counts this against its budget, and notes
+// each excess: the part of an expense that is above the officers' limit, which a meeting has to vote on.
 import { accept, money, moneySchema, optional, type Cause } from '@jointly/kernel';
 import { mostToSpend } from '../../../book-owner/spending';
 import { idSchema, instantSchema, type FieldValues } from '../../../framework/schemas';
@@ -19,27 +20,38 @@ type Note = FieldValues<typeof fields>;
 /** What happened before the counting began is left out, and so is taking back an expense that was never counted. */
 function spendingEvents(consortium: Consortium, note: Note, cause: Cause): ConsortiumEvent[] {
   const { consortiumId, spending, currency } = consortium;
-  const { on, stage, amount = money(0, currency), replaces = on } = note;
-  if (!spending || cause.recordedAt < spending.since || spending.causes.has(cause.eventId)) return [];
-  if (isOwnExpense(on) && amount.minor <= 0 && !spending.byThing.has(on)) return [];
+  const { on: spentOn, stage, amount = money(0, currency), replaces = spentOn } = note;
+  if (!spending || cause.recordedAt < spending.since) return [];
+  const isCountedAlready = spending.causes.has(cause.eventId);
+  if (isCountedAlready) return [];
+  const reversesUncountedExpense = isOwnExpense(spentOn) && amount.minor <= 0 && !spending.byThing.has(spentOn);
+  if (reversesUncountedExpense) return [];
+
   // Entries that are made at the same moment don't know of each other. Here they are judged one after the other.
-  const excess = stage === 'ORDERED' && isOwnExpense(on) ? amount.minor - mostToSpend(consortium, replaces).minor : 0;
-  const marked = excess > 0 && { aboveLimit: money(excess, currency) };
-  return [{ type: 'SpendingNoted', data: { consortiumId, on, stage, amount, ...marked, causeId: cause.eventId } }];
+  const isEnteredExpense = stage === 'ORDERED' && isOwnExpense(spentOn);
+  const excess = isEnteredExpense ? amount.minor - mostToSpend(consortium, replaces).minor : 0;
+  const excessField = excess > 0 && { aboveLimit: money(excess, currency) };
+  const data = { consortiumId, on: spentOn, stage, amount, ...excessField, causeId: cause.eventId };
+  return [{ type: 'SpendingNoted', data }];
 }
 
+/** Notes the excess of an expense once it is billed, and withdraws the excess if the bill is reversed. */
 function excessEvents({ consortiumId, spending, excesses }: Consortium, note: Note): ConsortiumEvent[] {
   const { on: itemId, stage, amount, aboveLimit, spentAt } = note;
-  const known = excesses?.get(itemId);
+  const notedExcess = excesses?.get(itemId);
   if (stage !== 'BILLED' || !amount || !spentAt) return [];
-  if (amount.minor < 0)
-    return known && !known.isWithdrawn ? [{ type: 'ExcessWithdrawn', data: { consortiumId, itemId } }] : [];
-  const minor = Math.max(aboveLimit?.minor ?? 0, spending?.byThing.get(itemId)?.excess ?? 0);
-  const excess = { consortiumId, itemId, amount: money(minor, amount.currency), spentAt };
-  return minor > 0 && !known ? [{ type: 'ExcessNoted', data: excess }] : [];
+  const isReversal = amount.minor < 0;
+  if (isReversal) {
+    if (!notedExcess || notedExcess.isWithdrawn) return [];
+    return [{ type: 'ExcessWithdrawn', data: { consortiumId, itemId } }];
+  }
+  const excessWhenEntered = spending?.byThing.get(itemId)?.excess ?? 0;
+  const excessMinor = Math.max(aboveLimit?.minor ?? 0, excessWhenEntered);
+  const excess = { consortiumId, itemId, amount: money(excessMinor, amount.currency), spentAt };
+  return excessMinor > 0 && !notedExcess ? [{ type: 'ExcessNoted', data: excess }] : [];
 }
 
-/** Repeating it changes nothing. */
+/** Repeating this command changes nothing. */
 export const NoteSpending = consortiumCommand({
   type: 'NoteSpending',
   description: 'The system counts spending against the budget, and notes what is above the officers’ limit.',

@@ -1,7 +1,8 @@
 // Votes on the items of an agenda: by ballot here, or counted by tellers in the room.
 import { sum } from 'es-toolkit';
-import { accept, newId, optional, described, recordAs, type EnterpriseId } from '@jointly/kernel';
+import { accept, described, newId, optional, orThrow, recordAs, type EnterpriseId } from '@jointly/kernel';
 import { isNotClusterAgent } from '../../../authority';
+import { getOrThrow } from '../../../framework/get-or-throw';
 import type { ByEnterprise } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
 import { enterpriseIdSchema, idSchema } from '../../../framework/schemas';
@@ -20,12 +21,12 @@ import {
 } from './consortium-command';
 import type { Count } from '../events/meeting';
 
-interface Representing extends ByEnterprise {
+interface ProxyData extends ByEnterprise {
   readonly meetingId: string;
   readonly holderId?: EnterpriseId;
 }
 
-const canBeRepresented: ConsortiumRule<Representing> = ({ meetings, shares }, { data, now }) => {
+const canBeRepresented: ConsortiumRule<ProxyData> = ({ meetings, shares }, { data, now }) => {
   const meeting = meetings.get(data.meetingId);
   if (!meeting) return noSuch('meeting', 'meetingId');
   // During the meeting, proxies can still be given until the votes are counted.
@@ -36,16 +37,16 @@ const canBeRepresented: ConsortiumRule<Representing> = ({ meetings, shares }, { 
 };
 
 /** A proxy that would not be counted is refused at once, so that the member can still choose somebody else. */
-const proxyWillCount: ConsortiumRule<Representing> = (consortium, { data: { meetingId, enterpriseId, holderId } }) => {
+const proxyWillCount: ConsortiumRule<ProxyData> = (consortium, { data: { meetingId, enterpriseId, holderId } }) => {
   // `proxies` contains for each member the one that votes for it.
-  const { proxies, opened } = consortium.meetings.get(meetingId)!;
+  const { proxies, opened } = getOrThrow(consortium.meetings, meetingId);
   if (holderId === undefined) return undefined;
   if (proxies.has(holderId)) return refusal('PROXY_HANDED_ON');
   if (proxies.includes(enterpriseId)) return refusal('HOLDS_PROXIES');
   // At a meeting, the statutes of the time when it began apply.
   const limit = neededRule(opened?.statutes ?? consortium, 'PROXIES');
-  const others = proxies.count((holder, id) => holder === holderId && id !== enterpriseId);
-  return others < ruleValue(limit)
+  const otherProxies = proxies.count((holder, id) => holder === holderId && id !== enterpriseId);
+  return otherProxies < ruleValue(limit)
     ? undefined
     : refusal('TOO_MANY_PROXIES', { most: limit.value, clause: limit.clause });
 };
@@ -72,10 +73,16 @@ interface OnItem {
 
 /** An item on an agenda, with its meeting. */
 function findItem({ meetings }: Consortium, { itemId }: OnItem) {
-  const [meetingId, meeting] = meetings.findEntry(({ items }) => items.has(itemId)) ?? [];
-  const item = meeting?.items.get(itemId);
-  return meetingId !== undefined && meeting && item ? { meetingId, meeting, item } : undefined;
+  for (const [meetingId, meeting] of meetings) {
+    const item = meeting.items.get(itemId);
+    if (item) return { meetingId, meeting, item };
+  }
+  return undefined;
 }
+
+/** Use this after the rule `isOpenForVotes`, which refuses an unknown item. */
+const requireItem = (consortium: Consortium, data: OnItem) =>
+  orThrow(findItem(consortium, data), 'the item on the agenda');
 
 /** The meeting must have begun, use this way of voting, and not have decided the item yet. */
 const isOpenForVotes =
@@ -89,7 +96,7 @@ const isOpenForVotes =
   };
 
 const hasAVote: ConsortiumRule<OnItem & ByEnterprise> = (consortium, { data }) => {
-  const { meeting, item } = findItem(consortium, data)!;
+  const { meeting, item } = requireItem(consortium, data);
   return electorateOf(consortium, meeting, item).has(data.enterpriseId) ? undefined : refusal('NO_VOTE');
 };
 
@@ -105,16 +112,16 @@ export const CastBallot = memberConsortiumCommand({
   replacesUnconfirmed: 'SAME_MATTER',
   rules: [isOpenForVotes({ byTellers: false }), hasAVote],
   decide: ({ data }, consortium) => {
-    const { meetingId } = findItem(consortium, data)!;
+    const { meetingId } = requireItem(consortium, data);
     return accept({ type: 'BallotCast', data: { ...data, meetingId } });
   },
 });
 
 const isNotReported: ConsortiumRule<OnItem> = (consortium, { data }) =>
-  findItem(consortium, data)!.item.report ? refusal('REPORTED_ALREADY') : undefined;
+  requireItem(consortium, data).item.report ? refusal('REPORTED_ALREADY') : undefined;
 
 const isPossibleCount: ConsortiumRule<OnItem & Count> = (consortium, { data }) => {
-  const { meeting, item } = findItem(consortium, data)!;
+  const { meeting, item } = requireItem(consortium, data);
   const electorate = sum([...electorateOf(consortium, meeting, item).values()]);
   const reported = data.votesFor + data.votesAgainst + data.abstained;
   return reported <= electorate ? undefined : refusal('COUNT_TOO_HIGH', { electorate });
@@ -132,7 +139,7 @@ export const ReportVotes = consortiumCommand({
   allowed: [isNotClusterAgent],
   rules: [isOfficerOrCoordinator, isOpenForVotes({ byTellers: true }), isNotReported, isPossibleCount],
   decide: ({ id, data }, consortium) => {
-    const { meetingId } = findItem(consortium, data)!;
+    const { meetingId } = requireItem(consortium, data);
     return accept({ type: 'VotesReported', data: { ...data, meetingId, reportId: newId('report', id) } });
   },
 });
@@ -145,6 +152,9 @@ const findReportedItem = ({ meetings }: Consortium, { reportId }: { readonly rep
   return items.find((item) => item.report?.reportId === reportId && !isCounted(item));
 };
 
+const requireReportedItem = (consortium: Consortium, data: { readonly reportId: string }) =>
+  orThrow(findReportedItem(consortium, data), 'the item of the tellers’ count');
+
 export const [ConfirmVotes, RejectVotes] = consortiumApproval({
   fields: { reportId: described(idSchema, 'The count.') },
   allowed: [isNotClusterAgent],
@@ -155,7 +165,7 @@ export const [ConfirmVotes, RejectVotes] = consortiumApproval({
     description:
       'Another person confirms that the tellers’ count matches the signed list. This decides the vote. Several candidates for an office are decided with the last of their counts.',
     decide: ({ now, data }, consortium) => {
-      const { meetingId, itemId } = findReportedItem(consortium, data)!;
+      const { meetingId, itemId } = requireReportedItem(consortium, data);
       return accept(...countConfirmed(consortium, { ...data, meetingId, itemId }, now));
     },
   },
@@ -164,7 +174,7 @@ export const [ConfirmVotes, RejectVotes] = consortiumApproval({
     description:
       'Another person rejects a count that does not match the signed list. The tellers have to report again.',
     decide: ({ data }, consortium) => {
-      const { meetingId, itemId } = findReportedItem(consortium, data)!;
+      const { meetingId, itemId } = requireReportedItem(consortium, data);
       return accept({ type: 'ReportRejected', data: { ...data, meetingId, itemId } });
     },
   },

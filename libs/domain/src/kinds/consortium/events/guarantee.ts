@@ -4,7 +4,7 @@ import { evidenceAbout } from '../../../parts/evidence';
 import { amountSchema, enterpriseIdSchema, idSchema, instantSchema } from '../../../framework/schemas';
 import { fractionSchema } from '../../../book-owner/schemas';
 
-const ofGuarantee = { consortiumId: idSchema, guaranteeId: idSchema };
+const guaranteeIds = { consortiumId: idSchema, guaranteeId: idSchema };
 
 export const guaranteeFields = {
   enterpriseId: described(enterpriseIdSchema, 'The member that has the debt.'),
@@ -16,26 +16,26 @@ export const guaranteeFields = {
 export const GuaranteeIssued = defineEvent(
   'GuaranteeIssued',
   'The consortium issued a guarantee for a part of a member’s outstanding debt.',
-  { ...ofGuarantee, ...guaranteeFields },
+  { ...guaranteeIds, ...guaranteeFields },
 );
 
 export const GuaranteedDebtRecorded = defineEvent(
   'GuaranteedDebtRecorded',
   'The outstanding part of a guaranteed debt was recorded by the creditor’s list. Once it is zero, nothing is covered any more.',
-  { ...ofGuarantee, debt: amountSchema, evidence: evidenceAbout('consortiumId') },
+  { ...guaranteeIds, debt: amountSchema, evidence: evidenceAbout('consortiumId') },
 );
 
 export const GuaranteedDebtCorrected = defineEvent(
   'GuaranteedDebtCorrected',
   'Two people corrected the outstanding debt that was last recorded for a guarantee.',
-  { ...ofGuarantee, debt: amountSchema },
+  { ...guaranteeIds, debt: amountSchema },
 );
 
 export const GuaranteeCalled = defineEvent(
   'GuaranteeCalled',
   'A creditor claimed a guarantee because a member did not pay. The consortium owes the creditor the covered part, and the member owes this amount to the consortium.',
   {
-    ...ofGuarantee,
+    ...guaranteeIds,
     enterpriseId: enterpriseIdSchema,
     supplierId: optional(idSchema),
     /** The consortium's own record among the enterprises. */
@@ -56,7 +56,7 @@ export const GuaranteeClaimWithdrawn = defineEvent(
   'GuaranteeClaimWithdrawn',
   'Two people withdrew a creditor’s claim. Its bills are cancelled, and the member has its shares again. A GuaranteeIssued follows.',
   {
-    ...ofGuarantee,
+    ...guaranteeIds,
     enterpriseId: enterpriseIdSchema,
     supplierId: optional(idSchema),
     /** The consortium's own record among the enterprises. */
@@ -70,7 +70,7 @@ export const GuaranteeRecovered = defineEvent(
   'GuaranteeRecovered',
   'A member paid back a part of what the consortium had paid for it. The reserves get back what they bore of it.',
   {
-    ...ofGuarantee,
+    ...guaranteeIds,
     /** Negative if a payment bounced. */
     amount: moneySchema,
     /** What the member still owes the consortium for the guarantee. */

@@ -62,7 +62,7 @@ export const motionSchema = named(
 );
 export type Motion = Static<typeof motionSchema>;
 
-const ofMeeting = { consortiumId: idSchema, meetingId: idSchema };
+const meetingIds = { consortiumId: idSchema, meetingId: idSchema };
 const count = integerBetween(0, Number.MAX_SAFE_INTEGER);
 
 export const calledFields = {
@@ -77,7 +77,7 @@ export const calledFields = {
 const agendaItems = nonEmptyListSchema(objectSchema({ itemId: idSchema, motion: motionSchema }), 51);
 
 export const MeetingCalled = defineEvent('MeetingCalled', 'The members were called to a meeting, with its agenda.', {
-  ...ofMeeting,
+  ...meetingIds,
   ...calledFields,
   /** The earlier meeting that lacked a quorum for these items. */
   secondCallOf: optional(idSchema),
@@ -88,25 +88,25 @@ export const AgendaChanged = defineEvent(
   'AgendaChanged',
   'An item on the agenda of a meeting was corrected, withdrawn or added before the meeting began. The event has the whole new agenda.',
   {
-    ...ofMeeting,
+    ...meetingIds,
     items: agendaItems,
     endsProxies: optionalFlag('Set if the proxies end, since they were given for another agenda.'),
   },
 );
 
-export const MeetingCancelled = defineEvent('MeetingCancelled', 'A meeting was cancelled.', ofMeeting);
+export const MeetingCancelled = defineEvent('MeetingCancelled', 'A meeting was cancelled.', meetingIds);
 
 export const MeetingMoved = defineEvent(
   'MeetingMoved',
   'A meeting got another time or place. Its agenda and the proxies stay.',
-  { ...ofMeeting, title: nameSchema, startsAt: instantSchema, endsAt: instantSchema },
+  { ...meetingIds, title: nameSchema, startsAt: instantSchema, endsAt: instantSchema },
 );
 
 export const MeetingOpened = defineEvent(
   'MeetingOpened',
   'A meeting began. It is now fixed who can vote, with how many votes, and by which rules.',
   {
-    ...ofMeeting,
+    ...meetingIds,
     electorate: Type.Array(objectSchema({ enterpriseId: enterpriseIdSchema, votes: count })),
   },
 );
@@ -115,7 +115,7 @@ export const ProxyGiven = defineEvent(
   'ProxyGiven',
   'A member gave another one its proxy for a meeting, or withdrew it.',
   {
-    ...ofMeeting,
+    ...meetingIds,
     enterpriseId: enterpriseIdSchema,
     holderId: optional(enterpriseIdSchema, 'The member that votes for it. Absent if it votes itself.'),
     consent: consentSchema,
@@ -126,7 +126,7 @@ export const BallotCast = defineEvent(
   'BallotCast',
   'A member voted. A later ballot of the same member replaces this one.',
   {
-    ...ofMeeting,
+    ...meetingIds,
     itemId: idSchema,
     enterpriseId: enterpriseIdSchema,
     choice: described(choiceSchema, 'The vote.'),
@@ -146,7 +146,7 @@ export const VotesReported = defineEvent(
   'VotesReported',
   'Tellers counted the votes in the room. Another person has to compare the count with the signed list.',
   {
-    ...ofMeeting,
+    ...meetingIds,
     itemId: idSchema,
     reportId: idSchema,
     ...countFields,
@@ -157,13 +157,13 @@ export const VotesReported = defineEvent(
 export const ReportRejected = defineEvent(
   'ReportRejected',
   'The tellers’ count did not match the signed list. They have to report again.',
-  { ...ofMeeting, itemId: idSchema, reportId: idSchema },
+  { ...meetingIds, itemId: idSchema, reportId: idSchema },
 );
 
 export const ReportConfirmed = defineEvent(
   'ReportConfirmed',
   'Another person confirmed the tellers’ count for a candidate. The outcome follows once the counts for all candidates for the office are confirmed.',
-  { ...ofMeeting, itemId: idSchema, reportId: idSchema },
+  { ...meetingIds, itemId: idSchema, reportId: idSchema },
 );
 
 const ruleThatCounted = named(
@@ -193,7 +193,7 @@ export const VotesCounted = defineEvent(
   'VotesCounted',
   'A vote was counted. The event has the result and the rules that applied. A DecisionTaken follows if it passed.',
   {
-    ...ofMeeting,
+    ...meetingIds,
     itemId: idSchema,
     /** The tellers' report that this confirms; absent if members voted one by one, or after `ReportConfirmed`. */
     reportId: optional(idSchema),
@@ -202,6 +202,6 @@ export const VotesCounted = defineEvent(
 );
 
 export const MinutesRecorded = defineEvent('MinutesRecorded', 'The signed minutes of a meeting were added.', {
-  ...ofMeeting,
+  ...meetingIds,
   evidence: evidenceAbout('consortiumId'),
 });

@@ -17,7 +17,7 @@ import { officeSchema } from '../../../book-owner/schemas';
 import { motionSchema } from './meeting';
 import { outsidersSchema } from './enums';
 
-const ofMember = { consortiumId: idSchema, enterpriseId: enterpriseIdSchema };
+const memberIds = { consortiumId: idSchema, enterpriseId: enterpriseIdSchema };
 
 /** A user is a shareholder that uses the consortium. The others are outsiders. */
 export const relationFields = {
@@ -56,7 +56,7 @@ export const SharesIssued = defineEvent(
   'SharesIssued',
   'An enterprise received new shares. If votes go by shares, unpaid ones give no votes.',
   {
-    ...ofMember,
+    ...memberIds,
     shares: integerBetween(0, 1_000_000),
     chargeId: idSchema,
     /** What the member owes for the shares, and when; absent if a pledge was called for them. */
@@ -78,7 +78,7 @@ export const SharesCorrected = defineEvent(
   'SharesCorrected',
   'A member had signed for too many shares by mistake. One of its bills for shares is lowered.',
   {
-    ...ofMember,
+    ...memberIds,
     chargeId: idSchema,
     correctionId: idSchema,
     /** The shares that the bill is for from now on, their price, and its unpaid part. */
@@ -97,11 +97,11 @@ export const SharesCorrected = defineEvent(
 export const VotesOfMemberCorrected = defineEvent(
   'VotesOfMemberCorrected',
   'A member’s shares were corrected during a meeting. It has this number of votes there.',
-  { ...ofMember, meetingId: idSchema, votes: countSchema },
+  { ...memberIds, meetingId: idSchema, votes: countSchema },
 );
 
 export const SharesPaid = defineEvent('SharesPaid', 'A payment for shares was received, or bounced.', {
-  ...ofMember,
+  ...memberIds,
   chargeId: idSchema,
   open: described(amountSchema, 'The unpaid part of their price.'),
   /** The change of what the association holds for the consortium. `enterpriseId` is the consortium's own record. */
@@ -112,17 +112,17 @@ export const SharesTransferred = defineEvent(
   'SharesTransferred',
   'Shares were transferred from one enterprise to another, with the consortium’s consent.',
   // `enterpriseId` is the buyer.
-  { ...ofMember, sellerId: enterpriseIdSchema, shares },
+  { ...memberIds, sellerId: enterpriseIdSchema, shares },
 );
 
 export const LeaveAnnounced = defineEvent(
   'LeaveAnnounced',
   'A member gave notice. It leaves when the statutes’ notice period is over.',
-  { ...ofMember, leavesAt: instantSchema, consent: consentSchema },
+  { ...memberIds, leavesAt: instantSchema, consent: consentSchema },
 );
 
 export const LeaveWithdrawn = defineEvent('LeaveWithdrawn', 'A member withdrew its notice and stays.', {
-  ...ofMember,
+  ...memberIds,
   consent: consentSchema,
 });
 
@@ -137,7 +137,7 @@ export const SharesRedeemed = defineEvent(
   'SharesRedeemed',
   'A member gave up its shares. It is owed their value, less its own debts.',
   {
-    ...ofMember,
+    ...memberIds,
     redemptionId: idSchema,
     cause: redemptionCause,
     unpaid: described(
@@ -156,7 +156,7 @@ export const RedemptionCorrected = defineEvent(
   'RedemptionCorrected',
   'The value of a former member’s shares was corrected by accounts that cover the time when it left.',
   {
-    ...ofMember,
+    ...memberIds,
     redemptionId: idSchema,
     correctionId: idSchema,
     amount: amountSchema,
@@ -185,7 +185,7 @@ export const NetAssetsNoted = defineEvent(
 export const DividendShared = defineEvent(
   'DividendShared',
   'A member’s part of a surplus that the members decided to pay out. The member is owed it.',
-  { ...ofMember, itemId: idSchema, amount: amountSchema, dueAt: optional(instantSchema) },
+  { ...memberIds, itemId: idSchema, amount: amountSchema, dueAt: optional(instantSchema) },
 );
 
 export const LoanReceived = defineEvent(
@@ -204,7 +204,7 @@ export const LoanReceived = defineEvent(
 export const RelationRecorded = defineEvent(
   'RelationRecorded',
   'An enterprise was recorded as holding its shares together with another one or as an outsider, or as no longer doing so.',
-  { ...ofMember, ...relationFields, evidence: evidenceAbout('consortiumId') },
+  { ...memberIds, ...relationFields, evidence: evidenceAbout('consortiumId') },
 );
 
 export const OfficerElected = defineEvent(

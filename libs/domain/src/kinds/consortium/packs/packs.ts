@@ -51,12 +51,12 @@ export const rulePack: Aggregate<RulePackState, RulePackEvent> = {
 
 export type PackLookups = { readonly pack: StreamState<RulePackState> };
 
-/** A rule pack of the product, or one that the association wrote. */
+/** Finds a built-in rule pack, or one that the association wrote. */
 export function packIn(id: string | undefined, { state }: PackLookups['pack']): RulePack | undefined {
-  const law = laws.find((one) => one.id === id);
+  const law = laws.find((builtIn) => builtIn.id === id);
   return law ?? (state.status === 'WRITTEN' ? state : undefined);
 }
 
-/** The limits that a consortium keeps of a rule pack. */
+/** Lists the rules of a rule pack as a consortium stores them: without their sources and years. */
 export const lawIn = (id: string | undefined, pack: PackLookups['pack']) =>
-  (packIn(id, pack)?.rules ?? []).map((one) => pick(one, ['rule', 'value', 'clause', 'subject']));
+  (packIn(id, pack)?.rules ?? []).map((lawRule) => pick(lawRule, ['rule', 'value', 'clause', 'subject']));

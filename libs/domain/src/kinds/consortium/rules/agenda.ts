@@ -16,17 +16,19 @@ export function withNetAssets(consortium: Consortium, motion: Motion): Motion {
   return { amount: money(Math.max(0, bookSurplus + shareCapital(consortium).minor), currency), ...motion };
 }
 
+/** Gives the motions the ids `<prefix>_01`, `<prefix>_02`, and so on. */
 export const numbered = (prefix: string, motions: readonly Motion[]): ListedItem[] =>
-  motions.map((motion, place) => ({ itemId: `${prefix}_${String(place + 1).padStart(2, '0')}`, motion }));
+  motions.map((motion, index) => ({ itemId: `${prefix}_${String(index + 1).padStart(2, '0')}`, motion }));
 
 /** A payout can rest on accounts that an earlier item of the same meeting approves. */
 export function itemRefusal(consortium: Consortium, agenda: readonly Motion[], motion: Motion, now: Instant) {
   const refused = motionRefusal(consortium, motion, now);
-  const accounts = agenda.slice(0, agenda.indexOf(motion)).findLast(({ subject }) => subject === 'APPROVE_ACCOUNTS');
+  const earlierMotions = agenda.slice(0, agenda.indexOf(motion));
+  const accounts = earlierMotions.findLast(({ subject }) => subject === 'APPROVE_ACCOUNTS');
   return refused && accounts?.amount ? motionRefusal(afterAccounts(consortium, accounts.amount), motion, now) : refused;
 }
 
-/** Refused before the members vote: on a board that is full, no candidate could get a seat. */
+/** An election to a full board is refused before the members vote, since no candidate could get a seat. */
 export function seatsRefusal(consortium: Consortium, agenda: readonly Motion[]): Refusal | undefined {
   if (!agenda.some(({ office }) => office === 'BOARD')) return undefined;
   const rules = amendedRules(
@@ -49,14 +51,17 @@ function comesBefore({ subject }: Motion, later: Motion): boolean {
 
 /** A new item comes last, unless another one may depend on it. */
 export function withItemAdded(items: readonly ListedItem[], added: ListedItem): ListedItem[] {
-  const place = items.findIndex(({ motion }) => comesBefore(added.motion, motion));
-  return items.toSpliced(place < 0 ? items.length : place, 0, added);
+  const index = items.findIndex(({ motion }) => comesBefore(added.motion, motion));
+  return items.toSpliced(index < 0 ? items.length : index, 0, added);
 }
 
-/** Net assets are no limit: lower ones lower the value of each share. */
-function asksNoMore(called: Motion, motion: Motion): boolean {
-  if (!called.amount || !motion.amount || motion.subject === 'APPROVE_ACCOUNTS') return isEqual(called, motion);
-  return motion.amount.minor <= called.amount.minor && isEqual(called, { ...motion, amount: called.amount });
+/**
+ * Whether a motion is the one that members were given notice of, at most with a lower amount. The net assets in
+ * accounts must stay the same, since lower ones lower the value of each share.
+ */
+function asksNoMore(noticed: Motion, motion: Motion): boolean {
+  if (!noticed.amount || !motion.amount || motion.subject === 'APPROVE_ACCOUNTS') return isEqual(noticed, motion);
+  return motion.amount.minor <= noticed.amount.minor && isEqual(noticed, { ...motion, amount: noticed.amount });
 }
 
 /**
@@ -65,7 +70,7 @@ function asksNoMore(called: Motion, motion: Motion): boolean {
  */
 export function needsNotice(before: readonly ListedItem[], after: readonly ListedItem[]): boolean {
   const isCovered = ({ itemId, motion }: ListedItem) =>
-    before.some((called) => called.itemId === itemId && asksNoMore(called.motion, motion));
+    before.some((noticed) => noticed.itemId === itemId && asksNoMore(noticed.motion, motion));
   const withdrawn = before.filter(({ itemId }) => !after.some((item) => item.itemId === itemId));
   const leavesRivals = ({ motion: { office } }: ListedItem) =>
     office !== undefined && after.some(({ motion }) => motion.office === office);

@@ -3,17 +3,21 @@ import {
   daysAfter,
   ifSet,
   money,
+  orThrow,
   partId,
   subtractMoney,
   type EnterpriseId,
   type Instant,
+  type Money,
   type PersonId,
 } from '@jointly/kernel';
 import type { Subject } from '../../../book-owner/schemas';
 import type { Officer } from '../../../book-owner/state';
 import { amountIn, ruleOn } from '../../../book-owner/statutes';
+import { getOrThrow } from '../../../framework/get-or-throw';
 import type { ConsortiumEvent, RecordedConsortiumEvent } from '../events';
 import { sharesWithValue, unpaidFounderCharges, type Consortium } from '../state/consortium';
+import { requireMotionField } from '../state/motion-field';
 import { amendedRules, neededRule, ruleValue, sharePrice, multiplyMoney } from '../state/statutes';
 import { divideByShares } from './members';
 import { redemptionValue, drawUpAnnualAccounts } from '../state/share-value';
@@ -60,10 +64,11 @@ export function sharesRedeemedEvent(
   };
 }
 
-/** The consortium is not founded. Founders no longer owe their shares, and get back what they paid. */
+/** Gives up a consortium before its registration. Founders no longer owe their shares, and get back what they paid. */
 export const abandonedEvent = ({ consortiumId, charges }: Consortium): ConsortiumEvent => {
   const cancelledCharges = [...charges].map(([chargeId, { enterpriseId }]) => ({ enterpriseId, chargeId }));
-  const book = charges.some(({ isHeld, shares }) => !isHeld && shares > 0) && { book: consortiumId };
+  const isPaidDirectly = charges.some(({ isHeld, shares }) => !isHeld && shares > 0);
+  const book = isPaidDirectly && { book: consortiumId };
   return { type: 'ConsortiumAbandoned', data: { consortiumId, charges: cancelledCharges, ...book } };
 };
 
@@ -94,55 +99,73 @@ export const officerDismissedEvent = (
   { consortiumId, officers, enterpriseId }: Consortium,
   personId: PersonId,
 ): ConsortiumEvent => {
-  const { electionId } = officers.get(personId)!;
+  const { electionId } = getOrThrow(officers, personId);
   const data = { consortiumId, personId, electionId, ...ifSet({ enterpriseId }) };
   return { type: 'OfficerDismissed', data };
 };
 
 /** The board has several members. Each other office has one holder, whom the next one replaces. */
 const electionEvents: Effect = (consortium, { decisionId, motion }) => {
-  const personId = motion.personId!;
-  const office = motion.office!;
-  const former = consortium.officers.filter(
+  const personId = requireMotionField(motion, 'personId');
+  const office = requireMotionField(motion, 'office');
+  const replacedOfficers = consortium.officers.filter(
     (officer, id) => office !== 'BOARD' && officer.office === office && id !== personId,
   );
   return [
-    ...[...former.keys()].map((id) => officerDismissedEvent(consortium, id)),
+    ...[...replacedOfficers.keys()].map((id) => officerDismissedEvent(consortium, id)),
     officerElectedEvent(consortium, personId, office, decisionId),
   ];
 };
 
+const admissionEvents: Effect = (consortium, { decisionId, motion }, now) => {
+  const enterpriseId = requireMotionField(motion, 'enterpriseId');
+  const { shares } = getOrThrow(consortium.signatures, enterpriseId);
+  return [sharesIssuedEvent(consortium, enterpriseId, shares, { decisionId, now })];
+};
+
 const transferEvents: Effect = ({ consortiumId, signatures }, { motion }) => {
-  const enterpriseId = motion.enterpriseId!;
-  const { sellerId, shares } = signatures.get(enterpriseId)!;
-  return [{ type: 'SharesTransferred', data: { consortiumId, enterpriseId, sellerId: sellerId!, shares } }];
+  const buyerId = requireMotionField(motion, 'enterpriseId');
+  const signature = getOrThrow(signatures, buyerId);
+  const sellerId = orThrow(signature.sellerId, 'the seller of the shares');
+  return [
+    { type: 'SharesTransferred', data: { consortiumId, enterpriseId: buyerId, sellerId, shares: signature.shares } },
+  ];
 };
 
 /** The statutes also limit what officers decide alone, so all officers are elected again with the new limit. */
 const amendmentEvents: Effect = (consortium, { decisionId, motion }) => {
   const { consortiumId, version } = consortium;
-  const rules = amendedRules(consortium.rules, motion.rules!);
+  const rules = amendedRules(consortium.rules, requireMotionField(motion, 'rules'));
   const changed: ConsortiumEvent = { type: 'StatutesChanged', data: { consortiumId, version: version + 1, rules } };
   return [changed, ...officersReelectedEvents({ ...consortium, rules }, decisionId)];
 };
 
 /**
- * Members who left since the last accounts were paid by the value of a share in those accounts. They now get or return
- * the difference. When the consortium ends, all members get their part of what it has beyond its reserves.
+ * Members who left since the last accounts were paid by the value of a share in those accounts. They get or return the
+ * difference to the new value, `perShare`.
  */
-const accountsEvents: Effect = (consortium, { decisionId, motion }, now) => {
-  const { consortiumId, status, shares } = consortium;
-  const accounts = drawUpAnnualAccounts(consortium, motion.amount!);
-  const approved: ConsortiumEvent = { type: 'AccountsApproved', data: { consortiumId, ...accounts } };
-  const corrections = [...consortium.redeemed].flatMap(([redemptionId, redemption]): ConsortiumEvent[] => {
-    const amount = multiplyMoney(accounts.perShare, redemption.shares);
+function redemptionCorrectedEvents({ consortiumId, redeemed }: Consortium, perShare: Money, decisionId: string) {
+  const events: ConsortiumEvent[] = [];
+  for (const [redemptionId, redemption] of redeemed) {
+    const amount = multiplyMoney(perShare, redemption.shares);
     const difference = subtractMoney(amount, redemption.amount);
+    if (difference.minor === 0) continue;
     const correctionId = partId('correction', decisionId, redemptionId);
     const { enterpriseId } = redemption;
     const data = { consortiumId, enterpriseId, redemptionId, correctionId, amount, difference };
-    return difference.minor === 0 ? [] : [{ type: 'RedemptionCorrected', data }];
-  });
+    events.push({ type: 'RedemptionCorrected', data });
+  }
+  return events;
+}
+
+/** Approves the accounts. When the consortium ends, all members get their part of what it has beyond its reserves. */
+const accountsEvents: Effect = (consortium, { decisionId, motion }, now) => {
+  const { consortiumId, status, shares } = consortium;
+  const accounts = drawUpAnnualAccounts(consortium, requireMotionField(motion, 'amount'));
+  const approved: ConsortiumEvent = { type: 'AccountsApproved', data: { consortiumId, ...accounts } };
+  const corrections = redemptionCorrectedEvents(consortium, accounts.perShare, decisionId);
   if (status !== 'DISSOLVING') return [approved, ...corrections];
+
   const remainder = money(Math.max(0, accounts.netAssets.minor - accounts.reserves.minor), accounts.netAssets.currency);
   const parts = divideByShares(consortium, remainder, decisionId);
   const redemptions = [...shares.keys()].map((id) =>
@@ -151,10 +174,12 @@ const accountsEvents: Effect = (consortium, { decisionId, motion }, now) => {
   return [approved, ...corrections, ...redemptions, { type: 'ConsortiumDissolved', data: { consortiumId } }];
 };
 
-/** Shared by the number of shares, exact to the minor unit. The treasurer has a week to pay it. */
+const daysToPayDividend = 7;
+
+/** A payout is divided by the number of shares, exact to the minor unit. */
 const dividendEvents: Effect = (consortium, { decisionId, motion }, now) => {
-  const dueAt = daysAfter(now, 7);
-  const parts = divideByShares(consortium, motion.amount!, decisionId);
+  const dueAt = daysAfter(now, daysToPayDividend);
+  const parts = divideByShares(consortium, requireMotionField(motion, 'amount'), decisionId);
   return [...parts].flatMap(([id, amount]): ConsortiumEvent[] => {
     const itemId = partId('dividend', decisionId, id);
     const data = { consortiumId: consortium.consortiumId, enterpriseId: id as EnterpriseId, itemId, amount, dueAt };
@@ -163,9 +188,14 @@ const dividendEvents: Effect = (consortium, { decisionId, motion }, now) => {
 };
 
 const guaranteeIssuedEvents: Effect = ({ consortiumId }, { decisionId, motion }) => {
-  const { enterpriseId, supplierId, amount: debt, part } = motion;
-  const guarantee = { enterpriseId: enterpriseId!, ...ifSet({ supplierId }), debt: debt!, part: part! };
-  const guaranteeId = partId('guarantee', decisionId, enterpriseId!);
+  const enterpriseId = requireMotionField(motion, 'enterpriseId');
+  const guarantee = {
+    enterpriseId,
+    ...ifSet({ supplierId: motion.supplierId }),
+    debt: requireMotionField(motion, 'amount'),
+    part: requireMotionField(motion, 'part'),
+  };
+  const guaranteeId = partId('guarantee', decisionId, enterpriseId);
   return [{ type: 'GuaranteeIssued', data: { consortiumId, guaranteeId, ...guarantee } }];
 };
 
@@ -174,13 +204,13 @@ const guaranteeIssuedEvents: Effect = ({ consortiumId }, { decisionId, motion })
  * mandates that follow from it.
  */
 const effects: Readonly<Record<Subject, Effect>> = {
-  ADMIT: (consortium, { decisionId, motion: { enterpriseId } }, now) => [
-    sharesIssuedEvent(consortium, enterpriseId!, consortium.signatures.get(enterpriseId!)!.shares, { decisionId, now }),
-  ],
+  ADMIT: admissionEvents,
   TRANSFER: transferEvents,
-  EXCLUDE: (consortium, { motion }, now) => [sharesRedeemedEvent(consortium, motion.enterpriseId!, 'EXCLUDED', now)],
+  EXCLUDE: (consortium, { motion }, now) => [
+    sharesRedeemedEvent(consortium, requireMotionField(motion, 'enterpriseId'), 'EXCLUDED', now),
+  ],
   ELECT: electionEvents,
-  DISMISS: (consortium, { motion: { personId } }) => [officerDismissedEvent(consortium, personId!)],
+  DISMISS: (consortium, { motion }) => [officerDismissedEvent(consortium, requireMotionField(motion, 'personId'))],
   CHANGE_STATUTES: amendmentEvents,
   APPROVE_ACCOUNTS: accountsEvents,
   CALL_CAPITAL: () => [],

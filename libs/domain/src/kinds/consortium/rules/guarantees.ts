@@ -26,10 +26,8 @@ const outstandingGuarantees = ({ guarantees }: Consortium): number =>
 function guaranteeFund(consortium: Consortium, leaving?: EnterpriseId): Money {
   const { shares, leaving: alreadyLeaving, accounts, currency } = consortium;
   const staying = [...shares.keys()].filter((id) => id !== leaving && !alreadyLeaving.has(id));
-  const paidIn = redemptionValue(
-    consortium,
-    sumBy(staying, (id) => paidShares(consortium, id)),
-  );
+  const paidSharesOfStaying = sumBy(staying, (id) => paidShares(consortium, id));
+  const paidIn = redemptionValue(consortium, paidSharesOfStaying);
   return money(paidIn.minor + (accounts?.reserves.minor ?? 0), currency);
 }
 

@@ -1,10 +1,11 @@
 // What members hold: their shares and votes, and the limits on both.
 import { sumBy } from 'es-toolkit';
-import { allocate, Decimal, groupBy, type EnterpriseId, type Money, type Refusal } from '@jointly/kernel';
+import { allocate, Decimal, getOrAdd, groupBy, type EnterpriseId, type Money, type Refusal } from '@jointly/kernel';
 import { amountIn, ruleOn } from '../../../book-owner/statutes';
+import type { Outsiders } from '../events/enums';
 import { refusal } from '../refusals';
 import { sharesWithValue, type Consortium, type Signature } from '../state/consortium';
-import { compareWithRule, ruleValue, sharePrice } from '../state/statutes';
+import { compareWithRule, neededRule, ruleValue, sharePrice } from '../state/statutes';
 
 /** The member’s shares without those of charges that are not paid in full. */
 export const paidShares = ({ shares, charges }: Consortium, enterprise: EnterpriseId): number => {
@@ -19,7 +20,7 @@ export const hasPaid = (consortium: Consortium, enterprise: EnterpriseId): boole
 
 /** One vote for each member, or one for each paid share. */
 export const countVotes = (consortium: Consortium, enterprise: EnterpriseId): number =>
-  ruleValue(ruleOn(consortium, 'VOTES_BY_SHARES')!) > 0 ? paidShares(consortium, enterprise) : 1;
+  ruleValue(neededRule(consortium, 'VOTES_BY_SHARES')) > 0 ? paidShares(consortium, enterprise) : 1;
 
 /** The founders who signed the statutes since they last changed to a founder's disadvantage. */
 export const founders = ({ signatures, signedFrom = 1 }: Consortium): readonly (readonly [EnterpriseId, Signature])[] =>
@@ -54,20 +55,28 @@ export function holdingRefusal(
   holdings: Iterable<Holding>,
   buyer?: EnterpriseId,
 ): Refusal | undefined {
-  const all = [...holdings];
-  const outsiders = all.filter(([id]) => consortium.relations.get(id)?.outsiders !== undefined);
-  const groupsByRule = [
-    ['LARGEST_HOLDING', groupBy(all, ([id]) => findGroupHead(consortium, id))],
-    ['OUTSIDERS_HOLDING', groupBy(outsiders, ([id]) => consortium.relations.get(id)!.outsiders!)],
-  ] as const;
-  for (const [rule, groups] of groupsByRule) {
-    const limit = ruleOn(consortium, rule);
-    const checked = [...groups.values()].filter((group) => !buyer || group.some(([id]) => id === buyer));
-    const largest = Math.max(0, ...checked.map(countShares));
-    if (limit && compareWithRule(largest, countShares(all), limit) > 0)
-      return refusal('HOLDING_TOO_LARGE', { most: limit.value, clause: limit.clause });
+  const allHoldings = [...holdings];
+  const outsiderGroups = new Map<Outsiders, Holding[]>();
+  for (const holding of allHoldings) {
+    const [memberId] = holding;
+    const outsiderKind = consortium.relations.get(memberId)?.outsiders;
+    if (outsiderKind !== undefined) getOrAdd(outsiderGroups, outsiderKind, () => []).push(holding);
   }
-  return undefined;
+  const relatedGroups = groupBy(allHoldings, ([id]) => findGroupHead(consortium, id));
+
+  function largestGroupRefusal(rule: 'LARGEST_HOLDING' | 'OUTSIDERS_HOLDING', groups: Iterable<readonly Holding[]>) {
+    const limit = ruleOn(consortium, rule);
+    if (!limit) return undefined;
+    const checkedGroups = [...groups].filter((group) => !buyer || group.some(([id]) => id === buyer));
+    const largestHolding = Math.max(0, ...checkedGroups.map(countShares));
+    const isTooLarge = compareWithRule(largestHolding, countShares(allHoldings), limit) > 0;
+    return isTooLarge ? refusal('HOLDING_TOO_LARGE', { most: limit.value, clause: limit.clause }) : undefined;
+  }
+
+  return (
+    largestGroupRefusal('LARGEST_HOLDING', relatedGroups.values()) ??
+    largestGroupRefusal('OUTSIDERS_HOLDING', outsiderGroups.values())
+  );
 }
 
 /** The refusal if all shares together would cost less than the statutes or the law require. */

@@ -3,10 +3,12 @@ import { inputRefusal, money, type Instant, type Refusal } from '@jointly/kernel
 import { leftOfBudget } from '../../../book-owner/budget';
 import type { Subject } from '../../../book-owner/schemas';
 import { amountIn, ruleOn } from '../../../book-owner/statutes';
+import { getOrThrow } from '../../../framework/get-or-throw';
 import { moneyRefusal } from '../../../joint-action/amounts';
 import type { Motion } from '../events/meeting';
 import { refusal } from '../refusals';
 import type { Consortium } from '../state/consortium';
+import { requireMotionField } from '../state/motion-field';
 import { amendedRules, incompleteRefusal, lawRefusal, neededRule } from '../state/statutes';
 import { guaranteedAmount, leverageRefusal } from './guarantees';
 import { memberLimitRefusal, hasPaid, holdingRefusal } from './members';
@@ -38,11 +40,14 @@ interface Kind {
   readonly alsoUnregistered?: true;
 }
 
-const isSigned: Check = ({ signatures, signedFrom = 1 }, { enterpriseId }) =>
-  (signatures.get(enterpriseId!)?.version ?? 0) >= signedFrom ? undefined : refusal('NOT_SIGNED');
+const isSigned: Check = ({ signatures, signedFrom = 1 }, motion) => {
+  const signature = signatures.get(requireMotionField(motion, 'enterpriseId'));
+  const signedVersion = signature?.version ?? 0;
+  return signedVersion >= signedFrom ? undefined : refusal('NOT_SIGNED');
+};
 
-const holdsShares: Check = ({ shares }, { enterpriseId }) =>
-  shares.has(enterpriseId!) ? undefined : refusal('NOT_A_SHAREHOLDER');
+const holdsShares: Check = ({ shares }, motion) =>
+  shares.has(requireMotionField(motion, 'enterpriseId')) ? undefined : refusal('NOT_A_SHAREHOLDER');
 
 /** The refusal if these shares break the limits on the number of members, or on what the motion's enterprise may hold. */
 const limitsRefusal = (consortium: Consortium, shares: Consortium['shares'], { enterpriseId }: Motion) =>
@@ -50,52 +55,53 @@ const limitsRefusal = (consortium: Consortium, shares: Consortium['shares'], { e
 
 const isAdmissible: Check = (consortium, motion) => {
   const { shares, signatures } = consortium;
-  const { enterpriseId } = motion;
-  const signed = signatures.get(enterpriseId!)!;
+  const enterpriseId = requireMotionField(motion, 'enterpriseId');
+  const signature = getOrThrow(signatures, enterpriseId);
   // Whoever signed for a member's shares gets them by a TRANSFER. Admission issues new shares.
-  if (signed.sellerId) return refusal('SHARE_TRANSFER_NOT_AGREED');
-  const sharesAfter = shares.update(enterpriseId!, 0, (held) => held + signed.shares);
+  if (signature.sellerId) return refusal('SHARE_TRANSFER_NOT_AGREED');
+  const sharesAfter = shares.update(enterpriseId, 0, (held) => held + signature.shares);
   return limitsRefusal(consortium, sharesAfter, motion);
 };
 
 /** The motion names the buyer, whose signature names the seller and the number of shares. */
 const isTransferable: Check = (consortium, motion) => {
   const { shares, signatures } = consortium;
-  const { sellerId, agreed, shares: soldShares } = signatures.get(motion.enterpriseId!)!;
+  const buyerId = requireMotionField(motion, 'enterpriseId');
+  const { sellerId, agreed, shares: soldShares } = getOrThrow(signatures, buyerId);
   const sellerShares = sellerId ? shares.get(sellerId, 0) : 0;
   if (!sellerId || !agreed || sellerShares < soldShares) return refusal('SHARE_TRANSFER_NOT_AGREED');
   if (!hasPaid(consortium, sellerId)) return refusal('SHARES_UNPAID');
   const remaining =
     sellerShares === soldShares ? shares.delete(sellerId) : shares.set(sellerId, sellerShares - soldShares);
-  const sharesAfter = remaining.update(motion.enterpriseId!, 0, (held) => held + soldShares);
+  const sharesAfter = remaining.update(buyerId, 0, (held) => held + soldShares);
   return limitsRefusal(consortium, sharesAfter, motion);
 };
 
-const isOfficer: Check = ({ officers }, { personId }) =>
-  officers.has(personId!) ? undefined : refusal('NOT_AN_OFFICER');
+const isOfficer: Check = ({ officers }, motion) =>
+  officers.has(requireMotionField(motion, 'personId')) ? undefined : refusal('NOT_AN_OFFICER');
 
 const keepsTheLaw: Check = (consortium, motion) => {
-  const statutes = { ...consortium, rules: amendedRules(consortium.rules, motion.rules!) };
+  const statutes = { ...consortium, rules: amendedRules(consortium.rules, requireMotionField(motion, 'rules')) };
   return lawRefusal(statutes) ?? incompleteRefusal(statutes);
 };
 
 const isInItsCurrency: Check = (consortium, { amount }) => moneyRefusal(consortium, amount, 'amount');
 
-const isAboveZero: Check = (_consortium, { amount }) =>
-  amount!.minor === 0 ? refusal('AMOUNT_NOT_POSITIVE') : undefined;
+const isAboveZero: Check = (_consortium, motion) =>
+  requireMotionField(motion, 'amount').minor === 0 ? refusal('AMOUNT_NOT_POSITIVE') : undefined;
 
 const hasValidAmount = [isAboveZero, isInItsCurrency];
 
-const canBeCalled: Check = ({ status, calledUntil }, { closesAt }, now) => {
+const canBeCalled: Check = ({ status, calledUntil }, motion, now) => {
   if (status === 'DISSOLVING') return refusal('CONSORTIUM_OVER');
-  if (closesAt! <= now) return refusal('DEADLINE_PASSED', { field: 'closesAt' });
+  if (requireMotionField(motion, 'closesAt') <= now) return refusal('DEADLINE_PASSED', { field: 'closesAt' });
   return calledUntil && calledUntil > now
     ? refusal('CAPITAL_CALL_OPEN', { until: calledUntil.slice(0, 10) })
     : undefined;
 };
 
-const isDueLater: Check = (_consortium, { dueAt }, now) =>
-  dueAt! > now ? undefined : refusal('DEADLINE_PASSED', { field: 'dueAt' });
+const isDueLater: Check = (_consortium, motion, now) =>
+  requireMotionField(motion, 'dueAt') > now ? undefined : refusal('DEADLINE_PASSED', { field: 'dueAt' });
 
 const endsLater: Check = (_consortium, { endsAt }, now) =>
   endsAt && endsAt > now ? undefined : refusal('DEADLINE_PASSED', { field: 'endsAt' });
@@ -106,20 +112,24 @@ const namesOnePayee: Check = (_consortium, { purpose, supplierId, payee }) => {
 };
 
 /** The last accounts of a consortium that is wound up are paid out, so they can't show more than its books. */
-const canBeApproved: Check = (consortium, { amount }) => {
+const canBeApproved: Check = (consortium, motion) => {
   const { status, bookSurplus = Infinity, currency } = consortium;
   const inBooks = Math.max(0, bookSurplus + shareCapital(consortium).minor);
-  const isTooHigh = status === 'DISSOLVING' && amount!.minor > inBooks;
+  const isTooHigh = status === 'DISSOLVING' && requireMotionField(motion, 'amount').minor > inBooks;
   return isTooHigh ? refusal('ABOVE_SURPLUS', { surplus: money(inBooks, currency) }) : undefined;
 };
 
-const isCoveredBySurplus: Check = (consortium, { amount }) => {
+const isCoveredBySurplus: Check = (consortium, motion) => {
   const surplus = largestPayout(consortium);
-  return amount!.minor <= surplus.minor ? undefined : refusal('ABOVE_SURPLUS', { surplus });
+  const payout = requireMotionField(motion, 'amount');
+  return payout.minor <= surplus.minor ? undefined : refusal('ABOVE_SURPLUS', { surplus });
 };
 
-const canBeGuaranteed: Check = (consortium, { amount, part }) =>
-  leverageRefusal(consortium, guaranteedAmount({ debt: amount!, part: part! }).minor);
+const canBeGuaranteed: Check = (consortium, motion) => {
+  const debt = requireMotionField(motion, 'amount');
+  const part = requireMotionField(motion, 'part');
+  return leverageRefusal(consortium, guaranteedAmount({ debt, part }).minor);
+};
 
 /** The fund without the member's capital must still be large enough for all guarantees. */
 const canBeExcluded: Check = (consortium, { enterpriseId }) => leverageRefusal(consortium, 0, enterpriseId);
@@ -167,8 +177,9 @@ export function motionRefusal(consortium: Consortium, motion: Motion, now: Insta
 export function reservedRefusal(consortium: Consortium, { subject, amount }: Motion): Refusal | undefined {
   const limit = kinds[subject].byMeetingOnly ? undefined : ruleOn(consortium, 'OFFICERS_UP_TO', subject);
   const officersLimit = limit ? amountIn(limit, consortium).minor : 0;
-  if (officersLimit > 0 && (amount?.minor ?? 0) <= officersLimit) return undefined;
-  if (subject === 'SPEND' && amount && consortium.budget && amount.minor <= leftOfBudget(consortium).minor)
-    return undefined;
+  const isWithinLimit = officersLimit > 0 && (amount?.minor ?? 0) <= officersLimit;
+  if (isWithinLimit) return undefined;
+  const isBudgetedExpense = subject === 'SPEND' && amount && consortium.budget;
+  if (isBudgetedExpense && amount.minor <= leftOfBudget(consortium).minor) return undefined;
   return refusal('RESERVED', { clause: (limit ?? neededRule(consortium, 'MAJORITY', subject)).clause });
 }

@@ -1,32 +1,37 @@
 // Counts votes by the rules that applied when the meeting began, and decides elections.
 import { sum, sumBy } from 'es-toolkit';
-import { addTo, type EnterpriseId, type Instant, type PersonId } from '@jointly/kernel';
+import { addTo, orThrow, type EnterpriseId, type Instant, type PersonId } from '@jointly/kernel';
 import type { Office, Rule } from '../../../book-owner/schemas';
 import { ruleOn } from '../../../book-owner/statutes';
+import { getOrThrow } from '../../../framework/get-or-throw';
 import type { ConsortiumEvent, RecordedConsortiumEvent, Result, Count } from '../events';
 import type { Choice, Outcome } from '../events/enums';
 import type { Consortium, Item, Meeting } from '../state/consortium';
 import { evolveConsortium } from '../state/evolve';
+import { requireMotionField } from '../state/motion-field';
 import { fewestThatReach, neededRule, ruleValue } from '../state/statutes';
 import { decisionEvents, officerDismissedEvent } from './decisions';
 import { motionRefusal } from './motions';
+
+/** Returns the statutes and the members' votes as they were when the meeting began. */
+const requireOpening = ({ opened }: Meeting) => orThrow(opened, 'the opening of the meeting');
 
 /**
  * The members who can vote on an item, with their numbers of votes. The member that an item is about, and the seller of
  * shares in a transfer, can't vote on it and don't count for the quorum.
  */
-export function electorateOf({ signatures }: Consortium, { opened }: Meeting, { motion: { enterpriseId } }: Item) {
+export function electorateOf({ signatures }: Consortium, meeting: Meeting, { motion: { enterpriseId } }: Item) {
   const seller = enterpriseId && signatures.get(enterpriseId)?.sellerId;
-  return opened!.electorate.filter((votes, id) => votes > 0 && id !== enterpriseId && id !== seller);
+  return requireOpening(meeting).electorate.filter((votes, id) => votes > 0 && id !== enterpriseId && id !== seller);
 }
 
 /** If a member holds more proxies than the statutes allow, the latest ones are void. */
-function validProxies({ proxies, opened }: Meeting) {
-  const maxProxies = ruleValue(neededRule(opened!.statutes, 'PROXIES'));
+function validProxies(meeting: Meeting) {
+  const maxProxies = ruleValue(neededRule(requireOpening(meeting).statutes, 'PROXIES'));
   const proxiesPerHolder = new Map<EnterpriseId, number>();
-  return proxies.filter((holder) => {
+  return meeting.proxies.filter((holder) => {
     addTo(proxiesPerHolder, holder, 1);
-    return proxiesPerHolder.get(holder)! <= maxProxies;
+    return getOrThrow(proxiesPerHolder, holder) <= maxProxies;
   });
 }
 
@@ -47,15 +52,17 @@ export function ballotsOn(consortium: Consortium, meeting: Meeting, item: Item) 
  */
 function tally(consortium: Consortium, meeting: Meeting, item: Item): Count {
   if (item.report) return item.report;
-  const ballots = ballotsOn(consortium, meeting, item);
-  const votesWith = (wanted: Choice): number =>
-    sumBy(ballots, ({ choice, proxyId, votes }) => ((choice ?? item.ballots.get(proxyId!)) === wanted ? votes : 0));
+  const ballots = ballotsOn(consortium, meeting, item).map(({ choice, proxyId, votes }) => {
+    const choiceOfProxy = proxyId === undefined ? undefined : item.ballots.get(proxyId);
+    return { choice: choice ?? choiceOfProxy, votes };
+  });
+  const votesWith = (wanted: Choice): number => sumBy(ballots, ({ choice, votes }) => (choice === wanted ? votes : 0));
   return { votesFor: votesWith('FOR'), votesAgainst: votesWith('AGAINST'), abstained: votesWith('ABSTAIN') };
 }
 
 /** The count of the votes, and the number that is needed by the rules at the beginning of the meeting. */
 function countWithRequirements(consortium: Consortium, meeting: Meeting, item: Item): Omit<Result, 'outcome'> {
-  const { statutes } = meeting.opened!;
+  const { statutes } = requireOpening(meeting);
   const { subject } = item.motion;
   const { votesFor, votesAgainst, abstained } = tally(consortium, meeting, item);
   const electorate = sum([...electorateOf(consortium, meeting, item).values()]);
@@ -73,8 +80,11 @@ function countWithRequirements(consortium: Consortium, meeting: Meeting, item: I
 }
 
 /** More than half of the votes cast is always needed, even if the rule asks for less. */
-const requiredMajority = ({ opened }: Meeting, { motion }: Item, cast: number): Result['majority'] =>
-  requiredVotes(neededRule(opened!.statutes, 'MAJORITY', motion.subject), cast, Math.floor(cast / 2) + 1);
+function requiredMajority(meeting: Meeting, { motion }: Item, cast: number): Result['majority'] {
+  const rule = neededRule(requireOpening(meeting).statutes, 'MAJORITY', motion.subject);
+  const moreThanHalf = Math.floor(cast / 2) + 1;
+  return requiredVotes(rule, cast, moreThanHalf);
+}
 
 /** What is shown of a vote while it goes on: who is present, and how many votes it takes if nobody abstains. */
 export function turnoutOf(consortium: Consortium, meeting: Meeting, item: Item) {
@@ -102,29 +112,25 @@ function decideResult(consortium: Consortium, meeting: Meeting, item: Item, now:
  * Whether this meeting has just elected the person to another office that has a single holder. Nobody can have two
  * offices, so a second election would leave that office empty.
  */
-const wasElectedElsewhere = ({ items }: Meeting, { motion: { subject, office, personId } }: Item): boolean =>
-  subject === 'ELECT' &&
-  items.some(
-    ({ motion: other, result }) =>
-      result?.outcome === 'PASSED' &&
-      other.personId === personId &&
-      other.office !== undefined &&
-      other.office !== office &&
-      other.office !== 'BOARD',
-  );
+function wasElectedElsewhere({ items }: Meeting, { motion: election }: Item): boolean {
+  if (election.subject !== 'ELECT') return false;
+  return items.some(({ motion: { personId, office }, result }) => {
+    const isOtherSingleOffice = office !== undefined && office !== election.office && office !== 'BOARD';
+    return result?.outcome === 'PASSED' && personId === election.personId && isOtherSingleOffice;
+  });
+}
 
 /** Whether a candidate for the board holds another office, for which this meeting elects no successor. */
 function keepsOffice(consortium: Consortium, meeting: Meeting, { motion: { office, personId } }: Item): boolean {
-  const held = consortium.officers.get(personId!)?.office;
-  if (office !== 'BOARD' || held === undefined || held === 'BOARD') return false;
-  // Tellers' counts are confirmed in any order, so the one of a successor may follow.
-  const hasSuccessor = meeting.items.some(
-    (item) =>
-      item.motion.office === held &&
-      item.motion.personId !== personId &&
-      !item.result &&
-      (meeting.byTellers || isElectable(countWithRequirements(consortium, meeting, item))),
-  );
+  if (office !== 'BOARD' || personId === undefined) return false;
+  const heldOffice = consortium.officers.get(personId)?.office;
+  if (heldOffice === undefined || heldOffice === 'BOARD') return false;
+  const hasSuccessor = meeting.items.some((item) => {
+    const isSuccessorElection = item.motion.office === heldOffice && item.motion.personId !== personId;
+    if (!isSuccessorElection || item.result) return false;
+    // Tellers' counts are confirmed in any order, so the one of a successor may follow.
+    return meeting.byTellers || isElectable(countWithRequirements(consortium, meeting, item));
+  });
   return !hasSuccessor;
 }
 
@@ -132,19 +138,13 @@ const hasOtherOffice = (consortium: Consortium, meeting: Meeting, item: Item): b
   wasElectedElsewhere(meeting, item) || keepsOffice(consortium, meeting, item);
 
 /** The other candidates for an office at a meeting, without those who have another office. */
-const findRivals = (
-  consortium: Consortium,
-  meeting: Meeting,
-  { motion: { subject, office, personId } }: Item,
-): Item[] =>
-  subject === 'ELECT'
-    ? [...meeting.items.values()].filter(
-        (item) =>
-          item.motion.office === office &&
-          item.motion.personId !== personId &&
-          !hasOtherOffice(consortium, meeting, item),
-      )
-    : [];
+function findRivals(consortium: Consortium, meeting: Meeting, { motion: election }: Item): Item[] {
+  if (election.subject !== 'ELECT') return [];
+  return [...meeting.items.values()].filter((item) => {
+    const isRival = item.motion.office === election.office && item.motion.personId !== election.personId;
+    return isRival && !hasOtherOffice(consortium, meeting, item);
+  });
+}
 
 /** At one meeting, the candidates for an office with the most votes are elected, as many as there are seats. */
 function outcomeAgainstRivals(consortium: Consortium, meeting: Meeting, item: Item, votesFor: number): Outcome {
@@ -165,16 +165,16 @@ function rivalsFillAllSeats(
   const counts = rivals
     .map((rival) => rival.result ?? countWithRequirements(consortium, meeting, rival))
     .filter(isElectable);
-  return counts.filter(isAhead).length >= freeSeats(consortium, item.motion.office!, candidates);
+  return counts.filter(isAhead).length >= freeSeats(consortium, requireMotionField(item.motion, 'office'), candidates);
 }
 
 /** A member of the board who stands again and is not elected leaves it if others have enough votes for all seats. */
 function boardDismissalEvents(consortium: Consortium, meeting: Meeting, item: Item): ConsortiumEvent[] {
   const { office, personId } = item.motion;
-  const isOnBoard = office === 'BOARD' && consortium.officers.get(personId!)?.office === office;
-  return isOnBoard && rivalsFillAllSeats(consortium, meeting, item, () => true)
-    ? [officerDismissedEvent(consortium, personId!)]
-    : [];
+  if (office !== 'BOARD' || personId === undefined) return [];
+  const isOnBoard = consortium.officers.get(personId)?.office === 'BOARD';
+  const losesSeat = isOnBoard && rivalsFillAllSeats(consortium, meeting, item, () => true);
+  return losesSeat ? [officerDismissedEvent(consortium, personId)] : [];
 }
 
 const isElectable = ({ present, quorum, votesFor, majority }: Omit<Result, 'outcome'>): boolean =>
@@ -196,17 +196,18 @@ export function freeSeats(
 /** The events at the end of a vote: the result and, if the motion passed, its effects. */
 export function voteEnded(consortium: Consortium, meetingId: string, itemId: string, now: Instant): ConsortiumEvent[] {
   const { consortiumId, meetings } = consortium;
-  const meeting = meetings.get(meetingId)!;
-  const item = meeting.items.get(itemId)!;
+  const meeting = getOrThrow(meetings, meetingId);
+  const item = getOrThrow(meeting.items, itemId);
   const { motion, report } = item;
   const result = decideResult(consortium, meeting, item, now);
   // The result confirms the tellers' count too, unless an event of its own has done so before.
   const confirmedReport = report && !report.isConfirmed && { reportId: report.reportId };
   const ids = { consortiumId, meetingId, itemId, ...confirmedReport };
   const counted: ConsortiumEvent = { type: 'VotesCounted', data: { ...ids, ...result } };
-  return result.outcome === 'PASSED'
-    ? [counted, ...decisionEvents(consortium, { decisionId: itemId, by: 'MEETING', motion }, now)]
-    : [counted, ...(result.outcome === 'TIED' ? [] : boardDismissalEvents(consortium, meeting, item))];
+  if (result.outcome === 'PASSED')
+    return [counted, ...decisionEvents(consortium, { decisionId: itemId, by: 'MEETING', motion }, now)];
+  if (result.outcome === 'TIED') return [counted];
+  return [counted, ...boardDismissalEvents(consortium, meeting, item)];
 }
 
 /**
@@ -216,18 +217,25 @@ export function voteEnded(consortium: Consortium, meetingId: string, itemId: str
 export function outcomeOfCount(consortium: Consortium, meeting: Meeting, item: Item, now: Instant) {
   const { outcome } = item.result ?? decideResult(consortium, meeting, item, now);
   if (item.result || outcome === 'NO_QUORUM' || outcome === 'REJECTED') return outcome;
-  const group = groupOf(item);
-  const others = meeting.items.filter((other) => group && groupOf(other) === group && other !== item);
-  const isSettled = item.motion.office ? others.every(isCounted) : others.isEmpty();
+  const group = findDecisionGroup(item);
+  const relatedItems = meeting.items.filter(
+    (candidate) => group && findDecisionGroup(candidate) === group && candidate !== item,
+  );
+  const isSettled = item.motion.office ? relatedItems.every(isCounted) : relatedItems.isEmpty();
   return isSettled ? outcome : 'ENOUGH_VOTES';
 }
 
 /** Whether an item's count is final. Its result may still wait for the counts of other candidates. */
 export const isCounted = ({ report, result }: Item): boolean => result !== undefined || report?.isConfirmed === true;
 
-/** Who is elected depends on the votes for all candidates for the office, and a payout depends on the accounts. */
-const groupOf = ({ motion: { office, subject } }: Item) =>
-  office ?? (subject === 'APPROVE_ACCOUNTS' || subject === 'PAY_OUT');
+/**
+ * Some items are decided together: who is elected depends on the votes for all candidates for the office, and a payout
+ * depends on the accounts. Such items have the same group. An item that stands alone has none.
+ */
+function findDecisionGroup({ motion: { office, subject } }: Item): Office | 'ACCOUNTS_AND_PAYOUT' | undefined {
+  if (office) return office;
+  return subject === 'APPROVE_ACCOUNTS' || subject === 'PAY_OUT' ? 'ACCOUNTS_AND_PAYOUT' : undefined;
+}
 
 /**
  * The events when another person confirms the tellers' count of an item. The items of a group are decided together, in
@@ -239,16 +247,19 @@ export function countConfirmed(
   now: Instant,
 ): ConsortiumEvent[] {
   const { meetingId, itemId } = confirmed;
-  const { items } = consortium.meetings.get(meetingId)!;
-  const group = groupOf(items.get(itemId)!);
-  const others = items.filter((item, id) => group && groupOf(item) === group && id !== itemId);
-  if (!others.every(isCounted)) return [{ type: 'ReportConfirmed', data: confirmed }];
-  const undecided = items.filter(({ result }, id) => id === itemId || (others.has(id) && !result));
+  const { items } = getOrThrow(consortium.meetings, meetingId);
+  const group = findDecisionGroup(getOrThrow(items, itemId));
+  const relatedItems = items.filter((item, id) => group && findDecisionGroup(item) === group && id !== itemId);
+  if (!relatedItems.every(isCounted)) return [{ type: 'ReportConfirmed', data: confirmed }];
+  const undecided = items.filter(({ result }, id) => id === itemId || (relatedItems.has(id) && !result));
   let current = consortium;
-  return [...undecided.keys()].flatMap((id) => {
-    const events = voteEnded(current, meetingId, id, now);
-    // The events have no metadata yet, and their folds need none.
-    current = events.reduce((state, event) => evolveConsortium(state, event as RecordedConsortiumEvent), current);
-    return events;
-  });
+  const events: ConsortiumEvent[] = [];
+  for (const id of undecided.keys()) {
+    for (const event of voteEnded(current, meetingId, id, now)) {
+      events.push(event);
+      // The next item is decided on the new state. The event has no metadata yet, and its fold needs none.
+      current = evolveConsortium(current, event as RecordedConsortiumEvent);
+    }
+  }
+  return events;
 }

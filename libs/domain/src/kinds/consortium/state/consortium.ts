@@ -191,10 +191,11 @@ export type ConsortiumState = Absent | Consortium;
  * owes their price, but this does not lower the value of the shares that it kept.
  */
 export const unpaidFounderCharges = ({ shares, charges }: Pick<Consortium, 'shares' | 'charges'>, id?: EnterpriseId) =>
-  charges.filter(
-    ({ enterpriseId, open, isHeld, ...charge }) =>
-      isHeld && open.minor > 0 && (id ?? enterpriseId) === enterpriseId && charge.shares <= shares.get(enterpriseId, 0),
-  );
+  charges.filter((charge) => {
+    const isOfMember = id === undefined || charge.enterpriseId === id;
+    const isUnpaidByFounder = charge.isHeld && charge.open.minor > 0;
+    return isUnpaidByFounder && isOfMember && charge.shares <= shares.get(charge.enterpriseId, 0);
+  });
 
 /**
  * The shares of one member, or of all, that count when value is shared. A founder's shares count only as far as they
@@ -202,11 +203,12 @@ export const unpaidFounderCharges = ({ shares, charges }: Pick<Consortium, 'shar
  */
 export function sharesWithValue(consortium: Pick<Consortium, 'shares' | 'charges'>, id?: EnterpriseId): number {
   const { shares } = consortium;
-  const held = id === undefined ? sum([...shares.values()]) : shares.get(id, 0);
-  return unpaidFounderCharges(consortium, id).reduce(
-    (left, one) => left - (one.shares * one.open.minor) / one.amount.minor,
-    held,
-  );
+  let sharesThatCount = id === undefined ? sum([...shares.values()]) : shares.get(id, 0);
+  for (const charge of unpaidFounderCharges(consortium, id).values()) {
+    const unpaidShares = (charge.shares * charge.open.minor) / charge.amount.minor;
+    sharesThatCount -= unpaidShares;
+  }
+  return sharesThatCount;
 }
 
 /** `signed` and `officers` are the numbers of signatures and of officers. */

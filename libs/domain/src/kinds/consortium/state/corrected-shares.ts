@@ -10,11 +10,14 @@ export const correctableCharges = ({ charges }: Consortium, id: EnterpriseId) =>
     .filter(({ enterpriseId, isCorrectable }) => isCorrectable && enterpriseId === id)
     .sortBy(({ amount, open }, chargeId) => `${open.minor === amount.minor ? 0 : 1} ${chargeId}`);
 
-/** From now on, something else rests on the shares of this member or, without one, of all members. */
+/**
+ * Marks a member's shares as no longer correctable, because accounts, a payout or a transfer rest on their number.
+ * Without an `id`, it marks the shares of all members.
+ */
 export const withFinalShares = (consortium: Consortium, id?: EnterpriseId): Consortium => ({
   ...consortium,
   charges: consortium.charges.map((charge) =>
-    (id ?? charge.enterpriseId) === charge.enterpriseId ? { ...charge, isCorrectable: false } : charge,
+    id === undefined || id === charge.enterpriseId ? { ...charge, isCorrectable: false } : charge,
   ),
 });
 
@@ -22,10 +25,10 @@ export function withCorrectedShares(
   consortium: Consortium,
   { enterpriseId, chargeId, correctionId, shares, amount, open }: DataOfType<ConsortiumEvent, 'SharesCorrected'>,
 ): Consortium {
-  const fewer = getOrThrow(consortium.charges, chargeId).shares - shares;
+  const removedShares = getOrThrow(consortium.charges, chargeId).shares - shares;
   return {
     ...consortium,
-    shares: consortium.shares.update(enterpriseId, 0, (held) => held - fewer),
+    shares: consortium.shares.update(enterpriseId, 0, (held) => held - removedShares),
     charges: updateOrThrow(consortium.charges, chargeId, { correctionId, shares, amount, open }),
   };
 }

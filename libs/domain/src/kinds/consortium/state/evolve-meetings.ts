@@ -1,6 +1,6 @@
 // The folds of a consortium's meetings and votes.
 import { Map, OrderedMap } from 'immutable';
-import { ifSet, type EnterpriseId, type EventOf, type RecordedEventOfType } from '@jointly/kernel';
+import { ifSet, orThrow, type EnterpriseId, type EventOf, type RecordedEventOfType } from '@jointly/kernel';
 import { unchanged } from '../../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../../framework/get-or-throw';
 import type { TextEdited } from '../../../party-states/entry/events';
@@ -50,8 +50,10 @@ export const meetingFolds: MeetingFolds = {
     return withMeeting(consortium, meetingId, { opened: { statutes: { law, rules }, electorate: votes } });
   },
   ProxyGiven: (consortium, { data: { meetingId, enterpriseId, holderId } }) => {
-    const others = getOrThrow(consortium.meetings, meetingId).proxies.delete(enterpriseId);
-    return withMeeting(consortium, meetingId, { proxies: holderId ? others.set(enterpriseId, holderId) : others });
+    const otherProxies = getOrThrow(consortium.meetings, meetingId).proxies.delete(enterpriseId);
+    return withMeeting(consortium, meetingId, {
+      proxies: holderId ? otherProxies.set(enterpriseId, holderId) : otherProxies,
+    });
   },
   BallotCast: (consortium, { data: { enterpriseId, choice, ...ids } }) =>
     withItem(consortium, ids, ({ ballots }) => ({ ballots: ballots.set(enterpriseId, choice) })),
@@ -61,7 +63,9 @@ export const meetingFolds: MeetingFolds = {
   },
   ReportRejected: (consortium, { data }) => withItem(consortium, data, () => ({ report: undefined })),
   ReportConfirmed: (consortium, { data }) =>
-    withItem(consortium, data, ({ report }) => ({ report: { ...report!, isConfirmed: true } })),
+    withItem(consortium, data, ({ report }) => ({
+      report: { ...orThrow(report, 'the tellers’ report'), isConfirmed: true },
+    })),
   VotesCounted: (
     consortium,
     { data: { consortiumId: _consortium, reportId: _report, meetingId, itemId, ...result } },
@@ -81,14 +85,14 @@ const withMeeting = (consortium: Consortium, id: string, change: Partial<Meeting
   meetings: updateOrThrow(consortium.meetings, id, change),
 });
 
-interface OfItem {
+interface ItemIds {
   readonly meetingId: string;
   readonly itemId: string;
 }
 
 const withItem = (
   consortium: Consortium,
-  { meetingId, itemId }: OfItem,
+  { meetingId, itemId }: ItemIds,
   change: (item: Item) => Partial<Item>,
 ): Consortium => {
   const { items } = getOrThrow(consortium.meetings, meetingId);

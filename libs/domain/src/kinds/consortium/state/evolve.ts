@@ -1,12 +1,15 @@
 // Makes the state of a consortium from its events.
 import { Map, OrderedMap } from 'immutable';
-import { addMoney, ifSet, money, subtractMoney, type EnterpriseId, type Money } from '@jointly/kernel';
+import { addMoney, ifSet, money, subtractMoney, type EnterpriseId } from '@jointly/kernel';
 import { withUnconfirmedCommands } from '../../../authority';
 import { evolveByType, unchanged } from '../../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../../framework/get-or-throw';
-import type { ConsortiumEvent, Motion } from '../events';
-import { redemptionValue, shareCapital, withApprovedAccounts } from './share-value';
-import { sharesWithValue, type AnnualAccounts, type Consortium, type ConsortiumState, type Loan } from './consortium';
+import type { ConsortiumEvent, Motion, RecordedConsortiumEvent } from '../events';
+import { withAccounts } from './changed-accounts';
+import { withCalledGuarantee, withDebt, withRecovery } from './evolve-guarantees';
+import { requireMotionField } from './motion-field';
+import { shareCapital, withApprovedAccounts } from './share-value';
+import { sharesWithValue, type Consortium, type ConsortiumState, type Loan } from './consortium';
 import { withCorrectedShares, withCorrectedVotes, withFinalShares } from './corrected-shares';
 import { meetingFolds, withEditedMeeting } from './evolve-meetings';
 import { withExcess, withoutExcess } from './excesses';
@@ -69,20 +72,7 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
 
   ...meetingFolds,
 
-  DecisionTaken: (consortium, { data: { decisionId, by, motion }, recordedAt }) => ({
-    ...withSpendingDecision(consortium, { decisionId, by, motion }, recordedAt),
-    // Officers spend within a limit of their own, so their decisions approve nothing more.
-    ...(by === 'MEETING' && { approved: withApproved(consortium.approved, motion) }),
-    ...(motion.subject === 'BORROW' && { loans: consortium.loans.set(loanItemId(decisionId), loanFrom(motion)) }),
-    ...((motion.subject === 'PAY_OUT' || motion.subject === 'SPEND') &&
-      consortium.bookSurplus !== undefined && { bookSurplus: consortium.bookSurplus - motion.amount!.minor }),
-    ...(motion.subject === 'DISSOLVE' && { status: 'DISSOLVING' }),
-    ...(motion.subject === 'CALL_CAPITAL' && { calledUntil: motion.closesAt! }),
-    ...(by === 'OFFICERS' &&
-      (motion.subject === 'SPEND' || motion.subject === 'BORROW') && {
-        officerDecisions: (consortium.officerDecisions ?? OrderedMap<string, Motion>()).set(decisionId, motion),
-      }),
-  }),
+  DecisionTaken: withDecision,
   OfficerDecisionWithdrawn: (consortium, { data }) =>
     withoutDecision(withoutSpendingDecision(consortium, data.decisionId), data),
   SpendingNoted: (consortium, { data }) => withNotedSpending(consortium, data),
@@ -91,14 +81,8 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
     withExcess(consortium, itemId, { amount, spentAt }),
   ExcessWithdrawn: (consortium, { data }) => withoutExcess(consortium, data.itemId),
   SharesIssued: (consortium, { data }) => {
-    const {
-      enterpriseId,
-      shares,
-      chargeId,
-      called,
-      held,
-      amount = multiplyMoney(sharePrice(consortium), shares),
-    } = data;
+    const { enterpriseId, shares, chargeId, called, held } = data;
+    const amount = data.amount ?? multiplyMoney(sharePrice(consortium), shares);
     const charge = { enterpriseId, shares, isHeld: held === true, amount, open: amount, isCorrectable: !called };
     return {
       // Shares for called capital need no signature, so a signature for other shares stays.
@@ -115,11 +99,16 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
   }),
   SharesTransferred: (consortium, { data: { enterpriseId, sellerId, shares } }) => {
     const withoutBuyerSignature = withoutSignature(withFinalShares(consortium, sellerId), enterpriseId);
-    const left = getOrThrow(consortium.shares, sellerId) - shares;
-    const sold = left > 0 ? consortium.shares.set(sellerId, left) : consortium.shares.delete(sellerId);
+    const sellerShares = getOrThrow(consortium.shares, sellerId) - shares;
+    const sharesAfterSale =
+      sellerShares > 0 ? consortium.shares.set(sellerId, sellerShares) : consortium.shares.delete(sellerId);
     // A member that has sold all its shares has left already, so nothing is paid back at the end of its notice.
-    const leaving = left > 0 ? consortium.leaving : consortium.leaving.delete(sellerId);
-    return { ...withoutBuyerSignature, leaving, shares: sold.update(enterpriseId, 0, (held) => held + shares) };
+    const leaving = sellerShares > 0 ? consortium.leaving : consortium.leaving.delete(sellerId);
+    return {
+      ...withoutBuyerSignature,
+      leaving,
+      shares: sharesAfterSale.update(enterpriseId, 0, (held) => held + shares),
+    };
   },
   LeaveAnnounced: (consortium, { data: { enterpriseId, leavesAt } }) => ({
     ...consortium,
@@ -139,7 +128,8 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
     }),
     // The charges stay, since a payment can still bounce.
     charges: unpaid.reduce(
-      (all, { chargeId, paid }) => updateOrThrow(all, chargeId, { amount: paid, open: money(0, paid.currency) }),
+      (charges, { chargeId, paid }) =>
+        updateOrThrow(charges, chargeId, { amount: paid, open: money(0, paid.currency) }),
       withFinalShares(consortium, enterpriseId).charges,
     ),
     shares: consortium.shares.delete(enterpriseId),
@@ -147,7 +137,7 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
     redeemed: consortium.redeemed.set(redemptionId, {
       enterpriseId,
       amount,
-      // Without those that a founder has not paid for.
+      // Shares that a founder has not paid for are left out.
       shares: sharesWithValue(consortium, enterpriseId),
     }),
   }),
@@ -179,37 +169,9 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
     return withDebt({ ...consortium, earlierGuarantees: earlierGuarantees.set(data.guaranteeId, earlier) }, data);
   },
   GuaranteedDebtCorrected: (consortium, { data }) => withDebt(consortium, data),
-  GuaranteeCalled: (consortium, { data: { guaranteeId, amount, open: claimed, reserves, perShare } }) => ({
-    ...withAccounts(consortium, ({ netAssets }) => ({
-      netAssets: subtractMoney(netAssets, claimed),
-      reserves,
-      perShare,
-    })),
-    guarantees: updateOrThrow(consortium.guarantees, guaranteeId, {
-      claimed,
-      loss: { all: claimed.minor, fromReserves: (consortium.accounts?.reserves.minor ?? 0) - reserves.minor },
-    }),
-    claims: [
-      ...(consortium.claims ?? []),
-      { guaranteeId, amount, perShareBefore: redemptionValue(consortium, 1), forfeit: consortium.forfeit },
-    ],
-    forfeit: undefined,
-  }),
+  GuaranteeCalled: (consortium, { data }) => withCalledGuarantee(consortium, data),
   GuaranteeClaimWithdrawn: withoutLastClaim,
-  /** What the member pays goes to the reserves until they have back what they bore. The rest belongs to the members. */
-  GuaranteeRecovered: (consortium, { data: { guaranteeId, amount, open: claimed } }) => {
-    const { all, fromReserves } = getOrThrow(consortium.guarantees, guaranteeId).loss!;
-    const returnedWhenOpen = (open: number): number => Math.min(fromReserves, all - open);
-    const returnedBefore = returnedWhenOpen(claimed.minor + amount.minor);
-    const toReserves = money(returnedWhenOpen(claimed.minor) - returnedBefore, amount.currency);
-    return {
-      ...withAccounts(consortium, ({ netAssets, reserves }) => ({
-        netAssets: addMoney(netAssets, amount),
-        reserves: addMoney(reserves, toReserves),
-      })),
-      guarantees: updateOrThrow(consortium.guarantees, guaranteeId, { claimed }),
-    };
-  },
+  GuaranteeRecovered: (consortium, { data }) => withRecovery(consortium, data),
   OfficerElected: (consortium, { data: { personId, office, electionId } }) => ({
     ...consortium,
     officers: consortium.officers.set(personId, { office, electionId }),
@@ -221,6 +183,30 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
 /** Also keeps, as `words`, the commands from signed papers that another person still has to confirm. */
 export const evolveConsortium = withUnconfirmedCommands(evolveConsortiumEvents);
 
+function withDecision(
+  consortium: Consortium,
+  { data, recordedAt }: RecordedConsortiumEvent<'DecisionTaken'>,
+): Consortium {
+  const { decisionId, by, motion } = data;
+  const { subject } = motion;
+  const { approved, loans, bookSurplus, officerDecisions } = consortium;
+  const lowersSurplus = (subject === 'PAY_OUT' || subject === 'SPEND') && bookSurplus !== undefined;
+  const canBeWithdrawn = by === 'OFFICERS' && (subject === 'SPEND' || subject === 'BORROW');
+
+  let next = withSpendingDecision(consortium, { decisionId, by, motion }, recordedAt);
+  // Officers spend within a limit of their own, so their decisions approve nothing more.
+  if (by === 'MEETING') next = { ...next, approved: withApproved(approved, motion) };
+  if (subject === 'BORROW') next = { ...next, loans: loans.set(loanItemId(decisionId), loanFrom(motion)) };
+  if (lowersSurplus) next = { ...next, bookSurplus: bookSurplus - requireMotionField(motion, 'amount').minor };
+  if (subject === 'DISSOLVE') next = { ...next, status: 'DISSOLVING' };
+  if (subject === 'CALL_CAPITAL') next = { ...next, calledUntil: requireMotionField(motion, 'closesAt') };
+  if (canBeWithdrawn) {
+    const earlierDecisions = officerDecisions ?? OrderedMap<string, Motion>();
+    next = { ...next, officerDecisions: earlierDecisions.set(decisionId, motion) };
+  }
+  return next;
+}
+
 /** A smaller amount does not replace a larger one that was approved before, since the money may be spent already. */
 function withApproved(approved: Consortium['approved'], { assetId, purchaseId, actionId, amount }: Motion) {
   const spentOn = assetId ?? purchaseId ?? actionId;
@@ -228,40 +214,13 @@ function withApproved(approved: Consortium['approved'], { assetId, purchaseId, a
   return isMore ? approved.set(spentOn, amount) : approved;
 }
 
-const loanFrom = ({ supplierId, amount, dueAt }: Motion): Loan => ({
-  supplierId: supplierId!,
-  amount: amount!,
-  dueAt: dueAt!,
+const loanFrom = (motion: Motion): Loan => ({
+  supplierId: requireMotionField(motion, 'supplierId'),
+  amount: requireMotionField(motion, 'amount'),
+  dueAt: requireMotionField(motion, 'dueAt'),
 });
-
-/** A guarantee ends when nothing is owed any more. */
-function withDebt(consortium: Consortium, { guaranteeId, debt }: { guaranteeId: string; debt: Money }): Consortium {
-  const { guarantees, earlierGuarantees = Map() } = consortium;
-  const guarantee = { ...getOrThrow(earlierGuarantees, guaranteeId), debt };
-  return {
-    ...consortium,
-    guarantees: debt.minor === 0 ? guarantees.delete(guaranteeId) : guarantees.set(guaranteeId, guarantee),
-  };
-}
 
 const withoutSignature = (consortium: Consortium, enterprise: EnterpriseId): Consortium => ({
   ...consortium,
   signatures: consortium.signatures.delete(enterprise),
 });
-
-/** Changes the accounts. Before the first ones, the consortium's value is its capital. */
-const withAccounts = (
-  consortium: Consortium,
-  change: (accounts: AnnualAccounts) => Partial<AnnualAccounts>,
-): Consortium => {
-  const shares = sharesWithValue(consortium);
-  const perShare = sharePrice(consortium);
-  const nothing = money(0, consortium.currency);
-  const accounts = consortium.accounts ?? {
-    netAssets: multiplyMoney(perShare, shares),
-    reserves: nothing,
-    perShare,
-    shares,
-  };
-  return { ...withFinalShares(consortium), accounts: { ...accounts, ...change(accounts) } };
-};

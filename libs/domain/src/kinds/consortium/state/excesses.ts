@@ -1,4 +1,5 @@
-// Expenses above the officers' limit, and what meetings said about them.
+// An excess is the part of an expense that is above the officers' limit. It goes onto the next agenda, where the
+// members approve it or not.
 import { OrderedMap } from 'immutable';
 import { sumMoney } from '@jointly/kernel';
 import type { Motion, RecordedConsortiumEvent } from '../events';
@@ -6,22 +7,23 @@ import type { ExcessStatus } from '../events/enums';
 import type { Consortium, Excess } from './consortium';
 
 /** An excess waits again if its meeting is called off or has no quorum. */
-function statusOf({ meetings }: Consortium, { meetingId = '' }: Excess): ExcessStatus {
+function findExcessStatus({ meetings }: Consortium, { meetingId = '' }: Excess): ExcessStatus {
   const item = meetings.get(meetingId)?.items.find(({ motion }) => motion.subject === 'APPROVE_EXCESS');
   if (!item || item.result?.outcome === 'NO_QUORUM') return 'WAITING';
   if (!item.result) return 'ON_AGENDA';
   return item.result.outcome === 'PASSED' ? 'APPROVED' : 'NOT_APPROVED';
 }
 
-/** The excesses whose expenses stand, the oldest first. */
+/** Lists the excesses whose expenses were not reversed, the oldest first. */
 export const listExcesses = (consortium: Consortium) =>
   [...(consortium.excesses ?? [])]
     .filter(([, { isWithdrawn }]) => !isWithdrawn)
-    .map(([itemId, excess]) => ({ itemId, ...excess, status: statusOf(consortium, excess) }));
+    .map(([itemId, excess]) => ({ itemId, ...excess, status: findExcessStatus(consortium, excess) }));
 
 /** The item that the next agenda gets, if any excess waits. */
 export function excessMotions(consortium: Consortium): Motion[] {
-  const amounts = listExcesses(consortium).flatMap(({ status, amount }) => (status === 'WAITING' ? amount : []));
+  const waiting = listExcesses(consortium).filter(({ status }) => status === 'WAITING');
+  const amounts = waiting.map(({ amount }) => amount);
   return amounts.length === 0 ? [] : [{ subject: 'APPROVE_EXCESS', amount: sumMoney(amounts, consortium.currency) }];
 }
 
@@ -32,7 +34,7 @@ export function withExcessesOnAgenda(
 ): Consortium {
   if (!consortium.excesses || !items.some(({ motion }) => motion.subject === 'APPROVE_EXCESS')) return consortium;
   const excesses = consortium.excesses.map((excess) =>
-    statusOf(consortium, excess) === 'WAITING' ? { ...excess, meetingId } : excess,
+    findExcessStatus(consortium, excess) === 'WAITING' ? { ...excess, meetingId } : excess,
   );
   return { ...consortium, excesses };
 }

@@ -20,15 +20,16 @@ export function amountPerShare(consortium: Consortium, minor: number, shares: nu
 }
 
 /**
- * The amount that is paid back for a member's shares: their value in the last annual accounts, or their price if there are none yet.
+ * The amount that is paid back for a member's shares: their value in the last annual accounts, or their price if there
+ * are no accounts yet.
  */
 export const redemptionValue = (consortium: Consortium, shares: number): Money =>
   multiplyMoney(consortium.accounts?.perShare ?? sharePrice(consortium), shares);
 
 /** The shares that were paid back since the last annual accounts, and what was paid for them in minor units. */
 function redeemedSinceAccounts({ redeemed }: Consortium): { shares: number; minor: number } {
-  const all = [...redeemed.values()];
-  return { shares: sumBy(all, ({ shares }) => shares), minor: sumAmounts(all) };
+  const redemptions = [...redeemed.values()];
+  return { shares: sumBy(redemptions, ({ shares }) => shares), minor: sumAmounts(redemptions) };
 }
 
 /**
@@ -61,15 +62,14 @@ function newReserves(consortium: Consortium, assets: number, shares: number): nu
   const { accounts: lastAccounts, currency } = consortium;
   const reservedPart = ruleOn(consortium, 'RESERVED_SURPLUS');
   const limit = ruleOn(consortium, 'RESERVES_UP_TO');
-  const before = lastAccounts?.reserves.minor ?? 0;
+  const reservesBefore = lastAccounts?.reserves.minor ?? 0;
   const issued = multiplyMoney(sharePrice(consortium), shares - (lastAccounts?.shares ?? 0));
   const earnings = assets - (lastAccounts?.netAssets.minor ?? 0) - issued.minor;
-  if (!reservedPart || earnings <= 0) return before;
+  if (!reservedPart || earnings <= 0) return reservesBefore;
   const highestReserves = limit ? fractionOfAmount(shareCapital(consortium), limit).minor : Infinity;
-  return Math.max(
-    before,
-    Math.min(before + fractionOfAmount(money(earnings, currency), reservedPart).minor, highestReserves),
-  );
+  const addedReserves = fractionOfAmount(money(earnings, currency), reservedPart).minor;
+  const cappedReserves = Math.min(reservesBefore + addedReserves, highestReserves);
+  return Math.max(reservesBefore, cappedReserves);
 }
 
 /**

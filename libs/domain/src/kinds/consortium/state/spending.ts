@@ -1,4 +1,5 @@
-// The folds of a consortium's budget, and of what is counted against it.
+// The folds of a consortium's budget, and of what is counted against it. `spending.byThing` holds, for each joint
+// action and each own expense, how much was ordered, paid in advance and billed, in minor units.
 import { Set } from 'immutable';
 import type { Instant } from '@jointly/kernel';
 import { coveredByBudgets } from '../../../book-owner/budget';
@@ -8,21 +9,21 @@ import type { Consortium } from './consortium';
 
 const nothingSpent: Spent = { ordered: 0, advanced: 0, billed: 0, assumed: 0, before: 0 };
 
-/** Whether the id is that of an own expense, and not of a joint action. */
-export const isOwnExpense = (on: string): boolean => /^(item|decision)_/.test(on);
+/** Whether the id is that of an own expense, and not of a joint action. It then begins with `item_` or `decision_`. */
+export const isOwnExpense = (spentOn: string): boolean => /^(item|decision)_/.test(spentOn);
 
 /** Spending is counted from the first decision that needs it. Assets that were approved before count as bought. */
 function withCounting(consortium: Consortium, since: Instant) {
   const byThing = consortium.approved
-    .filter((_amount, on) => on.startsWith('asset_'))
+    .filter((_amount, spentOn) => spentOn.startsWith('asset_'))
     .map(({ minor }): Spent => ({ ...nothingSpent, assumed: minor }));
   return { ...consortium, spending: consortium.spending ?? { since, causes: Set<string>(), byThing } };
 }
 
-function withSpent(consortium: Consortium, on: string, change: (spent: Spent) => Partial<Spent>): Consortium {
+function withSpent(consortium: Consortium, spentOn: string, change: (spent: Spent) => Partial<Spent>): Consortium {
   const { spending } = consortium;
   if (!spending) return consortium;
-  const byThing = spending.byThing.update(on, nothingSpent, (spent) => ({ ...spent, ...change(spent) }));
+  const byThing = spending.byThing.update(spentOn, nothingSpent, (spent) => ({ ...spent, ...change(spent) }));
   return { ...consortium, spending: { ...spending, byThing } };
 }
 
@@ -30,8 +31,8 @@ function withSpent(consortium: Consortium, on: string, change: (spent: Spent) =>
 function withBudget(former: Consortium, budget: NonNullable<Consortium['budget']>, now: Instant): Consortium {
   const consortium = withCounting(former, now);
   const byThing = consortium.spending.byThing
-    .filter(({ ordered }, on) => !isOwnExpense(on) || ordered > 0)
-    .map((spent, on) => ({ ...spent, before: coveredByBudgets(consortium, on) }));
+    .filter(({ ordered }, spentOn) => !isOwnExpense(spentOn) || ordered > 0)
+    .map((spent, spentOn) => ({ ...spent, before: coveredByBudgets(consortium, spentOn) }));
   return { ...consortium, budget, spending: { ...consortium.spending, byThing } };
 }
 
@@ -53,21 +54,21 @@ export const withoutSpendingDecision = (consortium: Consortium, decisionId: stri
 
 type Noted = RecordedConsortiumEvent<'SpendingNoted'>['data'];
 
-function changeOf({ on, stage, amount: { minor } }: Noted, spent: Spent): Partial<Spent> {
+function addNotedAmount({ on: spentOn, stage, amount: { minor } }: Noted, spent: Spent): Partial<Spent> {
   if (stage === 'ADVANCED') return { advanced: spent.advanced + minor };
   if (stage === 'ACQUIRED') return { billed: spent.billed + minor, assumed: 0 };
   // The bill of an own expense takes the place of its waiting entry.
-  if (stage === 'BILLED') return { billed: spent.billed + minor, ...(isOwnExpense(on) && { ordered: 0 }) };
+  if (stage === 'BILLED') return { billed: spent.billed + minor, ...(isOwnExpense(spentOn) && { ordered: 0 }) };
   return { ordered: minor };
 }
 
 export function withNotedSpending(consortium: Consortium, noted: Noted): Consortium {
   const { spending } = consortium;
-  const { on, causeId, aboveLimit } = noted;
+  const { on: spentOn, causeId, aboveLimit } = noted;
   if (!spending) return consortium;
   const counted = { ...consortium, spending: { ...spending, causes: spending.causes.add(causeId) } };
-  return withSpent(counted, on, (spent) => ({
-    ...changeOf(noted, spent),
+  return withSpent(counted, spentOn, (spent) => ({
+    ...addNotedAmount(noted, spent),
     ...(aboveLimit && { excess: aboveLimit.minor }),
   }));
 }

@@ -1,5 +1,5 @@
 // Applies the rules of statutes, and compares them with the law.
-import { money, type Money, type Refusal } from '@jointly/kernel';
+import { money, orThrow, type Money, type Refusal } from '@jointly/kernel';
 import { refusal } from '../refusals';
 import type { Subject, Rule, RuleName } from '../../../book-owner/schemas';
 import type { Statutes } from '../../../book-owner/state';
@@ -8,15 +8,15 @@ import type { Consortium } from './consortium';
 
 /** A rule that statutes must contain before anybody signs them. */
 export const neededRule = (statutes: Statutes, rule: RuleName, subject?: Subject): Rule =>
-  ruleOn(statutes, rule, subject)!;
+  orThrow(ruleOn(statutes, rule, subject), 'a required rule of the statutes');
 
 /** The rule's fraction of `whole`. */
-function partOf(whole: number, rule: Pick<Rule, 'value'>) {
+function applyFraction(whole: number, rule: Pick<Rule, 'value'>) {
   const [numerator, denominator] = toFraction(rule);
   return numerator.times(whole).div(denominator);
 }
 
-export const ruleValue = (rule: Pick<Rule, 'value'>): number => partOf(1, rule).toNumber();
+export const ruleValue = (rule: Pick<Rule, 'value'>): number => applyFraction(1, rule).toNumber();
 
 /**
  * Compares `part` with the rule's fraction of `whole` exactly: 20 of 30 are two thirds. The result is negative if
@@ -28,11 +28,11 @@ export function compareWithRule(part: number, whole: number, rule: Pick<Rule, 'v
 }
 
 /** The smallest number that reaches the rule's fraction of `whole`: two thirds of 30 are 20, and of 31 they are 21. */
-export const fewestThatReach = (whole: number, rule: Rule): number => partOf(whole, rule).ceil().toNumber();
+export const fewestThatReach = (whole: number, rule: Rule): number => applyFraction(whole, rule).ceil().toNumber();
 
 /** The rule's fraction of an amount, rounded down. */
 export const fractionOfAmount = ({ minor, currency }: Money, rule: Pick<Rule, 'value'>): Money =>
-  money(partOf(minor, rule).floor().toNumber(), currency);
+  money(applyFraction(minor, rule).floor().toNumber(), currency);
 
 /** `shares` can be a fraction, since a founder's shares count only as far as they are paid. */
 export const multiplyMoney = ({ minor, currency }: Money, shares: number): Money =>
@@ -77,14 +77,18 @@ const limitedByMaximum: readonly RuleName[] = [
 /** The rules whose value is an amount of money. */
 const rulesWithAmounts: readonly RuleName[] = ['SHARE_PRICE', 'LEAST_CAPITAL', 'OFFICERS_UP_TO'];
 
-function isLooser(rule: Rule, lawRule: Rule, statutes: Priced): boolean {
+/** The result is negative if the rule's value is below the law's, and positive if it is above. */
+function compareWithLaw(rule: Rule, lawRule: Rule, statutes: Priced): number {
+  if (rulesWithAmounts.includes(rule.rule)) return inMajor(rule, statutes).cmp(inMajor(lawRule, statutes));
   const [numerator, denominator] = toFraction(rule);
   const [lawNumerator, lawDenominator] = toFraction(lawRule);
   // Two fractions are compared by multiplying each numerator with the other's denominator.
-  const [inStatutes, bound] = rulesWithAmounts.includes(rule.rule)
-    ? [inMajor(rule, statutes), inMajor(lawRule, statutes)]
-    : [numerator.times(lawDenominator), lawNumerator.times(denominator)];
-  return limitedByMaximum.includes(rule.rule) ? inStatutes.gt(bound) : inStatutes.lt(bound);
+  return numerator.times(lawDenominator).cmp(lawNumerator.times(denominator));
+}
+
+function isLooser(rule: Rule, lawRule: Rule, statutes: Priced): boolean {
+  const order = compareWithLaw(rule, lawRule, statutes);
+  return limitedByMaximum.includes(rule.rule) ? order > 0 : order < 0;
 }
 
 /** The refusal if statutes are less strict than the law. */
@@ -101,15 +105,19 @@ export function lawRefusal(statutes: Priced): Refusal | undefined {
 const betterIfSmaller: readonly RuleName[] = ['SHARE_PRICE', 'EXIT_NOTICE_DAYS', 'EXIT_PAID_DAYS', 'OFFICERS_UP_TO'];
 const betterIfLarger: readonly RuleName[] = ['FEWEST_MEMBERS', 'LEAST_CAPITAL', 'NOTICE_DAYS'];
 
+/** A rule's value as a decimal. An amount of money is in major units of the association's currency. */
+const toComparableValue = (statutes: Priced, rule: Rule) =>
+  rulesWithAmounts.includes(rule.rule) ? inMajor(rule, statutes) : applyFraction(1, rule);
+
 /** Whether a founder can lose by the new statutes. Any change of a rule such as the majority can be a loss to somebody. */
 export const isDisadvantage = (before: Priced, after: Priced): boolean =>
   after.rules.some((rule) => {
     const former = ruleOn(before, rule.rule, rule.subject);
     if (!former) return true;
-    const valueIn = (statutes: Priced, one: Rule) =>
-      rulesWithAmounts.includes(one.rule) ? inMajor(one, statutes) : partOf(1, one);
-    const order = valueIn(after, rule).cmp(valueIn(before, former));
-    return order !== 0 && !(order < 0 ? betterIfSmaller : betterIfLarger).includes(rule.rule);
+    const order = toComparableValue(after, rule).cmp(toComparableValue(before, former));
+    if (order === 0) return false;
+    const harmlessRules = order < 0 ? betterIfSmaller : betterIfLarger;
+    return !harmlessRules.includes(rule.rule);
   });
 
 /** The rules with some of them replaced. */

@@ -26,11 +26,12 @@ export function withoutDecision(
   { decisionId, motion: { subject, amount } }: RecordedConsortiumEvent<'OfficerDecisionWithdrawn'>['data'],
 ): Consortium {
   const { loans, bookSurplus } = consortium;
+  const restoresSurplus = subject === 'SPEND' && amount !== undefined && bookSurplus !== undefined;
   return {
     ...consortium,
     officerDecisions: officerDecisions.delete(decisionId),
     loans: loans.delete(loanItemId(decisionId)),
-    ...(subject === 'SPEND' && amount && bookSurplus !== undefined && { bookSurplus: bookSurplus + amount.minor }),
+    ...(restoresSurplus && { bookSurplus: bookSurplus + amount.minor }),
   };
 }
 
@@ -38,12 +39,11 @@ export function withoutLastClaim(consortium: Consortium): Consortium {
   const { claims = [], guarantees, earlierGuarantees = Map(), accounts, currency } = consortium;
   const claim = claims.at(-1);
   if (!claim || !accounts) return consortium;
-  const { claimed = money(0, currency), loss = { all: 0, fromReserves: 0 } } = getOrThrow(
-    guarantees,
-    claim.guaranteeId,
-  );
+  const guarantee = getOrThrow(guarantees, claim.guaranteeId);
+  const { claimed = money(0, currency), loss = { all: 0, fromReserves: 0 } } = guarantee;
   // What the member has repaid is back in the net assets and the reserves already.
-  const toReserves = Math.max(0, loss.fromReserves - (loss.all - claimed.minor));
+  const repaid = loss.all - claimed.minor;
+  const toReserves = Math.max(0, loss.fromReserves - repaid);
   return {
     ...withSharesBack(consortium, claim),
     claims: claims.slice(0, -1),
