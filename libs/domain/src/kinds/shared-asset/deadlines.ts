@@ -1,5 +1,5 @@
 // What happens to an asset at fixed times: requests lapse, returns become overdue, maintenance is due.
-import { daysAfter, type Deadline, type Instant } from '@jointly/kernel';
+import { daysAfter, orThrow, type Deadline, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { requireExisting } from '../../framework/existing';
 import { feeFor, billEvents } from './rules/billing';
@@ -16,18 +16,19 @@ import { bookingIds, currentUse, firstDay, minutesOf } from './state/bookings';
 import { otherUse } from './rules/excuses';
 import { findContinuation, findUseToContinue } from './rules/extension';
 import { invoiceDue, invoiceEvent } from './rules/monthly-invoice';
+import { requireUsage } from './state/usage';
 
 /** The next deadlines that change a shared asset without a command. */
-export const assetDeadlines = (state: SharedAssetState): readonly Deadline[] =>
-  state.status === 'ABSENT'
-    ? []
-    : [
-        ...nextOnAgenda(state),
-        ...joiningDeadlines(state),
-        ...upkeepDeadlines(state),
-        ...depreciationDue(state),
-        ...invoiceDue(state),
-      ];
+export function assetDeadlines(state: SharedAssetState): readonly Deadline[] {
+  if (state.status === 'ABSENT') return [];
+  return [
+    ...nextOnAgenda(state),
+    ...joiningDeadlines(state),
+    ...upkeepDeadlines(state),
+    ...depreciationDue(state),
+    ...invoiceDue(state),
+  ];
+}
 
 /**
  * The agenda has the bookings with a deadline, by day. This returns the deadlines of its first day only, since a full
@@ -37,14 +38,15 @@ function nextOnAgenda(asset: Asset): Deadline[] {
   const { agenda, bookings } = asset;
   const day = firstDay(agenda);
   const ids = day === undefined ? undefined : agenda.get(day);
-  return [...(ids ?? [])].map((id) => deadlineOf(asset, getOrThrow(bookings, id)));
+  return [...(ids ?? [])].map((id) => buildBookingDeadline(asset, getOrThrow(bookings, id)));
 }
 
-/** If the enterprise still has the asset from its last booking, nobody waits for a hand-over. */
-const deadlineOf = (asset: Asset, booking: Booking): Deadline => ({
-  name: `${nextDeadlineKind(booking)}:${booking.bookingId}`,
-  due: booking.cutOffPassed && findUseToContinue(asset, booking) ? booking.start : booking.dueAt!,
-});
+/** If the enterprise still has the asset from its last booking, nobody waits for a hand-over: the use goes on. */
+function buildBookingDeadline(asset: Asset, booking: Booking): Deadline {
+  const continuesUse = booking.cutOffPassed && findUseToContinue(asset, booking);
+  const due = continuesUse ? booking.start : orThrow(booking.dueAt, 'the deadline of a booking');
+  return { name: `${nextDeadlineKind(booking)}:${booking.bookingId}`, due };
+}
 
 /**
  * The next deadline of a booking. Until `hold`, the enterprise can confirm a slot that is held for it. Until `cutoff`,
@@ -112,7 +114,7 @@ function bookingDeadlineEvents(asset: Asset, booking: Booking, kind: Kind, now: 
       return [{ type: 'WaitlistLeft', data: { ...ids, cause: 'TIME_CAME' } }];
     case 'review':
       // The time to pay begins when the bill is recorded.
-      return billEvents(asset, booking, now, { billedAt: booking.usage!.reviewEndsAt });
+      return billEvents(asset, booking, now, { billedAt: requireUsage(booking).reviewEndsAt });
   }
 }
 
@@ -129,12 +131,13 @@ function notHandedOver(asset: Asset, booking: Booking, now: Instant): SharedAsse
   const waited = { start, end: booking.noShowAt };
   const alternatives = nextFreeSlots(asset, start, end, now);
   const { downtime } = asset;
-  if ((downtime && !allActForEnterprise(asset, booking, downtime.reporters)) || minutesDown(asset, booking, waited) > 0)
+  const isReportedByOthers = downtime !== undefined && !allActForEnterprise(asset, booking, downtime.reporters);
+  if (isReportedByOthers || minutesDown(asset, booking, waited) > 0)
     return [bookingDisplacedEvent(asset, booking, 'DOWNTIME', downtime?.downtimeId, alternatives)];
-  const before = currentUse(asset) ?? otherUse(asset, booking, waited);
+  const previousUse = currentUse(asset) ?? otherUse(asset, booking, waited);
   // A use as booked ends at this very moment at the latest.
-  if (before && !before.usage!.isAsBooked)
-    return [bookingDisplacedEvent(asset, booking, 'LATE_RETURN', before.bookingId, alternatives)];
+  if (previousUse && !requireUsage(previousUse).isAsBooked)
+    return [bookingDisplacedEvent(asset, booking, 'LATE_RETURN', previousUse.bookingId, alternatives)];
   if (booking.isBilledAsBooked)
     return [{ type: 'AssetHandedOver', data: { ...ids, ...asBooked, at: start, countsAsKept: true } }];
   return [{ type: 'BookingMissed', data: ids }, ...feeFor(asset, booking, 'NO_SHOW', now)];
@@ -144,7 +147,7 @@ function notHandedOver(asset: Asset, booking: Booking, now: Instant): SharedAsse
 function notReturned(asset: Asset, booking: Booking): SharedAssetEvent {
   const ids = bookingIds(asset, booking);
   const at = booking.end;
-  if (!booking.usage!.isAsBooked) return { type: 'ReturnOverdue', data: ids };
+  if (!requireUsage(booking).isAsBooked) return { type: 'ReturnOverdue', data: ids };
   const times = {
     usedMinutes: minutesOf(booking),
     lateMinutes: 0,

@@ -17,7 +17,8 @@ import type { Asset } from './state/asset';
 /**
  * The facts of a shared asset, from which the indicators are computed. Those about charges and payments follow from the
  * events of the accounts. Damage is a claim and has no facts before a decision. The registration has none either, so
- * the asset exists before every event that has some.
+ * the asset exists before every event that has some. Each entry is a function in `facts/` that returns the facts of its
+ * event, given the asset as it was before.
  */
 export const sharedAssetFacts: FactTable<Asset, SharedAssetEvent> = {
   AssetRegistered: noFacts,

@@ -29,16 +29,30 @@ const bookingProposal = ({ assetId, bookingId, enterpriseId }: BookingIds): Prop
 
 /** The asset's rules for every booking, which the event repeats. The approval does not change them. */
 const standingTerms = [
-  ...(['member', 'quotaPeriod', 'rulesVersion', 'cutOffAt', 'graceEndsAt', 'noShowAt', 'lateReleaseOutcome'] as const),
-  ...(['returnGraceHours', 'paymentDueDays', 'reference', 'isBilledAsBooked', 'isInvoicedMonthly'] as const),
-];
+  'member',
+  'quotaPeriod',
+  'rulesVersion',
+  'cutOffAt',
+  'graceEndsAt',
+  'noShowAt',
+  'lateReleaseOutcome',
+  'returnGraceHours',
+  'paymentDueDays',
+  'reference',
+  'isBilledAsBooked',
+  'isInvoicedMonthly',
+] as const;
 
-function wrongRateOf(asset: Asset, baselineId: string) {
+function findReplacedRate(asset: Asset, baselineId: string) {
   const rate = asset.baselines.get(baselineId);
   return rate && findWrongRate(asset, rate);
 }
 
-/** What a second person decides on in a shared asset. */
+/**
+ * What a second person decides on in a shared asset. `opened` names the events that begin a proposal, and `approved`,
+ * `rejected`, `calledOff` and `lapsed` those that end it. `changes` (by event) and `changesOfPapers` (by command) say
+ * what that person is shown: the values `before` the change, and its `effects`. A field that is `undefined` is hidden.
+ */
 export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
   opened: {
     HireBaselineDeclared: ({ assetId, baselineId: id }) => ({
@@ -90,9 +104,9 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
   changes: {
     HireBaselineDeclared: {
       leftOut: ['declaredBy', 'corrects'],
-      effects: ({ baselineId }, asset) => ({ isAfterUse: wrongRateOf(asset, baselineId)?.isCompared }),
+      effects: ({ baselineId }, asset) => ({ isAfterUse: findReplacedRate(asset, baselineId)?.isCompared }),
       before: ({ baselineId }, asset) => {
-        const { rate, per } = wrongRateOf(asset, baselineId) ?? {};
+        const { rate, per } = findReplacedRate(asset, baselineId) ?? {};
         return { rate, per };
       },
     },
@@ -134,27 +148,27 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       before: (_, { kind, meterUnit, owner, shareCapital }) => ({ kind, meterUnit, owner, shareCapital }),
     },
     SetTariff: {
-      effects: (said, asset, now) => ({
-        ...describeTariffCorrection(asset, said, now),
-        ...withoutIdlePrice(asset, said),
+      effects: (paper, asset, now) => ({
+        ...describeTariffCorrection(asset, paper, now),
+        ...withoutIdlePrice(asset, paper),
       }),
-      before: (said, asset, now) => ({
-        ...(findTariff(asset, said['corrects'] as string | undefined) ?? tariffAt(asset, now)),
-        ...withoutIdlePrice(asset, said),
+      before: (paper, asset, now) => ({
+        ...(findTariff(asset, paper['corrects'] as string | undefined) ?? tariffAt(asset, now)),
+        ...withoutIdlePrice(asset, paper),
         tariffId: undefined,
         startsAt: undefined,
       }),
     },
     RecordPastUse: {
-      effects: (said, asset, now) => ({
+      effects: (paper, asset, now) => ({
         corrects: undefined,
-        isCorrection: said['corrects'] && true,
-        bill: quoteEntry(asset, said, now),
-        wrongBill: changesUser(asset, said) ? money(0, asset.currency) : undefined,
+        isCorrection: paper['corrects'] && true,
+        bill: quoteEntry(asset, paper, now),
+        wrongBill: changesUser(asset, paper) ? money(0, asset.currency) : undefined,
       }),
-      before: (said, asset) => {
-        const { bill, ...use } = describeUse(asset, said['corrects']);
-        return { ...use, [changesUser(asset, said) ? 'wrongBill' : 'bill']: bill };
+      before: (paper, asset) => {
+        const { bill, ...use } = describeUse(asset, paper['corrects']);
+        return { ...use, [changesUser(asset, paper) ? 'wrongBill' : 'bill']: bill };
       },
     },
     WithdrawUse: {
@@ -166,9 +180,9 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       before: ({ bookingId }, asset) => ({ bill: describeUse(asset, bookingId).bill }),
     },
     ChangeBooking: {
-      effects: (said, asset, now) => {
-        const booking = asset.bookings.get(said['bookingId'] as string);
-        const quote = booking && quoteChange(asset, booking, said as Slot, now);
+      effects: (paper, asset, now) => {
+        const booking = asset.bookings.get(paper['bookingId'] as string);
+        const quote = booking && quoteChange(asset, booking, paper as Slot, now);
         return { bookingId: undefined, isLateRelease: quote?.isLate || undefined, lateReleaseFee: quote?.fee };
       },
       before: ({ bookingId }, { bookings }) => {

@@ -11,12 +11,12 @@ import { usesOfNextInvoice } from './state/uninvoiced';
 type UseEvent = RecordedSharedAssetEvent<'UseCorrected' | 'UseCorrectedFromLogbook' | 'UseEntered'>;
 
 const tookPartAtStart = (asset: Asset, { data }: UseEvent) => [
-  tookPart(partOf(asset, data.bookingId), data.enterpriseId, data.start),
+  tookPart(toActionPart(asset, data.bookingId), data.enterpriseId, data.start),
 ];
 
 export const sharedAssetResults: ResultTable<Asset, SharedAssetEvent> = {
   AssetHandedOver: (asset, { data: { bookingId, enterpriseId, at, isAsBooked = false } }) => [
-    { ...tookPart(partOf(asset, bookingId), enterpriseId, at), isUnconfirmed: isAsBooked },
+    { ...tookPart(toActionPart(asset, bookingId), enterpriseId, at), isUnconfirmed: isAsBooked },
   ],
 
   UseCorrected: tookPartAtStart,
@@ -30,28 +30,27 @@ export const sharedAssetResults: ResultTable<Asset, SharedAssetEvent> = {
   UseComparedAgain: comparedUse,
   UsesInvoiced: (asset, { data: { enterpriseId: enterprise, memberInvoice } }) =>
     usesOfNextInvoice(asset).map(({ bookingId, replaces }) => {
-      const use = { action: partOf(asset, bookingId), enterprise };
+      const use = { action: toActionPart(asset, bookingId), enterprise };
       const invoice = memberInvoice.corrects ?? memberInvoice.billingId;
-      return replaces?.amount.minor
-        ? { fact: 'invoicedAgain', ...use, id: invoice }
-        : { fact: 'invoiced', ...use, invoice };
+      const correctsCharge = replaces !== undefined && replaces.amount.minor !== 0;
+      return correctsCharge ? { fact: 'invoicedAgain', ...use, id: invoice } : { fact: 'invoiced', ...use, invoice };
     }),
 
   RunCompleted: (asset, { data: { runId, at, absent } }) =>
     [...getOrThrow(asset.runs, runId).participants.keys()]
       .filter((enterprise) => !absent.includes(enterprise))
-      .map((enterprise) => tookPart(partOf(asset, runId), enterprise, at)),
+      .map((enterprise) => tookPart(toActionPart(asset, runId), enterprise, at)),
   CompletedRunCorrected: (asset, { data: { runId, absent } }) => {
     const { completed, start } = getOrThrow(asset.runs, runId);
     return xor(absent, completed?.absent ?? []).map((enterprise) =>
       absent.includes(enterprise)
         ? tookNoPart(asset, runId, enterprise)
-        : tookPart(partOf(asset, runId), enterprise, completed?.at ?? start),
+        : tookPart(toActionPart(asset, runId), enterprise, completed?.at ?? start),
     );
   },
 
   ShareIssued: (asset, { data, eventId, occurredAt }) => [
-    tookPart(partOf(asset, eventId), data.enterpriseId, occurredAt),
+    tookPart(toActionPart(asset, eventId), data.enterpriseId, occurredAt),
   ],
   // An enterprise that keeps none of the shares that were issued to it did not take part by them.
   ShareWithdrawn: (asset, { data: { enterpriseId: enterprise, shares } }) => {
@@ -59,7 +58,9 @@ export const sharedAssetResults: ResultTable<Asset, SharedAssetEvent> = {
     const undone = issue?.shares === shares ? issue.eventIds : [];
     return undone.map((eventId) => tookNoPart(asset, eventId, enterprise));
   },
-  ShareTransferred: (asset, { data, eventId, occurredAt }) => [tookPart(partOf(asset, eventId), data.to, occurredAt)],
+  ShareTransferred: (asset, { data, eventId, occurredAt }) => [
+    tookPart(toActionPart(asset, eventId), data.to, occurredAt),
+  ],
 };
 
 function comparedUse(
@@ -75,14 +76,14 @@ function comparedUse(
     minor: cost.minor,
   }));
   const amounts = { bill: amount.minor, compared: amount.minor };
-  return [{ fact: 'compared', action: partOf(asset, bookingId), enterprise, ...amounts, baselines, at }];
+  return [{ fact: 'compared', action: toActionPart(asset, bookingId), enterprise, ...amounts, baselines, at }];
 }
 
 const tookNoPart = (asset: Asset, part: string, enterprise: EnterpriseId): ResultFact => ({
   fact: 'tookPart',
-  action: partOf(asset, part),
+  action: toActionPart(asset, part),
   enterprise,
   times: [],
 });
 
-const partOf = ({ assetId: id }: Asset, part: string) => ({ kind: 'sharedAsset', id, part });
+const toActionPart = ({ assetId: id }: Asset, part: string) => ({ kind: 'sharedAsset', id, part });

@@ -28,7 +28,7 @@ export const assetSettlementProcess = defineProcessManager<SharedAssetEvent>('as
     { type: 'ReviewPromotion', data: { assetId, bookingId, enterpriseId } },
   ],
   BookingFeeCharged: ({ data: { assetId, bookingId, enterpriseId, chargeId: itemId, amount, dueAt } }) => {
-    const fee = { itemId, action: actionOf(assetId, bookingId), amount, dueAt, against: 'income' };
+    const fee = { itemId, action: assetAction(assetId, bookingId), amount, dueAt, against: 'income' };
     return postDebt(memberParty(enterpriseId), fee);
   },
   // The price of an asset that somebody else owns is not in this book.
@@ -37,31 +37,31 @@ export const assetSettlementProcess = defineProcessManager<SharedAssetEvent>('as
     fundingId === undefined ? [] : [{ type: 'EndFundingOfCalledOffPlan', data: { actionId, fundingId } }],
   AssetDepreciated: ({ eventId, data: { assetId, amount } }) => {
     const itemId = partId('depreciation', assetId, eventId);
-    return postTransfer({ itemId, action: actionOf(assetId), amount, against: 'asset', to: 'cost' });
+    return postTransfer({ itemId, action: assetAction(assetId), amount, against: 'asset', to: 'cost' });
   },
   RunCostStated: ({ data }) => (data.awaitsApproval ? [] : postRunCost(data)),
   RunCostApproved: ({ data }) => postRunCost(data),
   CompletedRunCorrected: ({ data }) => postMovedRunCost(data),
   BookingFeeWaived: ({ data: { assetId, bookingId, enterpriseId, chargeId: undoes, creditId: itemId } }) =>
-    postCancellation(memberParty(enterpriseId), { itemId, action: actionOf(assetId, bookingId), undoes }),
+    postCancellation(memberParty(enterpriseId), { itemId, action: assetAction(assetId, bookingId), undoes }),
   RunCostShared: ({ data: { assetId, runId, enterpriseId, chargeId: itemId, amount, dueAt, replaces, revises } }) => {
-    const part = { itemId, action: actionOf(assetId, runId), amount, dueAt };
+    const part = { itemId, action: assetAction(assetId, runId), amount, dueAt };
     const correction = replaces && { amount: subtractMoney(amount, replaces), corrects: true as const };
     return postDebt(memberParty(enterpriseId), { ...part, ...correction, ...ifSet({ revises }) });
   },
   AssetCostRecorded: ({ data }) => (data.awaitsApproval ? [] : postCost(data, 'cost')),
   AssetCostApproved: ({ data }) => postCost(data, 'cost'),
   AssetCostVoided: ({ data: { assetId, costId: undoes, supplierId } }) =>
-    postCancellation(creditor(actionOf(assetId), supplierId), {
+    postCancellation(creditor(assetAction(assetId), supplierId), {
       itemId: `${undoes}_void`,
-      action: actionOf(assetId),
+      action: assetAction(assetId),
       undoes,
       isVoid: true,
     }),
 });
 
 const kind = 'sharedAsset';
-const actionOf = (id: string, part?: string): Action => ({ kind, id, ...ifSet({ part }) });
+const assetAction = (id: string, part?: string): Action => ({ kind, id, ...ifSet({ part }) });
 
 /**
  * A corrected bill posts the difference: an increase is due anew, and a reduction was never owed. If another enterprise
@@ -70,24 +70,13 @@ const actionOf = (id: string, part?: string): Action => ({ kind, id, ...ifSet({ 
 function postUseCharge(
   bill: Omit<RecordedSharedAssetEvent<'UsageBilled'>['data'], 'quantity' | 'minimumApplied' | 'baselines'>,
 ): Reaction[] {
-  const {
-    assetId,
-    bookingId,
-    enterpriseId,
-    chargeId,
-    dueAt,
-    amount,
-    member: isMember,
-    owner,
-    replaces,
-    revises,
-  } = bill;
-  const action = actionOf(assetId, bookingId);
+  const { assetId, bookingId, enterpriseId, chargeId, dueAt, amount, owner, replaces, revises } = bill;
+  const action = assetAction(assetId, bookingId);
   const difference = replaces ? subtractMoney(amount, replaces.amount) : amount;
   // `corrects` takes a reduction off what the enterprise owes for this booking. It has no effect on a first bill.
   const use = { itemId: chargeId, action, amount: difference, dueAt, corrects: true as const, ...ifSet({ revises }) };
   // Members can get back a part of the surplus in proportion to their use. What others pay is plain income.
-  if (!owner) return postDebt(memberParty(enterpriseId), { ...use, against: isMember ? 'use' : 'income' });
+  if (!owner) return postDebt(memberParty(enterpriseId), { ...use, against: bill.member ? 'use' : 'income' });
   const earned = replaces ? subtractMoney(owner.amount, replaces.ownersAmount) : owner.amount;
   const undoes = replaces && ownersPartId(replaces.chargeId);
   const associationsPart = subtractMoney(difference, earned);
@@ -111,19 +100,21 @@ function postUseCharge(
  */
 function postMonthlyInvoice(bill: RecordedSharedAssetEvent<'UsesInvoiced'>['data']): Reaction[] {
   const { billingId, corrects, total: amount, dueAt } = bill.memberInvoice;
-  const chargeOf = (billing: string) => partId('charge', billing, bill.enterpriseId);
+  const buildChargeId = (billing: string) => partId('charge', billing, bill.enterpriseId);
   // The total of a credit note is the difference already.
   const nothing = money(0, amount.currency);
-  const credit = corrects && { replaces: { chargeId: chargeOf(corrects), amount: nothing, ownersAmount: nothing } };
-  const charge = { bookingId: corrects ?? billingId, chargeId: chargeOf(billingId), amount, dueAt };
+  const credit = corrects && {
+    replaces: { chargeId: buildChargeId(corrects), amount: nothing, ownersAmount: nothing },
+  };
+  const charge = { bookingId: corrects ?? billingId, chargeId: buildChargeId(billingId), amount, dueAt };
   return postUseCharge({ ...bill, ...charge, ...credit });
 }
 
 /** The cost of a run is owed to its supplier, or posted to the book's own account. */
 function postRunCost({ assetId, runId, costId: itemId, cost, supplierId, dueAt, replaces }: RunCost): Reaction[] {
   const amount = replaces ? subtractMoney(cost, replaces.cost) : cost;
-  const owed = { itemId, action: actionOf(assetId, runId), amount, dueAt, undoes: replaces?.costId };
-  return postCredit(creditor(actionOf(assetId), supplierId), owed);
+  const owed = { itemId, action: assetAction(assetId, runId), amount, dueAt, undoes: replaces?.costId };
+  return postCredit(creditor(assetAction(assetId), supplierId), owed);
 }
 
 /** The cost is taken off the account of the wrong creditor, and posted to that of the right one. */
@@ -131,13 +122,14 @@ function postMovedRunCost({ assetId, runId, moved }: RecordedSharedAssetEvent<'C
   if (!moved) return [];
   const { former, ...bill } = moved;
   const { costId, cost, dueAt } = bill;
-  const nothing = {
+  // The wrong creditor's cost is corrected to zero.
+  const zeroCost = {
     costId: `${costId}_former`,
     cost: money(0, cost.currency),
     replaces: { costId: former.costId, cost },
   };
   return [
-    ...postRunCost({ assetId, runId, dueAt, ...former, ...nothing }),
+    ...postRunCost({ assetId, runId, dueAt, ...former, ...zeroCost }),
     ...postRunCost({ assetId, runId, ...bill }),
   ];
 }
@@ -146,7 +138,7 @@ type RunCost = RecordedSharedAssetEvent<'RunCostApproved'>['data'];
 /** Posts the asset's whole price, including what grants paid. Advances to the supplier are settled. */
 function postPrice(bill: RecordedSharedAssetEvent<'AssetAcquired'>['data']): Reaction[] {
   const { assetId, supplierId, acquiredAt: incurredAt, replaces } = bill;
-  const action = actionOf(assetId);
+  const action = assetAction(assetId);
   const cost = { ...bill, costId: priceItemOf(bill), amount: priceOf(bill), incurredAt };
   const cancellation = replaces && {
     itemId: cancellationId(replaces.itemId),
@@ -171,9 +163,9 @@ const postCost = (
   { assetId, costId: itemId, supplierId, amount, incurredAt, dueAt = incurredAt }: Cost,
   against: string,
 ): Reaction[] =>
-  postCredit(creditor(actionOf(assetId), supplierId), {
+  postCredit(creditor(assetAction(assetId), supplierId), {
     itemId,
-    action: actionOf(assetId),
+    action: assetAction(assetId),
     amount,
     dueAt,
     datedAt: incurredAt,

@@ -118,7 +118,7 @@ const acquired = objectSchema({
   evidence: optional(evidenceAbout('assetId')),
 });
 
-/** The item for its price. Each correction posts a new one. */
+/** The id of the account item for an asset's price. Each correction posts a new item. */
 export const priceItemOf = ({ assetId, replaces }: Static<typeof acquired>): string =>
   replaces ? partId('price', assetId, replaces.itemId) : `${assetId}_price`;
 

@@ -48,6 +48,7 @@ export const bookingFields = {
 
 const reason = personal(reasonSchema, 'enterpriseId');
 
+/** The pattern matches a day, an ISO week or a month: 2026-11-25, 2026-W48 or 2026-11. */
 const quotaPeriod = Type.String({ pattern: '^\\d{4}-(\\d\\d-\\d\\d|W\\d\\d|\\d\\d)$' });
 
 /**

@@ -16,9 +16,9 @@ import {
 import { chargeFields, slotSchema } from './schemas';
 import { runCancellationSchema, runSharingSchema } from './enums';
 
-const ofRun = { assetId: idSchema, runId: idSchema };
+const runIds = { assetId: idSchema, runId: idSchema };
 const someMembers = Type.Array(enterpriseIdSchema, { maxItems: 300, uniqueItems: true });
-const inRun = { ...ofRun, enterpriseId: enterpriseIdSchema };
+const participantIds = { ...runIds, enterpriseId: enterpriseIdSchema };
 
 /** The description of a run for enterprises that consider joining it. */
 export const runTerms = {
@@ -38,7 +38,7 @@ export const RunScheduled = defineEvent(
   'RunScheduled',
   'A coordinator scheduled a joint production or testing run, which reserves the asset from start to end. Members join with a quantity.',
   {
-    ...ofRun,
+    ...runIds,
     ...runTerms,
     paymentDueDays: dayCountSchema,
     /** For reliability: a member's part of the cost counts in full from this amount on, a smaller one in proportion. */
@@ -51,7 +51,7 @@ export const runTimes = { ...slotSchema.properties, joiningEndsAt: runTerms.join
 export const RunMoved = defineEvent(
   'RunMoved',
   'A coordinator moved a run or the end of its joining. Members stay in it, and can join and leave until that end.',
-  { ...ofRun, ...runTimes },
+  { ...runIds, ...runTimes },
 );
 
 const { capacity, minimum, sharing, estimatedCost } = runTerms;
@@ -60,43 +60,43 @@ export const runFigures = { capacity, minimum, sharing, estimatedCost };
 export const RunTermsCorrected = defineEvent(
   'RunTermsCorrected',
   'A coordinator corrected the capacity, the minimum, the estimate or the sharing of a run that members can still join.',
-  { ...ofRun, ...runFigures },
+  { ...runIds, ...runFigures },
 );
 
 export const RunJoined = defineEvent(
   'RunJoined',
   'A member joined a run with a quantity. Joining again replaces the quantity.',
-  { ...inRun, quantity: described(quantitySchema, 'The quantity that it brings.'), consent: consentSchema },
+  { ...participantIds, quantity: described(quantitySchema, 'The quantity that it brings.'), consent: consentSchema },
 );
 
 export const RunLeft = defineEvent('RunLeft', 'A member left a run before joining ended.', {
-  ...inRun,
+  ...participantIds,
   consent: consentSchema,
 });
 
 export const RunPlaceLapsed = defineEvent(
   'RunPlaceLapsed',
   'A member left the association before joining ended. It is no longer in the run.',
-  inRun,
+  participantIds,
 );
 
 export const RunJoiningClosed = defineEvent(
   'RunJoiningClosed',
   'Joining ended, and the run goes ahead. Members for whom there was no room are not in it.',
-  { ...ofRun, members: positiveIntegerSchema, quantity: quantitySchema, leftOut: someMembers },
+  { ...runIds, members: positiveIntegerSchema, quantity: quantitySchema, leftOut: someMembers },
 );
 
 export const RunCancelled = defineEvent(
   'RunCancelled',
   'The run was cancelled. Its slot is free again, and nobody owes anything.',
   {
-    ...ofRun,
+    ...runIds,
     cause: runCancellationSchema,
   },
 );
 
 export const RunCompleted = defineEvent('RunCompleted', 'The run took place. RunCostStated has its cost.', {
-  ...ofRun,
+  ...runIds,
   /** The end of the run. The rest of its time becomes free. */
   at: instantSchema,
   members: positiveIntegerSchema,
@@ -111,7 +111,7 @@ export const runCostFields = {
 };
 
 const costFields = {
-  ...ofRun,
+  ...runIds,
   costId: idSchema,
   ...runCostFields,
   dueAt: optional(instantSchema),
@@ -145,7 +145,7 @@ export const CompletedRunCorrected = defineEvent(
   'CompletedRunCorrected',
   'Two people corrected who was absent from a run, or who is owed its cost.',
   {
-    ...ofRun,
+    ...runIds,
     absent: someMembers,
     /** Present if the cost is owed to somebody else than before. */
     moved: optional(
@@ -163,7 +163,7 @@ export const RunCostShared = defineEvent(
   'RunCostShared',
   'A member’s part of a run’s cost, which is charged to its account.',
   {
-    ...inRun,
+    ...participantIds,
     quantity: quantitySchema,
     /** The time of the run. */
     at: instantSchema,

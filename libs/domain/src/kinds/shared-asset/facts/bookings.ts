@@ -1,9 +1,12 @@
-// Facts about bookings: an enterprise commits itself to use the asset, and to return it in time.
+// Facts about bookings: an enterprise commits itself to use the asset, and to return it in time. Its reliability
+// is computed from how it keeps these two duties. An outcome is from "0" (missed) to "1" (kept), or `neutral` if it
+// does not count. Most functions here are named after the event whose facts they return.
 import {
   Decimal,
   millisecondsBetween,
   neutral,
   observedWithin,
+  orThrow,
   type AssociationId,
   type EnterpriseId,
   type Instant,
@@ -36,7 +39,7 @@ export function confirmed(
 ): NewFact[] {
   const booking = bookingIn(asset, event);
   return [
-    // `undefined`, since this commitment replaces no earlier one.
+    // The earlier event is `undefined`, since this commitment replaces no earlier one.
     ...commitmentFacts(asset, commitmentOf(booking), event.eventId, undefined, booking.bookingId),
     ...obligationDueFacts(asset, booking, 'BOOKING', event.association),
   ];
@@ -67,10 +70,10 @@ export const voidedDutyFacts = (asset: Asset, booking: Booking, duty: Duty, asso
  */
 export function released(asset: Asset, event: RecordedSharedAssetEvent<'BookingReleased'>): NewFact[] {
   const booking = bookingIn(asset, event);
-  const missed = new Decimal(1).minus(booking.lateReleaseOutcome).times(partReleased(booking, event.data.kept));
-  return event.data.late && !missed.isZero()
-    ? unusedBookingFacts(asset, booking, event, { outcome: '0', share: missed.toDecimalPlaces(6).toFixed() })
-    : unusedBookingFacts(asset, booking, event, { outcome: neutral });
+  const unforgiven = new Decimal(1).minus(booking.lateReleaseOutcome);
+  const missedShare = unforgiven.times(partReleased(booking, event.data.kept));
+  if (!event.data.late || missedShare.isZero()) return unusedBookingFacts(asset, booking, event, { outcome: neutral });
+  return unusedBookingFacts(asset, booking, event, { outcome: '0', share: missedShare.toDecimalPlaces(6).toFixed() });
 }
 
 /** A booking that is displaced, or lapses with the membership, never counts against the enterprise. */
@@ -88,7 +91,7 @@ export function missed(asset: Asset, event: RecordedSharedAssetEvent<'BookingMis
 export function excused(asset: Asset, event: RecordedSharedAssetEvent<'BookingExcused'>): NewFact[] {
   const booking = bookingIn(asset, event);
   const { status, noShowAt, closedAt } = booking;
-  const at = status === 'RELEASED' ? closedAt! : noShowAt;
+  const at = status === 'RELEASED' ? orThrow(closedAt, 'the time of a release') : noShowAt;
   // A time that was billed as booked had counted as kept.
   const restated = booking.usage ? obligationDueFacts(asset, booking, 'BOOKING', event.association) : [];
   return [...restated, ...bookingResult(asset, booking, event, { outcome: neutral, at })];
@@ -135,7 +138,7 @@ const obligationTerms = ({ bookingId, start, end, noShowAt, returnGraceHours }: 
     : { obligation: `${bookingId}_return`, dueAt: end, grace: returnGraceHours * 3_600_000 };
 
 /** The party to which the obligation is owed. An owner owes nothing to itself, and its own bookings prove nothing. */
-function counterpartyOf({ owner }: Asset, enterprise: EnterpriseId, association: AssociationId) {
+function findCounterparty({ owner }: Asset, enterprise: EnterpriseId, association: AssociationId) {
   if (owner.enterpriseId === undefined) return { counterparty: association };
   return owner.enterpriseId === enterprise
     ? undefined
@@ -145,7 +148,7 @@ function counterpartyOf({ owner }: Asset, enterprise: EnterpriseId, association:
 /** States that the enterprise has this duty from now on. */
 export function obligationDueFacts(asset: Asset, booking: Booking, duty: Duty, association: AssociationId): NewFact[] {
   const { enterpriseId: enterprise, expectedCharge: value, bookingId } = booking;
-  const counterparty = counterpartyOf(asset, enterprise, association);
+  const counterparty = findCounterparty(asset, enterprise, association);
   if (!counterparty) return [];
   const { obligation, dueAt } = obligationTerms(booking, duty);
   // The grace period is not in whole days. `discharged` takes it into account.

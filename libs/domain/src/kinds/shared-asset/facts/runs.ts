@@ -30,7 +30,7 @@ export function runCancelled(asset: Asset, event: RecordedSharedAssetEvent<'RunC
 /** The enterprises that were present acted together. */
 export function runCompleted(asset: Asset, { data }: RecordedSharedAssetEvent<'RunCompleted'>): NewFact[] {
   const { runId, absent } = data;
-  const parties = [...getRun(asset, runId).participants.keys()].filter((one) => !absent.includes(one));
+  const parties = [...getRun(asset, runId).participants.keys()].filter((enterprise) => !absent.includes(enterprise));
   return parties.length < 2 ? [] : [assetFact(data, { fact: 'tie', parties }, runId)];
 }
 
@@ -41,8 +41,8 @@ export function runCompleted(asset: Asset, { data }: RecordedSharedAssetEvent<'R
 export function attendanceCounted(_asset: Asset, event: RecordedSharedAssetEvent<'RunCostShared'>): NewFact[] {
   const { runId, enterpriseId: enterprise, at, amount, attended: wasThere } = event.data;
   const obligation = `${runId}_${enterprise}`;
-  const owing = { counterparty: event.association, dueAt: at, graceDays: 0, value: amount };
-  const due = { fact: 'obligationDue' as const, obligation, of: 'CONTRIBUTION' as const, enterprise, ...owing };
+  const terms = { counterparty: event.association, dueAt: at, graceDays: 0, value: amount };
+  const due = { fact: 'obligationDue' as const, obligation, of: 'CONTRIBUTION' as const, enterprise, ...terms };
   // `share` says that this settles the whole obligation, and `outcome` whether it was kept.
   const observation = { outcome: wasThere ? '1' : '0', share: '1', observedAt: at };
   return [

@@ -7,6 +7,7 @@ import { minutesDown } from '../state/downtimes';
 import type { RecordedSharedAssetEvent } from '../events';
 import type { Asset, Booking } from '../state/asset';
 import { usesOfNextInvoice } from '../state/uninvoiced';
+import { requireUsage } from '../state/usage';
 import { assetFact, commitmentEndedFacts, joinedFacts } from './about';
 import {
   bookingIn,
@@ -42,7 +43,7 @@ export function handedOver(asset: Asset, event: RecordedSharedAssetEvent<'AssetH
 export function overdue(asset: Asset, event: RecordedSharedAssetEvent<'ReturnOverdue'>): NewFact[] {
   const booking = bookingIn(asset, event);
   const at = graceEnd(booking);
-  const use = { start: booking.usage!.handedOverAt, end: at };
+  const use = { start: requireUsage(booking).handedOverAt, end: at };
   return returnResult(asset, booking, event, { outcome: minutesDown(asset, booking, use) > 0 ? neutral : '0', at });
 }
 
@@ -57,7 +58,7 @@ export function returned(
   const booking = bookingIn(asset, event);
   if (booking.isFromLogbook) return [];
   // A return has only its own time. A correction has the start and the end of the use.
-  const use = 'at' in event.data ? { start: booking.usage!.handedOverAt, end: event.data.at } : event.data;
+  const use = 'at' in event.data ? { start: requireUsage(booking).handedOverAt, end: event.data.at } : event.data;
   const outcome = 'isAsBooked' in event.data ? neutral : returnOutcome(asset, booking, use);
   return returnResult(asset, booking, event, { outcome, at: use.end });
 }
@@ -101,9 +102,13 @@ export function saved(
   const { enterpriseId: enterprise, bookingId, amount: jointCost } = data;
   const earlierEventId = asset.bookings.get(bookingId)?.bill?.billedBy;
   const savings = data.baselines.map(({ baselineId: baseline, basis, quantity, cost: baselineCost }) => {
-    const against = { baseline, basis, class: hireBaselineClass[basis], quantity, baselineCost };
+    const comparison = { baseline, basis, class: hireBaselineClass[basis], quantity, baselineCost };
     const ids = factIds(`saving/${basis}`, eventId, earlierEventId);
-    return assetFact(data, { fact: 'saving', stage: 'REALISED', enterprise, ...against, jointCost, ...ids }, bookingId);
+    return assetFact(
+      data,
+      { fact: 'saving', stage: 'REALISED', enterprise, ...comparison, jointCost, ...ids },
+      bookingId,
+    );
   });
   const bill = { fact: 'obligationInvoiced', obligation: bookingId, enterprise, billed: jointCost.minor } as const;
   return [...savings, assetFact(data, bill, bookingId)];

@@ -27,6 +27,6 @@ function openingRefusal({ openingHours }: AccessRules, { weekday, start, end }: 
     return contradiction('Opening hours have to end after they begin. Split hours that pass midnight.', field);
   const overlaps = openingHours
     .slice(0, index)
-    .some((other) => other.weekday === weekday && other.start < end && start < other.end);
+    .some((earlier) => earlier.weekday === weekday && earlier.start < end && start < earlier.end);
   return overlaps ? contradiction(`Two opening hours overlap on ${weekday}. Join them.`, field) : undefined;
 }

@@ -18,7 +18,7 @@ export type AssetRule<Data = unknown, Lookups = unknown> = ActionRule<Asset, Dat
 /** The asset must not be retired. */
 export const isShared: AssetRule = ({ status }) => (status === 'RETIRED' ? refusal('ASSET_RETIRED') : undefined);
 
-/** Before that, nobody can have booked it. */
+/** Whether the asset was commissioned. Before that, nobody can have booked it. */
 export const isInService = (asset: SharedAssetState): asset is Asset => 'commissionedAt' in asset;
 
 export const isCommissioned: AssetRule = ({ commissionedAt }) =>
@@ -31,24 +31,30 @@ export const isCustodianOrCoordinator: AssetRule<unknown, AssociationLookups> = 
     : refusal('NOT_PERMITTED', { who: 'a custodian of the asset or a coordinator' });
 
 /** Looks up the enterprises that could owe something for a booking. The asset may not know all their delegates. */
-export const lookUpUsers = ({ bookings }: Asset, association: AssociationId) =>
-  Object.fromEntries(
-    [...bookings.values()].flatMap(({ cutOffPassed, enterpriseId: id }) =>
-      cutOffPassed ? [[id, enterpriseStream(association, id)]] : [],
-    ),
+export function lookUpUsers({ bookings }: Asset, association: AssociationId) {
+  const bookingsPastCutOff = [...bookings.values()].filter(({ cutOffPassed }) => cutOffPassed);
+  return Object.fromEntries(
+    bookingsPastCutOff.map(({ enterpriseId }) => [enterpriseId, enterpriseStream(association, enterpriseId)]),
   );
+}
 
-/** Those of the enterprises from `lookUpUsers` that the person acts or acted for. */
-export const findOwnUsers = (known: object, person: PersonId): EnterpriseId[] =>
-  Object.values(known).flatMap(({ state }: StreamState<EnterpriseState>) =>
-    'mandates' in state && everMandated(state, person) ? state.enterpriseId : [],
-  );
+/** Returns those of the enterprises from `lookUpUsers` that the person acts or acted for. */
+export function findOwnUsers(known: object, person: PersonId): EnterpriseId[] {
+  const enterpriseIds: EnterpriseId[] = [];
+  // `known` also has other streams, such as the association's. Only an enterprise has mandates.
+  for (const { state } of Object.values(known) as StreamState<EnterpriseState>[]) {
+    if ('mandates' in state && everMandated(state, person)) enterpriseIds.push(state.enterpriseId);
+  }
+  return enterpriseIds;
+}
 
 /** The actor must never have acted for the enterprise of this use. */
-export const ownUseRefusal = ({ delegates }: Asset, use: Booking | undefined, actor: PersonId, known = {}) =>
-  use && (delegates.get(use.enterpriseId)?.has(actor) || findOwnUsers(known, actor).includes(use.enterpriseId))
-    ? refusal('OWN_MATTER')
-    : undefined;
+export function ownUseRefusal({ delegates }: Asset, use: Booking | undefined, actor: PersonId, known = {}) {
+  if (!use) return undefined;
+  const isKnownDelegate = delegates.get(use.enterpriseId)?.has(actor);
+  const actedForUser = isKnownDelegate || findOwnUsers(known, actor).includes(use.enterpriseId);
+  return actedForUser ? refusal('OWN_MATTER') : undefined;
+}
 
 export interface OfBooking {
   readonly bookingId: string;

@@ -55,9 +55,9 @@ export function listBillDifferences(
   if (!wrong) return [];
   const right = { ...terms, startsAt: wrong.startsAt, tariffId: wrong.tariffId };
   const bills = billedAgainEvents(asset, wrong, right, now).map(({ data }) => data as Rebilled);
-  return [...groupBy(bills, ({ enterpriseId }) => enterpriseId)].map(([enterpriseId, own]) => ({
+  return [...groupBy(bills, ({ enterpriseId }) => enterpriseId)].map(([enterpriseId, enterpriseBills]) => ({
     enterpriseId,
-    uses: own.length,
-    difference: money(sumBy(own, differenceOf), asset.currency),
+    uses: enterpriseBills.length,
+    difference: money(sumBy(enterpriseBills, differenceOf), asset.currency),
   }));
 }

@@ -5,20 +5,22 @@ import {
   earliest,
   ifSet,
   later,
+  latest,
   money,
+  orThrow,
   partId,
   quantityOf,
   type Instant,
   type Money,
   type Quantity,
   type Refusal,
-  latest,
 } from '@jointly/kernel';
 import { amountAt, exactAmount } from '../../../framework/price';
 import type { SharedAssetEvent, RecordedSharedAssetEvent } from '../events';
 
 import type { Asset, Booking, HireBaseline } from '../state/asset';
 import type { FeeCause } from '../events/enums';
+import { requireReturnTime, requireUsage } from '../state/usage';
 import { hours, minutesBetween, oneBooking, priceQuantity } from './tariffs';
 import type { HireBasis } from '../events/enums';
 import { amountRefusal } from '../../../joint-action/amounts';
@@ -47,7 +49,7 @@ interface Timing {
  */
 export function billEvents(asset: Asset, booking: Booking, at: Instant, timing: Timing = {}): SharedAssetEvent[] {
   const { bill: earlierBill, member: isMember } = booking;
-  const current = bill(asset, booking);
+  const newBill = calculateBill(asset, booking);
   // A corrected bill needs an id of its own, so it is made from the event of the earlier bill.
   const chargeId = partId('charge', earlierBill?.billedBy ?? booking.bookingId, 'use');
   const replaces = earlierBill && {
@@ -55,12 +57,13 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant, timing: 
     amount: earlierBill.amount,
     ownersAmount: earlierBill.ownersAmount,
   };
-  const credits = findCreditedBilling(asset, booking, current.amount);
+  // With monthly invoices, a credit note and the replacement of a charged use don't wait for the end of the month.
+  const credits = findCreditedBilling(asset, booking, newBill.amount);
   const isInvoicedAtOnce = timing.replacesCharge && booking.isInvoicedMonthly;
   const invoiceAt = credits || isInvoicedAtOnce ? at : findInvoiceTime(asset, booking, timing.billedAt ?? at);
   const charge = {
     chargeId,
-    dueAt: dueAt(booking, latest(invoiceAt ?? at, at)),
+    dueAt: calculateDueDate(booking, latest(invoiceAt ?? at, at)),
     ...ifSet({ invoiceAt, credits }),
     ...(isInvoicedAtOnce && { isInvoicedAtOnce: true as const }),
     member: isMember,
@@ -69,7 +72,7 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant, timing: 
   return [
     {
       type: 'UsageBilled',
-      data: { ...bookingIds(asset, booking), ...charge, ...current, ...ownersPart(asset, current.amount) },
+      data: { ...bookingIds(asset, booking), ...charge, ...newBill, ...ownersPart(asset, newBill.amount) },
     },
   ];
 }
@@ -114,15 +117,22 @@ export function feeFor(
   if (amount.minor === 0) return [];
   const { tariffId } = tariff;
   const chargeId = partId('charge', booking.bookingId, feeParts[cause]);
-  const data = { ...bookingIds(asset, booking), cause, tariffId, chargeId, amount, dueAt: dueAt(booking, at) };
+  const data = {
+    ...bookingIds(asset, booking),
+    cause,
+    tariffId,
+    chargeId,
+    amount,
+    dueAt: calculateDueDate(booking, at),
+  };
   return [{ type: 'BookingFeeCharged', data }];
 }
 
-const dueAt = ({ paymentDueDays }: Booking, at: Instant): Instant => daysAfter(at, paymentDueDays);
+const calculateDueDate = ({ paymentDueDays }: Booking, at: Instant): Instant => daysAfter(at, paymentDueDays);
 
 /** The cost of a use that has ended, by the tariff at its hand-over and its current readings. */
-function bill(asset: Asset, booking: Booking): Bill {
-  const tariff = tariffAt(asset, booking.usage!.handedOverAt);
+function calculateBill(asset: Asset, booking: Booking): Bill {
+  const tariff = tariffAt(asset, requireUsage(booking).handedOverAt);
   const interval = meterInterval(asset, booking);
   const baselines = baselineCosts(asset, booking);
   const otherFields = { ...ifSet({ interval }), baselines };
@@ -142,23 +152,24 @@ function bill(asset: Asset, booking: Booking): Bill {
 function billedQuantity(basis: 'HOUR' | 'METER' | 'BOOKING', asset: Asset, booking: Booking): Quantity {
   if (basis === 'HOUR') return hours(billedMinutes(asset, booking));
   if (basis === 'BOOKING') return oneBooking;
-  return unitsUsed(asset, booking) ?? { value: '0', unit: asset.meterUnit! };
+  // The preview of a corrected tariff can ask for a price by the meter although the asset has none.
+  return unitsUsed(asset, booking) ?? { value: '0', unit: asset.meterUnit ?? '' };
 }
 
 /**
- * From the booked start, or the hand-over if that was earlier, until the return. Nobody else could use the asset during
- * this time. After an early return it is free for others. Nobody pays for the time in which it was out of service, or
- * in which the previous user still had it.
+ * A use is billed from the booked start, or the hand-over if that was earlier, until the return. Nobody else could use
+ * the asset during this time. After an early return it is free for others. Nobody pays for the time in which it was out
+ * of service, or in which the previous user still had it.
  */
 function billedMinutes(asset: Asset, booking: Booking): number {
-  const { handedOverAt } = booking.usage!;
-  const before = otherUse(asset, booking, { start: booking.start, end: handedOverAt });
-  return minutesInService(asset, booking, before ? handedOverAt : earliest(booking.start, handedOverAt));
+  const { handedOverAt } = requireUsage(booking);
+  const previousUse = otherUse(asset, booking, { start: booking.start, end: handedOverAt });
+  return minutesInService(asset, booking, previousUse ? handedOverAt : earliest(booking.start, handedOverAt));
 }
 
 /** The minutes from `start` until the return in which the asset was in service. An excused use has none. */
 function minutesInService(asset: Asset, booking: Booking, start: Instant): number {
-  const end = booking.excused ? start : booking.usage!.returnedAt!;
+  const end = booking.excused ? start : requireReturnTime(booking);
   return Math.max(0, minutesBetween(start, end) - minutesDown(asset, booking, { start, end }));
 }
 
@@ -172,8 +183,11 @@ function meterInterval({ readings }: Asset, { usage, excused }: Booking): { from
 
 function unitsUsed(asset: Asset, booking: Booking): Quantity | undefined {
   const interval = meterInterval(asset, booking);
-  return interval && quantityOf(new Decimal(interval.to).minus(interval.from), asset.meterUnit!);
+  return interval && quantityOf(new Decimal(interval.to).minus(interval.from), requireMeterUnit(asset));
 }
+
+/** Only an asset with a meter has readings. */
+const requireMeterUnit = ({ meterUnit }: Asset): string => orThrow(meterUnit, 'the unit of the asset’s meter');
 
 /**
  * The cost of the same use elsewhere or alone, by the latest baseline of each basis that was verified before the
@@ -181,7 +195,7 @@ function unitsUsed(asset: Asset, booking: Booking): Quantity | undefined {
  */
 export function baselineCosts(asset: Asset, booking: Booking): Bill['baselines'] {
   return (['HIRE_RATE', 'OWN_OWNERSHIP'] as const).flatMap((basis) => {
-    const baseline = verifiedBaseline(asset, basis, booking.usage!.handedOverAt);
+    const baseline = verifiedBaseline(asset, basis, requireUsage(booking).handedOverAt);
     const quantity = baseline && comparedQuantity(baseline, asset, booking);
     if (!quantity || amountRefusal(exactAmount(baseline.rate, quantity), 'rate')) return [];
     return [{ baselineId: baseline.baselineId, basis, quantity, cost: amountAt(baseline.rate, quantity) }];
@@ -190,7 +204,9 @@ export function baselineCosts(asset: Asset, booking: Booking): Bill['baselines']
 
 /** The quantity in the baseline's unit. Hours are those used and not those booked, since nobody would hire more. */
 const comparedQuantity = ({ per }: HireBaseline, asset: Asset, booking: Booking): Quantity | undefined =>
-  per === 'HOUR' ? hours(minutesInService(asset, booking, booking.usage!.handedOverAt)) : unitsUsed(asset, booking);
+  per === 'HOUR'
+    ? hours(minutesInService(asset, booking, requireUsage(booking).handedOverAt))
+    : unitsUsed(asset, booking);
 
 const verifiedBaseline = ({ baselines }: Asset, basis: HireBasis, at: Instant): HireBaseline | undefined =>
   baselines
@@ -200,7 +216,7 @@ const verifiedBaseline = ({ baselines }: Asset, basis: HireBasis, at: Instant): 
 
 /** The refusal if the use would cost more than the largest amount. Only a wrong reading can lead to this. */
 export function useRefusal(asset: Asset, booking: Booking): Refusal | undefined {
-  const tariff = tariffAt(asset, booking.usage!.handedOverAt);
+  const tariff = tariffAt(asset, requireUsage(booking).handedOverAt);
   const units = tariff?.basis === 'METER' ? unitsUsed(asset, booking) : undefined;
   if (!tariff || !units) return undefined;
   return amountRefusal(exactAmount(booking.member ? tariff.member : tariff.nonMember, units), 'reading');

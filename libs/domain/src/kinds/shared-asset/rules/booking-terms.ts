@@ -64,13 +64,15 @@ export function quotaTerms({ rules, timeZone }: Asset, slot: Slot) {
 const graceMinutes = 5;
 
 /**
- * A wrong tap can be taken back for a few minutes, also after the cut-off. An enterprise gets this once for the same
- * time, or it could keep that time for free by booking it again and again.
+ * A booking that was made by mistake can be taken back for a few minutes, also after the cut-off. An enterprise gets
+ * this grace once for the same time, or it could keep that time for free by booking it again and again.
  */
 export function graceTerms({ rules, bookings }: Asset, enterpriseId: EnterpriseId, slot: Slot, now: Instant) {
   const graceEndsAt = later(now, minutes(graceMinutes));
-  if (later(slot.start, -minutes(rules.cutOffHours * 60)) >= graceEndsAt) return {};
-  const wasTakenBack = (one: Booking) => one.status === 'RELEASED' && isInGrace(one, one.closedAt ?? now);
+  const cutOffAt = later(slot.start, -minutes(rules.cutOffHours * 60));
+  if (cutOffAt >= graceEndsAt) return {};
+  const wasTakenBack = (booking: Booking) =>
+    booking.status === 'RELEASED' && isInGrace(booking, booking.closedAt ?? now);
   const hadGrace = bookings.some(
     (booking) => booking.enterpriseId === enterpriseId && wasTakenBack(booking) && overlap(booking, slot),
   );

@@ -10,8 +10,8 @@ import { baselineCosts } from './billing';
 const mostAtOnce = 400;
 
 /**
- * The next uses, in the order of their ids. If more remain, the last event says so, and a process asks for them. Uses
- * that are no longer kept stay as they are.
+ * Compares the next uses, in the order of their ids. If more remain, the last event says so, and a process asks for
+ * them. Uses that are no longer kept stay as they are.
  */
 export function comparedAgainEvents(
   asset: Asset,
@@ -25,8 +25,8 @@ export function comparedAgainEvents(
     const use = { ...bookingIds(asset, booking), amount: booking.bill.amount, baselines };
     return baselines.some((rate) => rate.baselineId === baselineId) ? [use] : [];
   });
-  return uses.slice(0, mostAtOnce).map((use, place) => {
-    const hasMore = place === mostAtOnce - 1 && uses.length > mostAtOnce;
+  return uses.slice(0, mostAtOnce).map((use, index) => {
+    const hasMore = index === mostAtOnce - 1 && uses.length > mostAtOnce;
     return { type: 'UseComparedAgain', data: { ...use, ...(hasMore && { continuesWith: baselineId }) } };
   });
 }

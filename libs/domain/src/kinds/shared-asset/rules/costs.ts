@@ -9,11 +9,12 @@ import { priceOf } from './depreciation';
  * approved costs. Earlier runs are not counted, since their participants paid for them.
  */
 export function costRefusal(
-  { assetId: on, currency, acquisition, costs }: Asset,
+  { assetId, currency, acquisition, costs }: Asset,
   addition: Money,
   known: AssociationLookups,
 ) {
   const validCosts = [...costs.values()].filter(({ awaitsApproval, voided }) => !awaitsApproval && !voided);
-  const spent = [addition, ...(acquisition ? [priceOf(acquisition)] : []), ...validCosts.map(({ amount }) => amount)];
-  return spendingRefusal(known, { on, total: sumMoney(spent, currency) });
+  const price = acquisition ? [priceOf(acquisition)] : [];
+  const spent = [addition, ...price, ...validCosts.map(({ amount }) => amount)];
+  return spendingRefusal(known, { on: assetId, total: sumMoney(spent, currency) });
 }

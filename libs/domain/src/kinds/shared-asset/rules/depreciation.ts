@@ -7,6 +7,7 @@ import {
   millisecondsBetween,
   money,
   oncePerState,
+  orThrow,
   subtractMoney,
   type Deadline,
   type Instant,
@@ -43,7 +44,7 @@ const entryInterval = days(30);
 export const depreciationDue = ({ acquisition, status }: Asset): readonly Deadline[] =>
   acquisition && status === 'SHARED' ? nextEntry(acquisition) : [];
 
-/** Every command on an asset asks for its deadlines, and few change its acquisition. */
+/** The result is cached, since every command on an asset asks for its deadlines, and few change its acquisition. */
 const nextEntry = oncePerState((acquisition: Acquisition): readonly Deadline[] => {
   const { depreciatedUntil: from } = acquisition;
   const losesValue = from && depreciation(acquisition, from, farFuture).minor > 0;
@@ -53,14 +54,17 @@ const nextEntry = oncePerState((acquisition: Acquisition): readonly Deadline[] =
 /** A time after the end of every asset's life. */
 const farFuture = '9999' as Instant;
 
+/** The end of the last whole interval between `from` and `now`. After 70 days, that is day 60. */
 const lastEntryAt = (from: Instant, now: Instant): Instant =>
   later(from, Math.floor(millisecondsBetween(from, now) / entryInterval) * entryInterval);
 
 /** If several entries were due, they are combined into one. */
-export function depreciationEvents({ assetId, acquisition }: Asset, now: Instant): SharedAssetEvent[] {
-  const from = acquisition!.depreciatedUntil!;
+export function depreciationEvents(asset: Asset, now: Instant): SharedAssetEvent[] {
+  const { assetId } = asset;
+  const acquisition = orThrow(asset.acquisition, 'the acquisition of the asset');
+  const from = orThrow(acquisition.depreciatedUntil, 'the time of the last depreciation');
   const until = lastEntryAt(from, now);
-  return [{ type: 'AssetDepreciated', data: { assetId, until, amount: depreciation(acquisition!, from, until) } }];
+  return [{ type: 'AssetDepreciated', data: { assetId, until, amount: depreciation(acquisition, from, until) } }];
 }
 
 /** After a correction, the books get the loss in value that they would have if the purchase had been right at once. */

@@ -29,8 +29,8 @@ export function missedRefusal(asset: Asset, booking: Booking, at: Instant): Refu
 /** Another use of the asset in this time, also after the end of its booking. */
 export const otherUse = ({ bookings }: Asset, { bookingId }: Booking, time: Slot): Booking | undefined =>
   bookings.find(
-    ({ bookingId: other, usage }) =>
-      other !== bookingId &&
+    ({ bookingId: otherBookingId, usage }) =>
+      otherBookingId !== bookingId &&
       usage !== undefined &&
       overlap({ start: usage.handedOverAt, end: usage.returnedAt ?? time.end }, time),
   );

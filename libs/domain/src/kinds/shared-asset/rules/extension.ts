@@ -12,23 +12,24 @@ import { expectedCharge } from './tariffs';
 
 type Extended = RecordedSharedAssetEvent<'BookingExtended'>['data'];
 
-export function extendedEvent(asset: Asset, booking: Booking, more: Pick<Extended, 'end' | 'consent' | 'joins'>) {
-  const slot = { start: booking.start, end: more.end };
+export function extendedEvent(asset: Asset, booking: Booking, extension: Pick<Extended, 'end' | 'consent' | 'joins'>) {
+  const slot = { start: booking.start, end: extension.end };
   const terms = { expectedCharge: expectedCharge(asset, slot, booking.member), ...quotaTerms(asset, slot) };
-  return { type: 'BookingExtended', data: { ...bookingIds(asset, booking), ...terms, ...more } } as const;
+  return { type: 'BookingExtended', data: { ...bookingIds(asset, booking), ...terms, ...extension } } as const;
 }
 
 /** A late return stays on record if it is overdue, or if another enterprise lost a booking while the asset was away. */
-const isTooLate = ({ bookings }: Asset, { end, enterpriseId, returnJudgedBy }: Booking, now: Instant): boolean =>
-  returnJudgedBy !== undefined ||
-  (now > end &&
-    bookings.some(
-      (other) =>
-        other.enterpriseId !== enterpriseId &&
-        other.confirmedBy !== undefined &&
-        (other.closedAt ?? '') >= end &&
-        overlap(other, { start: end, end: now }),
-    ));
+function isTooLate({ bookings }: Asset, { end, enterpriseId, returnJudgedBy }: Booking, now: Instant): boolean {
+  const isRecordedAsOverdue = returnJudgedBy !== undefined;
+  if (isRecordedAsOverdue) return true;
+  if (now <= end) return false;
+  const delay = { start: end, end: now };
+  return bookings.some((booking) => {
+    const wasConfirmedForOthers = booking.enterpriseId !== enterpriseId && booking.confirmedBy !== undefined;
+    const endedDuringDelay = booking.closedAt !== undefined && booking.closedAt >= end;
+    return wasConfirmedForOthers && endedDuringDelay && overlap(booking, delay);
+  });
+}
 
 /** The refusal if the booking can't last until `end`. */
 export function extensionRefusal(asset: Asset, booking: Booking, end: Instant, now: Instant): Refusal | undefined {
@@ -56,7 +57,8 @@ export function findUseToContinue(asset: Asset, next: Booking): Booking | undefi
 /** The event by which a running use takes over the enterprise's next booking. `booking` is either of the two. */
 export function findContinuation(asset: Asset, booking: Booking) {
   const [following] = blocksWithin(asset.calendar, { start: booking.end, end: later(booking.end, 1) });
-  const next = booking.status === 'IN_USE' ? following && asset.bookings.get(following.id) : booking;
+  const followingBooking = following && asset.bookings.get(following.id);
+  const next = booking.status === 'IN_USE' ? followingBooking : booking;
   const running = next && findUseToContinue(asset, next);
   return running && extendedEvent(asset, running, { end: next.end, joins: next.bookingId });
 }

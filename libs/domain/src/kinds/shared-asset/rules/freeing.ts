@@ -4,11 +4,13 @@ import {
   daysAfter,
   deadlineEventId,
   ifSet,
+  orThrow,
   systemActor,
   type AssociationId,
-  type RecordedEvent,
   type Instant,
+  type RecordedEvent,
 } from '@jointly/kernel';
+import { getOrThrow } from '../../../framework/get-or-throw';
 import { sharedAssetStream } from '../../../framework/streams';
 import { decideBy, holdUntil, quotaRefusal } from './booking-terms';
 import { isUpcoming, minutesOf, bookingIds } from '../state/bookings';
@@ -42,16 +44,20 @@ export function displaceBookings(
   const runs = sortByStart(
     asset.runs.valueSeq().filter((run) => isUnderway(run) && overlap(run, slot) && run.start >= now),
   );
-  const offered = cause === 'RETIREMENT' ? bookings.map(() => []) : alternatives(asset, slot, bookings);
+  // A retired asset has no other times to offer.
+  const displaced =
+    cause === 'RETIREMENT'
+      ? bookings.map((booking) => ({ booking, offered: [] }))
+      : findAlternatives(asset, slot, bookings);
   return [
-    ...bookings.map((booking, index) => bookingDisplacedEvent(asset, booking, cause, causeId, offered[index]!)),
+    ...displaced.map(({ booking, offered }) => bookingDisplacedEvent(asset, booking, cause, causeId, offered)),
     ...runs.map(({ runId }): SharedAssetEvent => {
       return { type: 'RunCancelled', data: { assetId: asset.assetId, runId, cause } };
     }),
   ];
 }
 
-const sortByStart = <One extends Slot>(all: Iterable<One>): One[] => sortBy([...all], ['start']);
+const sortByStart = <Period extends Slot>(periods: Iterable<Period>): Period[] => sortBy([...periods], ['start']);
 
 export function bookingDisplacedEvent(
   asset: Asset,
@@ -60,24 +66,27 @@ export function bookingDisplacedEvent(
   causeId: string | undefined,
   offered: readonly Slot[],
 ): SharedAssetEvent {
-  const why = { cause, ...ifSet({ causeId }), alternatives: [...offered] };
-  return { type: 'BookingDisplaced', data: { ...bookingIds(asset, booking), ...why } };
+  const displacement = { cause, ...ifSet({ causeId }), alternatives: [...offered] };
+  return { type: 'BookingDisplaced', data: { ...bookingIds(asset, booking), ...displacement } };
 }
+
+const searchedDays = 31;
 
 /**
  * Finds up to three free times for each displaced booking. The first one of each is then treated as taken, so that no
  * two enterprises get the same first choice.
  */
-function alternatives(asset: Asset, slot: Slot, bookings: readonly Booking[]): Slot[][] {
+function findAlternatives(asset: Asset, slot: Slot, bookings: readonly Booking[]) {
   // The period that displaces the bookings is not free either.
   let calendar = withBlock(asset.calendar, { id: 'displacing', of: 'DOWNTIME', ...slot });
   return bookings.map((booking) => {
-    const found = freeSlots(
+    const offered = freeSlots(
       { rules: asset.rules, timeZone: asset.timeZone, calendar },
-      { from: slot.end, until: daysAfter(slot.end, 31), minutes: minutesOf(booking), count: 3 },
+      { from: slot.end, until: daysAfter(slot.end, searchedDays), minutes: minutesOf(booking), count: 3 },
     );
-    if (found[0]) calendar = withBlock(calendar, { id: booking.bookingId, of: 'BOOKING', ...found[0] });
-    return found;
+    const [firstChoice] = offered;
+    if (firstChoice) calendar = withBlock(calendar, { id: booking.bookingId, of: 'BOOKING', ...firstChoice });
+    return { booking, offered };
   });
 }
 
@@ -94,7 +103,7 @@ export function withPromotions(
   let assetAfter = stateAfter(asset, events, now);
   if (assetAfter.status !== 'SHARED' || unavailableRefusal(assetAfter, now)) return events;
   for (const bookingId of assetAfter.waitlist) {
-    const entry = assetAfter.bookings.get(bookingId)!;
+    const entry = getOrThrow(assetAfter.bookings, bookingId);
     if (entry.start <= now || isTaken(assetAfter, entry) || quotaRefusal(assetAfter, entry.enterpriseId, entry))
       continue;
     const promotion = promotedEvent(assetAfter, entry, now);
@@ -107,11 +116,10 @@ export function withPromotions(
 /** If bookings need approval, the time is held as long as people have to decide on any other request. */
 function promotedEvent(asset: Asset, entry: Booking, now: Instant): SharedAssetEvent {
   const ids = bookingIds(asset, entry);
-  const data =
-    asset.rules.approval === 'REQUIRED'
-      ? { ...ids, expiresAt: decideBy(asset, entry, { now }), requestedBy: entry.requestedBy! }
-      : { ...ids, expiresAt: holdUntil(asset, entry, now) };
-  return { type: 'BookingPromoted', data };
+  if (asset.rules.approval !== 'REQUIRED')
+    return { type: 'BookingPromoted', data: { ...ids, expiresAt: holdUntil(asset, entry, now) } };
+  const requestedBy = orThrow(entry.requestedBy, 'the person who joined the waiting list');
+  return { type: 'BookingPromoted', data: { ...ids, expiresAt: decideBy(asset, entry, { now }), requestedBy } };
 }
 
 /**

@@ -1,6 +1,6 @@
 // Dates, weeks and quota periods in the time zone of an asset.
 import { Temporal } from 'temporal-polyfill';
-import { earliest, instant, type Instant } from '@jointly/kernel';
+import { earliest, instant, orThrow, type Instant } from '@jointly/kernel';
 import type { AccessRules, Slot } from '../events/schemas';
 import type { Weekday } from '../events/enums';
 import { minutesOf } from '../state/bookings';
@@ -11,7 +11,8 @@ export const instantOf = ({ epochMilliseconds }: { readonly epochMilliseconds: n
 
 const weekdays: readonly Weekday[] = ['MO', 'TU', 'WE', 'TH', 'FR', 'SA', 'SU'];
 
-export const weekdayOf = (date: Temporal.PlainDate): Weekday => weekdays[date.dayOfWeek - 1]!;
+export const weekdayOf = (date: Temporal.PlainDate): Weekday =>
+  orThrow(weekdays[date.dayOfWeek - 1], 'the day of the week');
 
 /** The ISO 8601 week of a date: 2026-W48. */
 export const weekText = ({ yearOfWeek, weekOfYear }: Temporal.PlainDate): string =>
@@ -22,8 +23,10 @@ export type QuotaPart = { readonly period: string; readonly minutes: number };
 
 /** The quota periods that a time falls in, each with its minutes; none without a quota. */
 export function quotaParts({ start, end }: Slot, { quota }: Pick<AccessRules, 'quota'>, timeZone: string): QuotaPart[] {
+  if (!quota) return [];
   const parts: QuotaPart[] = [];
-  for (let from = start; quota && from < end;) {
+  let from = start;
+  while (from < end) {
     const date = localTime(from, timeZone).toPlainDate();
     const { name, next } = periods[quota.period](date);
     const until = earliest(end, instantOf(next.toZonedDateTime(timeZone)));
@@ -44,8 +47,11 @@ const periods = {
 };
 
 /** The first moment after the day or the month that a time is in. */
-export const periodEnd = (period: 'DAY' | 'MONTH', at: Instant, timeZone: string): Instant =>
-  instantOf(periods[period](localTime(at, timeZone).toPlainDate()).next.toZonedDateTime(timeZone));
+export function periodEnd(period: 'DAY' | 'MONTH', at: Instant, timeZone: string): Instant {
+  const date = localTime(at, timeZone).toPlainDate();
+  const { next: firstDayOfNextPeriod } = periods[period](date);
+  return instantOf(firstDayOfNextPeriod.toZonedDateTime(timeZone));
+}
 
 /** A time for messages: 2026-11-25 10:00–11:00, in the asset's time zone. */
 export function slotText({ start, end }: Slot, timeZone: string): string {

@@ -1,5 +1,5 @@
 // Lists an enterprise's uses of a month on one invoice.
-import { ifSet, money, partId, sumMinor, type Deadline } from '@jointly/kernel';
+import { ifSet, money, orThrow, partId, sumMinor, type Deadline, type Instant } from '@jointly/kernel';
 import type { BilledLine } from '../../../invoices/content';
 import type { SharedAssetEvent } from '../events';
 import type { Asset, UninvoicedUse } from '../state/asset';
@@ -7,17 +7,23 @@ import { differenceOf, usesOfNextInvoice } from '../state/uninvoiced';
 import { ownersPart } from './billing';
 import { slotText } from './local-time';
 
-/** The next invoice only. The caller asks again after it was issued. */
-export const invoiceDue = ({ uninvoiced = [] }: Asset): Deadline[] =>
-  uninvoiced.slice(0, 1).map(({ chargeId, invoiceAt }) => ({ name: `invoice:${chargeId}`, due: invoiceAt! }));
+/** Only a bill with this time waits for an invoice. */
+const requireInvoiceTime = ({ invoiceAt }: UninvoicedUse): Instant => orThrow(invoiceAt, 'the time of an invoice');
+
+/** Returns the deadline of the next invoice only. The caller asks again after that was issued. */
+export function invoiceDue({ uninvoiced }: Asset): Deadline[] {
+  const firstUse = uninvoiced?.[0];
+  return firstUse ? [{ name: `invoice:${firstUse.chargeId}`, due: requireInvoiceTime(firstUse) }] : [];
+}
 
 export function invoiceEvent(asset: Asset): SharedAssetEvent {
   const uses = usesOfNextInvoice(asset);
-  const { assetId, enterpriseId, member, chargeId, invoiceAt, dueAt, credits: corrects } = uses[0]!;
+  const firstUse = orThrow(uses[0], 'a use to invoice');
+  const { assetId, enterpriseId, member, chargeId, dueAt, credits: corrects } = firstUse;
   const lines = uses.map((use) => toLine(use, asset));
   const total = money(sumMinor(lines), asset.currency);
   const billingId = partId('billing', chargeId, 'month');
-  const content = { deliveredAt: invoiceAt!, dueAt, lines, taxes: [], total, lastOf: 1 };
+  const content = { deliveredAt: requireInvoiceTime(firstUse), dueAt, lines, taxes: [], total, lastOf: 1 };
   const memberInvoice = { billingId, ...ifSet({ corrects }), ...content };
   return { type: 'UsesInvoiced', data: { assetId, enterpriseId, member, ...ownersPart(asset, total), memberInvoice } };
 }
@@ -25,8 +31,12 @@ export function invoiceEvent(asset: Asset): SharedAssetEvent {
 /** The line of a corrected bill has the difference. */
 function toLine(use: UninvoicedUse, { timeZone }: Asset): BilledLine {
   const { replaces, quantity, rate, minimumApplied } = use;
-  const priced = !replaces &&
-    !minimumApplied && { quantity: quantity.value, unit: quantity.unit, unitPrice: rate!.amount };
+  const isRateTimesQuantity = !replaces && !minimumApplied;
+  const priced = isRateTimesQuantity && {
+    quantity: quantity.value,
+    unit: quantity.unit,
+    unitPrice: orThrow(rate, 'the rate of a billed use').amount,
+  };
   return {
     kind: 'OTHER',
     name: slotText(use, timeZone),

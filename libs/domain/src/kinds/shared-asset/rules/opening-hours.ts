@@ -11,8 +11,8 @@ type OpenAt = Pick<Asset, 'rules' | 'timeZone'>;
 
 /** Whether the asset is open during the whole time. */
 export function isOpen(asset: OpenAt, slot: Slot): boolean {
-  const [window, ...more] = openings(asset, slot);
-  return window?.start === slot.start && window.end === slot.end && more.length === 0;
+  const [window, ...laterWindows] = openings(asset, slot);
+  return window?.start === slot.start && window.end === slot.end && laterWindows.length === 0;
 }
 
 /**
@@ -47,18 +47,20 @@ function* dailyOpenings(hours: readonly Opening[], timeZone: string, within: Slo
 
 /** The days that a time touches. A regular day has 24 hours, so the clocks don't change on it. */
 function* localDays({ start, end }: Slot, timeZone: string) {
-  const startOf = (day: Temporal.PlainDate) => day.toZonedDateTime(timeZone).epochMilliseconds;
+  const findMidnight = (day: Temporal.PlainDate) => day.toZonedDateTime(timeZone).epochMilliseconds;
   const last = Date.parse(end);
   let date = localTime(start, timeZone).toPlainDate();
-  for (let startsAt = startOf(date); startsAt <= last;) {
+  let startsAt = findMidnight(date);
+  while (startsAt <= last) {
     const next = date.add({ days: 1 });
-    const endsAt = startOf(next);
+    const endsAt = findMidnight(next);
     yield { date, startsAt, isRegular: endsAt - startsAt === millisecondsAt('24:00') };
     date = next;
     startsAt = endsAt;
   }
 }
 
+/** The milliseconds from midnight to a time of day, such as "18:30". */
 const millisecondsAt = (time: string): number => (Number(time.slice(0, 2)) * 60 + Number(time.slice(3))) * 60_000;
 
 /** Counting from midnight is much quicker than asking the time zone, and a statement has the openings of a year. */
@@ -72,10 +74,10 @@ const openingAfter = (midnight: number, { start, end }: Opening): Slot => ({
  * when clocks go back, opening is at the first and closing at the second.
  */
 function openingOnDate(date: Temporal.PlainDate, { start, end }: Opening, timeZone: string): Slot {
-  const at = (time: string) => date.toPlainDateTime(Temporal.PlainTime.from(time));
+  const toDateTime = (time: string) => date.toPlainDateTime(Temporal.PlainTime.from(time));
   const closing =
     end === '24:00'
       ? date.add({ days: 1 }).toZonedDateTime(timeZone)
-      : at(end).toZonedDateTime(timeZone, { disambiguation: 'later' });
-  return { start: instantOf(at(start).toZonedDateTime(timeZone)), end: instantOf(closing) };
+      : toDateTime(end).toZonedDateTime(timeZone, { disambiguation: 'later' });
+  return { start: instantOf(toDateTime(start).toZonedDateTime(timeZone)), end: instantOf(closing) };
 }

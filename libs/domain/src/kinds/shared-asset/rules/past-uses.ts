@@ -24,28 +24,32 @@ export const withdrawalEvents = (asset: Asset, use: Booking, now: Instant, reaso
 ];
 
 const longestUseDays = 92;
+const minutesPerDay = 1440;
 
 /** The refusal if the enterprise can't have had the asset in this time. It may have broken down during the use. */
 export function pastTimeRefusal(asset: Asset, time: Slot, now: Instant): Refusal | undefined {
   const { acquisition, commissionedAt = now, calendar, bookings } = asset;
   const arrivedAt = earliest(acquisition?.acquiredAt ?? commissionedAt, commissionedAt);
   if (time.end <= time.start) return refusal('ENDS_BEFORE_IT_STARTS', { start: time.start, field: 'endsAt' });
-  if (minutesOf(time) > longestUseDays * 1440)
+  if (minutesOf(time) > longestUseDays * minutesPerDay)
     return refusal('TOO_LONG', { most: `${longestUseDays} days`, field: 'endsAt' });
   if (time.start < usesKeptSince(now) || time.end <= arrivedAt) return refusal('USE_TOO_LONG_AGO');
   const isTaken =
-    blocksWithin(calendar, time).some(({ of }) => of !== 'DOWNTIME') ||
+    blocksWithin(calendar, time).some(({ of: blockKind }) => blockKind !== 'DOWNTIME') ||
     bookings.some(
       ({ usage }) => usage !== undefined && overlap({ start: usage.handedOverAt, end: usage.returnedAt ?? now }, time),
     );
   return isTaken ? refusal('USE_OVERLAPS') : undefined;
 }
 
-const unitsRefusal = ({ basis, member, nonMember }: Tariff, units: Quantity): Refusal | undefined =>
-  basis === 'METER'
-    ? (amountRefusal(exactAmount(member, units), 'lastReading') ??
-      amountRefusal(exactAmount(nonMember, units), 'lastReading'))
-    : undefined;
+/** The refusal if these units would cost more than the largest possible amount, at either price. */
+function unitsRefusal({ basis, member, nonMember }: Tariff, units: Quantity): Refusal | undefined {
+  if (basis !== 'METER') return undefined;
+  return (
+    amountRefusal(exactAmount(member, units), 'lastReading') ??
+    amountRefusal(exactAmount(nonMember, units), 'lastReading')
+  );
+}
 
 interface Readings {
   readonly firstReading?: string;
@@ -65,9 +69,22 @@ export function pastReadingsRefusal(asset: Asset, time: Slot, { firstReading, la
   if (last.lt(first)) return refusal('READING_FALLS', { value: firstReading, at: time.start, field: 'lastReading' });
   const tariff = tariffAt(asset, time.start);
   const tooDear = tariff && unitsRefusal(tariff, quantityOf(last.minus(first), unit));
-  if (tooDear) return tooDear;
-  const higher = readings.findLast(({ at, value }) => at < time.end && (at <= time.start ? first : last).lt(value));
+  return tooDear ?? outOfOrderRefusal(readings, time, first, last);
+}
+
+/**
+ * A meter only rises. So recorded readings before the use can't be above `first`, those after it can't be below `last`,
+ * and those during it have to lie between the two.
+ */
+function outOfOrderRefusal(readings: Asset['readings'], use: Slot, first: Decimal, last: Decimal) {
+  const higher = readings.findLast(({ at, value }) => {
+    const highestPossible = at <= use.start ? first : last;
+    return at < use.end && highestPossible.lt(value);
+  });
   if (higher) return refusal('READING_FALLS', { value: higher.value, at: higher.at, field: 'firstReading' });
-  const lower = readings.find(({ at, value }) => at > time.start && (at >= time.end ? last : first).gt(value));
+  const lower = readings.find(({ at, value }) => {
+    const lowestPossible = at >= use.end ? last : first;
+    return at > use.start && lowestPossible.gt(value);
+  });
   return lower && refusal('READING_ABOVE_NEXT', { value: lower.value, at: lower.at, field: 'lastReading' });
 }

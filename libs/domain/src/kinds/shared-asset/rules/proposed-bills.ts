@@ -18,8 +18,8 @@ export const changesUser = (asset: Asset, { corrects, enterpriseId }: JsonObject
   corrects !== undefined && describeUse(asset, corrects).enterpriseId !== enterpriseId;
 
 /** The price of the use, by default for a member. A downtime during it lowers the bill. */
-export function quotePastUse(asset: Asset, said: JsonObject, isMember = true): Money | undefined {
-  const { startsAt: start, endsAt: end, firstReading = '0', lastReading = '0' } = said as Record<string, Instant>;
+export function quotePastUse(asset: Asset, entry: JsonObject, isMember = true): Money | undefined {
+  const { startsAt: start, endsAt: end, firstReading = '0', lastReading = '0' } = entry as Record<string, Instant>;
   if (!start || !end) return undefined;
   const tariff = tariffAt(asset, start);
   if (tariff?.basis !== 'METER') return expectedCharge(asset, { start, end }, isMember) ?? undefined;
@@ -27,7 +27,7 @@ export function quotePastUse(asset: Asset, said: JsonObject, isMember = true): M
   return priceQuantity(tariff, isMember, units).amount;
 }
 
-/** While only members can book, a price for others that equals theirs says nothing more. */
+/** Hides the price for non-members if they can't book and it equals the members' price, since it then says nothing. */
 export const withoutIdlePrice = ({ rules }: Asset, { member, nonMember }: JsonObject) =>
   !rules.nonMembers && isEqual(member, nonMember) ? { nonMember: undefined } : {};
 

@@ -23,16 +23,19 @@ export function occurrences(series: Series, timeZone: string, maxSlots: number):
   const firstEnd = localTime(end, timeZone);
   const length = firstStart.toPlainDateTime().until(firstEnd.toPlainDateTime());
   const slots: Slot[] = [];
-  for (let slotStart = start; slotStart <= lastAt;) {
+  /** The distance from the first occurrence, such as `{ weeks: 4 }`. */
+  const offsetFor = (index: number) => ({ [units[every]]: index * interval });
+  let slotStart = start;
+  while (slotStart <= lastAt) {
     if (slots.length === maxSlots) return refusal('TOO_MANY_OCCURRENCES', { most: maxSlots });
-    const offset = { [units[every]]: slots.length * interval };
+    const offset = offsetFor(slots.length);
     const slotEnd = slots.length === 0 ? end : instantOf(occurrenceEnd(firstStart, offset, length));
     // If the clocks skip this time, the end is not after the start. The usual length then gives the end.
     slots.push({
       start: slotStart,
       end: slotEnd > slotStart ? slotEnd : later(slotStart, millisecondsBetween(start, end)),
     });
-    slotStart = instantOf(firstStart.add({ [units[every]]: slots.length * interval }));
+    slotStart = instantOf(firstStart.add(offsetFor(slots.length)));
   }
   return slots;
 }

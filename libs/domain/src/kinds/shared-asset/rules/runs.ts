@@ -4,16 +4,17 @@ import {
   allocate,
   daysAfter,
   Decimal,
+  orThrow,
   partId,
   quantityOf,
   quantityToDecimal,
+  withUnit,
   type Command,
   type EnterpriseId,
   type Instant,
   type Money,
   type Quantity,
   type Refusal,
-  withUnit,
 } from '@jointly/kernel';
 import { getRules, type AssociationLookups } from '../../../authority';
 import { getOrThrow } from '../../../framework/get-or-throw';
@@ -89,9 +90,8 @@ export function joiningEnded({ assetId }: Asset, run: Run): SharedAssetEvent {
 function fillCapacity({ participants, capacity }: Run) {
   const leftOut: EnterpriseId[] = [];
   let quantity = new Decimal(0);
-  for (const [enterprise, { quantity: broughtQuantity }] of participants.sortBy(
-    ({ joinedAt }, id) => `${joinedAt} ${id}`,
-  )) {
+  const inOrderOfJoining = participants.sortBy(({ joinedAt }, id) => `${joinedAt} ${id}`);
+  for (const [enterprise, { quantity: broughtQuantity }] of inOrderOfJoining) {
     const total = quantity.plus(broughtQuantity.value);
     if (total.gt(capacity.value)) leftOut.push(enterprise);
     else quantity = total;
@@ -117,9 +117,11 @@ interface StatedCost {
 export function costStated(asset: Asset, run: Run, { bill, known, now }: StatedCost): SharedAssetEvent[] {
   const data = runCostData(asset, run, bill);
   const { invoiceTolerance: tolerance } = getRules(known.association);
-  return !run.isCostApproved && isAsEstimated(run, bill.cost, tolerance) && !costRefusal(asset, bill.cost, known)
-    ? [{ type: 'RunCostStated', data }, ...costSharedEvents(asset, run, bill, now)]
-    : [{ type: 'RunCostStated', data: { ...data, awaitsApproval: true } }];
+  // A cost that another person has approved is corrected only with another approval.
+  const needsApproval =
+    run.isCostApproved || !isAsEstimated(run, bill.cost, tolerance) || costRefusal(asset, bill.cost, known);
+  if (needsApproval) return [{ type: 'RunCostStated', data: { ...data, awaitsApproval: true } }];
+  return [{ type: 'RunCostStated', data }, ...costSharedEvents(asset, run, bill, now)];
 }
 
 /** A run's cost as events have it, with the earlier cost that it replaces. */
@@ -138,7 +140,7 @@ export function costSharedEvents(
   now: Instant,
 ): SharedAssetEvent[] {
   const { runId, completed, paymentDueDays, reference } = run;
-  const { at, absent } = completed!;
+  const { at, absent } = orThrow(completed, 'the completion of the run');
   const members = [...run.participants.keys()].sort();
   const shares = members.map((id) => ({ id, weight: costWeight(run, id) }));
   const splitAmongMembers = (amount: Money) => allocate(amount, shares, { action: assetId, line: runId });
@@ -148,8 +150,12 @@ export function costSharedEvents(
     const { quantity } = getOrThrow(run.participants, enterpriseId);
     const attendance = { quantity, at, attended: !absent.includes(enterpriseId), reference };
     const chargeId = partId('charge', costId, enterpriseId);
-    const charge = { chargeId, amount: parts.get(enterpriseId)!, dueAt: daysAfter(now, paymentDueDays) };
-    const replaces = replacedParts && { replaces: replacedParts.get(enterpriseId)!, revises: true as const };
+    const amount = orThrow(parts.get(enterpriseId), 'a member’s part of the cost');
+    const charge = { chargeId, amount, dueAt: daysAfter(now, paymentDueDays) };
+    const replaces = replacedParts && {
+      replaces: orThrow(replacedParts.get(enterpriseId), 'a member’s part of the earlier cost'),
+      revises: true as const,
+    };
     return { type: 'RunCostShared', data: { assetId, runId, enterpriseId, ...attendance, ...charge, ...replaces } };
   });
 }

@@ -11,9 +11,9 @@ export const sharesIssued = ({ shares }: Pick<Asset, 'shares'>): number => sum([
 export const shareCap = ({ shares, capPercent }: ShareCapital): number => Math.floor((shares * capPercent) / 100);
 
 /** The refusal if the enterprise can't get this number of additional shares. */
-export function holdingRefusal(asset: Asset, enterprise: EnterpriseId, more: number): Refusal | undefined {
+export function holdingRefusal(asset: Asset, enterprise: EnterpriseId, addedShares: number): Refusal | undefined {
   const { shareCapital, shares } = asset;
   if (!shareCapital) return refusal('NO_SHARE_CAPITAL');
   const cap = shareCap(shareCapital);
-  return shares.get(enterprise, 0) + more <= cap ? undefined : refusal('ABOVE_SHARE_CAP', { most: cap });
+  return shares.get(enterprise, 0) + addedShares <= cap ? undefined : refusal('ABOVE_SHARE_CAP', { most: cap });
 }

@@ -94,16 +94,19 @@ export const isOnTheMinute = (at: Instant): boolean => at.endsWith(':00.000Z');
 
 /** The most days that a joint run can occupy the asset. */
 const longestBlockDays = 92;
+const minutesPerDay = 1440;
 
 /**
  * The refusal if no joint run, in which several members use the asset together, can take place at this time. Runs must
  * fit the calendar, but the rules for bookings do not apply.
  */
-export const runRefusal = (asset: Asset, slot: Slot, now: Instant): Refusal | undefined =>
-  spanRefusal(asset, slot, now) ??
-  (minutesOf(slot) > longestBlockDays * 1440 ? refusal('TOO_LONG', { most: `${longestBlockDays} days` }) : undefined) ??
-  unavailableRefusal(asset, now) ??
-  (isTaken(asset, slot) ? takenRefusal(asset, slot, now) : undefined);
+export function runRefusal(asset: Asset, slot: Slot, now: Instant): Refusal | undefined {
+  const refused = spanRefusal(asset, slot, now);
+  if (refused) return refused;
+  if (minutesOf(slot) > longestBlockDays * minutesPerDay)
+    return refusal('TOO_LONG', { most: `${longestBlockDays} days` });
+  return unavailableRefusal(asset, now) ?? (isTaken(asset, slot) ? takenRefusal(asset, slot, now) : undefined);
+}
 
 /** The refusal if nothing can be booked at present. */
 export function unavailableRefusal(asset: Asset, now: Instant): Refusal | undefined {
@@ -143,15 +146,18 @@ export function nextFreeSlots(state: SharedAssetState, start: Instant, end: Inst
 
 /** Free times of this length, one after another, the earliest first. The search begins at a quarter of an hour. */
 export function freeSlots(schedule: Schedule, search: Search): Slot[] {
-  const found: Slot[] = [];
-  if (search.minutes <= 0) return found;
+  const slots: Slot[] = [];
+  if (search.minutes <= 0) return slots;
   const length = search.minutes * 60_000;
-  for (const free of freeSpans(schedule, search))
-    for (let slot = slotAt(free.start, length); slot.end <= free.end; slot = slotAt(slot.end, length)) {
-      found.push(slot);
-      if (found.length === search.count) return found;
+  for (const free of freeSpans(schedule, search)) {
+    let slot = slotAt(free.start, length);
+    while (slot.end <= free.end) {
+      slots.push(slot);
+      if (slots.length === search.count) return slots;
+      slot = slotAt(slot.end, length);
     }
-  return found;
+  }
+  return slots;
 }
 
 /** The times when the asset is open and free, the earliest first. */

@@ -27,26 +27,35 @@ export interface Priced {
 }
 
 /**
- * Whether any price or fee of the tariff is higher than in the other one, or they have different units, so that they
- * can't be compared.
+ * Whether any price or fee of the tariff is higher than in the former one. A tariff with another unit counts as dearer,
+ * since the two can't be compared.
  */
-export const isDearer = (tariff: TariffTerms, other: TariffTerms): boolean =>
-  tariff.basis !== other.basis ||
-  (['member', 'nonMember'] as const).some((side) => new Decimal(tariff[side].amount).gt(other[side].amount)) ||
-  (tariff.minimumCharge?.minor ?? 0) > (other.minimumCharge?.minor ?? 0) ||
-  feesByCause(tariff).NO_SHOW > feesByCause(other).NO_SHOW ||
-  feesByCause(tariff).LATE_RELEASE > feesByCause(other).LATE_RELEASE;
+export function isDearer(tariff: TariffTerms, former: TariffTerms): boolean {
+  if (tariff.basis !== former.basis) return true;
+  const hasHigherPrice =
+    new Decimal(tariff.member.amount).gt(former.member.amount) ||
+    new Decimal(tariff.nonMember.amount).gt(former.nonMember.amount);
+  const hasHigherMinimum = (tariff.minimumCharge?.minor ?? 0) > (former.minimumCharge?.minor ?? 0);
+  const fees = feesByCause(tariff);
+  const formerFees = feesByCause(former);
+  const hasHigherFee = fees.NO_SHOW > formerFees.NO_SHOW || fees.LATE_RELEASE > formerFees.LATE_RELEASE;
+  return hasHigherPrice || hasHigherMinimum || hasHigherFee;
+}
+
+const millisecondsPerHour = 3_600_000;
 
 /**
- * How long in advance a higher tariff must be set. Bookings can be released free of charge until their cut-off, and
- * enterprises need one day to do so.
+ * How long in advance a higher tariff must be set, in milliseconds. Bookings can be released free of charge until their
+ * cut-off, and enterprises need one day to do so. A booking under earlier rules can have an earlier cut-off.
  */
-export const tariffNoticePeriod = ({ rules, bookings }: Asset): number =>
-  bookings.reduce(
-    (longest, booking) =>
-      isUpcoming(booking) ? Math.max(longest, millisecondsBetween(booking.cutOffAt, booking.start)) : longest,
-    rules.cutOffHours * 3_600_000,
-  ) + days(1);
+export function tariffNoticePeriod({ rules, bookings }: Asset): number {
+  let longestCutOff = rules.cutOffHours * millisecondsPerHour;
+  for (const booking of bookings.values()) {
+    if (isUpcoming(booking))
+      longestCutOff = Math.max(longestCutOff, millisecondsBetween(booking.cutOffAt, booking.start));
+  }
+  return longestCutOff + days(1);
+}
 
 export function priceQuantity(tariff: Tariff, member: boolean, quantity: Quantity): Priced {
   const rate = member ? tariff.member : tariff.nonMember;
@@ -69,8 +78,8 @@ export function expectedCharge(asset: Priceable, slot: Slot, member: boolean): M
   const { basis, minimumCharge } = tariff;
   // A meter that counts hours is expected to count the booked hours.
   if (basis === 'METER' && asset.meterUnit !== hourUnit) return minimumCharge?.minor ? minimumCharge : null;
-  return priceQuantity(tariff, member, basis === 'BOOKING' ? oneBooking : hours(minutesBetween(slot.start, slot.end)))
-    .amount;
+  const quantity = basis === 'BOOKING' ? oneBooking : hours(minutesBetween(slot.start, slot.end));
+  return priceQuantity(tariff, member, quantity).amount;
 }
 
 const hourUnit = 'h';

@@ -181,7 +181,8 @@ export type RunBill = Omit<RecordedSharedAssetEvent<'RunCostApproved'>['data'], 
 type Registered = RecordedSharedAssetEvent<'AssetRegistered'>['data'];
 
 /**
- * The state of a shared asset. Its phase is derived by `assetPhase`. Old bookings are removed (see
+ * The state of a shared asset: equipment, a facility or a specialist's time that members book.
+ * Its phase is derived by `assetPhase`. Old bookings are removed (see
  * `withoutOldBookings`), so that the size depends on future bookings and not on the asset's age.
  */
 export interface Asset extends Omit<Registered, 'title' | 'custodians'> {

@@ -6,6 +6,7 @@ import { dayOf, withoutBlock, withBlock, type Block } from './calendar';
 import type { Slot } from '../events/schemas';
 import type { Asset, Booking } from './asset';
 import type { BookingStatus } from '../events/enums';
+import { requireUsage } from './usage';
 
 /** Whether it can still be released or displaced, because the asset was not handed over yet. */
 export const isUpcoming = ({ status }: Booking): boolean =>
@@ -28,7 +29,7 @@ export const countsToQuota = ({ status }: Booking): boolean => countedStatuses.i
 
 export const minutesOf = ({ start, end }: Slot): number => millisecondsBetween(start, end) / 60_000;
 
-/** The part of the booked time that is released if the enterprise keeps some of it. */
+/** The part of the booked time that is released, from 0 to 1. An enterprise that keeps 1 of 4 hours releases 0.75. */
 export const partReleased = (booking: Slot, kept?: Slot): Decimal =>
   new Decimal(1).minus(kept ? new Decimal(minutesOf(kept)).div(minutesOf(booking)) : 0);
 
@@ -64,11 +65,13 @@ function withBookingReplaced(asset: Asset, before: Booking | undefined, after: B
   const removed = before && blockOf(before);
   const added = after && blockOf(after);
   const cleared = removed ? withoutBlock(asset.calendar, removed) : asset.calendar;
+  const quotaUseWithout = addToQuotaUse(asset.quotaUse, before, -1);
+  const agendaWithout = removeFromAgenda(asset.agenda, before);
   return {
     ...asset,
     calendar: added ? withBlock(cleared, added) : cleared,
-    quotaUse: addToQuotaUse(addToQuotaUse(asset.quotaUse, before, -1), after, 1),
-    agenda: addToAgenda(removeFromAgenda(asset.agenda, before), after),
+    quotaUse: addToQuotaUse(quotaUseWithout, after, 1),
+    agenda: addToAgenda(agendaWithout, after),
   };
 }
 
@@ -86,11 +89,13 @@ function addToQuotaUse(use: Asset['quotaUse'], booking: Booking | undefined, sig
   if (!booking || booking.quotaPeriod === undefined || !countsToQuota(booking)) return use;
   // Only a booking that reaches into another quota period stores its minutes for each period.
   const minutesByPeriod = booking.quotaParts ?? [{ period: booking.quotaPeriod, minutes: minutesOf(booking) }];
-  return minutesByPeriod.reduce((all, part) => {
+  let newUse = use;
+  for (const part of minutesByPeriod) {
     const key = quotaKey(booking.enterpriseId, part.period);
-    const minutes = all.get(key, 0) + sign * part.minutes;
-    return minutes === 0 ? all.delete(key) : all.set(key, minutes);
-  }, use);
+    const minutes = newUse.get(key, 0) + sign * part.minutes;
+    newUse = minutes === 0 ? newUse.delete(key) : newUse.set(key, minutes);
+  }
+  return newUse;
 }
 
 /**
@@ -111,10 +116,10 @@ function nextDueAt(booking: Booking): Instant | undefined {
       return booking.start;
     case 'RETURNED':
       // Then the use is billed.
-      return booking.usage!.reviewEndsAt;
+      return requireUsage(booking).reviewEndsAt;
     case 'IN_USE':
       // Then a use as booked ends. Any other return counts as missed, which is recorded once.
-      if (booking.usage!.isAsBooked) return booking.end;
+      if (requireUsage(booking).isAsBooked) return booking.end;
       return booking.returnJudgedBy === undefined ? graceEnd(booking) : undefined;
     case 'BILLED':
     case 'RELEASED':
@@ -132,6 +137,7 @@ export const firstHandOver = ({ start }: Slot): Instant => daysBefore(start, 1);
 /** The time after which a return counts as missed. */
 export const graceEnd = ({ end, returnGraceHours }: Booking): Instant => later(end, returnGraceHours * 3_600_000);
 
+/** The ids of the bookings that have a deadline, by the UTC day of that deadline. */
 type Agenda = Asset['agenda'];
 
 /** A cache of `firstDay`. An agenda is immutable, so the object itself is the key. */
@@ -154,8 +160,8 @@ function addToAgenda(agenda: Agenda, booking: Booking | undefined): Agenda {
 function removeFromAgenda(agenda: Agenda, booking: Booking | undefined): Agenda {
   if (booking?.dueAt === undefined) return agenda;
   const day = dayOf(booking.dueAt);
-  const left = agenda.get(day, Ids<string>()).delete(booking.bookingId);
-  const newAgenda = left.isEmpty() ? agenda.delete(day) : agenda.set(day, left);
+  const remainingIds = agenda.get(day, Ids<string>()).delete(booking.bookingId);
+  const newAgenda = remainingIds.isEmpty() ? agenda.delete(day) : agenda.set(day, remainingIds);
   // If the first day was touched, it may be empty now, so `firstDay` has to search for it again.
   if (day !== firstDay(agenda)) firstDays.set(newAgenda, firstDay(agenda));
   return newAgenda;

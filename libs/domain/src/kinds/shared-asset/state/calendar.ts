@@ -24,13 +24,13 @@ export const emptyCalendar: Calendar = { byDay: Map() };
 export const dayOf = (at: Instant): number => Math.floor(Date.parse(at) / 86_400_000);
 
 /** The UTC days that a period touches. */
-function daysOf({ start, end }: Slot): number[] {
+function listTouchedDays({ start, end }: Slot): number[] {
   const first = dayOf(start);
   return Array.from({ length: Math.max(1, dayOf(end) - first + 1) }, (_, index) => first + index);
 }
 
 export const withBlock = (calendar: Calendar, block: Block): Calendar => ({
-  byDay: daysOf(block).reduce(
+  byDay: listTouchedDays(block).reduce(
     (days, day) => days.update(day, List<Block>(), (blocks) => blocks.push(block)),
     calendar.byDay,
   ),
@@ -38,9 +38,9 @@ export const withBlock = (calendar: Calendar, block: Block): Calendar => ({
 
 /** Frees a block. It must be the same as when it was added. */
 export const withoutBlock = (calendar: Calendar, block: Block): Calendar => ({
-  byDay: daysOf(block).reduce((days, day) => {
-    const left = days.get(day, List<Block>()).filter(({ id }) => id !== block.id);
-    return left.isEmpty() ? days.delete(day) : days.set(day, left);
+  byDay: listTouchedDays(block).reduce((days, day) => {
+    const remainingBlocks = days.get(day, List<Block>()).filter(({ id }) => id !== block.id);
+    return remainingBlocks.isEmpty() ? days.delete(day) : days.set(day, remainingBlocks);
   }, calendar.byDay),
 });
 
@@ -52,7 +52,7 @@ export function blocksWithin(calendar: Calendar, slot: Slot): readonly Block[] {
   const first = dayOf(slot.start);
   // A block of several days is returned on the first of these days within the period, and skipped on the others.
   const isFoundOn = (block: Block, day: number): boolean => day === Math.max(first, dayOf(block.start));
-  const blocks = daysOf(slot)
+  const blocks = listTouchedDays(slot)
     .flatMap((day) => [...(calendar.byDay.get(day) ?? [])].filter((block) => isFoundOn(block, day)))
     .filter((block) => overlap(block, slot));
   return sortBy(blocks, ['start']);

@@ -23,7 +23,7 @@ export function minutesDown(asset: Asset, booking: Booking, { start, end }: Slot
   let countedUntil = start;
   let minutes = 0;
   // Reports may overlap if they were recorded later.
-  for (const downtime of downtimesUntil(asset, end).sortBy((one) => one.start)) {
+  for (const downtime of downtimesUntil(asset, end).sortBy((period) => period.start)) {
     if (allActForEnterprise(asset, booking, downtime.reporters)) continue;
     const counted = { start: latest(downtime.start, countedUntil), end: earliest(downtime.end, end) };
     if (downtime.start >= booking.end || counted.start >= counted.end) continue;

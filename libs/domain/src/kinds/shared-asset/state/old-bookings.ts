@@ -23,14 +23,15 @@ const cleanUpEveryDays = 7;
 
 /**
  * Removes old bookings, on which no decision depends any more; the log still has them. So the state contains what is
- * ahead, about one past month and the uses of a year, whatever the asset's age. This is done once a week and not with every event, since it
- * looks at everything that is kept. `asset.day` is the day on which it was last done.
+ * ahead, about one past month and the uses of a year, whatever the asset's age. This is done once a week and not with
+ * every event, since it looks at everything that is kept.
+ * `asset.day` is the day on which it was last done.
  */
 export function withoutOldBookings(asset: Asset, { recordedAt, data }: RecordedEvent): Asset {
   const day = dayOf(recordedAt);
   if (day < asset.day + cleanUpEveryDays) return asset;
-  const kept = withoutOldBookingsAndRuns({ ...asset, day }, recordedAt, listIdsInUse(asset, data));
-  return withoutWhatNoBillNeeds(kept, usesKeptSince(recordedAt));
+  const trimmed = withoutOldBookingsAndRuns({ ...asset, day }, recordedAt, listIdsInUse(asset, data));
+  return withoutWhatNoBillNeeds(trimmed, usesKeptSince(recordedAt));
 }
 
 /**
@@ -38,7 +39,8 @@ export function withoutOldBookings(asset: Asset, { recordedAt, data }: RecordedE
  * and the one that this event is about, since further events of its decision may follow.
  */
 function listIdsInUse({ changes = {}, words, readings }: Asset & HasChanges, eventData: JsonObject): unknown[] {
-  const waiting = [...Object.values(changes), ...words.values()].map(({ said }) => said);
+  // `said` holds the fields of a command that waits for a second person, or that this event approves.
+  const waiting = [...Object.values(changes), ...words.values()].map(({ said: command }) => command);
   const approved = (eventData['said'] ?? {}) as JsonObject;
   return [eventData, approved, ...waiting].flatMap(({ bookingId, corrects, runId, readingId }) => [
     bookingId,
@@ -53,14 +55,15 @@ function withoutOldBookingsAndRuns(asset: Asset, now: Instant, idsInUse: readonl
   const older = [...asset.bookings.values()].filter(
     (booking) => !isRecentBooking(booking, now) && !idsInUse.includes(booking.bookingId),
   );
-  const [uses, others] = partition(older, (booking) => isCorrectable(booking, now));
-  const old = [...others, ...sortBy(uses, ['start', 'bookingId']).slice(0, -mostOlderUses)];
-  const kept = old.reduce((state, { bookingId }) => withoutBooking(state, bookingId), asset);
+  const [uses, unusedBookings] = partition(older, (booking) => isCorrectable(booking, now));
+  const usesBeyondLimit = sortBy(uses, ['start', 'bookingId']).slice(0, -mostOlderUses);
+  const old = [...unusedBookings, ...usesBeyondLimit];
+  const trimmed = old.reduce((state, { bookingId }) => withoutBooking(state, bookingId), asset);
   const firstDay = dayOf(keepFrom);
   return {
-    ...kept,
-    calendar: { byDay: kept.calendar.byDay.filter((_, day) => day >= firstDay) },
-    runs: kept.runs.filter((run) => isRunNeeded(run, keepFrom) || idsInUse.includes(run.runId)),
+    ...trimmed,
+    calendar: { byDay: trimmed.calendar.byDay.filter((_, day) => day >= firstDay) },
+    runs: trimmed.runs.filter((run) => isRunNeeded(run, keepFrom) || idsInUse.includes(run.runId)),
   };
 }
 
@@ -97,7 +100,7 @@ function withoutWhatNoBillNeeds(asset: Asset, keepFrom: Instant): Asset {
 }
 
 /** The last item for which the condition holds, and all after it. */
-function keepFromLastMatch<One>(list: List<One>, holds: (one: One) => boolean): List<One> {
+function keepFromLastMatch<Item>(list: List<Item>, holds: (item: Item) => boolean): List<Item> {
   const lastMatch = list.findLastIndex(holds);
   return lastMatch <= 0 ? list : list.slice(lastMatch);
 }

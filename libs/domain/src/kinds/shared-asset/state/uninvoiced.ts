@@ -6,12 +6,16 @@ import type { Asset, Booking, UninvoicedUse } from './asset';
 /** An invoice has no more lines than this. */
 const mostLines = 1400;
 
-const keyOf = ({ enterpriseId, invoiceAt, member, credits }: UninvoicedUse) =>
+/** Bills with the same key go onto the same invoice. */
+const buildInvoiceKey = ({ enterpriseId, invoiceAt, member, credits }: UninvoicedUse) =>
   [enterpriseId, invoiceAt, member, credits].join();
 
 /** The bills on the next monthly invoice: the first one that waits, and the others of its enterprise and month. */
 export function usesOfNextInvoice({ uninvoiced = [] }: Asset): UninvoicedUse[] {
-  return uninvoiced.filter((use) => keyOf(use) === keyOf(uninvoiced[0]!)).slice(0, mostLines);
+  const [firstUse] = uninvoiced;
+  if (!firstUse) return [];
+  const invoiceKey = buildInvoiceKey(firstUse);
+  return uninvoiced.filter((use) => buildInvoiceKey(use) === invoiceKey).slice(0, mostLines);
 }
 
 /** What a bill adds to the one that it replaces, in minor units. */
@@ -32,16 +36,19 @@ const isIssuedAtOnce = (use: UninvoicedUse): boolean => use.credits !== undefine
 export function addUninvoiced({ uninvoiced = [] }: Asset, bill: UninvoicedUse): UninvoicedUse[] {
   const { bookingId, credits, invoiceAt, dueAt } = bill;
   if (!isIssuedAtOnce(bill) || !invoiceAt) return [...uninvoiced, bill];
-  const [own, others] = partition(uninvoiced, (use) => use.bookingId === bookingId);
-  const [atOnce, monthly] = partition(others, isIssuedAtOnce);
-  return [...atOnce, ...own.map((use) => ({ ...use, ...ifSet({ credits }), invoiceAt, dueAt })), bill, ...monthly];
+  const [billsOfSameUse, otherBills] = partition(uninvoiced, (use) => use.bookingId === bookingId);
+  const [atOnce, monthly] = partition(otherBills, isIssuedAtOnce);
+  const broughtForward = billsOfSameUse.map((use) => ({ ...use, ...ifSet({ credits }), invoiceAt, dueAt }));
+  return [...atOnce, ...broughtForward, bill, ...monthly];
 }
 
 export function withNextInvoiceIssued(asset: Asset, billingId: string): Asset {
   const uses = usesOfNextInvoice(asset);
-  const bookings = uses.reduce((all, { bookingId }) => {
-    const booking = all.get(bookingId);
-    return booking ? all.set(bookingId, { billingId, ...booking }) : all;
-  }, asset.bookings);
+  let { bookings } = asset;
+  for (const { bookingId } of uses) {
+    const booking = bookings.get(bookingId);
+    // A booking that has a `billingId` keeps it, since it names the first invoice.
+    if (booking) bookings = bookings.set(bookingId, { billingId, ...booking });
+  }
   return { ...asset, bookings, uninvoiced: difference(asset.uninvoiced ?? [], uses) };
 }

@@ -13,11 +13,10 @@ import { assetCommand } from '../asset-command';
  * A request waits for an approval and, if the rules require one, so does a booking that was promoted from the waiting
  * list.
  */
-const waitsForApproval = onBooking(({ status }, { rules }) =>
-  status === 'REQUESTED' || (status === 'HELD' && rules.approval === 'REQUIRED')
-    ? undefined
-    : refusal('NOT_AWAITING_APPROVAL'),
-);
+const waitsForApproval = onBooking(({ status }, { rules }) => {
+  const isPromotedAndUnapproved = status === 'HELD' && rules.approval === 'REQUIRED';
+  return status === 'REQUESTED' || isPromotedAndUnapproved ? undefined : refusal('NOT_AWAITING_APPROVAL');
+});
 
 /**
  * The enterprise must still be allowed to book. A request that it made as a member is not approved after its membership

@@ -44,7 +44,7 @@ interface NewBooking {
   readonly bookingId: string;
   readonly slot: Slot;
   readonly seriesId?: string;
-  /** Replaces the usual minutes in which it can be taken back. */
+  /** If set, this replaces the usual grace period, in which a new booking can be taken back for free. */
   readonly grace?: Pick<Booking, 'graceEndsAt'>;
 }
 
@@ -57,7 +57,7 @@ export function newBooking(
   asset: Asset,
   { bookingId, slot, seriesId, grace }: NewBooking,
   known: MemberLookups,
-): SharedAssetEvent[] {
+): [requested: SharedAssetEvent, ...confirmed: SharedAssetEvent[]] {
   const { enterpriseId, insteadOf } = command.data;
   const terms = {
     ...bookingTerms(asset, command.data, slot, bookingId, known),
@@ -128,16 +128,16 @@ export const RequestBooking = memberAssetCommand({
       return accept({ type: 'WaitlistJoined', data: bookingTerms(asset, data, slot, bookingId, known) });
     const [requested, ...confirmed] = newBooking(command, asset, { bookingId, slot }, known);
     // A hold leaves out the confirmation. The enterprise sends `ConfirmBooking` later.
-    if (!data.hold) return accept(requested!, ...confirmed);
+    if (!data.hold) return accept(requested, ...confirmed);
     const held = { assetId, bookingId, enterpriseId, expiresAt: holdUntil(asset, data, now) };
-    return accept<SharedAssetEvent>(requested!, { type: 'BookingHeld', data: held });
+    return accept<SharedAssetEvent>(requested, { type: 'BookingHeld', data: held });
   },
 });
 
 const isHeld: AssetRule<OfBooking> = ({ bookings }, { data }) =>
   bookings.get(data.bookingId)?.status === 'HELD' ? undefined : refusal('NOT_HELD');
 
-/** Also confirms a time that was offered from the waiting list, if the enterprise may still book. */
+/** This command also confirms a time that was offered from the waiting list, if the enterprise may still book. */
 export const ConfirmBooking = memberAssetCommand({
   type: 'ConfirmBooking',
   description:

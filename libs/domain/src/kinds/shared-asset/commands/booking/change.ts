@@ -1,6 +1,6 @@
 // An enterprise shortens a booking, or moves it to another time.
 import { omit } from 'es-toolkit';
-import { accept, earliest, ifSet, latest, type Command, type Instant } from '@jointly/kernel';
+import { accept, earliest, ifSet, latest, orThrow, type Command, type Instant } from '@jointly/kernel';
 import { paperRecordedEvent, type MemberLookups } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { SharedAssetEvent } from '../../events';
@@ -64,7 +64,7 @@ export const ChangeBooking = memberAssetCommand({
     const givenBack = released(asset, formerBooking, { consent }, now, findKeptTime(formerBooking, data));
     const replacement = isMoved
       ? movedEvents(command, stateAfter(asset, givenBack, now), formerBooking, known)
-      : replacementEvents(command, asset, formerBooking, known);
+      : shortenedEvents(command, asset, formerBooking, known);
     return accept(...withPromotions(asset, [...givenBack, ...replacement], now));
   },
 });
@@ -87,8 +87,8 @@ function movedEvents(
   return newBooking(replacing, asset, { ...booking, grace: ifSet({ graceEndsAt }) }, known);
 }
 
-/** The new booking has the status of the former one: what was approved is not approved again. */
-function replacementEvents(
+/** Replaces a booking with a shorter one. The status stays, so what was approved is not approved again. */
+function shortenedEvents(
   { id, data }: Command<BookingRequest & Slot>,
   asset: Asset,
   formerBooking: Booking,
@@ -103,10 +103,10 @@ function replacementEvents(
   };
   const ids = bookingIds(asset, { ...formerBooking, bookingId });
   const needsApproval = status === 'REQUESTED' || (status === 'HELD' && asset.rules.approval === 'REQUIRED');
-  if (needsApproval) return [{ type: 'BookingRequested', data: { ...terms, decideBy: expiresAt! } }];
+  const requireExpiry = () => orThrow(expiresAt, 'the expiry of a requested or held booking');
+  if (needsApproval) return [{ type: 'BookingRequested', data: { ...terms, decideBy: requireExpiry() } }];
   const requested: SharedAssetEvent = { type: 'BookingRequested', data: terms };
+  if (status === 'HELD') return [requested, { type: 'BookingHeld', data: { ...ids, expiresAt: requireExpiry() } }];
   // `RULE` means that nobody has to approve this part, since the whole booking was confirmed before.
-  return status === 'HELD'
-    ? [requested, { type: 'BookingHeld', data: { ...ids, expiresAt: expiresAt! } }]
-    : [requested, { type: 'BookingConfirmed', data: { ...ids, by: 'RULE' } }];
+  return [requested, { type: 'BookingConfirmed', data: { ...ids, by: 'RULE' } }];
 }

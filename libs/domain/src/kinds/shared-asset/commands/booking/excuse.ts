@@ -15,7 +15,8 @@ import { everMandated } from '../../../../party-states/enterprise/state';
 
 /** A no-show or a late release, which set `blamedBy`, can be excused once. So can a time that was billed as booked. */
 const isToBeExcused = onBooking(({ blamedBy, excused, usage }) => {
-  if (!blamedBy && !(usage?.isAsBooked && usage.returnedAt)) return refusal('NOTHING_TO_EXCUSE');
+  const wasBilledAsBooked = usage?.isAsBooked && usage.returnedAt;
+  if (!blamedBy && !wasBilledAsBooked) return refusal('NOTHING_TO_EXCUSE');
   return excused ? refusal('ALREADY_EXCUSED') : undefined;
 });
 
@@ -34,10 +35,10 @@ export const ExcuseBooking = needsSecondPerson(
     allowedWhenClosed: true,
     decide: ({ data, now }, asset) => {
       const booking = getOrThrow(asset.bookings, data.bookingId);
-      const returned = booking.bill
+      const refundEvents = booking.bill
         ? billEvents(asset, { ...booking, excused: true }, now)
         : feeWaivedEvents(asset, booking, 'EXCUSED');
-      return accept<SharedAssetEvent>({ type: 'BookingExcused', data }, ...returned);
+      return accept<SharedAssetEvent>({ type: 'BookingExcused', data }, ...refundEvents);
     },
   }),
   (_asset, { now }, known) => listOfficers(known, now).some((officer) => everMandated(known.enterprise.state, officer)),

@@ -23,10 +23,10 @@ const canMoveThere: AssetRule<Move> = (asset, { data, now }) =>
 /** Members get a day to leave. It can be less only if both the old and the new start are sooner. */
 const leavesTimeToLeave = onRun<Move>(({ participants, start }, { data, now }) => {
   const inADay = daysAfter(now, 1);
-  const limit = start > now ? earliest(inADay, latest(start, data.start)) : inADay;
-  return participants.isEmpty() || data.joiningEndsAt >= limit
-    ? undefined
-    : refusal('NO_TIME_TO_LEAVE', { earliest: limit });
+  const laterStart = latest(start, data.start);
+  const earliestJoiningEnd = start > now ? earliest(inADay, laterStart) : inADay;
+  if (participants.isEmpty() || data.joiningEndsAt >= earliestJoiningEnd) return undefined;
+  return refusal('NO_TIME_TO_LEAVE', { earliest: earliestJoiningEnd });
 });
 
 export const MoveRun = assetCommand({

@@ -62,12 +62,15 @@ export const RequestRecurringBooking = memberAssetCommand({
   },
 });
 
-/**
- * The most bookings in one append. A store accepts 900 KiB at once. The events of one booking need about 2.6 KiB, and
- * each sealed character at most four bytes.
- */
+/** A store accepts 900 KiB in one append. This leaves some room. */
+const maxBytesPerAppend = 880_000;
+const bytesPerBooking = 2_600;
+const maxBytesPerSealedCharacter = 4;
+
+/** The most bookings that fit into one append. Each of them repeats the purpose, which is sealed. */
 function maxBookingsPerAppend({ purpose = '' }: SeriesCommand['data']): number {
-  return Math.min(occurrenceLimit, Math.floor(880_000 / (2_600 + 4 * purpose.length)));
+  const bytesWithPurpose = bytesPerBooking + maxBytesPerSealedCharacter * purpose.length;
+  return Math.min(occurrenceLimit, Math.floor(maxBytesPerAppend / bytesWithPurpose));
 }
 
 interface Skipped extends Slot {
@@ -120,9 +123,9 @@ const mostListed = 10;
 
 /** Lists the times that were left out, each with its reason. */
 function describeSkipped({ skipped }: Series, timeZone: string): string {
-  const firstTen = skipped
+  const listed = skipped
     .slice(0, mostListed)
     .map((slot) => `${slotText(slot, timeZone)} (${slot.code.toLowerCase().replaceAll('_', ' ')})`);
-  const more = skipped.length - firstTen.length;
-  return `${firstTen.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+  const unlistedCount = skipped.length - listed.length;
+  return `${listed.join(', ')}${unlistedCount > 0 ? ` and ${unlistedCount} more` : ''}`;
 }

@@ -24,9 +24,9 @@ const isReleasable = onBooking((booking) =>
 );
 
 /**
- * A release is free of charge and does not count against the enterprise until the cut-off, and also whenever the asset
- * is not available, its price was corrected upwards or it was only just booked. A booking that was never confirmed can't be released late. If several bookings are released,
- * consent and reason are recorded once for all of them.
+ * Until the cut-off, a release is free of charge and does not count against the enterprise. Later it is free only if
+ * the asset is not available, its price was corrected upwards, or the booking was only just made. A booking that was
+ * never confirmed can't be released late. If several bookings are released, consent and reason are recorded once.
  */
 export const ReleaseBooking = memberAssetCommand({
   type: 'ReleaseBooking',
@@ -51,7 +51,7 @@ export const ReleaseBooking = memberAssetCommand({
       type: 'SeriesReleased',
       data: { ...terms, seriesId, released: following.length },
     };
-    const releases = following.flatMap((one) => released(asset, one, { seriesId }, now));
+    const releases = following.flatMap((laterBooking) => released(asset, laterBooking, { seriesId }, now));
     return accept(...withPromotions(asset, [series, ...releases], now));
   },
 });
@@ -61,7 +61,7 @@ const thisAndLaterBookings = ({ bookings }: Asset, { seriesId, start }: Booking)
   bookings
     .valueSeq()
     .filter((booking) => booking.seriesId === seriesId && isUpcoming(booking) && booking.start >= start)
-    .sortBy((one) => one.start)
+    .sortBy((booking) => booking.start)
     .toArray();
 
 /** The consent and the reason, or the series for which they were recorded. */
@@ -95,7 +95,7 @@ const isFreeToRelease = (asset: Asset, booking: Booking, now: Instant, kept?: Sl
   isDearerThanBooked(asset, booking) ||
   isUnavailable(asset, booking, now);
 
-/** A tariff that is corrected gives no notice. */
+/** Whether a corrected tariff made the booking dearer. Unlike a new tariff, a correction applies without notice. */
 function isDearerThanBooked(asset: Asset, booking: Booking): boolean {
   const booked = booking.expectedCharge;
   const present = expectedCharge(asset, booking, booking.member);
@@ -114,7 +114,8 @@ function isUnavailable(asset: Asset, booking: Booking, now: Instant): boolean {
     downtime !== undefined &&
     !allActForEnterprise(asset, booking, downtime.reporters) &&
     (downtime.expectedEndAt <= now || downtime.expectedEndAt > booking.start);
-  return (
-    isDown || (inUse !== undefined && inUse.end <= now) || Boolean(otherUse(asset, booking, { ...booking, end: now }))
-  );
+  const isOverdue = inUse !== undefined && inUse.end <= now;
+  if (isDown || isOverdue) return true;
+  const sinceStart = { start: booking.start, end: now };
+  return otherUse(asset, booking, sinceStart) !== undefined;
 }

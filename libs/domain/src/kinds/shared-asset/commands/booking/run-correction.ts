@@ -15,7 +15,8 @@ import { absentField, absenteesHadJoined, isCompleted, runIdField } from './run'
 const fields = { ...runIdField, ...absentField, supplierId: creditorFields.supplierId };
 
 const changesSettledRun = onRun<FieldValues<typeof fields>>(({ bill, stated, completed }, { data }) => {
-  if (!bill || (stated && !stated.isRejected)) return refusal('RUN_COST_OPEN');
+  const isCostAwaitingApproval = stated && !stated.isRejected;
+  if (!bill || isCostAwaitingApproval) return refusal('RUN_COST_OPEN');
   const isSame = bill.supplierId === data.supplierId && isEqual(completed?.absent, [...(data.absent ?? [])].sort());
   return isSame ? refusal('NOTHING_TO_CORRECT', { field: 'absent' }) : undefined;
 });
@@ -39,18 +40,24 @@ export const CorrectCompletedRun = needsSecondPerson(
       const costId = newCostId(id);
       const absent = [...(data.absent ?? [])].sort();
       const former = { costId: bill.costId, ...ifSet({ supplierId: bill.supplierId }) };
-      const moved = supplierId !== bill.supplierId && {
+      const isOtherSupplier = supplierId !== bill.supplierId;
+      const moved = isOtherSupplier && {
         ...supplierDebt(command, known),
         costId,
         cost: bill.cost,
         former,
       };
-      const changed = xor(absent, completed.absent);
-      // The parts say who was absent. They are stated again with the same amounts.
-      const parts = costSharedEvents(asset, { ...run, completed: { ...completed, absent } }, { ...bill, costId }, now);
+      // Each member's part of the cost says whether it was absent. Where that changes, the part is stated again with
+      // the same amount.
+      const changedMembers = new Set<string>(xor(absent, completed.absent));
+      const correctedRun = { ...run, completed: { ...completed, absent } };
+      const parts = costSharedEvents(asset, correctedRun, { ...bill, costId }, now);
+      const changedParts = parts.filter(
+        ({ data: part }) => 'enterpriseId' in part && changedMembers.has(part.enterpriseId),
+      );
       return accept<SharedAssetEvent>(
         { type: 'CompletedRunCorrected', data: { assetId, runId, absent, ...(moved && { moved }) } },
-        ...parts.filter(({ data: part }) => 'enterpriseId' in part && changed.some((one) => one === part.enterpriseId)),
+        ...changedParts,
       );
     },
   }),

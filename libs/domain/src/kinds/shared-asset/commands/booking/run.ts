@@ -1,7 +1,16 @@
 // Joint runs: several members use an asset together and share the cost.
 import { omit } from 'es-toolkit';
 import { Type } from '@sinclair/typebox';
-import { accept, newIdOf, optional, quantitySchema, described, recordAs, type EnterpriseId } from '@jointly/kernel';
+import {
+  accept,
+  described,
+  newIdOf,
+  optional,
+  orThrow,
+  quantitySchema,
+  recordAs,
+  type EnterpriseId,
+} from '@jointly/kernel';
 import { requiresRole, getRules, coordinatorsAndTreasurers, type AssociationLookups } from '../../../../authority';
 import { secondPersonRefusal } from '../../../../framework/approval';
 import { getOrThrow } from '../../../../framework/get-or-throw';
@@ -175,7 +184,8 @@ export const CorrectRunCost = assetCommand({
 });
 
 /** The cost that another person still has to approve. */
-const billAwaitingApproval = ({ stated }: Run): RunBill => omit(stated!, ['by', 'isRejected']);
+const billAwaitingApproval = ({ stated }: Run): RunBill =>
+  omit(orThrow(stated, 'the cost of a run that waits for approval'), ['by', 'isRejected']);
 
 const isProposedByAnother = onRun(({ stated }, { actor }) =>
   secondPersonRefusal(actor, stated && !stated.isRejected ? stated : refusal('NO_COST_TO_APPROVE')),
@@ -183,7 +193,7 @@ const isProposedByAnother = onRun(({ stated }, { actor }) =>
 
 /** A consortium may spend on its asset what its members approved, plus the amount that its officers decide alone. */
 const isApprovedByOwner: AssetRule<{ readonly runId: string }, AssociationLookups> = (asset, { data }, known) =>
-  costRefusal(asset, getOrThrow(asset.runs, data.runId).stated!.cost, known);
+  costRefusal(asset, billAwaitingApproval(getOrThrow(asset.runs, data.runId)).cost, known);
 
 export const ApproveRunCost = assetCommand({
   type: 'ApproveRunCost',

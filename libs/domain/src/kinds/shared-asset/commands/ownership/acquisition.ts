@@ -1,5 +1,15 @@
 // How an asset is acquired, put into service and, in the end, retired.
-import { accept, ifSet, instant, optional, described, recordAs, type Instant, type Money } from '@jointly/kernel';
+import {
+  accept,
+  described,
+  ifSet,
+  instant,
+  optional,
+  orThrow,
+  recordAs,
+  type Instant,
+  type Money,
+} from '@jointly/kernel';
 import {
   bookOwnerCanAct,
   requiresRole,
@@ -65,22 +75,22 @@ export const RecordAcquisition = assetCommand({
   decide: (command, asset, known) => {
     const { owner, acquisition } = asset;
     // The association does not pay for somebody else's asset. So the price is not in its book and needs no approval.
-    const ownedByOthers = (owner.kind === 'ENTERPRISE' || owner.kind === 'INSTITUTION') && { isOthers: true as const };
+    const isOwnedByOthers = owner.kind === 'ENTERPRISE' || owner.kind === 'INSTITUTION';
+    const ownedByOthers = isOwnedByOthers && { isOthers: true as const };
     const { dueAt: _, ...acquired } = command.data;
     // Without an `occurredAt`, a command gets the present time.
     const isDateGiven = command.occurredAt !== command.now;
     const acquiredAt = acquisition && !isDateGiven ? acquisition.acquiredAt : command.occurredAt;
-    const owing = { ...ifSet({ dueAt: acquisition?.dueAt }), ...command.data };
-    const data = { ...acquired, ...supplierDebt({ ...command, data: owing }, known), ...ownedByOthers, acquiredAt };
+    // A correction keeps the earlier due date, unless it names another.
+    const dataWithDueDate = { ...ifSet({ dueAt: acquisition?.dueAt }), ...command.data };
+    const debt = supplierDebt({ ...command, data: dataWithDueDate }, known);
+    const data = { ...acquired, ...debt, ...ownedByOthers, acquiredAt };
     const { costLimit } = getRules(known.association);
     // A price above the limit was approved by another person, so nobody can lower it alone either.
-    const highestPrice = Math.max(...[acquired, acquisition ?? acquired].map((one) => priceOf(one).minor));
-    const needsApproval = !ownedByOthers && highestPrice > costLimit.minor;
-    return accept(
-      ...(needsApproval
-        ? [{ type: 'AcquisitionRecorded' as const, data }]
-        : acquisitionEvents(asset, data, command.now)),
-    );
+    const highestPrice = Math.max(priceOf(acquired).minor, priceOf(acquisition ?? acquired).minor);
+    const needsApproval = !isOwnedByOthers && highestPrice > costLimit.minor;
+    if (needsApproval) return accept<SharedAssetEvent>({ type: 'AcquisitionRecorded', data });
+    return accept(...acquisitionEvents(asset, data, command.now));
   },
 });
 
@@ -93,9 +103,9 @@ function acquisitionEvents(
   data: RecordedSharedAssetEvent<'AssetAcquired'>['data'],
   now: Instant,
 ): readonly SharedAssetEvent[] {
-  const { itemId, supplierId } = asset.acquisition ?? {};
-  const replaces = itemId !== undefined && {
-    replaces: { itemId, amount: priceOf(asset.acquisition!), ...ifSet({ supplierId }) },
+  const earlier = asset.acquisition;
+  const replaces = earlier?.itemId !== undefined && {
+    replaces: { itemId: earlier.itemId, amount: priceOf(earlier), ...ifSet({ supplierId: earlier.supplierId }) },
   };
   return [{ type: 'AssetAcquired', data: { ...data, ...replaces } }, ...depreciationCorrectionEvents(asset, data, now)];
 }
@@ -104,9 +114,11 @@ function acquisitionEvents(
 const isProposedByAnother: AssetRule = ({ recorded }, { actor }) =>
   secondPersonRefusal(actor, recorded ?? noSuch('proposal', 'assetId'));
 
+const requireRecordedPrice = ({ recorded }: Asset) => orThrow(recorded, 'the price that waits for approval');
+
 /** Other costs may have been approved since the price was recorded. */
 const isStillApprovedByOwner: AssetRule<unknown, AssociationLookups> = (asset, _command, known) =>
-  priceRefusal(asset, asset.recorded!, known);
+  priceRefusal(asset, requireRecordedPrice(asset), known);
 
 export const ApproveAssetPrice = assetCommand({
   type: 'ApproveAssetPrice',
@@ -116,7 +128,7 @@ export const ApproveAssetPrice = assetCommand({
   allowed: mayKeepBooks,
   rules: [isProposedByAnother, isStillApprovedByOwner],
   decide: ({ now }, asset) => {
-    const { by: _, ...data } = asset.recorded!;
+    const { by: _, ...data } = requireRecordedPrice(asset);
     return accept(...acquisitionEvents(asset, data, now));
   },
 });
@@ -145,9 +157,9 @@ const canBeRetired: AssetRule<unknown, FundingLookups> = (asset, _command, { fun
 const endOfTime = instant('9999-12-31T23:59:59.999Z');
 
 const waitlistEndedEvents = (asset: Asset): SharedAssetEvent[] =>
-  asset.waitlist.toArray().map((waiting) => ({
+  asset.waitlist.toArray().map((bookingId) => ({
     type: 'WaitlistLeft',
-    data: { ...bookingIds(asset, getOrThrow(asset.bookings, waiting)), cause: 'RETIREMENT' },
+    data: { ...bookingIds(asset, getOrThrow(asset.bookings, bookingId)), cause: 'RETIREMENT' },
   }));
 
 /** One append can't hold the events of too many displaced bookings. */

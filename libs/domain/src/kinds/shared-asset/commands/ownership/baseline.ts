@@ -1,5 +1,5 @@
 // Rates that the use of an asset is compared with, such as the price of hiring one.
-import { accept, optional, described, type Refusal, ifSet } from '@jointly/kernel';
+import { accept, described, ifSet, optional, orThrow, type Refusal } from '@jointly/kernel';
 import { requiresRole } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { evidenceSchema, type Evidence } from '../../../../parts/evidence';
@@ -63,13 +63,16 @@ const isValidAmount: AssetRule<Declared> = (asset, { data: { rate, ownership } }
 };
 
 /** The hire rate as it was declared, or else the rate that follows from the costs of owning such an asset. */
-const costPerUnit = ({ rate, ownership }: Pick<Declared, 'rate' | 'ownership'>): UnitPrice =>
-  rate ?? { amount: ownershipRate(ownership!).toFixed(), currency: ownership!.price.currency };
+function costPerUnit({ rate, ownership }: Pick<Declared, 'rate' | 'ownership'>): UnitPrice {
+  if (rate) return rate;
+  const ownershipCost = orThrow(ownership, 'the costs of owning the asset');
+  return { amount: ownershipRate(ownershipCost).toFixed(), currency: ownershipCost.price.currency };
+}
 
 const correctsVerifiedRate: AssetRule<Declared & { readonly corrects?: string }> = ({ baselines }, { data }) => {
   if (data.corrects === undefined) return undefined;
-  const wrong = baselines.get(data.corrects);
-  return wrong?.verifiedAt && wrong.basis === data.basis ? undefined : noSuch('baseline', 'corrects');
+  const wrongRate = baselines.get(data.corrects);
+  return wrongRate?.verifiedAt && wrongRate.basis === data.basis ? undefined : noSuch('baseline', 'corrects');
 };
 
 export const DeclareHireBaseline = assetCommand({
@@ -112,13 +115,14 @@ export const VerifyHireBaseline = assetCommand({
   rules: [isNoDelegate, isDeclaredByAnother(({ verifiedAt }: HireBaseline) => verifiedAt !== undefined)],
   decide: ({ now, data }, asset) => {
     const rate = getOrThrow(asset.baselines, data.baselineId);
-    const wrong = findWrongRate(asset, rate);
-    const correction = ifSet({ replaces: wrong?.baselineId, isAfterUse: wrong?.isCompared });
+    const wrongRate = findWrongRate(asset, rate);
+    const correction = ifSet({ replaces: wrongRate?.baselineId, isAfterUse: wrongRate?.isCompared });
     const event: SharedAssetEvent = {
       type: 'HireBaselineVerified',
       data: { ...data, basis: rate.basis, ...correction },
     };
-    return accept(event, ...(wrong ? comparedAgainEvents(stateAfter(asset, [event], now), data, now) : []));
+    if (!wrongRate) return accept(event);
+    return accept(event, ...comparedAgainEvents(stateAfter(asset, [event], now), data, now));
   },
 });
 

@@ -1,5 +1,12 @@
 // Checks the people who are named as custodians of an asset.
-import type { AssociationId, StreamState, PersonId, Policy, StreamId } from '@jointly/kernel';
+import {
+  orThrow,
+  type AssociationId,
+  type PersonId,
+  type Policy,
+  type StreamId,
+  type StreamState,
+} from '@jointly/kernel';
 import { noSuch } from '../../../../framework/refusals';
 import type { PersonState } from '../../../../party-states/person/state';
 import { personStream } from '../../../../framework/streams';
@@ -24,6 +31,9 @@ export const lookUpCustodians = ({
 /** Each of them must be registered here and not erased, so that an asset always has a custodian. */
 export const custodiansAreKnown: Policy<Named, unknown, object> = ({ data }, _state, known) => {
   const people = known as Readonly<Record<string, StreamState<PersonState>>>;
-  const unknownIndex = data.custodians.findIndex((person) => people[lookupName(person)]!.state.status !== 'REGISTERED');
+  const unknownIndex = data.custodians.findIndex((person) => {
+    const { state } = orThrow(people[lookupName(person)], 'the stream of a custodian');
+    return state.status !== 'REGISTERED';
+  });
   return unknownIndex < 0 ? undefined : noSuch('person', `custodians.${unknownIndex}`);
 };

@@ -12,26 +12,34 @@ import { assetCommand } from '../asset-command';
 type Rule = AssetRule<FieldValues<typeof detailFields>>;
 
 /** An enterprise earns the charges, and a consortium has a book of its own. So neither becomes the owner, or stops being it. */
-const keepsSeparateOwner: Rule = ({ owner: was }, { data: { owner } }) => {
-  const isSeparate = [was, owner].some(({ kind }) => kind === 'ENTERPRISE' || kind === 'CONSORTIUM');
-  if (owner.enterpriseId !== was.enterpriseId || (isSeparate && owner.kind !== was.kind))
+const keepsSeparateOwner: Rule = ({ owner: formerOwner }, { data: { owner } }) => {
+  const isSeparate = [formerOwner, owner].some(({ kind }) => kind === 'ENTERPRISE' || kind === 'CONSORTIUM');
+  const changesEnterprise = owner.enterpriseId !== formerOwner.enterpriseId;
+  if (changesEnterprise || (isSeparate && owner.kind !== formerOwner.kind))
     return inputRefusal('owner.kind', 'can’t change to or from an enterprise or a consortium');
-  return (owner.kind === 'INSTITUTION') === (owner.name !== undefined)
-    ? undefined
-    : inputRefusal('owner.name', 'must be given for an institution, and for no other owner');
+  const needsName = owner.kind === 'INSTITUTION';
+  const hasName = owner.name !== undefined;
+  if (needsName === hasName) return undefined;
+  return inputRefusal('owner.name', 'must be given for an institution, and for no other owner');
 };
 
 const isInstitution = ({ kind }: Owner): boolean => kind === 'INSTITUTION';
 
-/** The price of an institution's asset is not in the books. */
-const keepsPriceInItsBook: Rule = ({ owner, acquisition, recorded }, { data }) =>
-  isInstitution(owner) !== isInstitution(data.owner) && (recorded ?? acquisition)
-    ? refusal('OWNER_HAS_PAID')
-    : undefined;
+/**
+ * The price of an institution's asset is not in the books. So once a price is recorded, the owner can't change to or
+ * from an institution.
+ */
+const keepsPriceInItsBook: Rule = ({ owner, acquisition, recorded }, { data }) => {
+  const changesBook = isInstitution(owner) !== isInstitution(data.owner);
+  const hasPrice = recorded !== undefined || acquisition !== undefined;
+  return changesBook && hasPrice ? refusal('OWNER_HAS_PAID') : undefined;
+};
 
 /** The unit can always get another name. Readings, and prices by the meter, need a meter from the start. */
 const keepsNeededMeter: Rule = ({ meterUnit, commissionedAt, tariffs, baselines, plan }, { data }) => {
-  if ((meterUnit === undefined) === (data.meterUnit === undefined)) return undefined;
+  const hadMeter = meterUnit !== undefined;
+  const hasMeter = data.meterUnit !== undefined;
+  if (hadMeter === hasMeter) return undefined;
   const isPricedByIt = tariffs.some(({ basis }) => basis === 'METER') || baselines.some(({ per }) => per === 'METER');
   return commissionedAt !== undefined || isPricedByIt || plan?.everyUnits !== undefined
     ? refusal('METER_IS_FIXED')

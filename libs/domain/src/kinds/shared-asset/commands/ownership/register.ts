@@ -34,15 +34,16 @@ type Rule = Policy<Registration, SharedAssetState, Lookups>;
 
 export const newAssetId = newOwnedIdOf('asset');
 
-const ownerIsNamed: Rule = ({ data: { owner, book } }) =>
-  (owner.kind === 'CONSORTIUM') === (book !== undefined) &&
-  (owner.kind === 'ENTERPRISE') === (owner.enterpriseId !== undefined) &&
-  (owner.kind === 'INSTITUTION') === (owner.name !== undefined)
-    ? undefined
-    : inputRefusal(
-        'owner.kind',
-        'must have the enterpriseId for an ENTERPRISE, the name for an INSTITUTION, the book for a CONSORTIUM, and none of these for other owners',
-      );
+const ownerIsNamed: Rule = ({ data: { owner, book } }) => {
+  const isBookRight = (owner.kind === 'CONSORTIUM') === (book !== undefined);
+  const isEnterpriseIdRight = (owner.kind === 'ENTERPRISE') === (owner.enterpriseId !== undefined);
+  const isNameRight = (owner.kind === 'INSTITUTION') === (owner.name !== undefined);
+  if (isBookRight && isEnterpriseIdRight && isNameRight) return undefined;
+  return inputRefusal(
+    'owner.kind',
+    'must have the enterpriseId for an ENTERPRISE, the name for an INSTITUTION, the book for a CONSORTIUM, and none of these for other owners',
+  );
+};
 
 const ownerIsKnown: Rule = ({ data }, _state, { firm }) => {
   if (data.owner.enterpriseId === undefined) return undefined;

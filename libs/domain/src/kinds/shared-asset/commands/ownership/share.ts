@@ -24,8 +24,8 @@ interface Issue {
 }
 
 const enoughSharesAreLeft: AssetRule<Issue> = (asset, { data }) => {
-  const left = (asset.shareCapital?.shares ?? 0) - sharesIssued(asset);
-  return data.shares <= left ? undefined : refusal('NOT_ENOUGH_SHARES', { left });
+  const available = (asset.shareCapital?.shares ?? 0) - sharesIssued(asset);
+  return data.shares <= available ? undefined : refusal('NOT_ENOUGH_SHARES', { left: available });
 };
 
 export const withFunding = (command: Command<ByEnterprise & { readonly assetId: string }>) => ({
@@ -50,10 +50,10 @@ export const IssueShare = needsSecondPerson(
   }),
 );
 
-/** Shares that the holder got from another enterprise are its own affair. */
+/** Only shares that were issued to the holder can be withdrawn, and none that it got from another enterprise. */
 const wereIssuedAndAreHeld: AssetRule<Issue> = ({ issues, shares }, { data }) => {
-  const left = Math.min(issues?.get(data.enterpriseId)?.shares ?? 0, shares.get(data.enterpriseId, 0));
-  return data.shares <= left ? undefined : refusal('NOT_ENOUGH_SHARES', { left });
+  const available = Math.min(issues?.get(data.enterpriseId)?.shares ?? 0, shares.get(data.enterpriseId, 0));
+  return data.shares <= available ? undefined : refusal('NOT_ENOUGH_SHARES', { left: available });
 };
 
 export const WithdrawShare = needsSecondPerson(

@@ -1,4 +1,4 @@
-// The price of use.
+// A tariff sets the price of using an asset. A higher price needs notice, and a correction bills earlier uses again.
 import { accept, clockTolerance, later, newIdOf, optional, type Instant, latest } from '@jointly/kernel';
 import { requiresRole, needsSecondPerson } from '../../../../authority';
 import { noSuch } from '../../../../framework/refusals';
@@ -64,10 +64,14 @@ const unlessCorrecting =
 
 /** The wrong tariff must still be kept, and no use may come to cost more than the largest amount. */
 const canBeCorrected: AssetRule<Proposed> = (asset, { data: { corrects, ...terms }, now }) => {
-  const wrong = findTariff(asset, corrects);
-  if (!wrong) return corrects === undefined ? undefined : noSuch('tariff', 'corrects');
-  const corrected = withTariffReplaced(asset, wrong, { ...terms, startsAt: wrong.startsAt, tariffId: wrong.tariffId });
-  return firstRefusalIn(listUsesUnder(asset, wrong, now), (use) => useRefusal(corrected, use));
+  const wrongTariff = findTariff(asset, corrects);
+  if (!wrongTariff) return corrects === undefined ? undefined : noSuch('tariff', 'corrects');
+  const corrected = withTariffReplaced(asset, wrongTariff, {
+    ...terms,
+    startsAt: wrongTariff.startsAt,
+    tariffId: wrongTariff.tariffId,
+  });
+  return firstRefusalIn(listUsesUnder(asset, wrongTariff, now), (use) => useRefusal(corrected, use));
 };
 
 /** A tariff that begins at the same time as another replaces it. */
@@ -87,14 +91,14 @@ export const SetTariff = needsSecondPerson(
     ],
     // If the approval comes late, the tariff starts later too.
     decide: ({ id, now, data }, asset) => {
-      const wrong = findTariff(asset, data.corrects);
-      const right = {
+      const wrongTariff = findTariff(asset, data.corrects);
+      const newTariff = {
         ...data,
-        startsAt: wrong?.startsAt ?? earliestStart(asset, data, now),
+        startsAt: wrongTariff?.startsAt ?? earliestStart(asset, data, now),
         tariffId: newTariffId(id),
       };
-      const bills = wrong ? billedAgainEvents(asset, wrong, right, now) : [];
-      return accept<SharedAssetEvent>({ type: 'TariffSet', data: right }, ...bills);
+      const bills = wrongTariff ? billedAgainEvents(asset, wrongTariff, newTariff, now) : [];
+      return accept<SharedAssetEvent>({ type: 'TariffSet', data: newTariff }, ...bills);
     },
   }),
   (asset) => isInService(asset) && asset.tariffs.size > 0,

@@ -37,10 +37,10 @@ const withoutCost = (asset: Asset, costId: string | undefined): Asset =>
 function voidedEvent(
   { assetId, costs }: Asset,
   costId: string,
-  why: Pick<RecordedSharedAssetEvent<'AssetCostVoided'>['data'], 'voidedBy' | 'reason' | 'replacedBy'>,
+  voiding: Pick<RecordedSharedAssetEvent<'AssetCostVoided'>['data'], 'voidedBy' | 'reason' | 'replacedBy'>,
 ): SharedAssetEvent {
   const cost = omit(getOrThrow(costs, costId), ['by', 'isApproved', 'voided', 'corrects']);
-  return { type: 'AssetCostVoided', data: { assetId, costId, ...cost, ...why } };
+  return { type: 'AssetCostVoided', data: { assetId, costId, ...cost, ...voiding } };
 }
 
 /**
@@ -75,18 +75,21 @@ export const RecordAssetCost = assetCommand({
     const { id, now, actor: voidedBy, occurredAt } = command;
     const { corrects, ...cost } = command.data;
     const costId = newCostId(id);
-    const wrong = corrects === undefined ? undefined : getOrThrow(asset.costs, corrects);
+    const wrongCost = corrects === undefined ? undefined : getOrThrow(asset.costs, corrects);
     // Without an `occurredAt`, a command gets the present time.
-    const incurredAt = wrong && occurredAt === now ? wrong.incurredAt : occurredAt;
-    const debt = supplierDebt({ now, data: { ...ifSet({ dueAt: wrong?.dueAt }), ...cost } }, known);
+    const incurredAt = wrongCost && occurredAt === now ? wrongCost.incurredAt : occurredAt;
+    const debt = supplierDebt({ now, data: { ...ifSet({ dueAt: wrongCost?.dueAt }), ...cost } }, known);
+    // This entry can replace a cost that counts already, and corrections of it that still wait for approval.
     const { counted, waiting } = findReplacedCosts(asset, corrects);
-    const waits = needsApproval(asset, cost.amount, counted, known) && { awaitsApproval: true as const };
-    const voided = compact([...waiting, !waits && counted]);
+    const awaitsApproval = needsApproval(asset, cost.amount, counted, known);
+    const approvalField = awaitsApproval && { awaitsApproval: true as const };
+    // The cost that counts is voided only once its correction counts.
+    const voided = compact(awaitsApproval ? waiting : [...waiting, counted]);
     return accept<SharedAssetEvent>(
       ...voided.map((wrongId) => voidedEvent(asset, wrongId, { voidedBy, ...voidedFor(costId) })),
       {
         type: 'AssetCostRecorded',
-        data: { ...cost, ...debt, ...waits, ...ifSet({ corrects: counted }), costId, incurredAt },
+        data: { ...cost, ...debt, ...approvalField, ...ifSet({ corrects: counted }), costId, incurredAt },
       },
     );
   },

@@ -2,9 +2,10 @@
 import {
   accept,
   daysAfter,
+  described,
   newId,
   optional,
-  described,
+  orThrow,
   type Instant,
   type PersonId,
   type Refusal,
@@ -24,12 +25,13 @@ import {
   lookUpUsers,
 } from '../../rules/asset';
 import { type Slot, bookingIdField } from '../../events/schemas';
-import type { Asset } from '../../state/asset';
+import type { Asset, Booking } from '../../state/asset';
 import { bookingIds } from '../../state/bookings';
 import { feeWaivedEvents } from '../../rules/excuses';
 import { allActForEnterprise, minutesDown } from '../../state/downtimes';
 import { displacementRefusal } from '../../rules/upkeep';
 import { downtimeCauseSchema } from '../../events/enums';
+import { requireReturnTime, requireUsage } from '../../state/usage';
 import { assetCommand, memberAssetCommand } from '../asset-command';
 import { billEvents } from '../../rules/billing';
 import { isRecentBooking } from '../../state/old-bookings';
@@ -96,36 +98,38 @@ export const ReportDowntime = assetCommand({
       data: { ...data, downtimeId, start, reportedBy, ...(actsFor.length > 0 && { actsFor }) },
     };
     const reported = stateAfter(asset, [event], now);
-    const displacements = displaceBookings(
-      asset,
-      { start: knownEnd, end: data.expectedEndAt },
-      now,
-      'DOWNTIME',
-      downtimeId,
-    ).filter((displacement) => !displacesOwnLateBooking(reported, displacement, reportedBy));
-    return accept(...withPromotions(asset, [event, ...displacements, ...corrections(asset, reported, now)], now));
+    const addedTime = { start: knownEnd, end: data.expectedEndAt };
+    const displacements = displaceBookings(asset, addedTime, now, 'DOWNTIME', downtimeId).filter(
+      (displacement) => !displacesOwnLateBooking(reported, displacement, reportedBy),
+    );
+    const corrections = [...reported.bookings.values()].flatMap((booking) =>
+      correctionEvents(asset, reported, booking, now),
+    );
+    return accept(...withPromotions(asset, [event, ...displacements, ...corrections], now));
   },
 });
 
 /**
  * A report can come after the asset broke down. Uses since then are billed again, and whoever stayed away or cancelled
  * since then is excused.
+ * @param before the asset without the report
+ * @param after the asset with the report
  */
-const corrections = (before: Asset, after: Asset, now: Instant): SharedAssetEvent[] =>
-  [...after.bookings.values()].flatMap((booking) => {
-    const { bill, usage, blamedBy, excused, start, end, closedAt } = booking;
-    const time = bill ? { start: usage!.handedOverAt, end: usage!.returnedAt! } : { start, end };
-    if (
-      excused ||
-      !isRecentBooking(booking, now) ||
-      minutesDown(after, booking, time) === minutesDown(before, booking, time)
-    )
-      return [];
-    if (bill) return billEvents(after, booking, now);
-    if (!blamedBy || closedAt! < after.downtime!.start) return [];
-    const data = { ...bookingIds(after, booking), reason: 'The asset was out of service.' };
-    return [{ type: 'BookingExcused', data }, ...feeWaivedEvents(after, booking, 'EXCUSED')];
-  });
+function correctionEvents(before: Asset, after: Asset, booking: Booking, now: Instant): SharedAssetEvent[] {
+  const { bill, blamedBy, excused, start, end, closedAt } = booking;
+  if (excused || !isRecentBooking(booking, now)) return [];
+  const time = bill ? { start: requireUsage(booking).handedOverAt, end: requireReturnTime(booking) } : { start, end };
+  const isAffected = minutesDown(after, booking, time) !== minutesDown(before, booking, time);
+  if (!isAffected) return [];
+  if (bill) return billEvents(after, booking, now);
+
+  const endedBeforeDowntime = closedAt !== undefined && closedAt < requireDowntime(after).start;
+  if (!blamedBy || endedBeforeDowntime) return [];
+  const data = { ...bookingIds(after, booking), reason: 'The asset was out of service.' };
+  return [{ type: 'BookingExcused', data }, ...feeWaivedEvents(after, booking, 'EXCUSED')];
+}
+
+const requireDowntime = ({ downtime }: Asset) => orThrow(downtime, 'the downtime of the asset');
 
 /** Only the enterprise whose time it is can report, so that nobody keeps competitors from booking. */
 const hasTheAsset = onBooking(({ status, start }, { downtime }, { now }) => {
@@ -153,9 +157,9 @@ export const EndDowntime = assetCommand({
   mayBeRecordedLater: true,
   description:
     'A custodian or coordinator records that the asset is back in service since `occurredAt`. One person is enough: upkeep can’t wait, and it frees nobody’s own firm of a fee.',
-  rules: [isCustodianOrCoordinator, isDown, isNotBefore(({ downtime }) => downtime!.start)],
+  rules: [isCustodianOrCoordinator, isDown, isNotBefore((asset: Asset) => requireDowntime(asset).start)],
   decide: ({ now, occurredAt: end, data }, asset) => {
-    const { downtimeId } = asset.downtime!;
+    const { downtimeId } = requireDowntime(asset);
     return accept(...withPromotions(asset, [{ type: 'DowntimeEnded', data: { ...data, downtimeId, end } }], now));
   },
 });

@@ -40,8 +40,8 @@ type Plan = FieldValues<typeof plan>;
 
 const isPossiblePlan: AssetRule<Plan> = ({ meterUnit }, { data, now }) => {
   if (data.everyUnits === undefined && data.everyDays === undefined) return refusal('PLAN_EMPTY');
-  if (meterUnit === undefined && (data.everyUnits ?? data.lastReading) !== undefined)
-    return refusal('NO_METER', { field: 'everyUnits' });
+  const needsMeter = data.everyUnits !== undefined || data.lastReading !== undefined;
+  if (needsMeter && meterUnit === undefined) return refusal('NO_METER', { field: 'everyUnits' });
   if (data.everyUnits === '0') return refusal('QUANTITY_NOT_POSITIVE', { field: 'everyUnits' });
   return data.lastDoneAt === undefined || data.lastDoneAt <= now
     ? undefined
@@ -79,7 +79,7 @@ const isInTheFuture: AssetRule<Slot> = (_asset, { data, now }) => {
 const overlapsNoUseOrMaintenance: AssetRule<Slot> = (asset, { data }) => {
   const useInProgress = currentUse(asset)?.bookingId;
   const obstacle = blocksWithin(asset.calendar, data).find(
-    ({ id, of }) => id === useInProgress || of === 'DOWNTIME' || of === 'MAINTENANCE',
+    ({ id, of: blockKind }) => id === useInProgress || blockKind === 'DOWNTIME' || blockKind === 'MAINTENANCE',
   );
   if (!obstacle) return undefined;
   return obstacle.id === useInProgress

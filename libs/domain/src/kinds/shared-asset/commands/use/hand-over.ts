@@ -30,7 +30,7 @@ export const newReadingId = newIdOf('reading');
 const isConfirmed = onBooking((booking, asset, { occurredAt }) => {
   const { status } = booking;
   if (status === 'CONFIRMED') return undefined;
-  if (isNoShow(booking)) return missedRefusal(asset, booking, occurredAt);
+  if (wasMissed(booking)) return missedRefusal(asset, booking, occurredAt);
   return refusal('NOT_CONFIRMED', { why: `this booking is ${status}`, field: 'bookingId' });
 });
 
@@ -39,22 +39,26 @@ const isNotErased: AssetRule<unknown, MemberLookups> = (_asset, _command, { ente
   enterpriseRefusal(enterprise.state);
 
 const canBeUsed = onBooking((booking, asset) => {
-  if (asset.downtime && !isNoShow(booking))
+  if (asset.downtime && !wasMissed(booking))
     return refusal('OUT_OF_SERVICE', { instead: 'End the downtime first if it is back.' });
   return currentUse(asset) ? refusal('ASSET_IN_HAND', { instead: 'Record its return first.' }) : undefined;
 });
 
 /**
- * A booking that ended because no hand-over was recorded in time, as a no-show or displaced, gets it recorded late.
- * `missedRefusal` has checked that there was no downtime and no other use at that time, so the other rules skip this.
+ * Whether the booking ended, as a no-show or displaced, because no hand-over was recorded in time. Its hand-over can be
+ * recorded late. `missedRefusal` has checked that there was no downtime and no other use at that time, so the other
+ * rules skip these checks.
  */
-const isNoShow = ({ status, closedAt, noShowAt }: Booking): boolean =>
-  status === 'NO_SHOW' || (status === 'DISPLACED' && closedAt! >= noShowAt);
+function wasMissed({ status, closedAt, noShowAt }: Booking): boolean {
+  if (status === 'NO_SHOW') return true;
+  return status === 'DISPLACED' && closedAt !== undefined && closedAt >= noShowAt;
+}
 
 /** The hand-over may be before the start only if the asset is free until then, and by at most one day. */
 const isTimeForIt = onBooking((booking, { bookings, calendar }, { occurredAt: at }) => {
   const { bookingId, start } = booking;
-  if (!isNoShow(booking) && bookings.some(({ usage }) => usage?.returnedAt !== undefined && usage.returnedAt > at))
+  const wasReturnedLater = ({ usage }: Booking) => usage?.returnedAt !== undefined && usage.returnedAt > at;
+  if (!wasMissed(booking) && bookings.some(wasReturnedLater))
     return refusal('ASSET_IN_HAND', { instead: 'Check the time.', field: 'occurredAt' });
   if (at >= start) return undefined;
   const isTooEarly =

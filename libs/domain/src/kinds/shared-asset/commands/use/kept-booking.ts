@@ -18,7 +18,10 @@ interface EnteredUse {
   readonly corrects?: string;
 }
 
-/** Undefined if the entry is of another member or another day, or has readings that the use was recorded without. */
+/**
+ * Finds the booked use that the entry corrects and keeps. There is none if the entry is of another member or another
+ * day, or has readings that the use was recorded without.
+ */
 export function findKeptBooking({ bookings }: Asset, entry: EnteredUse): Booking | undefined {
   const booking = bookings.get(entry.corrects ?? '');
   const { returnedAt, outReadingId, inReadingId } = booking?.usage ?? {};
@@ -28,17 +31,21 @@ export function findKeptBooking({ bookings }: Asset, entry: EnteredUse): Booking
   return isAtBookedTime && !addsReadings ? booking : undefined;
 }
 
+/** Corrects the readings at the hand-over and at the return, where the entry has other values. */
 function readingEvents({ assetId, readings }: Asset, { usage }: Booking, entry: EnteredUse, correctedBy: PersonId) {
-  const entered = [
-    [usage?.outReadingId, entry.firstReading],
-    [usage?.inReadingId, entry.lastReading],
+  const enteredReadings = [
+    { readingId: usage?.outReadingId, reading: entry.firstReading },
+    { readingId: usage?.inReadingId, reading: entry.lastReading },
   ];
-  return entered.flatMap(([readingId, reading]): SharedAssetEvent[] => {
-    const was = readings.find((one) => one.readingId === readingId)?.value;
-    if (!readingId || !reading || !was || new Decimal(was).eq(reading)) return [];
-    const reason = 'The use was corrected.';
-    return [{ type: 'MeterReadingCorrected', data: { assetId, readingId, was, reading, correctedBy, reason } }];
-  });
+  const reason = 'The use was corrected.';
+  const events: SharedAssetEvent[] = [];
+  for (const { readingId, reading } of enteredReadings) {
+    if (!readingId || !reading) continue;
+    const was = readings.find((recorded) => recorded.readingId === readingId)?.value;
+    if (!was || new Decimal(was).eq(reading)) continue;
+    events.push({ type: 'MeterReadingCorrected', data: { assetId, readingId, was, reading, correctedBy, reason } });
+  }
+  return events;
 }
 
 /** Whether the entry has the recorded times and readings. */
@@ -48,24 +55,28 @@ export function repeatsRecord(asset: Asset, booking: Booking, entry: EnteredUse)
   return isSameTime && readingEvents(asset, booking, entry, systemActor).length === 0;
 }
 
-interface Sent {
+interface EntryCommand {
   readonly data: EnteredUse;
   readonly actor: PersonId;
   readonly now: Instant;
 }
 
 /** The right readings, the right times and, if the use was billed, the new bill. */
-export function keptBookingEvents(asset: Asset, booking: Booking, { data, actor, now }: Sent): SharedAssetEvent[] {
+export function keptBookingEvents(
+  asset: Asset,
+  booking: Booking,
+  { data, actor, now }: EntryCommand,
+): SharedAssetEvent[] {
   const readings = readingEvents(asset, booking, data, actor);
   const times = { ...bookingIds(asset, booking), start: data.startsAt, end: data.endsAt };
   return [...readings, ...useCorrectionEvents(stateAfter(asset, readings, now), times, now)];
 }
 
 /** The bill that an entry leads to. A booked use is still billed from its booked start. */
-export function quoteEntry(asset: Asset, said: JsonObject, now: Instant, isMember = true): Money | undefined {
-  const data = said as unknown as EnteredUse;
+export function quoteEntry(asset: Asset, paper: JsonObject, now: Instant, isMember = true): Money | undefined {
+  const data = paper as unknown as EnteredUse;
   const booking = findKeptBooking(asset, data);
-  if (!booking) return quotePastUse(asset, said, isMember);
+  if (!booking) return quotePastUse(asset, paper, isMember);
   const after = stateAfter(asset, keptBookingEvents(asset, booking, { data, actor: systemActor, now }), now);
   return getOrThrow(after.bookings, booking.bookingId).bill?.amount;
 }

@@ -1,5 +1,5 @@
 // Meter readings between uses, and corrections of wrong readings.
-import { accept, described, type Command } from '@jointly/kernel';
+import { accept, described, orThrow, type Command } from '@jointly/kernel';
 import { isBookkeeper, needsSecondPerson } from '../../../../authority';
 import { noSuch } from '../../../../framework/refusals';
 import { idSchema, reasonSchema } from '../../../../framework/schemas';
@@ -92,7 +92,8 @@ export const CorrectMeterReading = needsSecondPerson(
     ],
     allowedWhenClosed: true,
     decide: ({ now, actor, data }, asset) => {
-      const { value: was } = asset.readings.find(({ readingId }) => readingId === data.readingId)!;
+      const wrongReading = asset.readings.find(({ readingId }) => readingId === data.readingId);
+      const was = orThrow(wrongReading, 'the meter reading to correct').value;
       const corrected = readingCorrected(asset, data.readingId, data.reading);
       const use = bookingWithReading(corrected, data.readingId);
       return accept<SharedAssetEvent>(
@@ -103,7 +104,9 @@ export const CorrectMeterReading = needsSecondPerson(
       );
     },
   }),
+  // A second person is needed if a bill rests on the reading.
   (asset, { data }) => isInService(asset) && bookingWithReading(asset, data.readingId)?.bill,
+  // That person must be a bookkeeper who does not act for the user.
   (command, asset, known) =>
     (isInService(asset) ? isNotOwnUse(asset, command, known) : undefined) ?? isBookkeeper(command, asset, known),
 );

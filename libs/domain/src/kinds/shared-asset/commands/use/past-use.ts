@@ -42,8 +42,11 @@ const entryFields = {
 };
 type Entry = Command<FieldValues<typeof entryFields>>;
 
-/** The enterprises that gain without being named: the owner by a new use, and the user of a wrong one by its withdrawal. */
-function lookUpGainers({ owner, bookings }: Asset, association: AssociationId, data: JsonObject = {}) {
+/**
+ * Looks up the enterprises that gain by an entry without being named in it. The asset's owner (`lender`) earns the new
+ * charge, and the user of a wrong entry (`formerUser`) gets its charge back. In an approval, the entry is in `said`.
+ */
+function lookUpBeneficiaries({ owner, bookings }: Asset, association: AssociationId, data: JsonObject = {}) {
   const { corrects } = (data['said'] ?? data) as { readonly corrects?: string };
   const ids = ifSet({ lender: owner.enterpriseId, formerUser: bookings.get(corrects ?? '')?.enterpriseId });
   return Object.fromEntries(Object.entries(ids).map(([name, id]) => [name, enterpriseStream(association, id)]));
@@ -51,27 +54,34 @@ function lookUpGainers({ owner, bookings }: Asset, association: AssociationId, d
 
 type Party = 'enterprise' | 'lender' | 'formerUser';
 
+/** Whether one of these people acts, or ever acted, for one of the looked-up enterprises. */
 function actsForAny(known: object, parties: readonly Party[], people: readonly PersonId[]): boolean {
-  const firms = parties.flatMap((name) => (known as Partial<Record<Party, StreamState<EnterpriseState>>>)[name] ?? []);
-  return firms.some(({ state }) => people.some((person) => everMandated(state, person)));
+  const enterprises = known as Partial<Record<Party, StreamState<EnterpriseState>>>;
+  return parties.some((party) => {
+    const enterprise = enterprises[party];
+    return enterprise !== undefined && people.some((person) => everMandated(enterprise.state, person));
+  });
 }
 
-/** A hand-over that somebody saw is withdrawn by two people, and so is any use of an officer's firm. */
-const takesTwoToWithdraw = (use: Booking, { actor, now }: Command<unknown>, known: AssociationLookups, user: Party) =>
-  !(use.isFromLogbook ?? use.usage?.isAsBooked) || actsForAny(known, [user], [actor, ...listOfficers(known, now)]);
+/** A hand-over that somebody saw is withdrawn by two people, and so is any use of the sender's or an officer's firm. */
+function takesTwoToWithdraw(use: Booking, { actor, now }: Command<unknown>, known: AssociationLookups, user: Party) {
+  const isUnwitnessed = use.isFromLogbook ?? use.usage?.isAsBooked;
+  if (!isUnwitnessed) return true;
+  return actsForAny(known, [user], [actor, ...listOfficers(known, now)]);
+}
 
 const findUse = (asset: SharedAssetState, id = '') => (isInService(asset) ? asset.bookings.get(id) : undefined);
 
 function withdrawalOfWrongUse(asset: Asset, { data, now }: Entry): SharedAssetEvent[] {
-  const wrong = findUse(asset, data.corrects);
-  return wrong ? withdrawalEvents(asset, wrong, now) : [];
+  const wrongUse = findUse(asset, data.corrects);
+  return wrongUse ? withdrawalEvents(asset, wrongUse, now) : [];
 }
 
 function enteredEvent(asset: Asset, { id, now, data }: Entry, known: MemberLookups): SharedAssetEvent {
   const { enterpriseId, startsAt: start, endsAt: end, firstReading, lastReading, corrects } = data;
-  const read = (value: string, part: string) => ({ readingId: newId('reading', id, part), value });
-  const readings = firstReading &&
-    lastReading && { first: read(firstReading, 'first'), last: read(lastReading, 'last') };
+  const toReading = (value: string, part: string) => ({ readingId: newId('reading', id, part), value });
+  const hasReadings = firstReading && lastReading;
+  const readings = hasReadings && { first: toReading(firstReading, 'first'), last: toReading(lastReading, 'last') };
   const otherDelegateIds = otherDelegates(asset, requireExisting(known.enterprise.state), now);
   const use = { assetId: asset.assetId, bookingId: newBookingId(id), enterpriseId, start, end };
   const terms = {
@@ -79,13 +89,17 @@ function enteredEvent(asset: Asset, { id, now, data }: Entry, known: MemberLooku
     paymentDueDays: getRules(known.association).paymentDueDays,
     ...(asset.rules.isInvoicedMonthly && { isInvoicedMonthly: true }),
   };
-  const more = { ...(readings && { readings }), ...(otherDelegateIds.length > 0 && { otherDelegateIds }) };
-  return { type: 'UseEntered', data: { ...use, ...terms, ...more, ...ifSet({ corrects }) } };
+  const optionalFields = {
+    ...(readings && { readings }),
+    ...(otherDelegateIds.length > 0 && { otherDelegateIds }),
+    ...ifSet({ corrects }),
+  };
+  return { type: 'UseEntered', data: { ...use, ...terms, ...optionalFields } };
 }
 
 const correctsPastUse: AssetRule<Entry['data']> = ({ bookings }, { data: { corrects }, now }) => {
-  const wrong = bookings.get(corrects ?? '');
-  const isPastUse = isCorrectable(wrong, now) && wrong?.usage?.returnedAt !== undefined;
+  const wrongUse = bookings.get(corrects ?? '');
+  const isPastUse = isCorrectable(wrongUse, now) && wrongUse?.usage?.returnedAt !== undefined;
   return corrects === undefined || isPastUse ? undefined : noSuch('use', 'corrects');
 };
 
@@ -98,8 +112,8 @@ const mayHaveUsed: AssetRule<Entry['data'], MemberLookups> = (asset, command, kn
 const fitsTheRecord: AssetRule<Entry['data']> = (asset, command) => {
   const { data, now } = command;
   if (asset.status === 'RETIRED' && data.corrects === undefined) return refusal('ASSET_RETIRED');
-  const kept = findKeptBooking(asset, data);
-  if (kept && repeatsRecord(asset, kept, data)) return refusal('NOTHING_TO_CORRECT', { field: 'endsAt' });
+  const keptBooking = findKeptBooking(asset, data);
+  if (keptBooking && repeatsRecord(asset, keptBooking, data)) return refusal('NOTHING_TO_CORRECT', { field: 'endsAt' });
   const cleared = stateAfter(asset, withdrawalOfWrongUse(asset, command), now);
   const time = { start: data.startsAt, end: data.endsAt };
   return pastTimeRefusal(cleared, time, now) ?? pastReadingsRefusal(cleared, time, data);
@@ -112,29 +126,33 @@ export const RecordPastUse = needsSecondPerson(
       'A custodian or coordinator enters a use without a booking from the logbook. It is billed at once, and the enterprise is told and can dispute it. It takes two people if the sender acts for the user or the owner, or if it corrects a booked use or one of an officer’s firm.',
     fields: entryFields,
     lookups: withEnterprise,
-    lookupsOf: lookUpGainers,
+    lookupsOf: lookUpBeneficiaries,
     rules: [isCustodianOrCoordinator, isCommissioned, correctsPastUse, mayHaveUsed, isPast('endsAt'), fitsTheRecord],
     allowedWhenClosed: true,
     decide: (command, asset, known: MemberLookups) => {
       const { id, now } = command;
-      const kept = findKeptBooking(asset, command.data);
-      if (kept) return accept(...withDueMaintenance(asset, keptBookingEvents(asset, kept, command), now));
+      const keptBooking = findKeptBooking(asset, command.data);
+      if (keptBooking) return accept(...withDueMaintenance(asset, keptBookingEvents(asset, keptBooking, command), now));
       const events = [...withdrawalOfWrongUse(asset, command), enteredEvent(asset, command, known)];
       const after = stateAfter(asset, events, now);
-      const wrong = findUse(asset, command.data.corrects);
-      const replacesCharge = wrong !== undefined && sumCharged(asset, wrong) > 0;
+      const wrongUse = findUse(asset, command.data.corrects);
+      const replacesCharge = wrongUse !== undefined && sumCharged(asset, wrongUse) > 0;
       const bill = billEvents(after, getOrThrow(after.bookings, newBookingId(id)), now, { replacesCharge });
       return accept(...events, ...bill, ...dueMaintenance(after, now));
     },
   }),
+  // This says when a second person is needed.
   (asset, command, known) => {
-    const wrong = findUse(asset, command.data.corrects);
+    const wrongUse = findUse(asset, command.data.corrects);
     const isOwnMatter = actsForAny(known, ['enterprise', 'lender'], [command.actor]);
-    return isOwnMatter || (wrong && (!wrong.isFromLogbook || takesTwoToWithdraw(wrong, command, known, 'formerUser')));
+    if (isOwnMatter) return true;
+    if (!wrongUse) return false;
+    return !wrongUse.isFromLogbook || takesTwoToWithdraw(wrongUse, command, known, 'formerUser');
   },
+  // That person must be a bookkeeper who acts for no enterprise that gains by the entry.
   (command, asset, known) => {
     // The list of a person's approvals checks only the rules, and so has not looked up the former user.
-    const streams = isInService(asset) ? lookUpGainers(asset, command.association, { ...command.data }) : {};
+    const streams = isInService(asset) ? lookUpBeneficiaries(asset, command.association, { ...command.data }) : {};
     return actsForAny(lookUpFurther(known, streams), ['lender', 'formerUser'], [command.actor])
       ? refusal('OWN_MATTER')
       : isBookkeeper(command, asset, known);

@@ -13,6 +13,7 @@ import type { Slot } from '../../events/schemas';
 import type { Asset, Booking } from '../../state/asset';
 import { minutesBetween } from '../../rules/tariffs';
 import { dueMaintenance } from '../../rules/upkeep';
+import { requireUsage } from '../../state/usage';
 import { assetCommand } from '../asset-command';
 import { handOverAndReturnFields, newReadingId } from './hand-over';
 import type { FieldValues } from '../../../../framework/schemas';
@@ -22,19 +23,19 @@ type Return = FieldValues<typeof handOverAndReturnFields>;
 const isInUse = onBooking(({ status }) => (status === 'IN_USE' ? undefined : refusal('NOT_IN_USE', { status })));
 
 const wasHandedOver: AssetRule<Return> = isNotBefore(
-  ({ bookings }, { bookingId }) => getOrThrow(bookings, bookingId).usage!.handedOverAt,
+  ({ bookings }, { bookingId }) => requireUsage(getOrThrow(bookings, bookingId)).handedOverAt,
 );
 
 /** A use that is recorded late must have ended before the next one began. */
 const isBackBeforeTheNext = onBooking((booking, { bookings }, { occurredAt }) => {
-  const from = booking.usage!.handedOverAt;
+  const handedOverAt = requireUsage(booking).handedOverAt;
   const nextUse = bookings.find(
-    ({ usage }) => usage !== undefined && usage.handedOverAt > from && usage.handedOverAt < occurredAt,
+    ({ usage }) => usage !== undefined && usage.handedOverAt > handedOverAt && usage.handedOverAt < occurredAt,
   );
   return (
     nextUse &&
     refusal('ASSET_IN_HAND', {
-      instead: `It was handed over to them at ${nextUse.usage!.handedOverAt}. Correct the time.`,
+      instead: `It was handed over to them at ${requireUsage(nextUse).handedOverAt}. Correct the time.`,
       field: 'occurredAt',
     })
   );
@@ -51,7 +52,7 @@ function returnedEvent(asset: Asset, { id, occurredAt: at, data }: Command<Retur
   const booking = getOrThrow(asset.bookings, data.bookingId);
   const readingId = data.reading !== undefined && { readingId: newReadingId(id) };
   const times = {
-    ...minutesOfUse(booking, { start: booking.usage!.handedOverAt, end: at }),
+    ...minutesOfUse(booking, { start: requireUsage(booking).handedOverAt, end: at }),
     reviewEndsAt: daysAfter(at, asset.rules.reviewDays),
   };
   return { type: 'AssetReturned', data: { ...data, ...readingId, ...times, at } };

@@ -14,23 +14,27 @@ import { useIsOver } from '../../rules/past-uses';
 import type { Asset, Booking } from '../../state/asset';
 import { bookingIds, firstHandOver } from '../../state/bookings';
 import { blocksWithin } from '../../state/calendar';
+import { requireReturnTime, requireUsage } from '../../state/usage';
 import { memberAssetCommand } from '../asset-command';
 import { minutesOfUse } from './return';
 
 /** People enter whole minutes. So the recorded time is kept if the entered one is in the same minute. */
-const keepIfSameMinute = (at: Instant, recorded: Instant): Instant =>
-  at.slice(0, 16) === recorded.slice(0, 16) ? recorded : at;
+const keepIfSameMinute = (entered: Instant, recorded: Instant): Instant =>
+  toMinute(entered) === toMinute(recorded) ? recorded : entered;
 
-export const correctedUse = ({ usage }: Booking, { start, end }: Slot): Slot => ({
-  start: keepIfSameMinute(start, usage!.handedOverAt),
-  end: keepIfSameMinute(end, usage!.returnedAt!),
+const toMinute = (time: Instant): string => time.slice(0, 'YYYY-MM-DDTHH:MM'.length);
+
+/** The times of a use that is over, after a correction with these times. */
+export const correctedUse = (booking: Booking, { start, end }: Slot): Slot => ({
+  start: keepIfSameMinute(start, requireUsage(booking).handedOverAt),
+  end: keepIfSameMinute(end, requireReturnTime(booking)),
 });
 
 /** Nobody else may have had the asset in this time. It may have broken down during the use. */
 const timesArePossible: AssetRule<Slot & OfBooking> = (asset, { data }) => {
   const booking = getOrThrow(asset.bookings, data.bookingId);
   const use = correctedUse(booking, data);
-  if (use.start === booking.usage!.handedOverAt && use.end === booking.usage!.returnedAt)
+  if (use.start === requireUsage(booking).handedOverAt && use.end === requireUsage(booking).returnedAt)
     return refusal('NOTHING_TO_CORRECT', { field: 'end' });
   if (use.end < use.start) return refusal('ENDS_BEFORE_IT_STARTS', { start: use.start });
   if (use.start < firstHandOver(booking)) return refusal('TOO_EARLY', { start: booking.start, field: 'start' });
@@ -38,7 +42,7 @@ const timesArePossible: AssetRule<Slot & OfBooking> = (asset, { data }) => {
   const booked = booking.isFromLogbook ? use : booking;
   const taken = { start: earliest(use.start, booked.start), end: earliest(use.end, booked.end) };
   const isTaken = blocksWithin(asset.calendar, taken).some(
-    ({ id, of }) => id !== booking.bookingId && of !== 'DOWNTIME',
+    ({ id, of: blockKind }) => id !== booking.bookingId && blockKind !== 'DOWNTIME',
   );
   return isTaken || otherUse(asset, booking, use)
     ? refusal('ASSET_IN_HAND', { instead: 'Check the times.', field: 'end' })
@@ -53,7 +57,9 @@ export function useCorrectionEvents(asset: Asset, data: Correction, now: Instant
   const booking = getOrThrow(asset.bookings, data.bookingId);
   const use = correctedUse(booking, data);
   const { consent, ...ids } = data;
-  const times = { ...ids, ...use, ...minutesOfUse(booking.isFromLogbook ? { ...booking, ...use } : booking, use) };
+  // A use from the logbook has no booked time of its own, so it is never late.
+  const booked = booking.isFromLogbook ? { ...booking, ...use } : booking;
+  const times = { ...ids, ...use, ...minutesOfUse(booked, use) };
   const event: SharedAssetEvent = consent
     ? { type: 'UseCorrected', data: { ...times, consent } }
     : { type: 'UseCorrectedFromLogbook', data: times };
@@ -90,9 +96,10 @@ export function useToCorrect(asset: Asset, wordId: string, now: Instant): Correc
   const correction = paper.said as unknown as Correction;
   const booking = asset.bookings.get(correction.bookingId);
   if (!booking?.usage) return undefined;
-  const { handedOverAt: start, returnedAt: end } = booking.usage;
+  const start = booking.usage.handedOverAt;
+  const end = requireReturnTime(booking);
   const correctedAmount = quoteCorrectedTimes(asset, booking, correction, now) ?? null;
-  return { start, end: end!, amount: booking.bill?.amount ?? null, correctedAmount };
+  return { start, end, amount: booking.bill?.amount ?? null, correctedAmount };
 }
 
 /** The bill of a use with these times. Undefined if it is not billed yet. */

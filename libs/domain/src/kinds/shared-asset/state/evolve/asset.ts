@@ -1,7 +1,7 @@
 // How registration, acquisition, tariffs and prices for comparison change the state of an asset.
 import { omit } from 'es-toolkit';
 import { List, Map, Set } from 'immutable';
-import { ifSet, type EventOf } from '@jointly/kernel';
+import { ifSet, orThrow, type EventOf } from '@jointly/kernel';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
 import type * as assetEvents from '../../events/asset';
@@ -35,7 +35,7 @@ export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>
   },
   AssetDepreciated: (asset, { data: { until: depreciatedUntil } }) => ({
     ...asset,
-    acquisition: { ...asset.acquisition!, depreciatedUntil },
+    acquisition: { ...orThrow(asset.acquisition, 'the acquisition of the asset'), depreciatedUntil },
   }),
   AssetCommissioned: (asset, event) => ({
     ...asset,

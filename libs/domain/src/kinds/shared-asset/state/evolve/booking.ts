@@ -29,6 +29,7 @@ export const bookingFolds: FoldTable<SharedAssetState, EventOf<typeof bookingEve
   },
   BookingExtended: (asset, event) => {
     const { bookingId, joins } = event.data;
+    // `joins` names the enterprise's next booking, whose time the extended one takes over.
     const freed =
       joins === undefined ? asset : endBookingAs('RELEASED')(asset, { ...event, data: { bookingId: joins } });
     const booking = omit(getOrThrow(asset.bookings, bookingId), ['quotaPeriod', 'quotaParts']);
@@ -39,8 +40,8 @@ export const bookingFolds: FoldTable<SharedAssetState, EventOf<typeof bookingEve
   BookingDeclined: endBookingAs('DECLINED'),
   BookingLapsed: endBookingAs('LAPSED'),
   // Only a late release counts as a booking that was not kept.
-  BookingReleased: (asset, event) => endBookingAs('RELEASED', event.data.late)(asset, event),
-  BookingMissed: endBookingAs('NO_SHOW', true),
+  BookingReleased: (asset, event) => endBookingAs('RELEASED', { isNotKept: event.data.late })(asset, event),
+  BookingMissed: endBookingAs('NO_SHOW', { isNotKept: true }),
   // `blamedBy` names the latest event that judged whether the booking was kept. A later judgement replaces it.
   BookingExcused: (asset, { data, eventId }) => amendedBooking(asset, data, { excused: true, blamedBy: eventId }),
   BookingDisplaced: endBookingAs('DISPLACED'),
@@ -96,7 +97,7 @@ const withoutWaiting = (asset: Asset, { data }: OfBooking): Asset => ({
 });
 
 /** Makes the fold that ends a booking with this status. `isNotKept` is set if its enterprise is to blame. */
-function endBookingAs(status: BookingStatus, isNotKept = false) {
+function endBookingAs(status: BookingStatus, { isNotKept = false } = {}) {
   return (asset: Asset, { data, recordedAt, eventId }: OfBooking): Asset => {
     const { expiresAt: _, ...booking } = getOrThrow(asset.bookings, data.bookingId);
     return withBooking(asset, { ...booking, status, closedAt: recordedAt, ...(isNotKept && { blamedBy: eventId }) });

@@ -16,11 +16,13 @@ import { upkeepFolds } from './upkeep';
 import { usageFolds } from './usage';
 
 export const evolveSharedAsset = withUnconfirmedCommands(
-  (state: SharedAssetState, event: RecordedEvent<SharedAssetEvent>): Asset =>
-    withoutOldBookings(withDelegate(folded(state, event), event), event),
+  (state: SharedAssetState, event: RecordedEvent<SharedAssetEvent>): Asset => {
+    const asset = withDelegate(applyEvent(state, event), event);
+    return withoutOldBookings(asset, event);
+  },
 );
 
-const folded = evolveByType<SharedAssetState, SharedAssetEvent>({
+const applyEvent = evolveByType<SharedAssetState, SharedAssetEvent>({
   ...assetFolds,
   // The title is not part of the state.
   ClusterCorrected: withCorrectedCluster,

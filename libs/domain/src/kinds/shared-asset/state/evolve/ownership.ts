@@ -28,14 +28,19 @@ export const ownershipFolds: FoldTable<SharedAssetState, EventOf<typeof ownershi
   }),
 };
 
-function withShares(asset: Asset, enterprise: EnterpriseId, more: number): Asset {
-  const count = asset.shares.get(enterprise, 0) + more;
+function withShares(asset: Asset, enterprise: EnterpriseId, addedShares: number): Asset {
+  const count = asset.shares.get(enterprise, 0) + addedShares;
   return { ...asset, shares: count === 0 ? asset.shares.delete(enterprise) : asset.shares.set(enterprise, count) };
 }
 
-function withIssue(asset: Asset, enterprise: EnterpriseId, more: number, newEventIds: readonly EventId[] = []): Asset {
+function withIssue(
+  asset: Asset,
+  enterprise: EnterpriseId,
+  addedShares: number,
+  newEventIds: readonly EventId[] = [],
+): Asset {
   const issues: NonNullable<Asset['issues']> = asset.issues ?? Map();
   const { shares, eventIds } = issues.get(enterprise, { shares: 0, eventIds: [] });
-  const issue = { shares: shares + more, eventIds: [...eventIds, ...newEventIds] };
+  const issue = { shares: shares + addedShares, eventIds: [...eventIds, ...newEventIds] };
   return { ...asset, issues: issue.shares === 0 ? issues.delete(enterprise) : issues.set(enterprise, issue) };
 }

@@ -14,7 +14,10 @@ import { withoutFalseAlarm } from '../wear';
 export const pastUseFolds: FoldTable<SharedAssetState, EventOf<typeof pastUseEvents>> = {
   UseEntered: (asset, event) => {
     const { enterpriseId, otherDelegateIds = [] } = event.data;
-    const delegates = otherDelegateIds.reduce((all, person) => addDelegate(all, enterpriseId, person), asset.delegates);
+    const delegates = otherDelegateIds.reduce(
+      (extended, person) => addDelegate(extended, enterpriseId, person),
+      asset.delegates,
+    );
     return withBooking({ ...asset, delegates, readings: withReadings(asset, event.data) }, toBooking(asset, event));
   },
   UseWithdrawn: (asset, { data: { bookingId }, recordedAt: closedAt }) => {
@@ -29,7 +32,7 @@ export const pastUseFolds: FoldTable<SharedAssetState, EventOf<typeof pastUseEve
 
 type Entered = RecordedSharedAssetEvent<'UseEntered'>;
 
-/** Nothing was promised, so its terms for releases and returns have no effect. */
+/** A use from the logbook is kept as a booking. Its terms for releases and returns have no effect. */
 function toBooking({ currency }: Asset, { data, recordedAt }: Entered): Booking {
   const { start, end, readings } = data;
   const usage = { handedOverAt: start, returnedAt: end, usedMinutes: minutesOf(data), reviewEndsAt: recordedAt };
@@ -49,16 +52,12 @@ function toBooking({ currency }: Asset, { data, recordedAt }: Entered): Booking 
 }
 
 /** The readings stay in the order of time. */
-function withReadings({ readings }: Asset, { bookingId, start, end, readings: read }: Entered['data']) {
-  if (!read) return readings;
-  const withFirst = readings.insert(
-    readings.count(({ at }) => at <= start),
-    { ...read.first, at: start, bookingId },
-  );
-  return withFirst.insert(
-    withFirst.count(({ at }) => at < end),
-    { ...read.last, at: end, bookingId },
-  );
+function withReadings({ readings }: Asset, { bookingId, start, end, readings: entered }: Entered['data']) {
+  if (!entered) return readings;
+  const firstIndex = readings.count(({ at }) => at <= start);
+  const withFirst = readings.insert(firstIndex, { ...entered.first, at: start, bookingId });
+  const lastIndex = withFirst.count(({ at }) => at < end);
+  return withFirst.insert(lastIndex, { ...entered.last, at: end, bookingId });
 }
 
 /** A use that was on no invoice yet needs neither a line nor a second one that takes it back. */

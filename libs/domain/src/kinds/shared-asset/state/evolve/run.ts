@@ -14,11 +14,11 @@ export const runFolds: FoldTable<SharedAssetState, EventOf<typeof runEvents>> = 
   RunScheduled: (asset, { data: { assetId: _, title: _title, ...terms } }) => ({
     ...asset,
     runs: asset.runs.set(terms.runId, { ...terms, participants: Map(), joiningClosed: false }),
-    calendar: withBlock(asset.calendar, blockOf(terms)),
+    calendar: withBlock(asset.calendar, toRunBlock(terms)),
   }),
   RunMoved: (asset, { data: { assetId: _, ...moved } }) => ({
     ...withRun(asset, moved, { ...moved, joiningClosed: false }),
-    calendar: withBlock(calendarWithoutRun(asset, moved.runId), blockOf(moved)),
+    calendar: withBlock(calendarWithoutRun(asset, moved.runId), toRunBlock(moved)),
   }),
   RunTermsCorrected: (asset, { data: { assetId: _, ...terms } }) => {
     const run = omit(getOrThrow(asset.runs, terms.runId), ['minimum']);
@@ -48,8 +48,8 @@ export const runFolds: FoldTable<SharedAssetState, EventOf<typeof runEvents>> = 
   // A run without another cost keeps the supplier and the due date, for the cost that is entered next.
   RunCostRejected: (asset, { data: { runId } }) => {
     const { stated, ...run } = getOrThrow(asset.runs, runId);
-    const kept = stated && !run.bill && { stated: { ...stated, isRejected: true as const } };
-    return { ...asset, runs: asset.runs.set(runId, { ...run, ...kept }) };
+    const rejectedCost = stated && !run.bill && { stated: { ...stated, isRejected: true as const } };
+    return { ...asset, runs: asset.runs.set(runId, { ...run, ...rejectedCost }) };
   },
   RunCostApproved: (asset, { data }) => withRun(withBill(asset, data), data, { isCostApproved: true }),
   CompletedRunCorrected: (asset, { data: { runId, absent, moved } }) => {
@@ -85,11 +85,11 @@ function withClosedRun(
 }
 
 export const calendarWithoutRun = ({ calendar, runs }: Asset, runId: string): Calendar =>
-  withoutBlock(calendar, blockOf(getOrThrow(runs, runId)));
+  withoutBlock(calendar, toRunBlock(getOrThrow(runs, runId)));
 
 const withRun = (asset: Asset, { runId }: Pick<Run, 'runId'>, change: Partial<Run>): Asset => ({
   ...asset,
   runs: updateOrThrow(asset.runs, runId, change),
 });
 
-const blockOf = ({ runId, start, end }: Pick<Run, 'runId'> & Slot): Block => ({ id: runId, of: 'RUN', start, end });
+const toRunBlock = ({ runId, start, end }: Pick<Run, 'runId'> & Slot): Block => ({ id: runId, of: 'RUN', start, end });

@@ -12,16 +12,19 @@ import { addDelegate } from '../../../../authority/delegates';
 export const upkeepFolds: FoldTable<SharedAssetState, EventOf<typeof upkeepEvents>> = {
   // A new report replaces the present downtime, for example with a later expected end.
   DowntimeReported: (asset, { data: { downtimeId, start, expectedEndAt, reportedBy, actsFor = [] } }) => {
-    const delegates = actsFor.reduce((all, id) => addDelegate(all, id, reportedBy), asset.delegates);
+    const delegates = actsFor.reduce((extended, id) => addDelegate(extended, id, reportedBy), asset.delegates);
     const reporters = uniq([...(asset.downtime?.reporters ?? []), reportedBy]);
-    return outOfService(backInService({ ...asset, delegates }), { downtimeId, start, expectedEndAt, reporters });
+    return withDowntime(withoutDowntime({ ...asset, delegates }), { downtimeId, start, expectedEndAt, reporters });
   },
   // Nobody knows how long it will last, so it takes no time from the calendar.
   BreakdownReported: (asset, { data: { downtimeId }, occurredAt: start, metadata }) => ({
     ...asset,
     downtime: { downtimeId, start, expectedEndAt: start, reporters: [metadata.actor], isUnconfirmed: true },
   }),
-  DowntimeEnded: (asset, { data: { end } }) => ({ ...backInService(asset), pastDowntimes: downtimesUntil(asset, end) }),
+  DowntimeEnded: (asset, { data: { end } }) => ({
+    ...withoutDowntime(asset),
+    pastDowntimes: downtimesUntil(asset, end),
+  }),
   MaintenancePlanSet: (asset, { data: { assetId: _, ...plan } }) => ({ ...asset, plan: { ...plan, due: null } }),
   MaintenanceFellDue: (asset, { data }) => withPlan(asset, { due: data.cause }),
   MaintenanceScheduled: (asset, { data }) => withMaintenance(asset, data),
@@ -52,13 +55,13 @@ const downtimeBlock = ({ downtimeId: id, start, expectedEndAt: end }: Downtime):
   end,
 });
 
-const outOfService = (asset: Asset, downtime: Downtime): Asset => ({
+const withDowntime = (asset: Asset, downtime: Downtime): Asset => ({
   ...asset,
   downtime,
   calendar: withBlock(asset.calendar, downtimeBlock(downtime)),
 });
 
-function backInService({ downtime, ...asset }: Asset): Asset {
+function withoutDowntime({ downtime, ...asset }: Asset): Asset {
   return downtime ? { ...asset, calendar: withoutBlock(asset.calendar, downtimeBlock(downtime)) } : asset;
 }
 

@@ -6,6 +6,7 @@ import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
 import { amendedBooking, withBooking } from '../bookings';
 import type { Asset, Booking, SharedAssetState } from '../asset';
+import { requireUsage } from '../usage';
 import { withoutFalseAlarm } from '../wear';
 import { readingCorrected } from '../readings';
 import type { RecordedSharedAssetEvent } from '../../events';
@@ -14,30 +15,30 @@ import { addUninvoiced, withNextInvoiceIssued } from '../uninvoiced';
 
 export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>> = {
   AssetHandedOver: (asset, { data }) => {
-    const { bookingId, enterpriseId, at, readingId, isAsBooked, otherDelegateIds: others } = data;
+    const { bookingId, enterpriseId, at, readingId, isAsBooked, otherDelegateIds } = data;
     const usage = { handedOverAt: at, ...ifSet({ outReadingId: readingId, isAsBooked }) };
     // A booking that had counted as a no-show is in use after all.
     const booking = omit(getOrThrow(asset.bookings, bookingId), ['closedAt', 'blamedBy', 'excused']);
-    const delegates = others
-      ? asset.delegates.update(enterpriseId, Set(), (known) => known.union(others))
+    const delegates = otherDelegateIds
+      ? asset.delegates.update(enterpriseId, Set(), (delegateIds) => delegateIds.union(otherDelegateIds))
       : asset.delegates;
-    return withBooking(withReadingIn({ ...asset, delegates }, data), { ...booking, status: 'IN_USE', usage });
+    return withBooking(withReading({ ...asset, delegates }, data), { ...booking, status: 'IN_USE', usage });
   },
   ReturnOverdue: (asset, { data, eventId }) => amendedBooking(asset, data, { returnJudgedBy: eventId }),
   AssetReturned: (asset, { data, eventId }) => {
     const { bookingId, at, readingId, usedMinutes, reviewEndsAt } = data;
     const usage = {
-      ...getOrThrow(asset.bookings, bookingId).usage!,
+      ...requireUsage(getOrThrow(asset.bookings, bookingId)),
       returnedAt: at,
       usedMinutes,
       reviewEndsAt,
       ...ifSet({ inReadingId: readingId }),
     };
-    return amendedBooking(withReadingIn(asset, data), data, { status: 'RETURNED', usage, returnJudgedBy: eventId });
+    return amendedBooking(withReading(asset, data), data, { status: 'RETURNED', usage, returnJudgedBy: eventId });
   },
   UseCorrected: withCorrectedTimes,
   UseCorrectedFromLogbook: withCorrectedTimes,
-  MeterRead: (asset, { data }) => withReadingIn(asset, data),
+  MeterRead: (asset, { data }) => withReading(asset, data),
   // Maintenance that was due only because of the wrong reading is no longer due.
   MeterReadingCorrected: (asset, { data }) => withoutFalseAlarm(readingCorrected(asset, data.readingId, data.reading)),
   UsageBilled: (asset, { data, eventId, recordedAt }) => {
@@ -98,7 +99,7 @@ interface ReadingInEvent {
   readonly bookingId?: string;
 }
 
-function withReadingIn(asset: Asset, { at, readingId, reading: value, bookingId }: ReadingInEvent): Asset {
+function withReading(asset: Asset, { at, readingId, reading: value, bookingId }: ReadingInEvent): Asset {
   if (readingId === undefined || value === undefined) return asset;
   return { ...asset, readings: asset.readings.push({ readingId, at, value, ...ifSet({ bookingId }) }) };
 }
@@ -109,7 +110,7 @@ type Corrected = RecordedSharedAssetEvent<'UseCorrected' | 'UseCorrectedFromLogb
 function withCorrectedTimes(asset: Asset, { data, eventId }: Corrected): Asset {
   const { start: handedOverAt, end: returnedAt, usedMinutes } = data;
   const booking = omit(getOrThrow(asset.bookings, data.bookingId), ['dispute']);
-  const usage = { ...booking.usage!, handedOverAt, returnedAt, usedMinutes };
+  const usage = { ...requireUsage(booking), handedOverAt, returnedAt, usedMinutes };
   // A use from the logbook has no booked time of its own.
   const time = booking.isFromLogbook && { start: handedOverAt, end: returnedAt };
   return withBooking(asset, { ...booking, ...time, usage, returnJudgedBy: eventId });
