@@ -102,14 +102,14 @@ describe('A budget', () => {
     expect([1_001, 1_000, 51, 50].map((amount) => !enters(story, amount).refusal)).toEqual([false, true, false, true]);
   });
 
-  it('is for a meeting to approve', () => {
+  it('can be approved only by a meeting', () => {
     const story = new ConsortiumStory({ rules: rulesWith({ OFFICERS_UP_TO: '5000' }) }).seats();
     const motion = { subject: 'BUDGET', amount: etb(10), endsAt: later(story.world.now, days(30)) } as const;
     expect(story.tries(MakeOfficerDecision, { motion }).refusal?.code).toBe('RESERVED');
   });
 });
 
-describe('What the bank has taken above the limit', () => {
+describe('An expense above the officers’ limit that the bank has already debited', () => {
   const statuses = ({ consortium }: ConsortiumStory) => listExcesses(consortium).map(({ status }) => status);
   const question = { subject: 'RESOLUTION', text: 'Open on Sundays?' } as const;
 

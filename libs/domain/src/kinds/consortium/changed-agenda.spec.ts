@@ -71,7 +71,7 @@ describe.each<[string, Motion[], Change]>([
   });
 });
 
-it('An agenda stays once the meeting has begun', () => {
+it('An agenda can’t be changed once the meeting has begun', () => {
   const { story, call, corrects, withdraws, adds } = called();
   story.begins(call);
   expect([corrects(spending(5)), withdraws(), adds(spending(5))]).toEqual(Array(3).fill('MEETING_BEGAN'));
@@ -85,13 +85,13 @@ it('A second call takes no new item', () => {
   );
 });
 
-it('A new motion is checked like a called one, and is not there twice', () => {
+it('A new motion is checked like one of the original agenda, and can’t be listed twice', () => {
   const { corrects, adds } = called();
   const codes = [corrects(spending(0)), adds(question), adds({ subject: 'APPROVE_EXCESS', amount: etb(1) })];
   expect(codes).toEqual(['AMOUNT_NOT_POSITIVE', 'ON_AGENDA_ALREADY', 'EXCESS_ITEM_STAYS']);
 });
 
-it('The accounts stay while a payout rests on them', () => {
+it('The accounts can’t be taken off the agenda while a payout rests on them', () => {
   const { withdraws } = called([
     { subject: 'APPROVE_ACCOUNTS', amount: etb(200_000) },
     { subject: 'PAY_OUT', amount: etb(100) },

@@ -20,7 +20,7 @@ const debts = ({ world, id }: ConsortiumStory) =>
     return account.status === 'OPEN' ? sumBy(openItems(account), ({ open }) => open) / 100 : 0;
   });
 
-describe('Whom the founders pay', () => {
+describe('The payee of the founders’ capital', () => {
   it.each([true, false])('is corrected with their bills, and their shares stay (directly: %s)', (isPaidDirectly) => {
     const story = founded(!isPaidDirectly);
     story.does(CorrectFoundersPayee, { isPaidDirectly });

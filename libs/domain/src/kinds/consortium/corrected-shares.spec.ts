@@ -83,7 +83,7 @@ describe('A founder’s shares', () => {
     expect(votes()).toBe(5);
   });
 
-  it('stand once accounts rest on them', () => {
+  it('can’t be corrected once approved accounts rest on them', () => {
     const story = new ConsortiumStory();
     expect(records(story, 1).refusal?.code).toBe('SAME_SHARES');
     story.decides({ subject: 'APPROVE_ACCOUNTS', amount: etb(80_000) });

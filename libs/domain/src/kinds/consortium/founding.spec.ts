@@ -195,7 +195,7 @@ describe('Founding a consortium', () => {
 });
 
 describe('The law for a consortium (rule pack)', () => {
-  it('of Ethiopia refuses the 51st member of a private limited company, and names the article', () => {
+  it('refuses the 51st member of an Ethiopian private limited company, and names the article', () => {
     const story = proposed(rulesWith(), 'ethiopia_plc', 51);
     const answers = story.members.map((member) => story.signs(member).refusal);
     expect(answers.slice(0, 50)).toEqual(Array(50).fill(undefined));

@@ -65,7 +65,7 @@ describe('A payout', () => {
     expect(story.ends(items[0]!)).toEqual(['PASSED', 'PASSED']);
   });
 
-  it('at the dissolution is limited by the books too', () => {
+  it('is limited by the books also when the consortium is dissolved', () => {
     const story = withBooks(84_000);
     expect(story.decides({ subject: 'DISSOLVE' }, accounts(84_001))).toEqual(['PASSED', 'MOOT']);
     expect(story.decides(accounts(84_000))).toEqual(['PASSED']);

@@ -100,7 +100,7 @@ describe('A wrong decision of an officer', () => {
   const spending = { subject: 'SPEND', supplierId, amount: etb(800) } as const;
   const loan = { ...spending, subject: 'BORROW', dueAt: '2030-01-01T00:00:00.000Z' } as consortia.Motion;
 
-  it.each([spending, loan])('to $subject is withdrawn with its bill, once and by an officer', (motion) => {
+  it.each([spending, loan])('is withdrawn with its bill, once and by an officer ($subject)', (motion) => {
     const { story, withdraws } = decided(motion);
     expect(Math.abs(owesInOwnBook(story, supplierId))).toBe(800);
     expect([withdraws(coordinator), withdraws(), withdraws()]).toEqual(['NOT_PERMITTED', undefined, 'DECISION_STANDS']);
@@ -108,13 +108,13 @@ describe('A wrong decision of an officer', () => {
     expect(story.types()).not.toContain('LoanReceived');
   });
 
-  it('to spend stands once a meeting has approved the accounts', () => {
+  it('can’t be withdrawn once a meeting has approved the accounts with its expense', () => {
     const { story, withdraws } = decided(spending);
     story.decides({ subject: 'APPROVE_ACCOUNTS', amount: etb(50_000) });
     expect(withdraws()).toBe('DECISION_STANDS');
   });
 
-  it('to guarantee a debt ends when the debt is recorded as zero', () => {
+  it('is undone by recording the debt as zero, if it guaranteed a debt', () => {
     const { story } = decided({ ...spending, subject: 'GUARANTEE', enterpriseId: first, part: '1' });
     const [guaranteeId = ''] = story.consortium.guarantees.keys();
     story.does(consortia.RecordGuaranteedDebt, { guaranteeId, debt: etb(0), evidence: paper }, officer);

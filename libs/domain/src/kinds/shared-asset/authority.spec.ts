@@ -93,7 +93,7 @@ const byKeepers: readonly Asked[] = [
   asked(commands.CompleteMaintenance, {}),
 ];
 
-const rows = (all: readonly Asked[]): [string, Asked][] => all.map((one) => [one.name, one]);
+const rows = (cases: readonly Asked[]): [string, Asked][] => cases.map((testCase) => [testCase.name, testCase]);
 
 describe('permissions on a shared asset:', () => {
   it.each(rows([...ofFunding, ...byCoordinators, ...byBooks, ...byBaseline, ...byKeepers]))(
@@ -103,16 +103,19 @@ describe('permissions on a shared asset:', () => {
     },
   );
 
-  it.each(rows([...ofFunding, ...byCoordinators, ...byBaseline]))('%s is not for a custodian', (_, { ask }) => {
+  it.each(rows([...ofFunding, ...byCoordinators, ...byBaseline]))('%s is refused to a custodian', (_, { ask }) => {
     expect(ask(new AssetStory(), custodian)).toBe('NOT_PERMITTED');
   });
 
-  it.each(rows([...ofFunding, ...byCoordinators]))('%s is for a coordinator and not for a treasurer', (_, { ask }) => {
-    const story = new AssetStory();
-    expect([ask(story, treasurer), ask(story, coordinator) === 'NOT_PERMITTED']).toEqual(['NOT_PERMITTED', false]);
-  });
+  it.each(rows([...ofFunding, ...byCoordinators]))(
+    '%s is allowed to a coordinator and refused to a treasurer',
+    (_, { ask }) => {
+      const story = new AssetStory();
+      expect([ask(story, treasurer), ask(story, coordinator) === 'NOT_PERMITTED']).toEqual(['NOT_PERMITTED', false]);
+    },
+  );
 
-  it.each(rows(byBooks))('%s is for a treasurer and not for a verifier', (_, { ask }) => {
+  it.each(rows(byBooks))('%s is allowed to a treasurer and refused to a verifier', (_, { ask }) => {
     const story = new AssetStory();
     expect([ask(story, verifier), ask(story, treasurer) === 'NOT_PERMITTED']).toEqual(['NOT_PERMITTED', false]);
   });
@@ -126,13 +129,13 @@ describe('permissions on a shared asset:', () => {
     },
   );
 
-  it.each(rows(byKeepers))('%s is for custodians and for coordinators', (_, { ask }) => {
+  it.each(rows(byKeepers))('%s is allowed to custodians and to coordinators', (_, { ask }) => {
     const answers = [custodian, coordinator].map((actor) => ask(new AssetStory(), actor));
     expect(answers).not.toContain('NOT_PERMITTED');
   });
 
   it.each(rows([...byCoordinators, ...byKeepers]))(
-    '%s is refused once it is retired, except for open debts',
+    '%s is refused once the asset is retired, unless it is about open debts',
     (name, { ask }) => {
       const story = new AssetStory({ meterUnit: 'h' });
       story.does(commands.RetireAsset, { reason: 'Worn out.' });

@@ -64,7 +64,7 @@ describe('A corrected cost of an asset', () => {
     expect(story.owes(supplierId)).toBe(-89_00);
   });
 
-  it('takes the approval that the wrong one took', () => {
+  it('needs approval if the wrong cost needed it', () => {
     const story = new AssetStory();
     const corrects = spends(story, 8_900);
     story.does(commands.ApproveAssetCost, { costId: corrects });
@@ -121,7 +121,7 @@ describe('Calling off an asset', () => {
 });
 
 describe('Maintenance', () => {
-  it('that is moved frees its old time, and displaces bookings in the new one', () => {
+  it('frees its old time when it is moved, and displaces bookings in the new one', () => {
     const story = new AssetStory();
     const planned = { title: 'Oil change', start: tomorrow(8), end: tomorrow(10) };
     const maintenanceId = idIn(story.does(commands.ScheduleMaintenance, planned), 'maintenanceId');
@@ -131,7 +131,7 @@ describe('Maintenance', () => {
     expect([waiting, booked].map((bookingId) => story.booking(bookingId)!.status)).toEqual(['HELD', 'DISPLACED']);
   });
 
-  it('that was recorded by mistake is due again once the record is withdrawn', () => {
+  it('is due again once a mistaken record of it is withdrawn', () => {
     const story = new AssetStory();
     story.does(commands.SetMaintenancePlan, { everyDays: 1 });
     story.wait(48).does(commands.CompleteMaintenance, {}, custodian);
@@ -168,7 +168,7 @@ describe('A run that is moved', () => {
     expect(leaves()).toBeUndefined();
   });
 
-  it('must give them a day also if it is put off shortly before its start', () => {
+  it('must give its members a day to leave also if it is put off shortly before its start', () => {
     const { story, runId } = ready();
     const { start } = inDays(3);
     story.at(daysAfter(start, -0.25));

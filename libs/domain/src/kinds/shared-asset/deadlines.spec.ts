@@ -39,7 +39,7 @@ describe('deadlines of an asset', () => {
     expect(next(story)).toMatchObject({ name: 'depreciation' });
   });
 
-  it('of a booking and of a hold on the same day are ordered by time', () => {
+  it('are ordered by time if a booking and a hold have theirs on the same day', () => {
     const story = new AssetStory({ rules: { cutOffHours: 0 } });
     story.book(1, monday('09:00'), monday('10:00'));
     const slot = { start: monday('12:00'), end: monday('13:00') };
@@ -152,7 +152,7 @@ describe('the return of an asset', () => {
     return { story, id };
   };
 
-  it('before the booking’s end frees the rest of the slot for others', () => {
+  it('frees the rest of the slot for others if it is before the booking’s end', () => {
     const { story } = used(1);
     story.book(2, monday('11:00'), monday('14:00'));
   });

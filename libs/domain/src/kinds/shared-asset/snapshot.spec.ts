@@ -34,9 +34,9 @@ const steps = fc.array(
 );
 
 /** What became of an asset that members booked and released as time went by, whatever was refused. */
-function eventsOf(all: readonly Step[]): RecordedEvent[] {
+function eventsOf(history: readonly Step[]): RecordedEvent[] {
   const story = new AssetStory();
-  for (const { kind, which, hours } of all) {
+  for (const { kind, which, hours } of history) {
     if (kind === 'wait') story.wait(hours);
     if (kind === 'book') {
       const enterpriseId = memberId(1 + (which % 3));
@@ -56,8 +56,8 @@ function eventsOf(all: readonly Step[]): RecordedEvent[] {
 
 it('an asset that is loaded from a snapshot reaches the same state as one folded from all its events', () => {
   fc.assert(
-    fc.property(steps, fc.double({ min: 0, max: 1, noNaN: true }), (all, part) => {
-      const events = eventsOf(all);
+    fc.property(steps, fc.double({ min: 0, max: 1, noNaN: true }), (history, part) => {
+      const events = eventsOf(history);
       const cut = Math.floor(events.length * part);
       const before = fold(sharedAsset.initial, events.slice(0, cut));
       expect(fold(takenUp(before), events.slice(cut))).toEqual(fold(before, events.slice(cut)));

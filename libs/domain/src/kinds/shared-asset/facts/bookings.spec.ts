@@ -66,8 +66,8 @@ class BookedPress extends AssetStory {
 
 const missed = () => new BookedPress().at(monday('11:00'));
 
-describe('the facts of a booking record', () => {
-  it('who asked for it, and that the enterprise joined once', () => {
+describe('the facts of a booking', () => {
+  it('record who asked for it, and that the enterprise joined once', () => {
     const story = new AssetStory({ rules: { approval: 'REQUIRED' } });
     const asked = [story.book(1, monday('10:00'), monday('12:00')), story.book(1, monday('14:00'), monday('16:00'))];
     const waiting = { enterpriseId: second, ...slot('10:00', '12:00') };
@@ -85,7 +85,7 @@ describe('the facts of a booking record', () => {
     expect(story.facts('committed', 'obligationDue')).toEqual([]);
   });
 
-  it('a commitment, the amount at risk and the obligation to show up, once it is confirmed', () => {
+  it('record a commitment, the amount at risk and the obligation to show up, once it is confirmed', () => {
     const story = new BookedPress();
     const { part: action, bookingId: obligation } = story;
     const [committed, exposure, due] = story.facts('committed', 'exposure', 'obligationDue');
@@ -117,7 +117,7 @@ describe('the facts of a booking record', () => {
       '09:30',
     ],
     ['displaced, as nobody’s fault', (story) => story.breaks('09:30'), 'NEUTRAL', '1', '09:30'],
-  ])('%s, and the end of its commitment', (_what, ends, outcome, share, seen) => {
+  ])('record %s, and the end of its commitment', (_what, ends, outcome, share, seen) => {
     const story = ends(new BookedPress());
     const [made, takenBack] = story.facts('committed');
     expect(takenBack).toMatchObject({ binding: false, supersedes: made!.id, value: etb(0) });
@@ -128,20 +128,20 @@ describe('the facts of a booking record', () => {
     ]);
   });
 
-  it('nothing for a booking that was not binding yet', () => {
+  it('record nothing for a booking that was not binding yet', () => {
     const asked: AssetSetting = { rules: { approval: 'REQUIRED' } };
     const ended = [new BookedPress(asked).releases('08:30'), new BookedPress(asked).breaks('08:30')];
     expect(ended.map((story) => story.booking(story.bookingId)!.status)).toEqual(['RELEASED', 'DISPLACED']);
     for (const story of ended) expect(story.facts('committed', 'exposure', 'obligationDischarged')).toEqual([]);
   });
 
-  it('a no-show as a broken obligation, while the commitment stays', () => {
+  it('record a no-show as a broken obligation, while the commitment stays', () => {
     const story = missed();
     expect(story.facts('obligationDischarged')).toMatchObject([{ outcome: '0', observedAt: monday('10:30') }]);
     expect(story.facts('committed')).toHaveLength(1);
   });
 
-  it('an excused no-show as neutral, in place of the broken obligation', () => {
+  it('record an excused no-show as neutral, in place of the broken obligation', () => {
     const story = missed().wait(72).excuses();
     const [broken, neutral] = story.facts('obligationDischarged');
     expect(broken).toMatchObject({ outcome: '0' });
@@ -150,7 +150,7 @@ describe('the facts of a booking record', () => {
     expect(story.facts('committed')).toHaveLength(1);
   });
 
-  it('an excused late release as neutral, while the commitment stays withdrawn', () => {
+  it('record an excused late release as neutral, while the commitment stays withdrawn', () => {
     const story = new BookedPress().releases('09:30').excuses();
     const [late, neutral] = story.facts('obligationDischarged');
     expect(neutral).toMatchObject({ outcome: 'NEUTRAL', supersedes: late!.id, observedAt: monday('09:30') });
@@ -160,7 +160,7 @@ describe('the facts of a booking record', () => {
   it.each([
     ['', missed],
     [', excused or not', () => missed().excuses()],
-  ])('a late-recorded hand-over as kept, with the duty to return%s', (_what, input) => {
+  ])('record a late-recorded hand-over as kept, with the duty to return%s', (_what, input) => {
     const story = input();
     const before = story.facts('obligationDischarged').at(-1)!;
     story.fetched();
@@ -170,7 +170,7 @@ describe('the facts of a booking record', () => {
     expect(story.facts('committed')).toMatchObject([{ binding: true }]);
   });
 
-  it('a tie with the member that owns the asset, and nothing for the owner’s own use', () => {
+  it('record a tie with the member that owns the asset, and nothing for the owner’s own use', () => {
     const story = new BookedPress({ owner: { kind: 'ENTERPRISE', enterpriseId: second } });
     story.fetched().back('12:00').uses(2, monday('12:00'), monday('14:00'));
     expect(story.facts('obligationDue')).toMatchObject([
@@ -181,10 +181,10 @@ describe('the facts of a booking record', () => {
   });
 });
 
-describe('the facts of a use record', () => {
+describe('the facts of a use', () => {
   const used = () => new BookedPress().fetched();
 
-  it('that the booking was kept, and that the asset has to come back', () => {
+  it('record that the booking was kept, and that the asset has to come back', () => {
     const story = used();
     expect(story.facts('obligationDischarged')).toMatchObject([
       { obligation: story.bookingId, outcome: '1', observedAt: monday('10:10') },
@@ -197,35 +197,35 @@ describe('the facts of a use record', () => {
     ['13:00', '0.75', '13:00'],
     ['16:00', '0', '16:00'],
     ['19:00', '0', '16:00'],
-  ])('a return at %s, with a grace period of four hours, with the outcome %s', (time, outcome, seen) => {
+  ])('record a return at %s, with a grace period of four hours, with the outcome %s', (time, outcome, seen) => {
     expect(used().back(time).returns.at(-1)).toMatchObject({ outcome, observedAt: monday(seen) });
   });
 
-  it('a missing return as broken when its grace period ends, also if the asset comes back later', () => {
+  it('record a missing return as broken when its grace period ends, also if the asset comes back later', () => {
     const story = used().at(monday('17:00'));
     const missing = { outcome: '0', observedAt: monday('16:00') };
     expect(story.returns).toMatchObject([missing]);
     expect(story.back('19:00').returns).toMatchObject([missing, { ...missing, supersedes: story.returns[0]!.id }]);
   });
 
-  it('the real time of the return, if only its record was late', () => {
+  it('record the real time of the return, if only its entry was late', () => {
     const [missing, back] = used().at(monday('17:00')).back('13:00').returns;
     expect(back).toMatchObject({ outcome: '0.75', observedAt: monday('13:00'), supersedes: missing!.id });
   });
 
-  it('no blame for a late return that a breakdown caused', () => {
+  it('record no blame for a late return that a breakdown caused', () => {
     const story = used().breaks('11:00').at(monday('15:00'));
     story.does(commands.EndDowntime, {}, custodian);
     expect(story.back('15:30').returns).toMatchObject([{ outcome: 'NEUTRAL' }]);
     expect(used().breaks('11:00').at(monday('16:00')).returns).toMatchObject([{ outcome: 'NEUTRAL' }]);
   });
 
-  it('a late return as late, if the breakdown came only after the asset was due back', () => {
+  it('record a late return as late, if the breakdown came only after the asset was due back', () => {
     expect(used().breaks('13:00').back('14:00').returns).toMatchObject([{ outcome: '0.5' }]);
     expect(used().breaks('18:00').back('20:00').returns.at(-1)).toMatchObject({ outcome: '0' });
   });
 
-  it('no new outcome when damage is reported', () => {
+  it('record no new outcome when damage is reported', () => {
     const story = used().back('12:00');
     const before = story.facts('obligationDischarged');
     story.does(commands.ReportDamage, { bookingId: story.bookingId, summary: 'Bent.' }, custodian);
@@ -240,7 +240,7 @@ describe('the facts of a use record', () => {
     return baselineId;
   };
 
-  it('its saving against each baseline, and again when a bill is corrected', () => {
+  it('record its saving against each baseline, and again when a bill is corrected', () => {
     const story = new AssetStory({ meterUnit: 'h', tariff: { basis: 'METER' } });
     declares(story, { basis: 'HIRE_RATE', rate: price('350') });
     const wear = { price: etb(4400), salvage: etb(0), lifeYears: 1, capitalRate: '0', fixedPerYear: etb(0) };
@@ -262,7 +262,7 @@ describe('the facts of a use record', () => {
     );
   });
 
-  it('a baseline when a second person has verified it', () => {
+  it('record a baseline when a second person has verified it', () => {
     const story = new AssetStory();
     const baseline = declares(story, { basis: 'HIRE_RATE', rate: price('350') });
     const action = { kind: 'sharedAsset', id: story.id };

@@ -6,7 +6,7 @@ const first = memberId(1);
 const second = memberId(2);
 const third = memberId(3);
 
-describe('the facts of a joint run record', () => {
+describe('the facts of a joint run', () => {
   const scheduled = (joined: readonly (readonly [EnterpriseId, number])[], more = {}) => {
     const story = new AssetStory();
     const slot = { start: monday('14:00'), end: monday('18:00'), joiningEndsAt: monday('12:00') };
@@ -17,7 +17,7 @@ describe('the facts of a joint run record', () => {
     return { story, runId, action: { kind: 'sharedAsset', id: story.id, part: runId } };
   };
 
-  it('each member’s quantity as a commitment, and its withdrawal when the member leaves', () => {
+  it('record each member’s quantity as a commitment, and its withdrawal when the member leaves', () => {
     const { story, runId, action } = scheduled([
       [first, 100],
       [first, 150],
@@ -29,7 +29,7 @@ describe('the facts of a joint run record', () => {
     expect(left).toMatchObject({ enterprise: second, binding: false, supersedes: other!.id });
   });
 
-  it('that commitments are withdrawn if the run is cancelled', () => {
+  it('record that commitments are withdrawn if the run is cancelled', () => {
     const joined = [
       [first, 100],
       [second, 50],
@@ -39,7 +39,7 @@ describe('the facts of a joint run record', () => {
     expect(story.facts('committed').slice(2)).toMatchObject([{ binding: false }, { binding: false }]);
   });
 
-  it('a kept obligation for those present, a broken one for the absent, and a tie between those present', () => {
+  it('record a kept obligation for those present, a broken one for the absent, and a tie between those present', () => {
     const { story, runId, action } = scheduled([
       [first, 100],
       [second, 50],

@@ -39,7 +39,7 @@ describe('opening hours', () => {
     expect(isOpen(nights, slot('2026-01-05T20:00Z', '2026-01-06T06:30Z'))).toBe(false);
   });
 
-  it('that are adjacent are joined, in any order', () => {
+  it('are joined if they are adjacent, in any order', () => {
     const split = open('UTC', on('MO', '12:00', '18:00'), on('MO', '08:00', '12:00'));
     expect([...openings(split, slot('2026-01-05T00:00Z', '2026-01-06T00:00Z'))]).toEqual([
       slot('2026-01-05T08:00Z', '2026-01-05T18:00Z'),
@@ -65,14 +65,14 @@ describe('opening hours', () => {
     ]);
   });
 
-  it('that begin at a time which summer time skips begin after the clocks have changed', () => {
+  it('begin after the clocks have changed if summer time skips their start', () => {
     const skipped = open('Europe/Berlin', ...everyDay('02:30', '05:00'));
     expect([...openings(skipped, slot('2026-03-29T00:00Z', '2026-03-29T12:00Z'))]).toEqual([
       slot('2026-03-29T01:30Z', '2026-03-29T03:00Z'),
     ]);
   });
 
-  it('within the hour that repeats when clocks go back open in its first pass and close in its second', () => {
+  it('open in the first pass and close in the second pass of the hour that repeats when clocks go back', () => {
     const twice = open('Europe/Berlin', ...everyDay('02:15', '02:45'));
     expect([...openings(twice, slot('2026-10-24T22:00Z', '2026-10-25T12:00Z'))]).toEqual([
       slot('2026-10-25T00:15Z', '2026-10-25T01:45Z'),
@@ -94,7 +94,7 @@ describe('a quota period', () => {
     ['WEEK', '2026-12-31T12:00Z', '2026-W53'],
     ['WEEK', '2027-01-02T12:00Z', '2026-W53'],
     ['MONTH', '2026-01-31T22:00Z', '2026-02'],
-  ] as const)('by %s of %s is %s where clocks show UTC+3', (period, start, name) => {
+  ] as const)('is counted by %s, so %s falls in %s where clocks show UTC+3', (period, start, name) => {
     const minute = slot(start, start.replace(/0Z$/, '1Z'));
     expect(quotaParts(minute, { quota: { period, minutes: 60 } }, 'Africa/Addis_Ababa')).toEqual([
       { period: name, minutes: 1 },

@@ -40,10 +40,10 @@ describe('a series of bookings', () => {
     const from = berlin(day, 0);
     const until = berlin(day, 24);
     const days = occurrences({ start: from, end: until, lastAt, every: 'DAY' }, 'Europe/Berlin', most) as Slot[];
-    expect(days.slice(1).map(({ start: next }) => next)).toEqual(days.slice(0, -1).map((one) => one.end));
+    expect(days.slice(1).map(({ start: next }) => next)).toEqual(days.slice(0, -1).map((day) => day.end));
   });
 
-  it('at 02:30 begins at 03:30 on the night when the clocks go forward', () => {
+  it('begins at 03:30 instead of 02:30 on the night when the clocks go forward', () => {
     const nights = ['2026-03-28T01:30Z', '2026-03-29T01:30Z', '2026-03-30T00:30Z'];
     expect(startsOf(nights[0]!, nights[2]!, { every: 'DAY' })).toEqual(nights.map(instant));
   });
@@ -55,12 +55,12 @@ describe('a series of bookings', () => {
     expect(startsOf(first[0]!, first[1]!, { every: 'DAY' })).toEqual(first.map(instant));
   });
 
-  it('with an interval of two weeks skips every other week', () => {
+  it('skips every other week if its interval is two weeks', () => {
     const starts = ['2026-05-05T08:00Z', '2026-05-19T08:00Z'];
     expect(startsOf(starts[0]!, '2026-06-01T00:00Z', { every: 'WEEK', interval: 2 })).toEqual(starts.map(instant));
   });
 
-  it('on the 31st of each month uses the last day of shorter months', () => {
+  it('uses the last day of shorter months if it recurs on the 31st', () => {
     const starts = ['2026-01-31T08:00Z', '2026-02-28T08:00Z', '2026-03-31T07:00Z'];
     expect(startsOf(starts[0]!, starts[2]!, { every: 'MONTH' })).toEqual(starts.map(instant));
   });

@@ -81,9 +81,9 @@ class Bustle {
           return story.tries(RequestBooking, { orWait: true, enterpriseId, start: from, end: until }, delegate);
         });
       case 'confirm':
-        return this.ofOne(pick, (one) => story.tries(ConfirmBooking, one, delegateOf(one.enterpriseId)));
+        return this.ofOne(pick, (ids) => story.tries(ConfirmBooking, ids, delegateOf(ids.enterpriseId)));
       case 'release':
-        return this.ofOne(pick, (one) => story.tries(ReleaseBooking, one, delegateOf(one.enterpriseId)));
+        return this.ofOne(pick, (ids) => story.tries(ReleaseBooking, ids, delegateOf(ids.enterpriseId)));
       case 'wait':
         story.wait(1);
         return undefined;
@@ -143,13 +143,13 @@ class Bustle {
     this.story.tell({ type, data: { ...idsOf(booking), ...data, condition: 'GOOD' } });
   }
 
-  private ofOne(pick: number, ask: (one: ReturnType<typeof idsOf>) => Answer): Answer | undefined {
-    const all = this.asset.bookings
+  private ofOne(pick: number, ask: (ids: ReturnType<typeof idsOf>) => Answer): Answer | undefined {
+    const candidates = this.asset.bookings
       .valueSeq()
       .sortBy(({ start }) => start)
       .toArray();
-    const one = all[pick % Math.max(1, all.length)];
-    return one && ask(idsOf(one));
+    const booking = candidates[pick % Math.max(1, candidates.length)];
+    return booking && ask(idsOf(booking));
   }
 }
 
@@ -163,9 +163,9 @@ function overlapping(asset: Asset): [Slot, Slot][] {
   const bookings = [...asset.bookings.values()];
   const own = bookings.map(blockOf).filter((block) => block !== undefined);
   const others = blocksOf(asset).filter(({ of }) => of !== 'BOOKING');
-  const together = own.flatMap((one, index) => own.slice(index + 1).map((other): [Slot, Slot] => [one, other]));
-  const apart = bookings.filter(isUpcoming).flatMap((booking) => others.map((other): [Slot, Slot] => [booking, other]));
-  return [...together, ...apart].filter(([one, other]) => overlap(one, other));
+  const together = own.flatMap((first, index) => own.slice(index + 1).map((second): [Slot, Slot] => [first, second]));
+  const apart = bookings.filter(isUpcoming).flatMap((booking) => others.map((block): [Slot, Slot] => [booking, block]));
+  return [...together, ...apart].filter(([first, second]) => overlap(first, second));
 }
 
 /** Calendar, quota and agenda tell what the bookings tell. */
@@ -217,8 +217,10 @@ function passedOver(log: readonly RecordedEvent[]): Wait[] {
     if (event.type === 'WaitlistJoined') waiting.push(data);
     if (event.type === 'BookingPromoted') {
       const at = waiting.findIndex(({ bookingId }) => bookingId === data.bookingId);
-      const earlier = waiting.slice(0, at).filter((one) => overlap(one, waiting[at]!) && one.start > event.occurredAt);
-      passed.push(...earlier.filter((one) => couldHave(state as Asset, one)));
+      const earlier = waiting
+        .slice(0, at)
+        .filter((entry) => overlap(entry, waiting[at]!) && entry.start > event.occurredAt);
+      passed.push(...earlier.filter((entry) => couldHave(state as Asset, entry)));
     }
     if (event.type === 'BookingPromoted' || event.type === 'WaitlistLeft')
       waiting = waiting.filter(({ bookingId }) => bookingId !== data.bookingId);

@@ -44,7 +44,11 @@ describe('A booking that is shortened', () => {
       start: wednesday('09:00'),
       enterpriseId: first,
     });
-    expect([id, early, whole].map((one) => story.booking(one)?.status)).toEqual(['RELEASED', 'HELD', 'WAITLISTED']);
+    expect([id, early, whole].map((bookingId) => story.booking(bookingId)?.status)).toEqual([
+      'RELEASED',
+      'HELD',
+      'WAITLISTED',
+    ]);
   });
 
   it('still needs approval if it came from the waitlist and was not approved yet', () => {
@@ -135,14 +139,14 @@ describe('A booking that is shortened', () => {
   it('must be the member’s own, and neither in use nor on the waitlist', () => {
     const { story, id, change } = booked();
     const part = { start: wednesday('09:00'), end: wednesday('12:00') };
-    const other = { enterpriseId: memberId(2), ...part };
-    expect(story.tries(ChangeBooking, { bookingId: id, ...other }, delegateOf(memberId(2))).refusal?.code).toBe(
-      'NOT_FOUND',
-    );
+    const otherMembersChange = { enterpriseId: memberId(2), ...part };
+    expect(
+      story.tries(ChangeBooking, { bookingId: id, ...otherMembersChange }, delegateOf(memberId(2))).refusal?.code,
+    ).toBe('NOT_FOUND');
     const waiting = story.waits(2, wednesday('08:00'), wednesday('12:00'));
-    expect(story.tries(ChangeBooking, { bookingId: waiting, ...other }, delegateOf(memberId(2))).refusal?.code).toBe(
-      'ALREADY_WAITING',
-    );
+    expect(
+      story.tries(ChangeBooking, { bookingId: waiting, ...otherMembersChange }, delegateOf(memberId(2))).refusal?.code,
+    ).toBe('ALREADY_WAITING');
     story.handsOver(id, wednesday('08:00'));
     expect(change(wednesday('09:00'), wednesday('12:00')).refusal?.code).toBe('NOT_RELEASABLE');
   });
@@ -177,14 +181,14 @@ describe('A booking that is moved', () => {
     ['another day', ...thursday, 50_00],
     ['an hour earlier', wednesday('07:00'), wednesday('11:00'), 12_50],
     ['a time around it', wednesday('07:00'), wednesday('12:00'), 0],
-  ])('to %s after the cut-off costs a fee for the time that is given back', (_, start, end, fee) => {
+  ])('costs a fee for the time that is given back, if it is moved to %s after the cut-off', (_, start, end, fee) => {
     const { story, change } = booked();
     story.at(january(6, '09:00'));
     const { events } = change(start, end);
     expect([story.owes(first), events[0]?.data]).toMatchObject([fee, { late: fee > 0 }]);
   });
 
-  it('by an hour does not become free to cancel', () => {
+  it('does not become free to cancel by a move of one hour', () => {
     const { story, change } = booked();
     story.at(january(6, '09:00'));
     change(wednesday('07:00'), wednesday('11:00'));
@@ -193,7 +197,7 @@ describe('A booking that is moved', () => {
     expect(story.owes(first)).toBe(50_00);
   });
 
-  it('from a paper waits for a second person', () => {
+  it('waits for a second person if the move is recorded from a signed paper', () => {
     const { story, id } = booked();
     const move = { ...story.naming(id), start: thursday[0], end: thursday[1], evidence: paper };
     const wordId = idIn(story.does(ChangeBooking, move, coordinator), 'wordId');

@@ -9,12 +9,12 @@ function inUse(story = new AssetStory()) {
 }
 
 function missedDuties({ world }: AssetStory) {
-  const results = world.facts().flatMap((one) => (one.fact === 'obligationDischarged' ? one : []));
+  const results = world.facts().flatMap((fact) => (fact.fact === 'obligationDischarged' ? fact : []));
   return results.filter(({ id, outcome }) => Number(outcome) < 1 && !results.some((later) => later.supersedes === id));
 }
 
 describe('Extending a booking', () => {
-  it('takes the time, and the return at the new end is in time', () => {
+  it('reserves the added time, and a return at the new end is in time', () => {
     const { story, bookingId, extend } = inUse();
     story.handsOver(bookingId, monday('10:00')).at(monday('12:10'));
     expect(extend('14:00').refusal).toBeUndefined();
@@ -35,7 +35,7 @@ describe('Extending a booking', () => {
     [{}, '16:00', 'NOT_FREE_FOR_LONGER'],
     [{ maximumMinutes: 150 }, '13:00', 'TOO_LONG'],
     [{ quota: { period: 'DAY', minutes: 150 } }, '13:00', 'QUOTA_EXCEEDED'],
-  ] as const)('with the rules %j until %s is refused as %s', (rules, end, code) => {
+  ] as const)('is refused with the rules %j and the end %s, as %s', (rules, end, code) => {
     const { story, extend } = inUse(new AssetStory({ rules }));
     story.book(2, monday('15:00'), monday('16:00'));
     expect(extend(end).refusal?.code).toBe(code);

@@ -10,7 +10,7 @@ describe('A booking that is made after its cut-off', () => {
   it.each([
     ['08:04', false, 0],
     ['08:05', true, 50_00],
-  ])('and taken back at %s is late: %s', (time, late, owed) => {
+  ])('is released at %s, and counts as a late release: %s', (time, late, owed) => {
     const story = new AssetStory();
     const bookingId = book(story);
     const { events } = release(story.at(monday(time)), bookingId);
@@ -26,7 +26,7 @@ describe('A booking that is made after its cut-off', () => {
     expect(story.owes(member)).toBe(50_00);
   });
 
-  it('gets no more minutes by being shortened', () => {
+  it('gets no longer grace period by being shortened', () => {
     const story = new AssetStory();
     const shorter = { ...story.naming(book(story)), start: monday('10:00'), end: monday('12:00') };
     const shortened = story.at(monday('08:04')).does(ChangeBooking, shorter, delegateOf(member));
@@ -41,7 +41,7 @@ describe('A booking that is made after its cut-off', () => {
     expect(release(story.at(monday('08:02')), bookingId).refusal?.code).toBe('NOT_RELEASABLE');
   });
 
-  it('has its fee quoted, also for a part', () => {
+  it('has its release fee quoted, also for a part of its time', () => {
     const story = new AssetStory();
     const booking = story.booking(book(story));
     const half = { start: monday('10:00'), end: monday('12:00') };

@@ -140,7 +140,7 @@ describe('the release of a booking', () => {
     story.tries(ReleaseBooking, { bookingId, enterpriseId }, delegateOf(enterpriseId));
   const tomorrow = (time: string) => later(monday(time), 24 * hour);
 
-  it('before the cut-off is free', () => {
+  it('is free before the cut-off', () => {
     const story = new AssetStory();
     const id = story.book(1, tomorrow('10:00'), tomorrow('12:00'));
     expect(releases(story, id).events.map(({ type }) => type)).toEqual(['BookingReleased']);
@@ -148,7 +148,7 @@ describe('the release of a booking', () => {
     expect(codeFor(story, tomorrow('11:00'), tomorrow('13:00'))).toBeUndefined();
   });
 
-  it('after the cut-off is late and costs the fee', () => {
+  it('counts as late and costs the fee after the cut-off', () => {
     const story = new AssetStory();
     const id = story.book(1, tomorrow('10:00'), tomorrow('12:00'));
     const { events } = releases(story.at(monday('10:00')), id);
@@ -158,7 +158,7 @@ describe('the release of a booking', () => {
     ]);
   });
 
-  it('is never late while a downtime lasts longer than expected', () => {
+  it('does not count as late after the cut-off if the asset is still out of service past the expected end', () => {
     const story = new AssetStory();
     const id = story.book(1, tomorrow('10:00'), tomorrow('12:00'));
     const down = { expectedEndAt: tomorrow('09:00'), cause: 'BREAKDOWN' as const };
@@ -166,7 +166,7 @@ describe('the release of a booking', () => {
     expect(releases(story.at(tomorrow('09:30')), id).events).toMatchObject([{ data: { late: false } }]);
   });
 
-  it('is never late while the previous user is overdue with the asset', () => {
+  it('does not count as late after the cut-off if the previous user has not returned the asset in time', () => {
     const late = (time: string) => {
       const story = new AssetStory();
       const kept = story.book(2, tomorrow('08:00'), tomorrow('10:00'));
@@ -187,7 +187,7 @@ describe('the release of a booking', () => {
     expect(late('10:00')).toEqual([false]);
   });
 
-  it('of an unconfirmed booking is never late', () => {
+  it('does not count as late if the booking was never confirmed', () => {
     const story = new AssetStory({ rules: { approval: 'REQUIRED' } });
     const id = story.book(1, monday('12:00'), monday('13:00'));
     expect(releases(story, id).events).toMatchObject([{ data: { late: false } }]);

@@ -92,7 +92,7 @@ describe('a joint run', () => {
     });
   });
 
-  it('that is oversubscribed takes the members who joined first', () => {
+  it('takes the members who joined first if it is oversubscribed', () => {
     const { story, runId } = scheduled();
     for (const [minute, [member, quantity]] of (
       [
@@ -151,7 +151,7 @@ describe('a joint run', () => {
     expect(joins(story, runId, first, '300').refusal?.code).toBe('RUN_IS_OVER');
   });
 
-  it('without a minimum still needs one member', () => {
+  it('needs at least one member even if it has no minimum', () => {
     const { minimum: _, ...terms } = run;
     const story = new AssetStory();
     story.does(ScheduleRun, terms);
@@ -159,7 +159,7 @@ describe('a joint run', () => {
     expect(story.types().at(-1)).toBe('RunCancelled');
   });
 
-  it('that a coordinator cancels frees its time for the waitlist', () => {
+  it('frees its time for the waitlist when a coordinator cancels it', () => {
     const { story, runId } = scheduled();
     const slot = { enterpriseId: third, start: monday('15:00'), end: monday('16:00') };
     story.does(RequestBooking, { ...slot, orWait: true }, delegateOf(third));
@@ -234,19 +234,19 @@ describe('completing a joint run', () => {
     expect(completes(story, runId).refusal?.code).toBe('RUN_IS_OVER');
   });
 
-  it('before its planned end frees the rest of its time', () => {
+  it('frees the rest of its time if it ends early', () => {
     const { story, runId } = over();
     story.world.now = monday('18:00');
     completes(story, runId);
     expect(story.asset.calendar.byDay.isEmpty()).toBe(true);
   });
 
-  it('without a cost charges nobody', () => {
+  it('charges nobody if the run cost nothing', () => {
     const { story, runId } = over();
     expect(shares(completes(story, runId, { cost: etb(0) }).events).map(([, minor]) => minor)).toEqual([0, 0, 0]);
   });
 
-  it.each(['16:00', '19:00'])('that had begun is possible after its asset was retired at %s', (time) => {
+  it.each(['16:00', '19:00'])('is possible for a run that had begun when its asset was retired at %s', (time) => {
     const { story, runId } = over();
     story.world.now = monday(time);
     expect(story.does(RetireAsset, { reason: 'Worn out.' }).events.at(-1)!.type).toBe('AssetRetired');
@@ -262,7 +262,7 @@ describe('completing a joint run', () => {
     expect(story.tries(CancelRun, { runId }).refusal).toBeUndefined();
   });
 
-  it('at far more than the estimated cost charges nobody until another person approves', () => {
+  it('charges nobody until another person approves, if the cost is far above the estimate', () => {
     const { story, runId } = over();
     const { estimatedCost: estimate } = story.asset.runs.get(runId)!;
     const cost = { ...estimate, minor: estimate.minor * 1000 };
@@ -273,7 +273,7 @@ describe('completing a joint run', () => {
     expect(approves().refusal?.code).toBe('NO_COST_TO_APPROVE');
   });
 
-  it('with a wrong cost can be corrected later, and each member pays or gets the difference', () => {
+  it('lets a wrong cost be corrected later, and each member pays or gets the difference', () => {
     const { story, runId } = over('EQUAL');
     const owes = () => story.members.map((id) => Math.round(story.owes(id) / 100));
     expect(story.tries(CorrectRunCost, { runId, cost: etb(1_00) }).refusal?.code).toBe('RUN_NOT_COMPLETED');

@@ -100,7 +100,7 @@ describe('a series of bookings', () => {
     );
   });
 
-  it('that ends before it begins is refused', () => {
+  it('is refused if it ends before it begins', () => {
     expect(asks(new AssetStory(), daily(0)).refusal).toMatchObject({ code: 'ENDS_BEFORE_IT_STARTS', field: 'lastAt' });
   });
 
@@ -124,7 +124,7 @@ describe('a series of bookings', () => {
     expect(story.booking(one!['bookingId'] as string)?.status).toBe('CONFIRMED');
   });
 
-  it('that is released records the reason and the consent once for all its bookings', () => {
+  it('records the reason and the consent of a release once for all its bookings', () => {
     const story = new AssetStory({ rules: { horizonDays: 1000 } });
     const { events } = asks(story, daily(30));
     const bookingId = events.find(({ type }) => type === 'BookingRequested')!.data['bookingId'] as string;

@@ -83,7 +83,7 @@ describe('an asset', () => {
     expect(registering({ owner }, { firm: memberPress() }).refusal).toBeUndefined();
   });
 
-  it('that shareholders own needs a number of shares', () => {
+  it('needs a number of shares if shareholders own it', () => {
     registering({ owner: { kind: 'SHAREHOLDERS' } }).refuses('SHARE_CAPITAL_NEEDED');
     const shareCapital = { shares: 100, capPercent: 20 };
     expect(registering({ owner: { kind: 'SHAREHOLDERS' }, shareCapital }).refusal).toBeUndefined();
@@ -152,7 +152,7 @@ describe('custodians', () => {
 describe('an acquired asset', () => {
   const worth = { price: etb(100), salvage: etb(10), lifeYears: 5 };
 
-  it('above one person’s limit needs approval, and can be recorded again until then', () => {
+  it('needs approval if its price is above one person’s limit, and can be recorded again until then', () => {
     const story = new AssetStory({ until: 'REGISTERED' });
     const records = (birr: number) =>
       story.tries(RecordAcquisition, { ...worth, price: etb(birr), granted: etb(900), supplierId }).refusal;

@@ -14,7 +14,7 @@ describe('The details of an asset', () => {
     expect([story.asset.meterUnit, story.asset.owner]).toEqual([undefined, chamber.owner]);
   });
 
-  it('take two people once it is in service, and keep its meter and who paid for it', () => {
+  it('are corrected by two people once it is in service, and its meter and who paid for it can’t change', () => {
     const story = new AssetStory({ meterUnit: 'kg' });
     story.approvesChanges = false;
     const refused = [corrects(story), corrects(story, chamber)].map(({ refusal }) => refusal?.code);
@@ -24,7 +24,7 @@ describe('The details of an asset', () => {
     expect(story.asset.meterUnit).toBe('l');
   });
 
-  it('leave room for the shares that are issued', () => {
+  it('can’t allow fewer shares than are issued', () => {
     const story = new AssetStory({ until: 'REGISTERED', shareCapital: { shares: 100, capPercent: 50 } });
     story.does(IssueShare, { enterpriseId: memberId(1), shares: 40 });
     const tries = (shares: number) => corrects(story, { shareCapital: { shares, capPercent: 50 } }).refusal?.code;

@@ -46,7 +46,7 @@ describe('the tariff of an asset', () => {
     ['a fee for a no-show', { ...dear, noShowFee: { minor: 100_01, currency: 'ETB' } }],
     ['a fee for a late release', { ...dear, lateReleaseFee: { minor: 50_01, currency: 'ETB' } }],
     ['another measure', { ...dear, basis: 'BOOKING', member: etb('1') }],
-  ])('that raises %s needs enough notice for members to release their bookings for free', (_, terms) => {
+  ])('needs enough notice for members to release their bookings for free, if it raises %s', (_, terms) => {
     const story = new AssetStory().at(monday('09:00'));
     story.book(1, later(monday('10:00'), days(5)), later(monday('12:00'), days(5)));
     const earliest = later(monday('09:00'), 2 * days(1));
@@ -57,14 +57,14 @@ describe('the tariff of an asset', () => {
     expect(sets(story, { ...terms, startsAt: earliest }).refusal).toBeUndefined();
   });
 
-  it('that was typed too low is raised at once while nobody has booked', () => {
+  it('can be raised at once while nobody has booked', () => {
     const story = new AssetStory().at(monday('09:00'));
     expect(sets(story, { ...dear, member: etb('2000') }).events).toMatchObject([
       { data: { startsAt: monday('09:00') } },
     ]);
   });
 
-  it('that raises prices gives the old notice if the cut-off was shortened after a booking was made', () => {
+  it('needs notice by the old cut-off for a price rise, if the cut-off was shortened after a booking was made', () => {
     const story = new AssetStory().at(monday('09:00'));
     story.book(1, later(monday('10:00'), days(5)), later(monday('12:00'), days(5)));
     const { rules, rulesVersion } = story.asset;
@@ -74,7 +74,7 @@ describe('the tariff of an asset', () => {
     expect(sets(story, { ...tomorrow, startsAt: later(monday('09:00'), days(2)) }).refusal).toBeUndefined();
   });
 
-  it('that raises fees does not raise them for bookings that were confirmed before', () => {
+  it('does not raise the fees of bookings that were confirmed before', () => {
     const story = new AssetStory().at(monday('09:00'));
     const on = (time: string) => later(monday(time), days(5));
     const before = story.book(1, on('10:00'), on('11:00'));

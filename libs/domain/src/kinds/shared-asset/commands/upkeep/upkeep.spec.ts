@@ -85,7 +85,7 @@ describe('the downtime of an asset', () => {
     expect(story.booking(bookingId)?.status).toBe('DISPLACED');
   });
 
-  it('that ends early frees the rest, first for the waitlist', () => {
+  it('frees the rest of its time when it ends early, first for the waitlist', () => {
     const story = new AssetStory();
     breaksDown(story.at(monday('11:00')), monday('20:00'));
     const slot = { start: monday('16:00'), end: monday('18:00') };
@@ -163,7 +163,7 @@ describe('scheduled maintenance', () => {
     expect(schedules(story, monday('14:00'), monday('15:00')).refusal).toBeUndefined();
   });
 
-  it('that is cancelled or done early frees its time', () => {
+  it('frees its time when it is cancelled or done early', () => {
     const story = new AssetStory().at(monday('11:00'));
     const scheduled = (start: string, end: string) => {
       const { events } = schedules(story, monday(start), monday(end));

@@ -10,7 +10,7 @@ describe('An asset whose booked time is billed', () => {
     const ids = [story.book(1, monday('10:00'), monday('12:00')), story.book(2, monday('12:00'), monday('13:00'))];
     story.at(monday('15:00'));
     expect(ids.map((id) => story.booking(id)!.bill!.amount)).toEqual([etb(400), etb(200)]);
-    const outcomes = story.world.facts().flatMap((one) => (one.fact === 'obligationDischarged' ? one.outcome : []));
+    const outcomes = story.world.facts().flatMap((fact) => (fact.fact === 'obligationDischarged' ? fact.outcome : []));
     expect(outcomes.toSorted()).toEqual(['1', '1', neutral, neutral]);
   });
 
@@ -37,7 +37,9 @@ describe('An asset whose booked time is billed', () => {
 it('A monthly invoice lists a member’s uses of the month, and a credit note has a later correction', () => {
   const story = new AssetStory({ rules: { isBilledAsBooked: true, isInvoicedMonthly: true } });
   const books = (member: number, day: number) => story.book(member, january(day, '06:00'), january(day, '08:00'));
-  const [, , last] = [books(1, 6), books(2, 7), books(1, 30)];
+  books(1, 6);
+  books(2, 7);
+  const last = books(1, 30);
   const invoices = () => story.world.log.filter(({ type }) => type === 'UsesInvoiced');
   story.at(january(31, '12:00'));
   expect(invoices()).toEqual([]);

@@ -131,7 +131,7 @@ describe('the correction of a meter reading', () => {
     expect(corrects(story, closing, '999999999999').refusal?.code).toBe('AMOUNT_TOO_LARGE');
   });
 
-  it('during the review period bills nothing yet, and the later bill uses the corrected value', () => {
+  it('bills nothing during the review period, and the later bill uses the corrected value', () => {
     const { story, closing } = pressed('150', { rules: { reviewDays: 2 } });
     expect(corrects(story, closing, '160').events.map(({ type }) => type)).toEqual(['MeterReadingCorrected']);
     story.at(later(monday('12:00'), days(2)));

@@ -22,7 +22,7 @@ const invoice = (enterpriseId: string, total: number) => ({ enterpriseId, member
 describe('A use from the logbook', () => {
   it('is billed at once, and has no effect on reliability', () => {
     const { story } = withEntry();
-    const duties = story.world.facts().filter((one) => one.fact === 'obligationDue' && one.of !== 'PAYMENT');
+    const duties = story.world.facts().filter((fact) => fact.fact === 'obligationDue' && fact.of !== 'PAYMENT');
     expect([story.owes(first), duties]).toEqual([400_00, []]);
   });
 
@@ -39,7 +39,7 @@ describe('A use from the logbook', () => {
     [{ startsAt: january(2, '08:00'), endsAt: january(2, '09:00') }, 'USE_TOO_LONG_AGO'],
     [{ startsAt: january(9, '08:00'), endsAt: january(9, '09:00') }, 'OCCURRED_IN_THE_FUTURE'],
     [{ corrects: 'booking_none' }, 'NOT_FOUND'],
-  ])('with %j is refused as %s', (change, code) => {
+  ])('is refused with %j, as %s', (change, code) => {
     expect(withEntry().story.tries(RecordPastUse, { ...entry, ...change }, custodian).refusal?.code).toBe(code);
   });
 
@@ -150,7 +150,7 @@ describe('A wrong use', () => {
     expect(story.at(instant('2026-03-02T08:00:00Z')).owes(first)).toBe(600_00);
   });
 
-  it('that is on no invoice yet is replaced on the invoice of its month', () => {
+  it('is replaced on the invoice of its month if it is on no invoice yet', () => {
     const { story, bookingId: corrects } = withEntry(monthly);
     story.does(RecordPastUse, { ...entry, endsAt: tomorrow(9), corrects }, custodian);
     expect(listInvoices(story.at(january(9, '08:00')))).toEqual([]);

@@ -61,7 +61,7 @@ describe('the hand-over of an asset', () => {
     expect(story.tries(BillBooking, { bookingId }, delegate).refusal?.code).toBe('OWN_MATTER');
   });
 
-  it('and its return can’t be recorded by anybody who acts for the enterprise', () => {
+  it('can’t be recorded by anybody who acts for the enterprise, nor can its return', () => {
     const { story, bookingId } = tenToTwelve();
     const code = (of: typeof RecordHandOver) =>
       story.tries(of, { ...story.naming(bookingId), ...good }, colleague).refusal?.code;
@@ -167,7 +167,7 @@ describe('the return of an asset', () => {
     expect(events[0]!.data).toMatchObject({ usedMinutes: 140, lateMinutes: 20, condition: 'DAMAGED' });
   });
 
-  it('before the booking’s end frees the remaining time for others', () => {
+  it('frees the remaining time for others if it is before the booking’s end', () => {
     const { story, bookingId } = tenToTwelve();
     story.does(RecordHandOver, { ...story.naming(bookingId), ...good }, custodian);
     story.at(monday('11:00')).does(RecordReturn, { ...story.naming(bookingId), ...good }, custodian);

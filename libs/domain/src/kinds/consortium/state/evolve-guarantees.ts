@@ -1,0 +1,63 @@
+// How the events of guarantees change a consortium's state.
+import { addMoney, money, orThrow, subtractMoney, type DataOfType, type Money } from '@jointly/kernel';
+import { Map } from 'immutable';
+import { getOrThrow, updateOrThrow } from '../../../framework/get-or-throw';
+import type { ConsortiumEvent } from '../events';
+import type { Consortium } from './consortium';
+import { withAccounts } from './changed-accounts';
+import { redemptionValue } from './share-value';
+
+/** Sets the outstanding debt of a guarantee. The guarantee ends when nothing is owed any more. */
+export function withDebt(
+  consortium: Consortium,
+  { guaranteeId, debt }: { guaranteeId: string; debt: Money },
+): Consortium {
+  const { guarantees, earlierGuarantees = Map() } = consortium;
+  const guarantee = { ...getOrThrow(earlierGuarantees, guaranteeId), debt };
+  return {
+    ...consortium,
+    guarantees: debt.minor === 0 ? guarantees.delete(guaranteeId) : guarantees.set(guaranteeId, guarantee),
+  };
+}
+
+/** Books the loss from a creditor's claim, and remembers what a withdrawal of the claim has to restore. */
+export function withCalledGuarantee(
+  consortium: Consortium,
+  { guaranteeId, amount, open: claimed, reserves, perShare }: DataOfType<ConsortiumEvent, 'GuaranteeCalled'>,
+): Consortium {
+  const afterLoss = withAccounts(consortium, ({ netAssets }) => ({
+    netAssets: subtractMoney(netAssets, claimed),
+    reserves,
+    perShare,
+  }));
+  const reservesBefore = consortium.accounts?.reserves.minor ?? 0;
+  const loss = { all: claimed.minor, fromReserves: reservesBefore - reserves.minor };
+  const claim = { guaranteeId, amount, perShareBefore: redemptionValue(consortium, 1), forfeit: consortium.forfeit };
+  return {
+    ...afterLoss,
+    guarantees: updateOrThrow(consortium.guarantees, guaranteeId, { claimed, loss }),
+    claims: [...(consortium.claims ?? []), claim],
+    forfeit: undefined,
+  };
+}
+
+/**
+ * What the member pays back goes to the reserves until they have back what they bore. The rest belongs to the members.
+ * If the reserves bore 300 of a loss of 500, a first repayment of 400 gives them 300.
+ */
+export function withRecovery(
+  consortium: Consortium,
+  { guaranteeId, amount, open: claimed }: DataOfType<ConsortiumEvent, 'GuaranteeRecovered'>,
+): Consortium {
+  const loss = orThrow(getOrThrow(consortium.guarantees, guaranteeId).loss, 'the loss from a called guarantee');
+  const totalReturnedToReserves = (stillOwed: number): number => Math.min(loss.fromReserves, loss.all - stillOwed);
+  const returnedBefore = totalReturnedToReserves(claimed.minor + amount.minor);
+  const toReserves = money(totalReturnedToReserves(claimed.minor) - returnedBefore, amount.currency);
+  return {
+    ...withAccounts(consortium, ({ netAssets, reserves }) => ({
+      netAssets: addMoney(netAssets, amount),
+      reserves: addMoney(reserves, toReserves),
+    })),
+    guarantees: updateOrThrow(consortium.guarantees, guaranteeId, { claimed }),
+  };
+}
