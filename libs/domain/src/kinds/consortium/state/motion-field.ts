@@ -9,5 +9,5 @@ export function requireMotionField<Field extends keyof Motion>(
   motion: Motion,
   field: Field,
 ): NonNullable<Motion[Field]> {
-  return orThrow(motion[field], `the ${field} of a motion`);
+  return orThrow<NonNullable<Motion[Field]>>(motion[field] ?? undefined, `the ${field} of a motion`);
 }
