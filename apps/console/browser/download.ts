@@ -1,12 +1,26 @@
 // Downloads the log with a progress bar. Its length in bytes is not known beforehand, so events are counted.
 {
-  const link = document.querySelector<HTMLAnchorElement>('#log')!;
-  const bar = document.querySelector<HTMLProgressElement>('#log-progress')!;
-  const status = document.querySelector<HTMLElement>('#log-status')!;
+  const orThrow = <Value>(value: Value | null | undefined, description: string): Value => {
+    if (value === null || value === undefined) throw new Error(`Missing: ${description}`);
+    return value;
+  };
 
-  const lineEndsIn = (bytes: Uint8Array): number => {
+  const link = orThrow(document.querySelector<HTMLAnchorElement>('#log'), 'the link');
+  const bar = orThrow(document.querySelector<HTMLProgressElement>('#log-progress'), 'the progress bar');
+  const status = orThrow(document.querySelector<HTMLElement>('#log-status'), 'the status line');
+  const doneText = orThrow(status.dataset['done'], 'data-done');
+  const failedText = orThrow(status.dataset['failed'], 'data-failed');
+
+  const lineFeed = 10;
+
+  /** The log has one line for each event. */
+  const countLines = (bytes: Uint8Array): number => {
     let count = 0;
-    for (let at = bytes.indexOf(10); at >= 0; at = bytes.indexOf(10, at + 1)) count++;
+    let index = bytes.indexOf(lineFeed);
+    while (index >= 0) {
+      count++;
+      index = bytes.indexOf(lineFeed, index + 1);
+    }
     return count;
   };
 
@@ -16,25 +30,28 @@
     let lines = 0;
     const counting = new TransformStream<Uint8Array, Uint8Array>({
       transform(bytes, next) {
-        lines += lineEndsIn(bytes);
+        lines += countLines(bytes);
         bar.value = Math.min(1, lines / events);
         next.enqueue(bytes);
       },
     });
-    const href = URL.createObjectURL(await new Response(response.body!.pipeThrough(counting)).blob());
-    const download = /filename="(.*)"/.exec(response.headers.get('content-disposition')!)![1];
-    Object.assign(document.createElement('a'), { href, download }).click();
+    const body = orThrow(response.body, 'the body').pipeThrough(counting);
+    const href = URL.createObjectURL(await new Response(body).blob());
+    const fileName = orThrow(response.headers.get('content-disposition')?.match(/filename="(.*)"/)?.[1], 'the name');
+    Object.assign(document.createElement('a'), { href, download: fileName }).click();
     setTimeout(() => URL.revokeObjectURL(href), 60_000);
   };
 
   /** Resolves to what the page says afterwards. */
   const download = async (): Promise<string> => {
     const response = await fetch(link.href);
-    if (response.headers.get('content-type')?.includes('json'))
-      return ((await response.json()) as { errors: { message: string }[] }).errors[0]!.message;
-    if (!response.headers.has('jointly-events')) return status.dataset['failed']!;
+    if (response.headers.get('content-type')?.includes('json')) {
+      const { errors } = (await response.json()) as { errors: { message: string }[] };
+      return errors[0]?.message ?? failedText;
+    }
+    if (!response.headers.has('jointly-events')) return failedText;
     await save(response);
-    return status.dataset['done']!;
+    return doneText;
   };
 
   link.addEventListener('click', (event) => {
@@ -44,10 +61,10 @@
     bar.hidden = false;
     status.textContent = '';
     void download()
-      .catch(() => status.dataset['failed']!)
-      .then((says) => {
+      .catch(() => failedText)
+      .then((message) => {
         bar.hidden = true;
-        status.textContent = says;
+        status.textContent = message;
       });
   });
 }

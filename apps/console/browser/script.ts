@@ -13,7 +13,9 @@
     const why = document.createElement('div');
     Object.assign(why, { id: 'why', className: 'notice bad', role: 'alert', tabIndex: -1 });
     why.textContent = reasons.join(' ');
-    document.querySelector('main')!.prepend(why);
+    const main = document.querySelector('main');
+    if (!main) throw new Error('The page has no main part.');
+    main.prepend(why);
     why.focus();
   };
 
@@ -29,6 +31,15 @@
     });
   });
 
+  /** After an update of the server, the page needs the new style sheet. */
+  const updateStyleSheet = (nextPage: Document): void => {
+    const sheet = document.querySelector<HTMLLinkElement>('[rel=stylesheet]');
+    const nextSheet = nextPage.querySelector<HTMLLinkElement>('[rel=stylesheet]');
+    if (sheet && nextSheet && sheet.href !== nextSheet.href)
+      sheet.replaceWith(Object.assign(nextSheet, { media: 'all' }));
+  };
+
+  /** Puts the page of a response in place of the one that is shown. */
   const showPage = async (response: Response, isWanted = () => true): Promise<void> => {
     const text = await response.text();
     await released;
@@ -46,11 +57,8 @@
     const nextShell = page.querySelector('.shell');
     // If only one of the pages has a shell, as after signing out, the browser loads the whole page.
     if (!before || !after || !shell !== !nextShell) return location.assign(response.url);
-    // After an update of the server, the page needs the new style sheet.
-    const [sheet, nextSheet] = [document, page].map((one) => one.querySelector<HTMLLinkElement>('[rel=stylesheet]'));
-    if (sheet && nextSheet && sheet.href !== nextSheet.href)
-      sheet.replaceWith(Object.assign(nextSheet, { media: 'all' }));
-    shell?.replaceWith(nextShell!);
+    updateStyleSheet(page);
+    if (shell && nextShell) shell.replaceWith(nextShell);
     const focused = document.activeElement?.id;
     if (before.innerHTML !== after.innerHTML) before.replaceWith(after);
     document.title = page.title;
@@ -67,12 +75,13 @@
   };
 
   /** A photo as a JPEG of at most 2,000 pixels a side, which is enough to read a page. Other files stay as they are. */
-  const shrunk = async (file: File): Promise<Blob> => {
+  const shrinkPhoto = async (file: File): Promise<Blob> => {
     try {
       const photo = await createImageBitmap(file);
       const scale = Math.min(1, 2_000 / Math.max(photo.width, photo.height));
       const canvas = new OffscreenCanvas(photo.width * scale, photo.height * scale);
-      const context = canvas.getContext('2d')!;
+      const context = canvas.getContext('2d');
+      if (!context) return file;
       // JPEG would make transparent parts black.
       context.fillStyle = '#fff';
       context.fillRect(0, 0, canvas.width, canvas.height);
@@ -84,13 +93,13 @@
     }
   };
 
-  /** Eight photos of a phone are more than a form may have. They are shrunk one by one, since phones have little memory. */
+  /** Eight photos from a phone exceed a form's size limit. They are shrunk one by one, as phones have little memory. */
   const shrinkPhotos = async (form: HTMLFormElement, data: FormData): Promise<void> => {
     for (const { name, files } of form.querySelectorAll<HTMLInputElement>('[accept^=image]')) {
-      if (files!.length < 2) continue;
+      if (!files || files.length < 2) continue;
       document.body.ariaBusy = 'true';
       data.delete(name);
-      for (const file of files!) data.append(name, await shrunk(file), file.name);
+      for (const file of files) data.append(name, await shrinkPhoto(file), file.name);
     }
   };
 
@@ -114,7 +123,7 @@
   };
 
   /** The basket in which something was typed that the server has not seen. */
-  let typedIn: HTMLFormElement | null = null;
+  let unsentBasket: HTMLFormElement | null = null;
   const readTyped = (basket: HTMLFormElement): URLSearchParams => {
     const texts = [...new FormData(basket)].filter((field): field is [string, string] => typeof field[1] === 'string');
     return new URLSearchParams([...texts, ['ask', 'update']]);
@@ -122,9 +131,9 @@
 
   /** The answer to another form on the page, such as the choice of a place, shows the basket as the server last saw it. */
   const keepTyped = async (sent: FormData): Promise<void> => {
-    if (!typedIn?.isConnected) return;
-    const body = readTyped(typedIn);
-    if (body.get('do') !== sent.get('do')) await fetch(typedIn.action, { method: 'post', body }).catch(() => {});
+    if (!unsentBasket?.isConnected) return;
+    const body = readTyped(unsentBasket);
+    if (body.get('do') !== sent.get('do')) await fetch(unsentBasket.action, { method: 'post', body }).catch(() => {});
   };
 
   document.addEventListener('submit', (event) => {
@@ -155,6 +164,7 @@
   /** NaN for a text that only the server can read, such as "1,250". */
   const readFigure = ({ value, defaultValue, dataset: { figure } }: HTMLInputElement): number => {
     if (figure && value === defaultValue) return Number(figure);
+    // The pattern accepts any number of decimals but three, which could be thousands.
     return /^\d*([.,](\d\d?|\d{4,}))?$/.test(value.trim()) ? Number(value.replace(',', '.')) : NaN;
   };
 
@@ -172,15 +182,16 @@
   // to whole steps. The server is then asked only for the price.
   document.addEventListener('click', (event) => {
     const button = (event.target as Element).closest?.<HTMLElement>('[data-count]');
-    const field = button?.parentElement!.querySelector('input');
+    const field = button?.parentElement?.querySelector('input');
     if (!button || !field || Number.isNaN(readFigure(field))) return;
     const step = Number(button.dataset['count']);
     const steps = readFigure(field) / step;
     // The small addition makes up for floating-point errors, as in 0.3 / 0.1.
-    const figure = (('whole' in button.dataset ? Math.floor(steps + 1e-7) : steps) + 1) * step;
+    const stepsBefore = 'whole' in button.dataset ? Math.floor(steps + 1e-7) : steps;
+    const figure = (stepsBefore + 1) * step;
     field.value = figure > 0 ? writeFigure(figure) : '';
-    const most = field.closest('.product')?.querySelector<HTMLInputElement>('[data-most]');
-    if (most && (figure <= 0 || readFigure(most) <= figure)) most.value = '';
+    const maximumField = field.closest('.product')?.querySelector<HTMLInputElement>('[data-most]');
+    if (maximumField && (figure <= 0 || readFigure(maximumField) <= figure)) maximumField.value = '';
     if (button instanceof HTMLAnchorElement) {
       const parameters = new URLSearchParams(button.search);
       parameters.set('quantity', field.value);
@@ -194,13 +205,8 @@
   // opens links to another language, which changes the whole page, and to downloads.
   document.addEventListener('click', (event) => {
     const link = (event.target as Element).closest?.('a');
-    if (
-      !link?.matches('[href^="?"]:not([hreflang], [href*="download="])') ||
-      event.ctrlKey ||
-      event.metaKey ||
-      event.shiftKey
-    )
-      return;
+    const hasModifierKey = event.ctrlKey || event.metaKey || event.shiftKey;
+    if (!link?.matches('[href^="?"]:not([hreflang], [href*="download="])') || hasModifierKey) return;
     event.preventDefault();
     void send(link.href, {}, () => location.assign(link.href));
   });
@@ -228,9 +234,10 @@
   // A figure that is filled in for one choice, such as a member, follows that choice until the person types another one.
   document.addEventListener('change', (event) => {
     const { form, name: changed, value: choice } = event.target as HTMLSelectElement;
-    for (const { value } of form?.querySelectorAll<HTMLInputElement>('[name=expected]') ?? []) {
+    if (!form) return;
+    for (const { value } of form.querySelectorAll<HTMLInputElement>('[name=expected]')) {
       const { name, by, figures } = JSON.parse(value) as { name: string; by?: string; figures: Record<string, string> };
-      const field = form!.elements.namedItem(name) as HTMLInputElement;
+      const field = form.elements.namedItem(name) as HTMLInputElement;
       if (by === changed && field.defaultValue)
         field.defaultValue = Number(figures[choice]) ? writeFigure(Number(figures[choice])) : '';
     }
@@ -242,24 +249,27 @@
   document.addEventListener('change', (event) => {
     const { form, dataset } = event.target as HTMLInputElement;
     const ownNumber = ++latestNumber;
-    const ask = () => ownNumber === latestNumber && form!.requestSubmit(document.getElementById(dataset['now']!));
-    if (dataset['now']) setTimeout(ask, 250);
+    const buttonId = dataset['now'];
+    if (!form || !buttonId) return;
+    setTimeout(() => {
+      if (ownNumber === latestNumber) form.requestSubmit(document.getElementById(buttonId));
+    }, 250);
   });
 
   // The server keeps an unsaved basket as it last saw it. What was typed since is sent when the person leaves the page.
   for (const type of ['input', 'change'])
     document.addEventListener(type, ({ target }) => {
       const { form, dataset } = target as HTMLInputElement;
-      if (form && dataset['now'] && 'kept' in form.dataset) typedIn = form;
+      if (form && dataset['now'] && 'kept' in form.dataset) unsentBasket = form;
     });
   // A form that is being saved must not be kept again. Questions for the price can be cut off, so they don't count.
   document.addEventListener('submit', ({ submitter }) => {
-    if (submitter?.id !== 'update' && submitter?.closest('main')) typedIn = null;
+    if (submitter?.id !== 'update' && submitter?.closest('main')) unsentBasket = null;
   });
   const sendTyped = (): void => {
-    if (!typedIn?.isConnected) return;
-    navigator.sendBeacon(typedIn.action, readTyped(typedIn));
-    typedIn = null;
+    if (!unsentBasket?.isConnected) return;
+    navigator.sendBeacon(unsentBasket.action, readTyped(unsentBasket));
+    unsentBasket = null;
   };
   addEventListener('pagehide', sendTyped);
   document.addEventListener('visibilitychange', sendTyped);
