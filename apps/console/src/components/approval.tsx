@@ -8,13 +8,13 @@ import { Icon } from './icon';
 import { present, Stack, type Some, type WithChildren } from './layout';
 import { toneIcons, type Tone } from './status';
 
-/** The initials of a name. The name stands beside it. */
+/** Matches the first letter of each word. */
+const initial = /(?<=^|\s)\p{L}/gu;
+
+/** Shows the first two initials of a name. Screen readers skip it, since the name stands beside it. */
 export const Avatar = ({ name }: { readonly name: string | null | undefined }) => (
   <span class="avatar" aria-hidden="true">
-    {name
-      ?.match(/(?<=^|\s)\p{L}/gu)
-      ?.slice(0, 2)
-      .join('')}
+    {name?.match(initial)?.slice(0, 2).join('')}
   </span>
 );
 
@@ -45,23 +45,29 @@ interface BeforeAndAfterProps {
 }
 
 /** What a decision is about: as it was, and as it will be. */
-export const BeforeAndAfter = (props: BeforeAndAfterProps) => (
-  <div class={props.isSmall ? 'change' : 'change large'}>
-    <div>
-      <small>{props.before[0]}</small> <del>{props.before[1]}</del>
-    </div>
-    <Icon name="arrow" />
-    <div>
-      <small>{props.after[0]}</small> <ins>{props.after[1]}</ins>
-    </div>
-    {props.difference && (
-      <div class="difference">
-        <small>{props.difference[0]}</small>{' '}
-        <b>
-          <bdi>{props.difference[1]}</bdi>
-        </b>
+export function BeforeAndAfter({ before, after, difference, isSmall }: BeforeAndAfterProps) {
+  const [labelBefore, valueBefore] = before;
+  const [labelAfter, valueAfter] = after;
+  return (
+    <div class={isSmall ? 'change' : 'change large'}>
+      <div>
+        <small>{labelBefore}</small> <del>{valueBefore}</del>
       </div>
-    )}
+      <Icon name="arrow" />
+      <div>
+        <small>{labelAfter}</small> <ins>{valueAfter}</ins>
+      </div>
+      {difference && <Difference of={difference} />}
+    </div>
+  );
+}
+
+const Difference = ({ of: [label, value] }: { readonly of: Labelled }) => (
+  <div class="difference">
+    <small>{label}</small>{' '}
+    <b>
+      <bdi>{value}</bdi>
+    </b>
   </div>
 );
 
@@ -97,6 +103,7 @@ interface ApprovalProps extends WithChildren {
   readonly isDoubtful?: boolean;
   /** The id of the joint action or agreement whose prices alone are checked before the approval. */
   readonly pricesOf?: string | undefined;
+  /** The page to show after the decision. */
   readonly then?: string;
   /** It can't be approved any more, so it can only be rejected. */
   readonly isImpossible?: boolean;
@@ -130,29 +137,24 @@ export function Approval({ proposal, title, badge, paper, aside, children, ...de
   );
 }
 
-function Decision({
-  id,
-  approve,
-  isDoubtful,
-  pricesOf,
-  then,
-  isImpossible,
-}: Pick<ApprovalProps, 'approve' | 'isDoubtful' | 'isImpossible' | 'pricesOf' | 'then'> & { id: string }) {
+interface DecisionProps extends Pick<ApprovalProps, 'approve' | 'isDoubtful' | 'isImpossible' | 'pricesOf' | 'then'> {
+  /** The id of the proposal. */
+  readonly id: string;
+}
+
+/** The form that approves a proposal, and the folded form that rejects it. */
+function Decision({ id, approve, isDoubtful, pricesOf, then, isImpossible }: DecisionProps) {
   const visit = useVisit();
   const { t } = visit;
   const formFor = (verdict: 'FOR' | 'AGAINST') =>
     ({ mutation: 'decide', values: { 'decisions.0.proposalId': id, 'decisions.0.verdict': verdict }, then }) as const;
+  const wasApprovalRefused = isRefused(visit, formFor('FOR'));
   // Only the API knows whether a person signs in with a login, which the approver then has to name.
-  const needsLogin =
-    isRefused(visit, formFor('FOR')) && visit.refused!.reasons.some(({ code }) => code === 'SIGNS_IN_OTHERWISE');
+  const needsLogin = wasApprovalRefused && visit.refused?.reasons.some(({ code }) => code === 'SIGNS_IN_OTHERWISE');
   return (
     <footer>
       {!isImpossible && (
-        <MutationForm
-          {...formFor('FOR')}
-          done={t('decision.approved')}
-          {...(isRefused(visit, formFor('FOR')) && { class: 'form' })}
-        >
+        <MutationForm {...formFor('FOR')} done={t('decision.approved')} {...(wasApprovalRefused && { class: 'form' })}>
           <Hidden values={{ pricesOf }} />
           {needsLogin && (
             <>

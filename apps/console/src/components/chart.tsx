@@ -1,4 +1,5 @@
-// Charts by month, and the same figures as a table. Places are shares of the width, so that text keeps its size.
+// Draws charts by month as SVG, and offers the same figures as a table. Horizontal positions are shares of the width,
+// so that text keeps its size on any screen. Vertical positions are pixels from the top.
 import type { ComponentChildren } from 'preact';
 import { lastMomentBefore } from '../texts/moments';
 import { useVisit, type Visit } from '../visit';
@@ -18,10 +19,11 @@ interface ChartProps {
   readonly isSmall?: boolean;
 }
 
-/** The smallest round number that is not below this one. */
+/** Rounds up to the next round number: 130 becomes 200, and 620 becomes 1,000. */
 function roundUp(value: number): number {
   const power = 10 ** Math.floor(Math.log10(value));
-  return [1, 2, 3, 4, 5, 10].map((step) => step * power).find((round) => round >= value)!;
+  const factor = [1, 2, 3, 4, 5].find((candidate) => candidate * power >= value) ?? 10;
+  return factor * power;
 }
 
 /** The values at which the vertical axis has a line. Zero is always among them. */
@@ -48,16 +50,22 @@ interface Scale {
   readonly height: number;
 }
 
+/** The pixels above the highest line, and those below the lowest one, where the months are named. */
+const topMargin = 10;
+const bottomMargin = 24;
+
+/** Draws the grid, the labels and the table. `draw` adds the bars or the line. */
 function Frame({ draw, ...chart }: ChartProps & { readonly draw: (scale: Scale) => ComponentChildren }) {
   const { label, months, values, isShare, isSmall } = chart;
   const visit = useVisit();
   const { t, format } = visit;
   const write = (value: number) => format.number(value, isShare ? { style: 'percent', maximumFractionDigits: 0 } : {});
   const ticks = isShare ? [0, 0.5, 1] : chooseTicks(values.map((value) => value ?? 0));
-  const low = ticks[0]!;
-  const high = ticks.at(-1)!;
+  const low = Math.min(...ticks);
+  const high = Math.max(...ticks);
   const height = isSmall ? 104 : 208;
-  const y = (value: number) => Math.round(10 + ((high - value) / (high - low)) * (height - 34));
+  const plotHeight = height - topMargin - bottomMargin;
+  const y = (value: number) => Math.round(topMargin + ((high - value) / (high - low)) * plotHeight);
   const x = (index: number) => (index + 0.5) / months.length;
   const digits = Math.max(...ticks.map((tick) => write(tick).length));
   return (
@@ -79,14 +87,17 @@ function Frame({ draw, ...chart }: ChartProps & { readonly draw: (scale: Scale) 
   );
 }
 
+const lettersInWideChart = 64;
+const lettersInNarrowChart = 22;
+
 /**
- * As many labels as fit, counted back from the last: about 64 letters, or 22 in a narrow chart, which hides `minor`
- * ones.
+ * Shows as many labels as fit, such as every third one, counted back from the last. In a narrow chart, the style sheet
+ * also hides those with the class `minor`.
  */
 function Labels({ labels, x, y }: Pick<Scale, 'x'> & { readonly labels: readonly string[]; readonly y: number }) {
   const letters = labels.length * (Math.max(...labels.map(({ length }) => length)) + 1);
-  const interval = Math.ceil(letters / 64);
-  const narrowInterval = interval * Math.ceil(letters / interval / 22);
+  const interval = Math.ceil(letters / lettersInWideChart);
+  const narrowInterval = interval * Math.ceil(letters / interval / lettersInNarrowChart);
   return labels.map((label, index) => {
     const fromEnd = labels.length - 1 - index;
     return (
@@ -150,15 +161,15 @@ export function BarChart({ isUnfinished, ...chart }: ChartProps & { isUnfinished
 
 export function LineChart(chart: ChartProps) {
   const draw = ({ x, y, height }: Scale) => {
-    const points = chart.values.flatMap((value, index) => (value === null ? [] : [[x(index), y(value)] as const]));
-    const path = points.map(([share, top]) => `${(share * 100).toFixed(1)},${top}`).join(' ');
+    const points = chart.values.flatMap((value, index) => (value === null ? [] : [{ left: x(index), top: y(value) }]));
+    const path = points.map(({ left, top }) => `${(left * 100).toFixed(1)},${top}`).join(' ');
     const last = points.at(-1);
     return (
       <>
         <svg viewBox={`0 0 100 ${height}`} preserveAspectRatio="none">
           <polyline class="line" points={path} />
         </svg>
-        {last && <circle class="dot" cx={toPercent(last[0])} cy={last[1]} r="3.5" />}
+        {last && <circle class="dot" cx={toPercent(last.left)} cy={last.top} r="3.5" />}
       </>
     );
   };

@@ -17,7 +17,7 @@ interface ProductProps extends WithChildren {
   /** The field of the quantity. */
   readonly name: string;
   readonly quantity: string;
-  /** The same as decimal text, unless it is unclear. */
+  /** The quantity as decimal text. It is undefined if what was typed is unclear. */
   readonly figure: string | undefined;
   /** Quantities are multiples of this. With it, the script counts the taps on + and − itself. */
   readonly step: string;
@@ -28,26 +28,26 @@ interface ProductProps extends WithChildren {
 /** A row in a card that `isFlush`. The children describe the product. */
 export function Product({ id, title, name, quantity, figure, step, amount, error, children }: ProductProps) {
   const { t } = useVisit();
-  const field = `product-${encodeURIComponent(id)}`;
-  const button = (way: 'less' | 'more') => (
+  const fieldId = `product-${encodeURIComponent(id)}`;
+  const button = (direction: 'less' | 'more') => (
     <button
-      id={`${field}-${way}`}
+      id={`${fieldId}-${direction}`}
       name="ask"
-      value={`${way}:${id}`}
-      data-count={way === 'less' ? `-${step}` : step}
+      value={`${direction}:${id}`}
+      data-count={direction === 'less' ? `-${step}` : step}
       data-whole
-      aria-label={t(`checkout.${way}`, { name: title })}
+      aria-label={t(`checkout.${direction}`, { name: title })}
     >
-      <Icon name={way === 'less' ? 'less' : 'add'} />
+      <Icon name={direction === 'less' ? 'less' : 'add'} />
     </button>
   );
   return (
     <div class={classes('product', Boolean(amount) && 'chosen')}>
       <div>
-        <label for={field}>{title}</label>
+        <label for={fieldId}>{title}</label>
         {children}
         {error && (
-          <p class="error" id={`${field}-error`}>
+          <p class="error" id={`${fieldId}-error`}>
             {error}
           </p>
         )}
@@ -56,7 +56,7 @@ export function Product({ id, title, name, quantity, figure, step, amount, error
         <div class="stepper">
           {button('less')}
           <input
-            id={field}
+            id={fieldId}
             name={name}
             value={quantity}
             placeholder="0"
@@ -64,7 +64,7 @@ export function Product({ id, title, name, quantity, figure, step, amount, error
             autocomplete="off"
             data-now={updateButtonId}
             data-figure={figure}
-            {...(error && { 'aria-invalid': true, 'aria-describedby': `${field}-error` })}
+            {...(error && { 'aria-invalid': true, 'aria-describedby': `${fieldId}-error` })}
           />
           {button('more')}
         </div>

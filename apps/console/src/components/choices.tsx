@@ -40,7 +40,7 @@ interface CheckboxListProps {
 
 /** The field for a list of ids or codes: a checkbox for each option. */
 export function CheckboxList({ name, label, hint, options, ticked = [] }: CheckboxListProps) {
-  const tickedKeys = new Set(ticked.map((one) => (typeof one === 'string' ? one : one.id)));
+  const tickedKeys = new Set(ticked.map((option) => (typeof option === 'string' ? option : option.id)));
   return (
     <fieldset>
       <legend>{label}</legend>

@@ -3,7 +3,10 @@ import type { Sheet } from '../downloads/sheet';
 import { useVisit, withParameter, type Visit } from '../visit';
 import { Icon } from './icon';
 
-/** If the parameter of the address names a format, the sheet is made and sent in place of the page. Says whether it was. */
+/**
+ * If the address asks for a download, as with `?download=csv`, this builds the sheet and has it sent in place of the
+ * page. Returns whether it did so.
+ */
 export function sendIfAsked({ address, onDownload }: Visit, makeSheet: () => Sheet, parameter = 'download'): boolean {
   const format = findFormat(address, parameter);
   if (!onDownload || !format) return false;
@@ -29,7 +32,10 @@ export function Download({ sheet, isBare }: DownloadProps) {
   );
 }
 
-/** A link for each format. Without `link`, they lead to this page. With the attribute `download`, a browser would hide a refusal. */
+/**
+ * A menu with a link for each format. Without `link`, the links lead to this page. They lack the attribute `download`,
+ * because a browser would then hide a refusal.
+ */
 export function DownloadMenu({ link }: { readonly link?: (format: string) => string }) {
   const visit = useVisit();
   return (

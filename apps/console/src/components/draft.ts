@@ -26,14 +26,18 @@ interface FormIdentity {
  */
 export function draftFor({ draft, forms }: WithDraft, { mutation, values = {} }: FormIdentity): Draft | undefined {
   if (draft?.mutation !== mutation || forms?.get(mutation)?.replacesRecord) return undefined;
-  const fits = ([name, value]: [string, unknown]) =>
-    !name.endsWith('Id') || (draft.values.get(name) ?? value) === value;
-  return Object.entries(values).every(fits) ? draft : undefined;
+  for (const [name, value] of Object.entries(values)) {
+    const isForOtherRecord = name.endsWith('Id') && (draft.values.get(name) ?? value) !== value;
+    if (isForOtherRecord) return undefined;
+  }
+  return draft;
 }
 
 /** The draft's value for a field. A figure in another currency or unit than the field's is left out. */
 export function draftValue({ draft }: WithDraft, name: string, measure: string | undefined): GivenFigure {
   const value = draft?.values.get(name);
+  if (measure === undefined) return value;
   const { currency, unit } = (value ?? {}) as { readonly currency?: string; readonly unit?: string };
-  return measure === undefined || (currency ?? unit ?? measure) === measure ? value : undefined;
+  const draftedMeasure = currency ?? unit ?? measure;
+  return draftedMeasure === measure ? value : undefined;
 }

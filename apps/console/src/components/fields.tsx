@@ -53,16 +53,19 @@ export interface FieldProps {
 /** The name of the field beside which a refusal is shown. One about several fields stands only beside the first. */
 const shownAt = new WeakMap<object, string>();
 
+/** Whether a refusal belongs beside this field. One about `quantity` also belongs beside `quantity.value`. */
+function belongsBeside(refusal: { readonly path?: string | null }, fieldName: string): boolean {
+  if (!refusal.path || !`${fieldName}.`.startsWith(`${refusal.path}.`)) return false;
+  return !shownAt.has(refusal) || shownAt.get(refusal) === fieldName;
+}
+
 /** A field that is no part of a mutation's input, such as a search or a filter. All others are an `Input`. */
 export function Field({ label, hint, isLabelHidden, ...props }: FieldProps) {
   const { refused, format } = useVisit();
   const id = useId();
   const typed = refused?.form.get(props.name);
-  useFirstValueOf({ label, ...props });
-  // A refusal about `quantity` is also shown beside its field `quantity.value`.
-  const reason = refused?.reasons.find(
-    (one) => one.path && `${props.name}.`.startsWith(`${one.path}.`) && (shownAt.get(one) ?? props.name) === props.name,
-  );
+  useNoteFirstValue({ label, ...props });
+  const reason = refused?.reasons.find((refusal) => belongsBeside(refusal, props.name));
   if (reason) shownAt.set(reason, props.name);
   const error = reason && format.refusal(reason);
   const notes = (hint || error) && (
@@ -97,15 +100,18 @@ export function Field({ label, hint, isLabelHidden, ...props }: FieldProps) {
 }
 
 /** Notes what a browser sends for the field if nobody touches it. */
-function useFirstValueOf({ name, label, type, options, blank, value, required }: FieldProps): void {
+function useNoteFirstValue({ name, label, type, options, blank, value, required }: FieldProps): void {
   const { format } = useVisit();
   const noteFirstValue = useFirstValues();
   const choices = options && listOptions(format, options);
   const field = { name, kind: 'typed', label: typeof label === 'string' ? label : undefined } as const;
   if (type === 'file') return;
   if (!choices) return noteFirstValue({ ...field, value });
+  // A list without a blank option begins with its first option, unless `value` names another.
   const hasPreset = type !== 'radio' && (blank === undefined || isOnlyChoice(choices, { blank, required }));
-  const [chosen] = choices.find(([key]) => key === value) ?? (hasPreset ? choices[0] : undefined) ?? [];
+  const keys = choices.map(([key]) => key);
+  const preset = hasPreset ? keys[0] : undefined;
+  const chosen = keys.find((key) => key === value) ?? preset;
   noteFirstValue({
     ...field,
     value: chosen,

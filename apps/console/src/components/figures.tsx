@@ -14,14 +14,17 @@ interface FigureProps {
   readonly unit?: ComponentChildren;
 }
 
+function FigureValue({ value }: Pick<FigureProps, 'value'>) {
+  const { format } = useVisit();
+  if (isMoney(value)) return <b>{format.exact(value)}</b>;
+  return <b>{typeof value === 'number' ? format.number(value) : value}</b>;
+}
+
 /** A large figure. */
 export function Figure({ value, unit }: FigureProps) {
-  const { format } = useVisit();
-
   return (
     <p class="figure">
-      <b>{isMoney(value) ? format.exact(value) : typeof value === 'number' ? format.number(value) : value}</b>{' '}
-      <span>{unit ?? (isMoney(value) && value.currency)}</span>
+      <FigureValue value={value} /> <span>{unit ?? (isMoney(value) && value.currency)}</span>
     </p>
   );
 }
@@ -65,21 +68,26 @@ const isMoney = (value: unknown): value is Money => isPlainObject(value) && 'cur
 /** Labels with their values, and optionally a total. Money shows its currency. A fact without a value is left out. */
 export function Facts({ of, total }: { readonly of: Some<Fact>; readonly total?: Fact | undefined }) {
   const { format } = useVisit();
+  const facts = present([...of, total]).filter(([, value]) => value === 0 || Boolean(value));
   return (
     <dl class="facts">
-      {present([...of, total])
-        .filter(([, value]) => value === 0 || Boolean(value))
-        .map((fact) => (
+      {facts.map((fact) => {
+        const [label, value] = fact;
+        return (
           <div class={fact === total ? 'total' : undefined}>
-            <dt>{fact[0]}</dt> <dd>{isMoney(fact[1]) ? format.money(fact[1]) : fact[1]}</dd>
+            <dt>{label}</dt> <dd>{isMoney(value) ? format.money(value) : value}</dd>
           </div>
-        ))}
+        );
+      })}
     </dl>
   );
 }
 
-/** A place in a picture, as a share of its width. */
-export const toPercent = (share: number): string => `${Math.round(Math.min(Math.max(share || 0, 0), 1) * 1000) / 10}%`;
+/** Writes a share of a picture's width for SVG: 0.1234 becomes "12.3%". It stays between 0% and 100%; NaN gives 0%. */
+export function toPercent(share: number): string {
+  const clamped = Math.min(Math.max(share || 0, 0), 1);
+  return `${Math.round(clamped * 1000) / 10}%`;
+}
 
 interface MeterProps {
   readonly value: GivenFigure;
@@ -92,11 +100,11 @@ interface MeterProps {
 
 /** A bar beside a text that has the same figures. */
 export function Meter({ value, of, limit, tone, isThick }: MeterProps) {
-  const placeOf = (figure: GivenFigure) => toPercent(Number(toDecimal(figure)) / Number(toDecimal(of)));
+  const toPosition = (figure: GivenFigure) => toPercent(Number(toDecimal(figure)) / Number(toDecimal(of)));
   return (
     <svg class={classes('meter', tone, isThick && 'thick')} aria-hidden="true">
-      <rect width={placeOf(value)} height="100%" rx="3" />
-      {limit !== undefined && <line class="limit" x1={placeOf(limit)} x2={placeOf(limit)} y2="100%" />}
+      <rect width={toPosition(value)} height="100%" rx="3" />
+      {limit !== undefined && <line class="limit" x1={toPosition(limit)} x2={toPosition(limit)} y2="100%" />}
     </svg>
   );
 }

@@ -10,7 +10,7 @@ import {
 } from '../forms/first-values';
 import { useVisit } from '../visit';
 
-/** Only a form that replaces a record has a list. */
+/** The list to which fields add their first values. Only a form that replaces a record provides one. */
 export const FirstValuesContext = createContext<FirstValue[] | undefined>(undefined);
 
 export function useFirstValues(): (value: FirstValue) => void {
@@ -18,7 +18,10 @@ export function useFirstValues(): (value: FirstValue) => void {
   return (value) => void values?.push(value);
 }
 
-/** Stands after all fields. A form that is shown again as it was typed keeps the values with which it began. */
+/**
+ * The hidden field that carries the collected values. It has to be rendered after all other fields. A refused form,
+ * which is shown again as it was typed, keeps the values with which it began.
+ */
 export function FirstValuesField({ values }: { readonly values: readonly FirstValue[] }) {
   const { refused, onForm } = useVisit();
   if (entersNewRecord(values)) return null;

@@ -63,8 +63,16 @@ export function MutationForm({
       <VisitContext.Provider value={visitOfThisForm}>
         <FirstValuesContext.Provider value={firstValues}>
           <Hidden values={{ do: mutation, ...values }} isFixed />
+          {/* These fields are no part of the record, so their first values are not collected. */}
           <FirstValuesContext.Provider value={undefined}>
-            <Hidden values={{ idempotencyKey: keyFor(visitOfThisForm), then, 'notice.done': done, correctionPage }} />
+            <Hidden
+              values={{
+                idempotencyKey: chooseIdempotencyKey(visitOfThisForm),
+                then,
+                'notice.done': done,
+                correctionPage,
+              }}
+            />
           </FirstValuesContext.Provider>
           {!buttons && <Answers />}
           <MutationContext.Provider value={mutation}>{children}</MutationContext.Provider>
@@ -77,7 +85,10 @@ export function MutationForm({
   );
 }
 
-/** The tick boxes for the questions of `findOpenQuestions`. They stay ticked while the form is refused for another reason. */
+/**
+ * The tick boxes with which the person answers the questions of `forms/questions.ts`. They stay ticked while the form
+ * is refused for another reason.
+ */
 function Answers() {
   const { refused, t } = useVisit();
   return refused?.form.getAll('asked').map((value) => {
@@ -93,9 +104,11 @@ function Answers() {
 }
 
 /** A form that may have been saved in spite of a fault keeps its key, so that sending it again saves nothing twice. */
-const keyFor = ({ refused }: Visit): string =>
-  (refused?.reasons.some(({ code }) => leavesOutcomeOpen(code)) && readText(refused.form, 'idempotencyKey')) ||
-  randomUUID();
+function chooseIdempotencyKey({ refused }: Visit): string {
+  const mayBeSaved = refused?.reasons.some(({ code }) => leavesOutcomeOpen(code));
+  const earlierKey = refused && mayBeSaved ? readText(refused.form, 'idempotencyKey') : '';
+  return earlierKey || randomUUID();
+}
 
 /** Whether this form was refused. If a page has several forms for one mutation, their fixed values tell them apart. */
 export function isRefused(

@@ -7,9 +7,11 @@ interface HiddenProps {
   readonly isFixed?: boolean;
 }
 
+/** A hidden field for each value that is defined. */
 export function Hidden({ values = {}, isFixed }: HiddenProps) {
   const noteFirstValue = useFirstValues();
-  const given = Object.entries(omitBy(values, isUndefined));
-  for (const [name, value] of given) noteFirstValue({ name, value: String(value), kind: isFixed ? 'fixed' : 'hidden' });
-  return given.map(([name, value]) => <input type="hidden" {...{ name, value }} />);
+  const fields = Object.entries(omitBy(values, isUndefined));
+  for (const [name, value] of fields)
+    noteFirstValue({ name, value: String(value), kind: isFixed ? 'fixed' : 'hidden' });
+  return fields.map(([name, value]) => <input type="hidden" {...{ name, value }} />);
 }

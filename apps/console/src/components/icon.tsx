@@ -1,3 +1,4 @@
+/** The SVG path of each icon, on a grid of 24 by 24. */
 const paths = {
   add: 'M12 5v14M5 12h14',
   arrow: 'M4 12h16M14 6l6 6-6 6',

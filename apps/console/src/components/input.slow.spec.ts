@@ -61,7 +61,7 @@ function findMutations(node: ts.Node, seen = new Set<ts.Node>()): Mutation[] {
   if (ts.isIfStatement(node) && node.expression.getText().startsWith('step ==='))
     return namedIn(node.expression.getText());
   const outer = ts.isVariableDeclaration(node) || ts.isFunctionDeclaration(node) ? findUses(node) : [node.parent];
-  return outer.flatMap((one) => findMutations(one, seen));
+  return outer.flatMap((outerNode) => findMutations(outerNode, seen));
 }
 
 /** Each field with a fixed name, once for each of its mutations. `Input` checks other names when it is shown. */
@@ -83,7 +83,7 @@ const findFields = (tag: string) =>
     });
 
 const inputs = ['Input', 'CheckboxList'].flatMap(findFields);
-const placesOf = (all: typeof inputs): string[] => all.map(({ place }) => place);
+const placesOf = (faultyInputs: typeof inputs): string[] => faultyInputs.map(({ place }) => place);
 
 it('Every <Input> on a page names a field of its mutation', () => {
   expect(inputs.length).toBeGreaterThan(350);

@@ -59,12 +59,13 @@ export function Input({
     required: required ?? (declared.isRequired && !rest.options),
     ...rest,
   };
+  // The value of a draft goes before both `value` and `text`.
   const drafted = draftValue(useVisit(), name, currency ?? unit);
-  const given = drafted ?? value ?? undefined;
+  const firstValue = drafted ?? value ?? undefined;
   const text = drafted ? undefined : firstText;
-  const figure = (path: string) => (
+  const renderFigure = (path: string) => (
     <>
-      <Field type="decimal" {...field} name={path} value={text ?? writeFigure(format, given)} />
+      <Field type="decimal" {...field} name={path} value={text ?? writeFigure(format, firstValue)} />
       {declared.type !== 'Int' && (
         <Expected
           name={path}
@@ -76,35 +77,46 @@ export function Input({
       )}
     </>
   );
-  const plain = given as string | undefined;
-  if (rest.options) return <Field {...field} value={plain} />;
+  const firstValueAsText = firstValue as string | undefined;
+  if (rest.options) return <Field {...field} value={firstValueAsText} />;
+  // The server converts fields whose names end in `.percent`, `.start`, `.end` or `.at` into the API's values.
   if (declared.isShare)
-    return <Field type="decimal" {...field} name={`${name}.percent`} value={plain && format.typedPercent(plain)} />;
+    return (
+      <Field
+        type="decimal"
+        {...field}
+        name={`${name}.percent`}
+        value={firstValueAsText && format.typedPercent(firstValueAsText)}
+      />
+    );
   switch (declared.type) {
     case 'Decimal':
     case 'Int':
-      return figure(name);
+      return renderFigure(name);
     case 'MoneyInput':
     case 'UnitPriceInput':
       return (
         <>
-          {figure(`${name}.amount`)}
+          {renderFigure(`${name}.amount`)}
           <Hidden values={{ [`${name}.currency`]: currency }} />
         </>
       );
     case 'QuantityInput':
       return (
         <>
-          {figure(`${name}.value`)}
+          {renderFigure(`${name}.value`)}
+          {/* The prefix `same.` copies the value of another field. See forms/requests.ts. */}
           <Hidden values={{ [unitFrom ? `same.${name}.unit` : `${name}.unit`]: unit ?? unitFrom }} />
         </>
       );
     case 'DateTime':
-      return <Moment {...field} day={day} value={text ?? (plain && writeMoment(format, plain, day))} />;
+      return (
+        <Moment {...field} day={day} value={text ?? (firstValueAsText && writeMoment(format, firstValueAsText, day))} />
+      );
     case 'EvidenceInput':
       return <Evidence {...field} label={label} />;
     default:
-      return <Field {...field} value={plain} />;
+      return <Field {...field} value={firstValueAsText} />;
   }
 }
 

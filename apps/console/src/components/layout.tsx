@@ -42,15 +42,17 @@ function WhoseBook() {
   );
 }
 
+const BackLink = ({ to: [href, name] }: { readonly to: NonNullable<PageHeaderProps['back']> }) => (
+  <a class="back" href={href}>
+    <Icon name="back" />
+    {name}
+  </a>
+);
+
 export const PageHeader = ({ back, title, note, badge, actions, children }: PageHeaderProps) => (
   <header class="head">
     <div>
-      {back && (
-        <a class="back" href={back[0]}>
-          <Icon name="back" />
-          {back[1]}
-        </a>
-      )}
+      {back && <BackLink to={back} />}
       <div class="row">
         <h1>{title}</h1>
         {badge}

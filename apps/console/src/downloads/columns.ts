@@ -112,7 +112,10 @@ export const downloadColumns = {
 
 export type DownloadName = keyof typeof downloadColumns;
 
-/** Empty for the first column of `report`, which has no heading. @param values such as `currency` */
+/**
+ * Writes the heading of a column. It is empty for the first column of `report`, which has no heading.
+ * @param values the values in the heading's text, such as `currency`
+ */
 export function writeHeading(t: Translate, download: DownloadName, column: string, values?: Values): string {
   const [name, variant = ''] = download.split('.');
   return t.optional(`downloads.${name}.${column}`, { variant, ...values }) ?? '';

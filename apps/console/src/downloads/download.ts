@@ -14,7 +14,7 @@ export function findFormat({ searchParams }: URL, parameter = 'download'): Forma
   return Object.hasOwn(formats, format) ? (format as Format) : undefined;
 }
 
-const types = {
+const contentTypes = {
   xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
   csv: 'text/csv; charset=utf-8',
 };
@@ -22,22 +22,25 @@ const types = {
 /** In a CSV file, a spreadsheet runs text that begins like this as a formula. An apostrophe before it prevents this. */
 const formula = /^[=+\-@\t\r]/;
 
+function writeCsvCell(cell: SheetCell, decimalMark: string): string {
+  if (typeof cell === 'number') return `${cell}`.replace('.', decimalMark);
+  // Spreadsheets of all countries read a day in the order of ISO 8601.
+  if (typeof cell === 'object' && cell)
+    return 'day' in cell ? cell.day.replace('T', ' ') : cell.amount.replace('.', decimalMark);
+  const text = (cell ?? '').replace(formula, "'$&");
+  const needsQuotes = /[",;\r\n]/.test(text);
+  return needsQuotes ? `"${text.replaceAll('"', '""')}"` : text;
+}
+
 /**
  * Excel separates cells by the mark that belongs to the country: a semicolon where decimals have a comma. Otherwise it
  * puts each row into one cell, and reads 12.5 as a day.
  */
 async function* writeCsv(head: readonly string[], batches: Batches<SheetRow>, locale: string): AsyncGenerator<string> {
-  const decimalMark = new Intl.NumberFormat(locale, { numberingSystem: 'latn' }).format(0.5)[1]!;
+  const decimalMark = new Intl.NumberFormat(locale, { numberingSystem: 'latn' }).format(0.5).charAt(1);
   const separator = decimalMark === ',' ? ';' : ',';
-  const cellOf = (cell: SheetCell): string => {
-    if (typeof cell === 'number') return `${cell}`.replace('.', decimalMark);
-    // Spreadsheets of all countries read a day in the order of ISO 8601.
-    if (typeof cell === 'object' && cell)
-      return 'day' in cell ? cell.day.replace('T', ' ') : cell.amount.replace('.', decimalMark);
-    const text = (cell ?? '').replace(formula, "'$&");
-    return /[",;\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
-  };
-  const writeRow = (row: SheetRow): string => `${row.map(cellOf).join(separator)}\r\n`;
+  const writeCell = (cell: SheetCell): string => writeCsvCell(cell, decimalMark);
+  const writeRow = (row: SheetRow): string => `${row.map(writeCell).join(separator)}\r\n`;
   // Without the byte-order mark, Excel misreads accents.
   yield `\uFEFF${writeRow(head)}`;
   for await (const rows of batches) yield rows.map(writeRow).join('');
@@ -68,16 +71,19 @@ export function fileResponse(name: string, extension: string, type: string, cont
 }
 
 /** More rows than these would keep other people waiting. */
-const rowsInTurn = 500;
+const rowsPerBatch = 500;
 
 /** Other requests are answered between two batches. */
 async function* inBatches({ rows, later }: Sheet): Batches<SheetRow> {
-  for (const batch of chunk(rows, rowsInTurn)) yield await nextTurn(batch);
+  for (const batch of chunk(rows, rowsPerBatch)) yield await nextTurn(batch);
   for await (const batch of later ?? []) yield await nextTurn(batch);
 }
 
-/** The list as a file. @param locale of the reader, such as "es-MX" */
+/**
+ * Sends a sheet as a file.
+ * @param locale the reader's locale, such as "es-MX"
+ */
 export function downloadResponse(sheet: Sheet, format: Format, locale: string): Response {
   const write = format === 'csv' ? writeCsv : writeWorkbook;
-  return fileResponse(sheet.name, format, types[format], write(sheet.head, inBatches(sheet), locale));
+  return fileResponse(sheet.name, format, contentTypes[format], write(sheet.head, inBatches(sheet), locale));
 }

@@ -1,5 +1,5 @@
 // Writes an Excel workbook with one sheet, piece by piece. The libraries that can do so lack formats, or keep in memory
-// what the reader has not taken yet.
+// what the reader has not taken yet. A workbook is a ZIP archive of XML files, which are called parts.
 import { constants, deflateRawSync } from 'node:zlib';
 import { Zip, ZipPassThrough } from 'fflate';
 import { days, getOrAdd } from '@jointly/kernel';
@@ -77,32 +77,35 @@ const entities: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', 
 const escapeText = (text: string): string =>
   text.replace(/[&<>\uFFFE\uFFFF]|[^\P{Cc}\t\n\r]/gu, (character) => entities[character] ?? '');
 
-const textCell = (place: string, text: string, style = 0): string =>
-  `<c r="${place}" s="${style}" t="inlineStr"><is><t xml:space="preserve">${escapeText(text)}</t></is></c>`;
+const textCell = (reference: string, text: string, style = 0): string =>
+  `<c r="${reference}" s="${style}" t="inlineStr"><is><t xml:space="preserve">${escapeText(text)}</t></is></c>`;
 
-const numberCell = (place: string, value: number, style = 0): string =>
-  `<c r="${place}" s="${style}"><v>${value}</v></c>`;
+const numberCell = (reference: string, value: number, style = 0): string =>
+  `<c r="${reference}" s="${style}"><v>${value}</v></c>`;
 
 /** Excel's number for 1 January 1970. */
 const dayOfEpoch = 25_569;
 
-function writeCell(place: string, cell: SheetCell, styles: Styles): string {
-  if (typeof cell === 'number') return numberCell(place, cell);
+function writeCell(reference: string, cell: SheetCell, styles: Styles): string {
+  if (typeof cell === 'number') return numberCell(reference, cell);
   if (!cell) return '';
-  if (typeof cell === 'string') return textCell(place, cell);
+  if (typeof cell === 'string') return textCell(reference, cell);
   if ('day' in cell) {
     // A workbook has no time zones, so a local time is written as if it were UTC.
     const hasTime = cell.day.includes('T');
     const day = Date.parse(hasTime ? `${cell.day}Z` : cell.day) / days(1) + dayOfEpoch;
-    return numberCell(place, day, styles.numberFor(hasTime ? 'yyyy-mm-dd hh:mm' : 'yyyy-mm-dd'));
+    return numberCell(reference, day, styles.numberFor(hasTime ? 'yyyy-mm-dd hh:mm' : 'yyyy-mm-dd'));
   }
+  // The format has a zero for each decimal: "85.50" gets "#,##0.00".
   const decimals = cell.amount.split('.')[1]?.replace(/./g, '0');
-  return numberCell(place, Number(cell.amount), styles.numberFor(decimals ? `#,##0.${decimals}` : '#,##0'));
+  return numberCell(reference, Number(cell.amount), styles.numberFor(decimals ? `#,##0.${decimals}` : '#,##0'));
 }
 
 /** "A" for 0, and "AA" for 26. */
-const nameColumn = (index: number): string =>
-  (index < 26 ? '' : nameColumn(Math.floor(index / 26) - 1)) + String.fromCharCode(65 + (index % 26));
+function nameColumn(index: number): string {
+  const lastLetter = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ'.charAt(index % 26);
+  return index < 26 ? lastLetter : nameColumn(Math.floor(index / 26) - 1) + lastLetter;
+}
 
 async function* writeSheet(head: readonly string[], batches: Batches<SheetRow>, styles: Styles) {
   yield [
@@ -122,6 +125,7 @@ async function* writeSheet(head: readonly string[], batches: Batches<SheetRow>, 
 
 /** A file in a ZIP archive. Node's zlib compresses it, which is faster than fflate. */
 class DeflatedPart extends ZipPassThrough {
+  /** 8 is the ZIP format's number for DEFLATE. */
   override compression = 8;
 
   protected override process(piece: Uint8Array, isLast: boolean): void {
@@ -130,7 +134,7 @@ class DeflatedPart extends ZipPassThrough {
   }
 }
 
-/** The head is bold, and stays in view. */
+/** Yields the bytes of the workbook as its rows arrive. The row of headings is bold, and stays in view. */
 export async function* writeWorkbook(head: readonly string[], batches: Batches<SheetRow>): AsyncGenerator<Uint8Array> {
   const written: Uint8Array[] = [];
   const archive = new Zip((error, bytes) => {

@@ -5,7 +5,10 @@ import { useMemberVisit } from '../../visit';
 /** The most entries in the bar at the bottom of a phone, beside "More". */
 const mostInBar = 4;
 
-/** The sidebar of a laptop, which is also the bar at the bottom of a phone. */
+/**
+ * The sidebar of a laptop, which is also the bar at the bottom of a phone. Entries that the association does not use
+ * yet are folded under "More". On a phone, so are those that don't fit into the bar.
+ */
 export function Navigation() {
   const { t, address, linkTo, sections = [], taskCount = 0 } = useMemberVisit();
   // The path of a page is `/<association>/<page>/…`.
@@ -13,8 +16,11 @@ export function Navigation() {
   const isCurrent = ({ page, also = [] }: Section) => page === currentPage || also.includes(currentPage);
   const used = sections.filter((section) => !section.isUnused || isCurrent(section));
   const inGroup = (name: Section['group']) => used.filter(({ group }) => group === name);
-  const inBar = [...inGroup('start'), ...inGroup('actions').filter(({ isUnused }) => !isUnused)].slice(0, mostInBar);
-  const link = (section: Section) => (
+  const usedActions = inGroup('actions').filter(({ isUnused }) => !isUnused);
+  const inBar = [...inGroup('start'), ...usedActions].slice(0, mostInBar);
+  const furtherActions = inGroup('actions').filter((section) => !inBar.includes(section));
+  const unused = sections.filter((section) => !used.includes(section));
+  const renderLink = (section: Section) => (
     <a
       href={section.page === 'home' ? linkTo() : linkTo(section.page)}
       aria-current={isCurrent(section) ? 'page' : undefined}
@@ -24,11 +30,11 @@ export function Navigation() {
       {section.page === 'tasks' && taskCount > 0 && <span class="count"> {taskCount > 99 ? '99+' : taskCount}</span>}
     </a>
   );
-  const group = (entries: readonly Section[], name?: string) =>
-    entries.length > 0 && <div class={name}>{entries.map(link)}</div>;
+  const renderGroup = (entries: readonly Section[], className?: string) =>
+    entries.length > 0 && <div class={className}>{entries.map(renderLink)}</div>;
   return (
     <nav aria-label={t('frame.mainNavigation')}>
-      {inBar.map(link)}
+      {inBar.map(renderLink)}
       {/* The sheet stands after the fold and not in it, so that a laptop can show it while the fold is closed. */}
       <details class="menu">
         <summary class={sections.some(isCurrent) && !inBar.some(isCurrent) ? 'here' : undefined}>
@@ -37,15 +43,9 @@ export function Navigation() {
         </summary>
       </details>
       <div class="sheet">
-        {group(
-          inGroup('actions').filter((one) => !inBar.includes(one)),
-          'further',
-        )}
-        {group(inGroup('association'))}
-        {group(
-          sections.filter((section) => !used.includes(section)),
-          'unused',
-        )}
+        {renderGroup(furtherActions, 'further')}
+        {renderGroup(inGroup('association'))}
+        {renderGroup(unused, 'unused')}
       </div>
     </nav>
   );

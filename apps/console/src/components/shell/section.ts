@@ -9,6 +9,7 @@ export interface Section {
   readonly group: 'start' | 'actions' | 'association';
   /** Other pages that belong to it. */
   readonly also?: readonly string[];
+  /** Set while the association has nothing of this kind. The entry is then folded away. */
   readonly isUnused?: boolean | undefined;
   /** Set if the viewer's audit permit covers only a period or some joint actions. */
   readonly limits?: false | Readonly<Record<'start' | 'end', string | null>>;

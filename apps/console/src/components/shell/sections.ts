@@ -5,7 +5,7 @@ import { unavailableBy } from '../../api/unavailable';
 import { hasRole, isOnlyAuditor, keepsBooks, mayAudit, seesMoney, type MemberVisit } from '../../visit';
 import type { Section } from './section';
 
-/** An entry with a field here is folded away until the association has the first of its kind. */
+/** Each list is named after an entry's page. The entry is folded away until the association has one of its kind. */
 const document = graphql(`
   query Sections {
     rounds: orderRounds(first: 1) {
@@ -57,7 +57,8 @@ const document = graphql(`
 `);
 
 /**
- * An auditor's permit decides on the entry for money. Asking for the books would be recorded as a look, on every page.
+ * An auditor's permit decides whether the entry for money is shown. The permit is loaded instead of the books, because
+ * an auditor's access to the books is recorded, and that would happen on every page.
  */
 const permitDocument = graphql(`
   query PermitOfSections {
@@ -84,13 +85,12 @@ const hasMoney: Entry['isFor'] = (visit, auditsBooks) => seesMoney(visit) || aud
 type Cluster = ResultRow<typeof document, 'clusters'>;
 
 /** Every association has a cluster. Planning begins with a second one, a study or a plan, or with a role for it. */
-const plansNothing = ({ who }: MemberVisit, [first, second]: readonly Cluster[]): boolean =>
-  !second &&
-  !first?.study &&
-  !first?.plans.length &&
-  !who.me?.roles.some((role) => ['CDA', 'COMMISSION', 'PROGRAMME'].includes(role));
+function plansNothing({ who }: MemberVisit, [first, second]: readonly Cluster[]): boolean {
+  if (second || first?.study || first?.plans.length) return false;
+  return !who.me?.roles.some((role) => ['CDA', 'COMMISSION', 'PROGRAMME'].includes(role));
+}
 
-const all: readonly Entry[] = [
+const entries: readonly Entry[] = [
   { page: 'home', icon: 'home', group: 'start' },
   { page: 'tasks', icon: 'tasks', group: 'start' },
   { page: 'rounds', icon: 'basket', group: 'actions' },
@@ -109,31 +109,40 @@ const all: readonly Entry[] = [
   { page: 'people', icon: 'settings', group: 'association', isFor: hasRole },
 ];
 
+/** Leaves out the lists whose read model is late. They are then unknown, and their entries are shown. */
+function withoutLateLists({ data, errors = [] }: Answer): Lists {
+  const latePages = errors.filter((error) => unavailableBy([error])).map(({ path }) => path?.[0]);
+  return Object.fromEntries(Object.entries(data ?? {}).filter(([page]) => !latePages.includes(page)));
+}
+
+/** Whether the association has nothing of an entry's kind. Returns undefined if there is no list for the entry. */
+function isUnused(visit: MemberVisit, page: string, lists: Lists): boolean | undefined {
+  const nodes = lists[page]?.nodes;
+  if (!nodes) return undefined;
+  if (page === 'clusters') return plansNothing(visit, nodes as Cluster[]);
+  // An association that has done nothing yet is offered order rounds, with which most begin.
+  if (page === 'rounds' && !hasAnyAction(lists)) return false;
+  return nodes.length === 0;
+}
+
+const hasAnyAction = (lists: Lists): boolean =>
+  entries.some(({ page, group }) => group === 'actions' && lists[page]?.nodes.length);
+
 /** The entries of the navigation for this viewer. Only those that are among `pages` are offered. */
 export async function sectionsFor(visit: MemberVisit, server: Server, pages: readonly string[]): Promise<Section[]> {
   const isAuditor = Boolean(visit.who.me?.roles.includes('AUDITOR'));
   // A list that the viewer may not see is null, and must not keep the page from being shown.
-  const { data, errors = [] }: Answer = isOnlyAuditor(visit)
-    ? { data: {} }
-    : await server.ask(document as unknown as string);
+  const answer: Answer = isOnlyAuditor(visit) ? { data: {} } : await server.ask(document as unknown as string);
   const access = isAuditor ? (await visit.query(permitDocument)).auditAccess : null;
-  // A list whose read model is late is not known, and keeps its entry.
-  const late = errors.filter((error) => unavailableBy([error])).map(({ path }) => path?.[0]);
-  const lists: Lists = Object.fromEntries(Object.entries(data ?? {}).filter(([page]) => !late.includes(page)));
-  const hasNone = (page: string, nodes = lists[page]?.nodes) =>
-    nodes && (page === 'clusters' ? plansNothing(visit, nodes as Cluster[]) : nodes.length === 0);
-  // An association that has done nothing yet is offered order rounds, with which most begin.
-  const isNew = all.every(({ page, group }) => group !== 'actions' || !lists[page]?.nodes.length);
-  return all
-    .filter(
-      ({ page, isFor }) =>
-        pages.includes(page) && lists[page] !== null && (isFor?.(visit, access?.actionCount === null) ?? true),
-    )
-    .map((section) => ({
-      ...section,
-      limits: access?.isFull === false && access,
-      isUnused: hasNone(section.page) && !(isNew && section.page === 'rounds'),
-    }));
+  const lists = withoutLateLists(answer);
+  // A permit without a number of joint actions is not limited to some of them.
+  const auditsBooks = access?.actionCount === null;
+  const limits = access?.isFull === false && access;
+  const isOffered = ({ page, isFor }: Entry): boolean => {
+    if (!pages.includes(page) || lists[page] === null) return false;
+    return isFor ? isFor(visit, auditsBooks) : true;
+  };
+  return entries.filter(isOffered).map((entry) => ({ ...entry, limits, isUnused: isUnused(visit, entry.page, lists) }));
 }
 
 /** Whether the association has begun to use what this entry leads to. Until then, other pages don't speak of it. */

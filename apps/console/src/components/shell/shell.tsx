@@ -117,19 +117,21 @@ export function RoleSwitch() {
   // `for` in the address names the chosen firm. The choice without an id stands for all roles of the person, which
   // share their pages.
   const chosenId = address.searchParams.has('for') || !hasRoleOrOffice(visit) ? firm?.id : undefined;
-  const choices = [
-    ...(role ? [[undefined, role] as const] : []),
-    ...enterprises.map(({ id, name }) => [id, format.name(name)] as const),
-  ];
+  const firmChoices = enterprises.map(({ id, name }) => ({ id, name: format.name(name) }));
+  const choices = role ? [{ id: undefined, name: role }, ...firmChoices] : firmChoices;
   if (choices.length < 2) return null;
   // A page about a consortium's book stays about that book.
   const book = address.searchParams.get('book');
-  const linkFor = (id: string | undefined) =>
-    linkAs(id, ...path) + (book ? `${id ? '&' : '?'}${new URLSearchParams({ book })}` : '');
+  const linkFor = (firmId: string | undefined) => {
+    const link = linkAs(firmId, ...path);
+    if (!book) return link;
+    const separator = firmId ? '&' : '?';
+    return `${link}${separator}${new URLSearchParams({ book })}`;
+  };
   return (
     <p class="as" role="group" aria-label={t('frame.actingAs')}>
       {t('frame.actingAs')}
-      {choices.map(([id, name]) => (
+      {choices.map(({ id, name }) => (
         <a href={linkFor(id)} aria-current={id === chosenId ? 'true' : undefined}>
           {name}
         </a>

@@ -68,13 +68,16 @@ export function getFigure(value: Value): string | undefined {
 const getCurrency = (value: Value) => (typeof value === 'object' && value && 'currency' in value ? value.currency : '');
 const getUnit = (value: Value) => (typeof value === 'object' && value && 'unit' in value ? value.unit : '');
 
-/** Empty if the values have no currency, or several. */
+/** Returns the currency that the values share, or an empty text if they have none or several. */
 export function findCommonCurrency(values: readonly Value[]): string {
-  const [currency = '', other] = new Set(values.map(getCurrency).filter(Boolean));
-  return other ? '' : currency;
+  const [currency = '', secondCurrency] = new Set(values.map(getCurrency).filter(Boolean));
+  return secondCurrency ? '' : currency;
 }
 
-/** @param currency that of the heading, which is not repeated */
+/**
+ * Writes a value as the text of a cell.
+ * @param currency the currency in the column's heading, which the cell does not repeat
+ */
 export function writeValue(value: Value, format: Formatter, currency = ''): string {
   if (typeof value === 'number') return format.number(value);
   if (!value || typeof value === 'string') return value ?? '';
@@ -83,15 +86,17 @@ export function writeValue(value: Value, format: Formatter, currency = ''): stri
   return value.currency === currency ? format.exact(value) : format.money(value);
 }
 
-/** Undefined if the values have different currencies or units. */
+/** Adds up the figures among the values. Returns undefined if there are none, or if currencies or units differ. */
 export function sumValues(values: readonly Value[]): Value {
-  const figures = values.filter((value) => getFigure(value) !== undefined);
-  const [first] = figures;
-  if (new Set(figures.map((value) => getCurrency(value) + getUnit(value))).size !== 1) return undefined;
-  const sum = figures.reduce<Decimal>((total, value) => total.plus(getFigure(value)!), new Decimal(0));
+  const summands = values.filter((value) => getFigure(value) !== undefined);
+  const measures = new Set(summands.map((value) => getCurrency(value) + getUnit(value)));
+  if (measures.size !== 1) return undefined;
+  const figures = summands.flatMap((value) => getFigure(value) ?? []);
+  const sum = figures.reduce((total, figure) => total.plus(figure), new Decimal(0));
+  const [first] = summands;
   if (typeof first === 'number') return sum.toNumber();
   if (getUnit(first)) return { value: sum.toFixed(), unit: getUnit(first) };
-  const decimals = figures.reduce<number>((most, one) => Math.max(most, countDecimals(getFigure(one)!)), 0);
+  const decimals = figures.reduce((most, figure) => Math.max(most, countDecimals(figure)), 0);
   return { amount: sum.toFixed(decimals), currency: getCurrency(first) };
 }
 
@@ -106,6 +111,7 @@ export function getSortKey(value: Value): string | number | undefined {
 export function forSheet(value: Value, format: Formatter, currency: string): SheetCell {
   if (isDay(value)) return { day: format.field(value.at) };
   if (typeof value === 'number') return value;
-  const isPlainFigure = getFigure(value) !== undefined && !getUnit(value) && getCurrency(value) === currency;
-  return isPlainFigure ? { amount: getFigure(value)! } : writeValue(value, format);
+  const figure = getFigure(value);
+  const isPlainFigure = figure !== undefined && !getUnit(value) && getCurrency(value) === currency;
+  return isPlainFigure ? { amount: figure } : writeValue(value, format);
 }

@@ -3,7 +3,7 @@ import { useVisit } from '../../visit';
 import { Hidden } from '../hidden';
 import { Icon } from '../icon';
 import { LinkButton, Row as SideBySide } from '../layout';
-import type { Listed } from './list';
+import type { List, Listed } from './list';
 import { DownloadMenu } from '../download';
 
 interface ChoiceProps {
@@ -73,28 +73,46 @@ export function Toolbar<Row>({ list, hasSearch, download, downloadFrom = '', fil
   );
 }
 
-/**
- * The links to other pages, and the download if there is no toolbar. The API's cursors only lead forward, so the way
- * back is to the first page.
- */
+interface Paging {
+  /** The links to the earlier and the next page, if there are such pages. */
+  readonly back: string | undefined;
+  readonly next: string | undefined;
+  /** The number of rows on all pages, if it is known. */
+  readonly total: number | null | undefined;
+}
+
+function describePaging<Row>({ state, connection, page, pages, matching }: List<Row>): Paging {
+  if (!connection) {
+    return {
+      back: page > 1 ? state.link({ page: `${page - 1}` }) : undefined,
+      next: page < pages ? state.link({ page: `${page + 1}` }) : undefined,
+      total: matching.length,
+    };
+  }
+  // The API's cursors only lead forward, so the way back is to the first page.
+  const { hasNextPage, endCursor } = connection.pageInfo;
+  return {
+    back: state.get('after') ? state.link({}) : undefined,
+    next: hasNextPage ? state.link({ after: endCursor }) : undefined,
+    total: connection.totalCount,
+  };
+}
+
+/** The links to other pages, and the download if there is no toolbar. */
 export function Pages<Row>({ list, download, hasSearch, filters }: Listed<Row>) {
   const { t } = useVisit();
-  const { state, connection, page, pages, start, shown, matching } = list;
-  const back = connection ? state.get('after') && state.link({}) : page > 1 && state.link({ page: `${page - 1}` });
-  const next = connection
-    ? connection.pageInfo.hasNextPage && state.link({ after: connection.pageInfo.endCursor })
-    : page < pages && state.link({ page: `${page + 1}` });
+  const { state, connection, start, shown } = list;
+  const { back, next, total } = describePaging(list);
+  const hasOtherPages = Boolean(back ?? next);
   const offersDownload = download && !hasSearch && !filters;
-  if (!back && !next && !offersDownload) return null;
-  const total = !back && !next ? undefined : connection ? connection.totalCount : matching.length;
+  if (!hasOtherPages && !offersDownload) return null;
+  const describeShownRows = (rowCount: number) =>
+    connection
+      ? t('table.someOf', { count: shown.length, total: rowCount })
+      : t('table.range', { from: start + 1, to: start + shown.length, total: rowCount });
   return (
     <footer class="no-print">
-      <small>
-        {typeof total === 'number' &&
-          (connection
-            ? t('table.someOf', { count: shown.length, total })
-            : t('table.range', { from: start + 1, to: start + shown.length, total }))}
-      </small>
+      <small>{hasOtherPages && typeof total === 'number' && describeShownRows(total)}</small>
       <SideBySide>
         {back && <LinkButton href={back}>{t(connection ? 'table.first' : 'table.previous')}</LinkButton>}
         {next && <LinkButton href={next}>{t('table.next')}</LinkButton>}

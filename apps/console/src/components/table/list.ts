@@ -71,27 +71,31 @@ export type List<Row> = ReturnType<typeof buildList<Row>>;
 
 export type Listed<Row> = TableProps<Row> & { readonly list: List<Row> };
 
+/**
+ * A table gets either all its rows, or one page of them from the API (`connection`). Only in the first case does it
+ * filter, search, order and page the rows itself.
+ */
 export function buildList<Row>(props: TableProps<Row>, visit: Visit) {
   const state = new TableState(visit.address, props.id);
   const connection = 'nodes' in props.rows ? props.rows : undefined;
-  const all = 'nodes' in props.rows ? props.rows.nodes : props.rows;
-  const columns = buildColumns(props, all);
-  const askedSort = state.get('sort');
-  const isAllowed = columns.some(({ name, isSortable }) => isSortable && name === askedSort?.replace(/^-/, ''));
-  const sort = isAllowed ? askedSort! : (props.sort ?? '');
-  const matching = connection ? all : matchingRows(all, { ...props, sort }, columns, state, visit);
-  const size = Math.min(connection ? Infinity : (props.pageSize ?? rowsPerPage), matching.length || 1);
+  const loadedRows = 'nodes' in props.rows ? props.rows.nodes : props.rows;
+  const columns = buildColumns(props, loadedRows);
+  const sort = findChosenSort(state, columns) ?? props.sort ?? '';
+  const matching = connection ? loadedRows : selectAndSortRows(loadedRows, { ...props, sort }, columns, state, visit);
+  const largestSize = connection ? Infinity : (props.pageSize ?? rowsPerPage);
+  const size = Math.min(largestSize, matching.length || 1);
   const pages = Math.ceil(matching.length / size) || 1;
-  const page = Math.min(Math.max(Math.trunc(Number(state.get('page'))) || 1, 1), pages);
+  const requestedPage = Math.trunc(Number(state.get('page'))) || 1;
+  const page = Math.min(Math.max(requestedPage, 1), pages);
   const start = (page - 1) * size;
   const isNarrowed = (['q', 'show', 'after'] as const).some((parameter) => state.get(parameter));
   // An empty page from the API may be due to a search or a filter. The toolbar then has to stay.
-  const isEmpty = all.length === 0 && !(connection && (isNarrowed || props.filters));
+  const isEmpty = loadedRows.length === 0 && !(connection && (isNarrowed || props.filters));
   return {
     name: props.name ?? props.title,
     state,
     connection,
-    all,
+    loadedRows,
     columns,
     sort,
     matching,
@@ -103,14 +107,24 @@ export function buildList<Row>(props: TableProps<Row>, visit: Visit) {
   };
 }
 
+/** The order "-amount" is by the column "amount". */
+const getSortColumnName = (sort: string): string => sort.replace(/^-/, '');
+
+/** Returns the order that the address names, if the table can be ordered by that column. */
+function findChosenSort<Row>(state: TableState, columns: readonly ShownColumn<Row>[]): string | undefined {
+  const sort = state.get('sort');
+  if (sort === null) return undefined;
+  return columns.some(({ name, isSortable }) => isSortable && name === getSortColumnName(sort)) ? sort : undefined;
+}
+
 function buildColumns<Row>(
   { columns, rows, sortable, hasSearch }: TableProps<Row>,
-  all: readonly Row[],
+  loadedRows: readonly Row[],
 ): ShownColumn<Row>[] {
   return Object.entries(columns).flatMap(([name, column]) => {
     if (!column) return [];
     const value = getReader(column);
-    const values = all.map((row) => value?.(row));
+    const values = loadedRows.map((row) => value?.(row));
     const currency = column.hasCounts ? '' : findCommonCurrency(values);
     return {
       ...column,
@@ -118,23 +132,24 @@ function buildColumns<Row>(
       value,
       currency,
       heading: currency ? `${column.label} (${currency})` : column.label,
-      isFigure: values.some((one) => getFigure(one) !== undefined),
+      isFigure: values.some((cellValue) => getFigure(cellValue) !== undefined),
       isSortable: sortable?.includes(name) ?? Boolean(hasSearch && value && !('nodes' in rows)),
     };
   });
 }
 
-function matchingRows<Row>(
-  all: readonly Row[],
+function selectAndSortRows<Row>(
+  loadedRows: readonly Row[],
   { filters = {}, sort = '', hasSearch }: TableProps<Row>,
   columns: readonly ShownColumn<Row>[],
   state: TableState,
   visit: Visit,
 ): readonly Row[] {
-  const chosen = Object.entries(filters).find(([name]) => name === state.get('show'))?.[1] ?? Object.values(filters)[0];
-  const filtered = typeof chosen === 'object' ? all.filter(chosen.keeps) : all;
+  const chosenFilter = Object.entries(filters).find(([name]) => name === state.get('show'))?.[1];
+  const filter = chosenFilter ?? Object.values(filters)[0];
+  const filtered = typeof filter === 'object' ? loadedRows.filter(filter.keeps) : loadedRows;
   const search = hasSearch && state.get('q');
   const matching = search ? searchRows(filtered, columns, search, visit) : filtered;
-  const sortColumn = columns.find(({ name }) => name === sort.replace(/^-/, ''));
+  const sortColumn = columns.find(({ name }) => name === getSortColumnName(sort));
   return sortColumn ? sortRows(matching, sortColumn, sort.startsWith('-'), visit) : matching;
 }

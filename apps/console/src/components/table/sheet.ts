@@ -1,4 +1,5 @@
 // Fills the columns that a download declares with the rows of a table.
+import { orThrow } from '@jointly/kernel';
 import { mapBatches } from '../../api/all';
 import type { Sheet } from '../../downloads/sheet';
 import { downloadColumns, writeHeading, type DownloadName } from '../../downloads/columns';
@@ -14,20 +15,21 @@ export function prepareSheet<Row>(download: DownloadName, props: TableProps<Row>
   const { columns, fileCells, fileUnit: unit = '' } = props;
   const declared = downloadColumns[download].map((name) => {
     const value = fileCells?.[name] ?? list.columns.find((column) => column.name === name)?.value;
-    if (!value && (columns[name] || !(name in columns))) throw new Error(`The download ${download} lacks ${name}.`);
+    const isHidden = name in columns && !columns[name];
+    if (!value && !isHidden) throw new Error(`The download ${download} lacks ${name}.`);
     return { name, value };
   });
   return (): Sheet => {
-    const filled = declared.map((column) => ({
-      ...column,
-      currency: findCommonCurrency(list.all.map((row) => column.value?.(row))) || visit.who.association!.currency,
-    }));
+    const fileColumns = declared.map(({ name, value }) => {
+      const commonCurrency = findCommonCurrency(list.loadedRows.map((row) => value?.(row)));
+      return { name, value, currency: commonCurrency || orThrow(visit.who.association, 'the association').currency };
+    });
     const toCells = (rows: readonly Row[]) =>
-      rows.map((row) => filled.map(({ value, currency }) => forSheet(value?.(row), visit.format, currency)));
+      rows.map((row) => fileColumns.map(({ value, currency }) => forSheet(value?.(row), visit.format, currency)));
     const later = list.connection?.later;
     return {
       name: list.name,
-      head: filled.map(({ name, currency }) => writeHeading(visit.t, download, name, { currency, unit })),
+      head: fileColumns.map(({ name, currency }) => writeHeading(visit.t, download, name, { currency, unit })),
       rows: toCells(list.matching),
       later: later && mapBatches(later, toCells),
     };

@@ -10,6 +10,9 @@ export const rowsPerPage = 50;
 /** For tables with fields in each row. Most associations then have all their members on one page. */
 export const rowsPerForm = 100;
 
+const rowsPerDownloadPage = 100;
+
+/** `q` is the search, `show` the filter, and `after` the API's cursor. */
 type Parameter = 'q' | 'show' | 'sort' | 'page' | 'after' | 'download';
 
 /** If a page has several tables, each has an `id`, with which its parameters begin. */
@@ -41,25 +44,26 @@ export class TableState {
   }
 }
 
-interface Asked {
+interface PageVariables {
   readonly first: number;
   readonly after: string | null;
   readonly search: string | null;
 }
 
-/** The API searches and filters: this gets the variables for the query, and the names of the chosen filter and order. */
+/**
+ * Loads one page from the API, which does the searching and filtering. It gets the variables for the query, and the
+ * names of the chosen filter and order.
+ */
 type Load<Row> = (
-  asked: Asked,
+  variables: PageVariables,
   chosen: Record<'show' | 'sort', string | null>,
 ) => Promise<Connection<Row> | null | undefined>;
 
-function loaderFor<Row>(state: TableState, load: Load<Row>) {
+function createLoader<Row>(state: TableState, load: Load<Row>) {
   const chosen = { show: state.get('show'), sort: state.get('sort') };
   return async (after: string | null) => {
-    const page = await load(
-      { first: state.get('download') ? 100 : rowsPerPage, after, search: state.get('q') },
-      chosen,
-    );
+    const first = state.get('download') ? rowsPerDownloadPage : rowsPerPage;
+    const page = await load({ first, after, search: state.get('q') }, chosen);
     if (!page) throw new Withheld();
     return page;
   };
@@ -71,18 +75,19 @@ function loaderFor<Row>(state: TableState, load: Load<Row>) {
  */
 export async function loadPage<Row>({ address }: Visit, load: Load<Row>, id?: string): Promise<Connection<Row>> {
   const state = new TableState(address, id);
-  const loadAfter = loaderFor(state, load);
+  const loadAfter = createLoader(state, load);
   return state.get('download') ? asOnePage(await loadAll(loadAfter)) : loadAfter(state.get('after'));
 }
 
 /** Like `loadPage`, for a list that grows with the years. A download loads its later pages while the file is sent. */
 export function loadLongList<Row>({ address }: Visit, load: Load<Row>): Promise<LongList<Row>> {
   const state = new TableState(address);
-  const loadAfter = loaderFor(state, load);
+  const loadAfter = createLoader(state, load);
   return findFormat(address) ? beginList(loadAfter) : loadAfter(state.get('after'));
 }
 
-const simplified = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
+/** Removes accents and case. */
+const simplify = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
 
 /** The rows that have every word of the search, whatever the case and the accents. */
 export function searchRows<Row>(
@@ -91,14 +96,12 @@ export function searchRows<Row>(
   search: string,
   { format }: Visit,
 ) {
-  const words = simplified(search).split(/\s+/);
-  const textsOf = (row: Row) => columns.flatMap(({ value, note }) => [writeValue(value?.(row), format), note?.(row)]);
+  const words = simplify(search).split(/\s+/);
+  const listContents = (row: Row) =>
+    columns.flatMap(({ value, note }) => [writeValue(value?.(row), format), note?.(row)]);
   return rows.filter((row) => {
-    const text = simplified(
-      textsOf(row)
-        .filter((one) => typeof one === 'string')
-        .join(' '),
-    );
+    const texts = listContents(row).filter((content) => typeof content === 'string');
+    const text = simplify(texts.join(' '));
     return words.every((word) => text.includes(word));
   });
 }
@@ -108,7 +111,8 @@ export function sortRows<Row>(rows: readonly Row[], { value }: Column<Row>, isDe
   return rows
     .map((row) => ({ row, key: getSortKey(value?.(row)) }))
     .sort(({ key: a }, { key: b }) => {
-      if (a === undefined || b === undefined) return Number(a === undefined) - Number(b === undefined);
+      if (a === undefined) return b === undefined ? 0 : 1;
+      if (b === undefined) return -1;
       const order = typeof a === 'number' && typeof b === 'number' ? a - b : format.compare(`${a}`, `${b}`);
       return isDescending ? -order : order;
     })

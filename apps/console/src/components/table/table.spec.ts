@@ -26,8 +26,8 @@ function shown(query: string, props: Partial<Omit<TableProps<Member>, 'name' | '
     hasSearch: true,
     filters: { all: 'All', much: { label: 'Much', keeps: ({ owes }) => Number(owes.amount) > 60 } },
     columns: {
-      name: { label: 'Name', value: (one) => one.name },
-      owes: { label: 'Owes', value: (one) => one.owes, total: true },
+      name: { label: 'Name', value: (row) => row.name },
+      owes: { label: 'Owes', value: (row) => row.owes, total: true },
     },
     ...props,
   });
@@ -73,9 +73,9 @@ describe('A table', () => {
       columns: {
         open: false,
         note: { label: 'Note', value: () => 'Only on the page' },
-        name: { label: 'Firm', value: (one: Member) => one.name },
+        name: { label: 'Firm', value: (row: Member) => row.name },
       },
-      fileCells: { kind: () => 1257.6, amount: (one: Member) => one.owes },
+      fileCells: { kind: () => 1257.6, amount: (row: Member) => row.owes },
     } as const;
 
     it('gives all matching rows in the declared columns, whatever the table shows', () => {
@@ -104,7 +104,7 @@ describe('A table', () => {
   });
 
   it('sends every matching row for "Select all", also those on other pages', () => {
-    const { html } = shown('show=much', { select: { name: 'ids', value: (one) => one.id } });
+    const { html } = shown('show=much', { select: { name: 'ids', value: (row) => row.id } });
     const form = new FormData();
     form.append('ids', 'id60');
     form.append('all.ids', /name="all.ids" value="([^"]*)"/.exec(html)![1]!.replaceAll('&quot;', '"'));
@@ -112,7 +112,7 @@ describe('A table', () => {
   });
 
   it('shows no unticked "Select all" box when all rows start ticked', () => {
-    const { html } = shown('', { select: { name: 'ids', value: (one) => one.id, isTicked: true } });
+    const { html } = shown('', { select: { name: 'ids', value: (row) => row.id, isTicked: true } });
     expect(html.match(/<input[^>]*type="checkbox"[^>]*>/g)!.filter((box) => !box.includes(' checked'))).toEqual([]);
   });
 

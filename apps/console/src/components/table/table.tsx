@@ -1,3 +1,4 @@
+import { orThrow } from '@jointly/kernel';
 import type { ComponentChildren } from 'preact';
 import { useVisit, type MemberVisit } from '../../visit';
 import { Checkbox } from '../choices';
@@ -22,15 +23,7 @@ export function Table<Row>(props: TableProps<Row>) {
   const content = list.isEmpty ? (
     (empty ?? <EmptyState title={visit.t('table.empty')} />)
   ) : (
-    <>
-      <Toolbar {...props} list={list} />
-      {list.shown.length > 0 ? (
-        <InForm {...props} list={list} />
-      ) : (
-        <EmptyState icon="search" title={visit.t('table.noMatch')} />
-      )}
-      <Pages {...props} list={list} />
-    </>
+    <RowsWithControls {...props} list={list} />
   );
   return isBare ? (
     content
@@ -41,6 +34,18 @@ export function Table<Row>(props: TableProps<Row>) {
   );
 }
 
+function RowsWithControls<Row>(props: Listed<Row>) {
+  const { t } = useVisit();
+  return (
+    <>
+      <Toolbar {...props} />
+      {props.list.shown.length > 0 ? <InForm {...props} /> : <EmptyState icon="search" title={t('table.noMatch')} />}
+      <Pages {...props} />
+    </>
+  );
+}
+
+/** Shows the rows, inside a form if the table has tick boxes, fields or buttons. */
 function InForm<Row>(props: Listed<Row>) {
   const { t } = useVisit();
   const { form, select, buttons, list } = props;
@@ -74,8 +79,12 @@ function InForm<Row>(props: Listed<Row>) {
 function Rows<Row>({ select, rowId, list }: Listed<Row>) {
   const { t, format } = useVisit();
   const { name, columns, shown, matching } = list;
-  const totalOf = ({ total, value }: ShownColumn<Row>) =>
-    total === true ? (list.connection ? undefined : sumValues(matching.map((row) => value?.(row)))) : total;
+  const calculateTotal = ({ total, value }: ShownColumn<Row>) => {
+    if (total !== true) return total;
+    // One page from the API is not enough to add up the whole list.
+    return list.connection ? undefined : sumValues(matching.map((row) => value?.(row)));
+  };
+  const nameRow = (row: Row) => writeValue(orThrow(columns[0], 'the first column of a table').value?.(row), format);
   return (
     <table class="table" aria-label={name}>
       <thead>
@@ -96,7 +105,7 @@ function Rows<Row>({ select, rowId, list }: Listed<Row>) {
                   value={select.value(row)}
                   checked={typeof select.isTicked === 'function' ? select.isTicked(row) : select.isTicked === true}
                 >
-                  <span class="hide">{t('table.select', { name: writeValue(columns[0]!.value?.(row), format) })}</span>
+                  <span class="hide">{t('table.select', { name: nameRow(row) })}</span>
                 </Checkbox>
               </td>
             )}
@@ -114,7 +123,7 @@ function Rows<Row>({ select, rowId, list }: Listed<Row>) {
             {select && <td class="pick" />}
             {columns.map((column, index) => (
               <Cell column={column} isFirst={index === 0}>
-                {writeValue(totalOf(column), format, column.currency) || (index === 0 && t('table.total'))}
+                {writeValue(calculateTotal(column), format, column.currency) || (index === 0 && t('table.total'))}
               </Cell>
             ))}
           </tr>
@@ -140,11 +149,17 @@ function SelectAll({ name, values }: { readonly name: string; readonly values: r
   );
 }
 
+function findOrder(sort: string, columnName: string): 'ascending' | 'descending' | undefined {
+  if (sort === columnName) return 'ascending';
+  return sort === `-${columnName}` ? 'descending' : undefined;
+}
+
 function Heading<Row>({ column, list: { sort, state } }: { column: ShownColumn<Row>; list: List<Row> }) {
   const { name, heading, isFigure, isSortable, place } = column;
-  const order = sort === name ? 'ascending' : sort === `-${name}` ? 'descending' : undefined;
+  const order = findOrder(sort, name);
   // The first click shows the largest figures first, and names from the start of the alphabet.
-  const nextSort = (order ? order === 'ascending' : isFigure) ? `-${name}` : name;
+  const isNextDescending = order ? order === 'ascending' : isFigure;
+  const nextSort = isNextDescending ? `-${name}` : name;
   return (
     <th scope="col" class={classes(isFigure && 'num')} aria-sort={order}>
       {isSortable ? (
@@ -169,15 +184,14 @@ function Cell<Row>({
   children: ComponentChildren;
 }) {
   const { place, isFigure, label, isSelfExplanatory } = column;
+  // A phone shows no headings, so the style sheet writes `data-label` into the cell.
+  const hidesLabel = isSelfExplanatory || place === 'end' || (place === 'key' && !isFigure);
   return isFirst ? (
     <th scope="row" class="lead">
       {children}
     </th>
   ) : (
-    <td
-      class={classes((isFigure || place === 'end') && 'num', place)}
-      data-label={isSelfExplanatory || place === 'end' || (place === 'key' && !isFigure) ? undefined : label}
-    >
+    <td class={classes((isFigure || place === 'end') && 'num', place)} data-label={hidesLabel ? undefined : label}>
       {children}
     </td>
   );
