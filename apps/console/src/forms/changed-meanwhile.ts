@@ -1,4 +1,6 @@
-// Compares a form that replaces a record with the same form on the page as it is now.
+// Some forms save a record as a whole, and would overwrite what somebody else has changed since they were opened. To
+// prevent that, the page is rendered again before saving. The same form on it has the record's present values, and
+// these are merged into the form that was sent.
 import { minBy, xor } from 'es-toolkit';
 import type { Refusal } from '@jointly/console-contract';
 import { unclear } from '../texts/typed';
@@ -10,36 +12,41 @@ import { mergeChanges, type Clash } from './merge';
 /** Renders the page at an address, and drops the result. Without an address, it is the page that got the form. */
 export type RenderPage = (visit: MemberVisit, address?: string) => Promise<unknown>;
 
+/** Whether a value says which record the form is for: a fixed value, or a hidden id such as `enterpriseId`. */
 const namesRecord = ({ kind, name }: FirstValue): boolean =>
   kind === 'fixed' || (kind === 'hidden' && /^\w+Id$/.test(name));
 
 const isForSameRecord = (form: FormData, values: readonly FirstValue[]): boolean =>
   values.filter(namesRecord).every(({ name, value = '' }) => form.getAll(name).includes(value));
 
+/** Lists the names of the fields that people fill in, without the numbers of rows. */
 const listTypedNames = (values: readonly FirstValue[]): string[] =>
-  values.flatMap(({ kind, name }) => (kind === 'typed' || kind === 'tick' ? name.replaceAll(/\d+/g, '') : []));
+  values.filter(({ kind }) => kind === 'typed' || kind === 'tick').map(({ name }) => name.replaceAll(/\d+/g, ''));
 
 const hasFields = (values: readonly FirstValue[]): boolean => listTypedNames(values).length > 0;
 
 const listFixedNames = (values: readonly FirstValue[]): string[] =>
-  values.flatMap(({ kind, name }) => (kind === 'fixed' ? name : []));
+  values.filter(({ kind }) => kind === 'fixed').map(({ name }) => name);
 
 /** One mutation can enter, correct and withdraw. These forms differ in their fixed values, or in having fields at all. */
 const hasSamePurpose = (first: readonly FirstValue[], values: readonly FirstValue[]): boolean =>
   xor(listFixedNames(first), listFixedNames(values)).length === 0 && hasFields(first) === hasFields(values);
 
 /** A page can have several forms for parts of one record. The one with the same fields is the same form. */
-function findSameForm(form: FormData, shown: readonly (readonly FirstValue[])[]): readonly FirstValue[] | undefined {
+function findSameForm(
+  form: FormData,
+  shownForms: readonly (readonly FirstValue[])[],
+): readonly FirstValue[] | undefined {
   const first = readFirstValues(form);
   const names = listTypedNames(first);
-  const candidates = shown.filter((values) => isForSameRecord(form, values) && hasSamePurpose(first, values));
+  const candidates = shownForms.filter((values) => isForSameRecord(form, values) && hasSamePurpose(first, values));
   return minBy(candidates, (values) => xor(names, listTypedNames(values)).length);
 }
 
-async function findPresentValues(form: FormData, visit: MemberVisit, render: RenderPage, address?: string) {
-  const shown: (readonly FirstValue[])[] = [];
-  await render({ ...visit, form, onForm: (values) => void shown.push(values) }, address);
-  return findSameForm(form, shown);
+async function loadPresentValues(form: FormData, visit: MemberVisit, render: RenderPage, address?: string) {
+  const shownForms: (readonly FirstValue[])[] = [];
+  await render({ ...visit, form, onForm: (values) => void shownForms.push(values) }, address);
+  return findSameForm(form, shownForms);
 }
 
 function describeClash({ t }: Visit, { field, typed }: Clash): Refusal {
@@ -62,9 +69,9 @@ export interface Compared {
  */
 export async function keepOthersChanges(sent: FormData, visit: MemberVisit, render: RenderPage): Promise<Compared> {
   if (!sent.has(firstValuesField)) return { form: sent, reasons: [] };
-  const onOwnPage = await findPresentValues(sent, visit, render);
+  const onOwnPage = await loadPresentValues(sent, visit, render);
   const movedTo = onOwnPage ? undefined : readText(sent, 'correctionPage');
-  const present = movedTo ? await findPresentValues(sent, visit, render, movedTo) : onOwnPage;
+  const present = movedTo ? await loadPresentValues(sent, visit, render, movedTo) : onOwnPage;
   if (!present) return { form: sent, reasons: [unclear('FORM_GONE', {})] };
   const { form, clashes, hasLostRow } = mergeChanges(sent, present);
   const reasons = clashes.filter(({ field }) => field.kind !== 'hidden').map((clash) => describeClash(visit, clash));

@@ -2,13 +2,17 @@ import type { Refusal } from '@jointly/console-contract';
 import type { MemberVisit } from '../visit';
 import type { FormDeclaration } from './define-form';
 
-/** Gives the form to send, or the first refusal. */
+/** Runs a form's checks in order, each on the result of the one before. Returns the form, or the first refusal. */
 export async function runChecks(
   { checks }: FormDeclaration,
   form: FormData,
   visit: MemberVisit,
 ): Promise<FormData | Refusal> {
-  let checked: FormData | Refusal = form;
-  for (const check of checks) if (checked instanceof FormData) checked = await check(checked, visit);
+  let checked = form;
+  for (const check of checks) {
+    const result = await check(checked, visit);
+    if (!(result instanceof FormData)) return result;
+    checked = result;
+  }
   return checked;
 }

@@ -7,25 +7,42 @@ import { readCookie, withCookie } from '../cookies/cookies';
 /** Browsers drop cookies of more than 4 KB, and a letter can take nine bytes there. */
 const mostLetters = 400;
 
-const cookie = ({ address }: Visit, text: string, seconds = 60) =>
-  `done=${Buffer.from(text).toString('base64url')}; Path=/${address.pathname.split('/')[1]}; Max-Age=${seconds}; HttpOnly; SameSite=Lax`;
+/** The cookie is valid only for the pages of this association. */
+function writeCookie({ address }: Visit, text: string, seconds = 60): string {
+  const value = Buffer.from(text).toString('base64url');
+  const association = address.pathname.split('/')[1];
+  return `done=${value}; Path=/${association}; Max-Age=${seconds}; HttpOnly; SameSite=Lax`;
+}
 
-/** The header for the answer to a form that was carried out. */
-export function sayingDone(visit: MemberVisit, form: FormData, awaitsApproval: Sent['awaitsApproval']): HeadersInit {
-  const { t } = visit;
+type AwaitsApproval = Sent['awaitsApproval'];
+
+/** Says what happened. The most specific text that exists is used, and "Saved." is the last resort. */
+function describeOutcome({ t }: MemberVisit, form: FormData, awaitsApproval: AwaitsApproval): string {
   const mutation = readText(form, 'do');
-  const waiting = awaitsApproval && awaitsApproval !== 'unknown' && t.optional(`done.waiting.${mutation}`);
-  const happened = waiting || readText(form, 'notice.done') || (t.optional(`done.${mutation}`) ?? t('frame.saved'));
-  const approval = awaitsApproval === 'unknown' ? t('frame.mayAwaitApproval') : t('frame.awaitsApproval');
+  if (awaitsApproval && awaitsApproval !== 'unknown') {
+    const waitingText = t.optional(`done.waiting.${mutation}`);
+    if (waitingText) return waitingText;
+  }
+  const textOfForm = readText(form, 'notice.done');
+  if (textOfForm) return textOfForm;
+  return t.optional(`done.${mutation}`) ?? t('frame.saved');
+}
+
+/** Says that a second person has to approve. Returns undefined if there is no need to say so. */
+function describeApproval({ t }: MemberVisit, form: FormData, awaitsApproval: AwaitsApproval): string | undefined {
+  if (!awaitsApproval) return undefined;
+  if (awaitsApproval === 'nobody') return t('frame.noApprover');
   // The answer to a decision lists the proposals that it decided on, which may still wait for further votes.
-  const isWaiting = awaitsApproval && mutation !== 'decide' && !form.has('notice.saysWhoApproves');
-  const text = [
-    happened.slice(0, mostLetters),
-    awaitsApproval === 'nobody' ? t('frame.noApprover') : isWaiting && approval,
-  ]
-    .filter(Boolean)
-    .join(' ');
-  return { 'set-cookie': cookie(visit, text) };
+  if (readText(form, 'do') === 'decide' || form.has('notice.saysWhoApproves')) return undefined;
+  return awaitsApproval === 'unknown' ? t('frame.mayAwaitApproval') : t('frame.awaitsApproval');
+}
+
+/** Builds the header that sets the cookie, for the answer to a form that was carried out. */
+export function sayingDone(visit: MemberVisit, form: FormData, awaitsApproval: AwaitsApproval): HeadersInit {
+  const outcome = describeOutcome(visit, form, awaitsApproval).slice(0, mostLetters);
+  const approval = describeApproval(visit, form, awaitsApproval);
+  const text = [outcome, approval].filter(Boolean).join(' ');
+  return { 'set-cookie': writeCookie(visit, text) };
 }
 
 export function readDone({ headers }: Request): string | undefined {
@@ -35,8 +52,8 @@ export function readDone({ headers }: Request): string | undefined {
 
 /** Deletes the cookie, so that the sentence is shown only once. */
 export const forgettingDone = (visit: Visit, page: Response): Response =>
-  visit.done ? withCookie(page, cookie(visit, '', 0)) : page;
+  visit.done ? withCookie(page, writeCookie(visit, '', 0)) : page;
 
 /** Sets the cookie again on the waiting page, so that the sentence is still there when the real page can be shown. */
 export const keepingDone = (visit: Visit, page: Response): Response =>
-  visit.done ? withCookie(page, cookie(visit, visit.done)) : page;
+  visit.done ? withCookie(page, writeCookie(visit, visit.done)) : page;

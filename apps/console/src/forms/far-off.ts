@@ -29,17 +29,20 @@ function isFar(figure: number, expected: number, usualUpTo = 0): boolean {
   return low > 0 && high > low * farFactor && high > usualUpTo;
 }
 
-/** The question about one field, and the answer that confirms this very figure. */
+/** Reads a typed figure. That of `price.amount` is in the currency of `price.currency`, or the unit of `price.unit`. */
+function readTypedFigure(form: FormData, name: string, format: Formatter) {
+  const readSibling = (field: string) => readText(form, name.replace(/\w+$/, field));
+  const currency = readSibling('currency');
+  const unit = readSibling('unit') || undefined;
+  return format.read(readText(form, name), currency ? { currency, isPrice: true } : ifSet({ unit }));
+}
+
+/** Returns the question about one field, if there is one, with the answer that confirms this very figure. */
 function askAbout({ name, label, unit, by, figures, usualUpTo }: Expectation, form: FormData, format: Formatter) {
   const choice = by ? readText(form, by) : '';
-  const beside = (field: string) => readText(form, name.replace(/\w+$/, field));
-  const currency = beside('currency');
-  const measure = beside('unit');
-  const figure = format.read(
-    readText(form, name),
-    currency ? { currency, isPrice: true } : ifSet({ unit: measure || undefined }),
-  );
+  const figure = readTypedFigure(form, name, format);
   const expected = figures[choice];
+  if (expected === undefined) return [];
   // The API says what is wrong with an unclear figure.
   if (typeof figure !== 'string' || !isFar(Number(figure), Number(expected), usualUpTo)) return [];
   const write = (value: string) => {
@@ -47,14 +50,11 @@ function askAbout({ name, label, unit, by, figures, usualUpTo }: Expectation, fo
     const options = { useGrouping: Number(value) >= 1_000_000 };
     return unit ? format.quantity({ value, unit }, options) : format.number(value, options);
   };
-  const question = unclear(code, { label, figure: write(figure), expected: write(expected!) });
+  const question = unclear(code, { label, figure: write(figure), expected: write(expected) });
   return { ...question, path: name, answer: `${name}=${choice}:${figure}` };
 }
 
-/** The questions about all far-off figures of a form. */
+/** Lists the questions about all far-off figures of a form. */
 export function questionsAboutFigures(form: FormData, format: Formatter) {
-  const questions = form.getAll('expected').flatMap((one) => askAbout(parsedField(one) as Expectation, form, format));
-  // The page writes the expectations anew, and the API has no use for them.
-  form.delete('expected');
-  return questions;
+  return form.getAll('expected').flatMap((json) => askAbout(parsedField(json) as Expectation, form, format));
 }

@@ -17,18 +17,23 @@ export interface FirstValue {
   readonly isPreset?: boolean;
 }
 
-const choosesThing = ({ name, kind, isPreset }: FirstValue): boolean =>
-  name.endsWith('Id') && (isPreset === true || (kind === 'tick' && /\.\d+\./.test(name)));
+/** Whether the field chooses an id: in a list that the record has no value for, or with a tick box in a row. */
+function choosesSubject({ name, kind, isPreset }: FirstValue): boolean {
+  if (!name.endsWith('Id')) return false;
+  const isTickInRow = kind === 'tick' && /\.\d+\./.test(name);
+  return isPreset === true || isTickInRow;
+}
 
 /**
  * Whether the person chooses in the form what it is about, such as a member or the deliveries of a lot. Its values are
  * then only suggestions for a new record, and nothing is merged into it.
  */
-export const entersNewRecord = (values: readonly FirstValue[]): boolean => values.some(choosesThing);
+export const entersNewRecord = (values: readonly FirstValue[]): boolean => values.some(choosesSubject);
 
 export const writeFirstValues = (values: readonly FirstValue[]): string =>
   JSON.stringify(values.map(({ name, kind, value }) => [name, kind, value]));
 
+/** Reads what `writeFirstValues` wrote. The JSON comes from a browser, so it may have any shape. */
 export function readFirstValues(form: FormData): FirstValue[] {
   return Object.values(parsedField(form.get(firstValuesField) ?? '[]')).map((entry: unknown) => {
     const [name, kind, value] = Object.values(Object(entry) as object) as unknown[];

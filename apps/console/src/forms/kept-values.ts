@@ -1,12 +1,12 @@
 // What is too large for a page stays in the server's memory, and the page has only its key, in a field such as
-// `kept.file`. These are the list of a preview with what it will import, and the attachments of a refused form.
+// `cache.file`. These are the list of a preview with what it will import, and the attachments of a refused form.
 import { createHmac, randomBytes, randomUUID } from 'node:crypto';
 import { sumBy } from 'es-toolkit';
 import { LRUCache } from 'lru-cache';
 import { fieldsAfter } from './requests';
 
 const longestInPage = 20_000;
-const kept = new LRUCache<string, string | readonly File[]>({
+const cache = new LRUCache<string, string | readonly File[]>({
   maxSize: 100_000_000,
   sizeCalculation: (value) => (typeof value === 'string' ? value.length : sumBy(value, ({ size }) => size)),
   ttl: 4 * 3_600_000,
@@ -16,16 +16,23 @@ const kept = new LRUCache<string, string | readonly File[]>({
 /** With it, nobody can work out the key of another person's list. */
 const secret = randomBytes(32);
 
-/** Of several servers, another one may get the next request. The page then has to carry everything. */
-export const keepLongValues = <Value>(isAlone: boolean | undefined, values: Readonly<Record<string, Value>> = {}) =>
-  Object.fromEntries<Value | string>(
-    Object.entries(values).map(([name, value]) => {
-      if (!isAlone || typeof value !== 'string' || value.length <= longestInPage) return [name, value];
+/**
+ * Moves long texts into the server's memory, and returns the fields with keys in their place. This happens only if the
+ * server `isAlone`. Otherwise another server may get the next request, so the page has to carry everything.
+ */
+export function keepLongValues<Value>(isAlone: boolean | undefined, values: Readonly<Record<string, Value>> = {}) {
+  const fields: Record<string, Value | string> = {};
+  for (const [name, value] of Object.entries(values)) {
+    if (isAlone && typeof value === 'string' && value.length > longestInPage) {
       const key = createHmac('sha256', secret).update(value).digest('hex');
-      kept.set(key, value);
-      return [`kept.${name}`, key];
-    }),
-  );
+      cache.set(key, value);
+      fields[`kept.${name}`] = key;
+    } else {
+      fields[name] = value;
+    }
+  }
+  return fields;
+}
 
 /** A browser sends an empty file for a field in which none was chosen. */
 export const listAttached = (form: FormData, name: string): File[] =>
@@ -34,7 +41,7 @@ export const listAttached = (form: FormData, name: string): File[] =>
 /** Keeps the files of a field, and gives the key for the field `keptFiles.<name>`. */
 export function keepAttached(form: FormData, name: string): string {
   const key = randomUUID();
-  kept.set(key, listAttached(form, name));
+  cache.set(key, listAttached(form, name));
   return key;
 }
 
@@ -44,7 +51,7 @@ export function keepAttached(form: FormData, name: string): string {
  */
 export function withKeptValues(form: FormData): FormData {
   for (const [name, key] of fieldsAfter('kept.', form)) {
-    const value = kept.get(key as string);
+    const value = cache.get(key as string);
     if (typeof value === 'string') form.set(name, value);
     else form.set('isExpired', 'true');
   }
@@ -55,7 +62,7 @@ export function withKeptValues(form: FormData): FormData {
 /** A file that was chosen anew replaces the kept ones. */
 function restoreFiles(form: FormData, name: string, key: string): void {
   if (listAttached(form, name).length > 0) return;
-  const files = kept.get(key);
+  const files = cache.get(key);
   if (typeof files !== 'object') return form.set('lostFiles', name);
   form.delete(name);
   for (const file of files) form.append(name, file);

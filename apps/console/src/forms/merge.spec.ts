@@ -64,7 +64,7 @@ it('A removed row stays removed, and the person is told only if they changed it'
   expect(save(first, lines({ flour: '4', oil: '1' }), lines({ oil: '1' })).hasLostRow).toBe(true);
 });
 
-it('A row that only has its place is never made of two people’s rows', () => {
+it('A row that is identified only by its position never mixes two people’s changes', () => {
   const row = (name: string, value: string) => [typed('targets.0.name', name), typed('targets.0.value', value)];
   const { form, asked } = save(row('Purchases', '4'), row('Purchases', '6'), row('Meetings', '4'));
   expect([form.get('targets.0.name'), asked]).toEqual(['Purchases', ['targets.0.name', 'targets.0.value']]);

@@ -1,8 +1,8 @@
 // Makes a form that replaces a record change only what the person changed. Everything else gets its present value.
+// This is a three-way merge of each field's first value, its typed value and its present value.
 import { difference, isEqual, union } from 'es-toolkit';
-import { groupBy } from '@jointly/kernel';
+import { groupBy, orThrow } from '@jointly/kernel';
 import { firstValuesField, readFirstValues, writeFirstValues, type FirstValue } from './first-values';
-import { toForm } from './requests';
 import { findRow, followRows, listRows } from './rows';
 
 /** A field that both the person and somebody else have changed, each to another value. */
@@ -28,7 +28,10 @@ interface Versions {
 
 /** Browsers send line breaks as CR LF. An empty field says as much as one that is not there. */
 const tidy = (values: readonly (FormDataEntryValue | undefined)[]): string[] =>
-  values.flatMap((value) => (typeof value === 'string' && value.replaceAll('\r\n', '\n').trim()) || []);
+  values
+    .filter((value) => typeof value === 'string')
+    .map((text) => text.replaceAll('\r\n', '\n').trim())
+    .filter((text) => text !== '');
 
 const groupByName = (values: readonly FirstValue[]) => groupBy(values, ({ name }) => name);
 const listValues = (fields: readonly FirstValue[] = []): string[] => tidy(fields.map(({ value }) => value));
@@ -40,21 +43,36 @@ const differs = ({ typed, present }: Versions): boolean => !isEqual(typed, prese
 /** @param present the values with which the same form begins now */
 export function mergeChanges(sent: FormData, present: readonly FirstValue[]): Merged {
   const first = readFirstValues(sent);
-  const rename = followRows(first, present);
-  const form = toForm([...sent].flatMap(([name, value]) => [rename(name) ?? []].flat().map((to) => [to, value])));
-  const firstByName = groupByName(first.map((field) => ({ ...field, name: rename(field.name) ?? '' })));
-  const versions = [...groupByName(present)].flatMap(([name, fields]) =>
-    fields.slice(0, 1).map((field) => ({
-      field,
-      first: listValues(firstByName.get(name)),
-      typed: tidy(form.getAll(name)),
-      present: listValues(fields),
-    })),
-  );
-  const clashes = groupByThing(versions, present).flatMap((thing) => mergeThing(form, thing));
+  const findPresentName = followRows(first, present);
+  const form = renameFields(sent, findPresentName);
+  const renamedFirst = first.map((field) => ({ ...field, name: findPresentName(field.name) ?? '' }));
+  const versions = listVersions(renamedFirst, form, present);
+  const clashes: Clash[] = [];
+  for (const group of groupForMerging(versions, present)) clashes.push(...mergeGroup(form, group));
   form.set(firstValuesField, writeFirstValues(present));
-  const inLostRows = first.filter(({ name }) => !rename(name));
+  const inLostRows = first.filter(({ name }) => !findPresentName(name));
   return { form, clashes, hasLostRow: hasChangedAny(sent, inLostRows) };
+}
+
+/** Copies the form with the present numbers of its rows. The fields of removed rows are left out. */
+function renameFields(sent: FormData, findPresentName: (name: string) => string | undefined): FormData {
+  const form = new FormData();
+  for (const [name, value] of sent) {
+    const presentName = findPresentName(name);
+    if (presentName !== undefined) form.append(presentName, value);
+  }
+  return form;
+}
+
+/** Lists the three versions of each field that the form has now. */
+function listVersions(first: readonly FirstValue[], form: FormData, present: readonly FirstValue[]): Versions[] {
+  const firstByName = groupByName(first);
+  return [...groupByName(present)].map(([name, fields]) => ({
+    field: orThrow(fields[0], 'the first field of a name'),
+    first: listValues(firstByName.get(name)),
+    typed: tidy(form.getAll(name)),
+    present: listValues(fields),
+  }));
 }
 
 /** The form is read once, since its sender decides how many fields there are. */
@@ -64,27 +82,37 @@ function hasChangedAny(sent: FormData, first: readonly FirstValue[]): boolean {
   return [...groupByName(first)].some(([name, fields]) => !isEqual(listSent(name), listValues(fields)));
 }
 
-/** Each field is merged by itself. A row that only has its place may be another row by now, so it is merged as one. */
-function groupByThing(versions: readonly Versions[], present: readonly FirstValue[]): (readonly Versions[])[] {
+/**
+ * Groups the fields that are merged as one. Most fields are merged by themselves. But a row that is identified only by
+ * its position may be another row by now, so its fields stay together.
+ */
+function groupForMerging(versions: readonly Versions[], present: readonly FirstValue[]): (readonly Versions[])[] {
   const rows = listRows(present);
-  const findThing = ({ field: { name } }: Versions): string => {
+  const findGroupName = ({ field: { name } }: Versions): string => {
     const row = findRow(name) ?? name;
     return rows.get(row)?.isNamed ? name : row;
   };
-  return [...groupBy(versions, findThing).values()];
+  return [...groupBy(versions, findGroupName).values()];
 }
 
-/** Writes what others changed into the form, unless the person changed it too. */
-function mergeThing(form: FormData, thing: readonly Versions[]): Clash[] {
-  const [{ field, first, typed, present }, ...more] = thing as [Versions, ...Versions[]];
-  if (!thing.some(isOthersChange)) return [];
-  if (field.kind === 'tick' && more.length === 0) {
-    setValues(form, field.name, union(difference(present, difference(first, typed)), difference(typed, first)));
+/** Applies the ticks that the person set and removed to the present ones. Tick boxes therefore never clash. */
+function mergeTicks({ first, typed, present }: Versions): string[] {
+  const removed = difference(first, typed);
+  const added = difference(typed, first);
+  return union(difference(present, removed), added);
+}
+
+/** Writes what others changed into the form. If the person changed the group too, it returns the clashes instead. */
+function mergeGroup(form: FormData, group: readonly Versions[]): Clash[] {
+  if (!group.some(isOthersChange)) return [];
+  const onlyField = group.length === 1 ? group[0] : undefined;
+  if (onlyField?.field.kind === 'tick') {
+    setValues(form, onlyField.field.name, mergeTicks(onlyField));
     return [];
   }
-  if (thing.some(isOwnChange))
-    return thing.filter(differs).map((versions) => ({ field: versions.field, typed: versions.typed.join(', ') }));
-  for (const versions of thing) setValues(form, versions.field.name, versions.present, versions.field.kind);
+  if (group.some(isOwnChange))
+    return group.filter(differs).map((versions) => ({ field: versions.field, typed: versions.typed.join(', ') }));
+  for (const versions of group) setValues(form, versions.field.name, versions.present, versions.field.kind);
   return [];
 }
 

@@ -14,7 +14,11 @@ export interface Question extends Refusal {
 /** Gives the questions about a form. The form needs no field for the answers. */
 export type Ask = (form: FormData, visit: MemberVisit) => Question[] | Promise<Question[]>;
 
-/** @param values the values in its text */
+/**
+ * Builds a question.
+ * @param values the values in its text
+ * @param path the field beside which it is shown
+ */
 export const question = (code: string, answer: string, values: Record<string, string>, path?: string): Question => ({
   code,
   answer,
@@ -23,26 +27,45 @@ export const question = (code: string, answer: string, values: Record<string, st
   values: Object.entries(values).map(([name, text]) => ({ name, text })),
 });
 
+interface WithQuestions {
+  readonly questions: readonly Ask[];
+}
+
+/** The value of a tick box has spaces between its answers, so an answer must contain none. */
+const encodeAnswer = ({ answer }: Question): string => encodeURI(answer);
+
 /**
- * All questions about a form, one for each field at most. There are none if the person has agreed to each of them. The
- * form's field `asked` gets the value of each tick box: a code and the answers to it.
+ * Adds a field `asked` for each code among the questions, such as "FIGURE_FAR_OFF answer1 answer2". The page shows a
+ * tick box for each of these fields. A ticked box sends the same value in the field `agreed`.
+ */
+function addTickBoxes(form: FormData, questions: readonly Question[]): void {
+  const questionsByCode = groupBy(questions, ({ code }) => code);
+  for (const [code, group] of questionsByCode) form.append('asked', [code, ...group.map(encodeAnswer)].join(' '));
+}
+
+function hasAgreedToAll(form: FormData, questions: readonly Question[]): boolean {
+  const agreedAnswers = form.getAll('agreed').flatMap((value) => (value as string).split(' '));
+  return questions.map(encodeAnswer).every((answer) => agreedAnswers.includes(answer));
+}
+
+/**
+ * Returns the questions about a form, one for each field at most, or none if the person has agreed to all of them. It
+ * also changes the form, so that the page can show it again with the tick boxes.
+ * @param aboutRepeat the general question whether the same form was sent before
  */
 export async function findOpenQuestions(
-  declaration: { readonly questions: readonly Ask[] },
+  declaration: WithQuestions,
   form: FormData,
   visit: MemberVisit,
   aboutRepeat: readonly Question[] = [],
 ): Promise<Question[]> {
-  const own = await flatMapAsync(declaration.questions, async (ask) => ask(form, visit));
-  // A form's own question about a repeat can name the earlier entry.
-  const repeats = own.some(({ code }) => code.startsWith('REPEATED_')) ? [] : aboutRepeat;
-  const questions = uniqBy(
-    [...own, ...repeats, ...questionsAboutFigures(form, visit.format)],
-    ({ path, code }) => path ?? code,
-  );
-  const agreed = form.getAll('agreed').flatMap((value) => (value as string).split(' '));
-  const toWord = ({ answer }: Question) => encodeURI(answer);
-  for (const [code, all] of groupBy(questions, (one) => one.code))
-    form.append('asked', [code, ...all.map(toWord)].join(' '));
-  return questions.every((one) => agreed.includes(toWord(one))) ? [] : questions;
+  const declared = await flatMapAsync(declaration.questions, async (ask) => ask(form, visit));
+  // A form's own question about a repeat can name the earlier entry, so it replaces the general one.
+  const repeats = declared.some(({ code }) => code.startsWith('REPEATED_')) ? [] : aboutRepeat;
+  const aboutFigures = questionsAboutFigures(form, visit.format);
+  const questions = uniqBy([...declared, ...repeats, ...aboutFigures], ({ path, code }) => path ?? code);
+  // The page writes the expected figures anew, and the API has no use for them.
+  form.delete('expected');
+  addTickBoxes(form, questions);
+  return hasAgreedToAll(form, questions) ? [] : questions;
 }

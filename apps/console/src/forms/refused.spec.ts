@@ -15,7 +15,7 @@ it('A refused form is shown again with its values, and other forms on the page s
     });
   const visit = { refused: { form, reasons: [] } } as unknown as Visit;
   const page = renderToString(h(VisitContext.Provider, { value: visit, children: ['one', 'two'].map(count) }));
-  expect(page.split('</form>').map((one) => one.includes('value="12"'))).toEqual([true, false, false]);
+  expect(page.split('</form>').map((html) => html.includes('value="12"'))).toEqual([true, false, false]);
 });
 
 it.each([

@@ -27,7 +27,7 @@ it('A selected row can be a single value, such as an id', () => {
   const form = new FormData();
   form.append('idempotencyKey', 'key');
   for (const place of [0, 1]) form.append(`each.enterpriseIds.${place}.`, `=firm_${place}`);
-  expect(splitIntoRequests(form).map((one) => Object.fromEntries(one))).toEqual([
+  expect(splitIntoRequests(form).map((request) => Object.fromEntries(request))).toEqual([
     { idempotencyKey: 'key-0', 'enterpriseIds.0': 'firm_0', 'enterpriseIds.1': 'firm_1' },
   ]);
 });
@@ -43,7 +43,7 @@ it('Rows that are packed as JSON into several fields are sent as one list', () =
   form.append('sector', 'Oil');
   form.append('packed.members', JSON.stringify([{ name: 'Abay', phones: ['+251911000101', '+251911000102'] }]));
   form.append('packed.members', JSON.stringify([{ name: 'Adey' }]));
-  expect(splitIntoRequests(form).map((one) => [...one])).toEqual([
+  expect(splitIntoRequests(form).map((request) => [...request])).toEqual([
     [
       ['sector', 'Oil'],
       ['members.0.name', 'Abay'],

@@ -29,6 +29,7 @@ type Packed = Readonly<Record<string, string | readonly string[]>>;
 interface Row {
   readonly list: string;
   readonly fields: readonly Field[];
+  /** The fields that its choice adds. It is absent if the row is not chosen. */
   readonly choice?: readonly Field[];
 }
 
@@ -45,20 +46,28 @@ export function splitIntoRequests(sent: FormData): FormData[] {
   for (const [name, value] of fieldsAfter('else.', form)) if (!readText(form, name).trim()) form.set(name, value);
   const { rows, shared } = findRows(form);
   if (rows.length === 0) return [form];
-  const singleRows = rows.filter(({ list, fields, choice }) => list === '' && (choice ?? fields.some(isQuantity)));
-  const requests =
-    singleRows.length > 0
-      ? singleRows.map(({ fields, choice = [] }) => [...fields, ...choice, ...shared])
-      : batchChosen(rows, form.has('isOneRequest') ? rows.length : batchSize).map((batch) => [...shared, ...batch]);
+  const requests = groupIntoRequests(rows, shared, form.has('isOneRequest') ? rows.length : batchSize);
   const key = readText(form, 'idempotencyKey');
-  return requests.map((fields, place) => {
+  return requests.map((fields, index) => {
     const request = toForm(fields);
     // Without a key the API refuses the request. A made-up one would be the same for every such form.
-    request.set('idempotencyKey', key && `${key}-${place}`);
+    request.set('idempotencyKey', key && `${key}-${index}`);
     return request;
   });
 }
 
+/** Returns the fields of each request. Every request also has the `shared` fields, which stand outside the rows. */
+function groupIntoRequests(rows: readonly Row[], shared: readonly Field[], rowsPerRequest: number): Field[][] {
+  const singleRows = rows.filter(isSentAlone);
+  if (singleRows.length > 0) return singleRows.map(({ fields, choice = [] }) => [...fields, ...choice, ...shared]);
+  return batchChosen(rows, rowsPerRequest).map((batch) => [...shared, ...batch]);
+}
+
+/** A row outside of any list is a request of its own, if it is chosen or has a quantity. */
+const isSentAlone = ({ list, fields, choice }: Row): boolean =>
+  list === '' && (choice !== undefined || fields.some(isQuantity));
+
+/** Replaces the ticks of a list with all its values, if "Select all" was ticked. It changes the given form. */
 export function withAllSelected(form: FormData): FormData {
   for (const [name, values] of fieldsAfter('all.', form)) {
     form.delete(name);
@@ -77,6 +86,7 @@ export function toForm(fields: readonly Field[]): FormData {
 export const fieldsAfter = (prefix: string, form: FormData): Field[] =>
   [...form].filter(([name]) => name.startsWith(prefix)).map(([name, value]) => [name.slice(prefix.length), value]);
 
+/** Turns the JSON in `packed.members` into fields such as `members.0.name`. */
 function unpack(form: FormData): FormData {
   const lists = new Set(fieldsAfter('packed.', form).map(([list]) => list));
   if (lists.size === 0) return form;
@@ -90,13 +100,17 @@ function unpack(form: FormData): FormData {
   return whole;
 }
 
-/** The rows, and the fields outside of them. */
+/** Matches a name such as `each.payments.3.amount`, and captures the list, the row's number and the field. */
+const fieldOfRow = /^each\.([\w.]*?)\.(\d+)\.(.*)$/;
+
+/** Separates the rows from the fields outside of them. */
 function findRows(form: FormData): { readonly rows: readonly Row[]; readonly shared: readonly Field[] } {
   const rows = new Map<string, Row>();
   const shared: Field[] = [];
-  for (const [place, [sentName, value]] of [...form].entries()) {
-    const name = sentName.replace(/^(each\.\w*)\.\*\.$/, `$1.${place}.`);
-    const [, list = '', number, field = ''] = /^each\.([\w.]*?)\.(\d+)\.(.*)$/.exec(name) ?? [];
+  for (const [index, [sentName, value]] of [...form].entries()) {
+    // A row with `*` in place of a number is numbered by its position in the form.
+    const name = sentName.replace(/^(each\.\w*)\.\*\.$/, `$1.${index}.`);
+    const [, list = '', number, field = ''] = fieldOfRow.exec(name) ?? [];
     if (number === undefined) {
       shared.push([name, value]);
       continue;
@@ -114,8 +128,8 @@ const isQuantity = ([name, value]: Field): boolean => name.endsWith('.value') &&
 /** The fields of the chosen rows, numbered anew in each batch. There is always one batch. */
 function batchChosen(rows: readonly Row[], size: number): Field[][] {
   const chosen = rows.filter(({ choice }) => choice);
-  return chosen.length === 0 ? [[]] : chunk(chosen, size).map((batch) => batch.flatMap(nameByPlace));
+  return chosen.length === 0 ? [[]] : chunk(chosen, size).map((batch) => batch.flatMap(numberRowFields));
 }
 
-const nameByPlace = ({ list, fields, choice = [] }: Row, place: number): Field[] =>
-  [...fields, ...choice].map(([name, value]) => [name === '' ? `${list}.${place}` : `${list}.${place}.${name}`, value]);
+const numberRowFields = ({ list, fields, choice = [] }: Row, index: number): Field[] =>
+  [...fields, ...choice].map(([name, value]) => [name === '' ? `${list}.${index}` : `${list}.${index}.${name}`, value]);

@@ -5,7 +5,7 @@ import type { FirstValue } from './first-values';
 /** The beginning of the names in a row, such as `lines.3.`. Undefined for a field outside of rows. */
 export const findRow = (name: string): string | undefined => /^.*?\.\d+\./.exec(name)?.[0];
 
-/** A currency or a unit is the same in many rows. */
+/** Hidden fields identify a row, except for a currency or a unit, which is the same in many rows. */
 const tellsRowsApart = ({ kind, name }: FirstValue): boolean => kind === 'hidden' && !/\.(currency|unit)$/.test(name);
 
 export interface Row {
@@ -21,16 +21,21 @@ export function listRows(values: readonly FirstValue[]): Map<string, Row> {
   const counts = new Map<string, number>();
   for (const [row, fields] of groupBy(values, ({ name }) => findRow(name) ?? '')) {
     if (!row) continue;
-    const naming = fields.filter(tellsRowsApart).map(({ name, value }) => [name.slice(row.length), value]);
-    const about = JSON.stringify([row.replace(/\d+\.$/, ''), naming]);
-    const place = counts.get(about) ?? 0;
-    counts.set(about, place + 1);
-    rows.set(row, { key: `${about} ${place}`, isNamed: naming.length > 0 });
+    const identifyingValues = fields.filter(tellsRowsApart).map(({ name, value }) => [name.slice(row.length), value]);
+    const listName = row.replace(/\d+\.$/, '');
+    const identity = JSON.stringify([listName, identifyingValues]);
+    // Rows with the same identity are told apart by their order.
+    const occurrence = counts.get(identity) ?? 0;
+    counts.set(identity, occurrence + 1);
+    rows.set(row, { key: `${identity} ${occurrence}`, isNamed: identifyingValues.length > 0 });
   }
   return rows;
 }
 
-/** Gives a field's present name for its earlier one, or undefined if its row is gone. */
+/**
+ * Returns a function that gives a field's present name, or undefined if its row is gone. If an earlier row was removed,
+ * `lines.3.price` becomes `lines.2.price`.
+ */
 export function followRows(
   first: readonly FirstValue[],
   present: readonly FirstValue[],

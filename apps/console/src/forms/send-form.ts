@@ -63,17 +63,25 @@ export async function sendForm(sender: Sender, form: FormData, declaration: Form
 /** Takes the step of a `FollowUpButton`. The form itself is saved, so nothing is refused any more. */
 async function sendFollowUp(sender: Sender, form: FormData): Promise<Outcome> {
   const { t, format } = sender.member;
-  const next = toForm(Object.entries(parsedField(form.get('followUp'))).map(([name, value]) => [name, String(value)]));
+  const fields = Object.entries(parsedField(form.get('followUp')));
+  const next = toForm(fields.map(([name, value]) => [name, String(value)]));
   next.set('idempotencyKey', `${readText(form, 'idempotencyKey')}-next`);
   const declaration = findDeclaration(sender, next);
   const sent: Outcome = declaration ? await sendForm(sender, next, declaration) : { reasons: [] };
-  const why = sent.reasons.map((reason) => format.refusal(reason)).join(' ');
-  if (why) form.set('notice.done', t('frame.followUpRefused', { why }));
-  else for (const name of ['do', 'then', 'notice.done']) if (next.has(name)) form.set(name, readText(next, name));
+  const refusalText = sent.reasons.map((reason) => format.refusal(reason)).join(' ');
+  if (refusalText) {
+    form.set('notice.done', t('frame.followUpRefused', { why: refusalText }));
+  } else {
+    // The follow-up decides which page comes next, and what it says.
+    for (const name of ['do', 'then', 'notice.done']) if (next.has(name)) form.set(name, readText(next, name));
+  }
   return { ...sent, reasons: [] };
 }
 
-/** Puts the id of what was created into the fields `then` and `followUp`. A page with parameters also gets the counts of a list. */
+/**
+ * Puts the id of what was created into the fields `then` and `followUp`. If the next page's address has parameters, it
+ * also gets the numbers of members that an imported list added and changed.
+ */
 function completeNextPage(form: FormData, { createdId, listed }: Sent): void {
   for (const name of ['then', 'followUp'])
     if (createdId && form.has(name)) form.set(name, readText(form, name).replace('{id}', createdId));
@@ -83,6 +91,7 @@ function completeNextPage(form: FormData, { createdId, listed }: Sent): void {
 
 /** What a refused row is about: the field `about` if there is one, or else the row's reference or name. */
 function nameRow(request: FormData, { path }: Refusal): string | undefined {
+  // The row of the path `payments.3.amount` is `payments.3`.
   const row = /^\w+\.\d+/.exec(path ?? '')?.[0] ?? '';
   const about = request.get('about') ?? request.get(`${row}.reference`) ?? request.get(`${row}.name`);
   return (about as string | null) ?? undefined;

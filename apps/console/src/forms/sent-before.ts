@@ -16,7 +16,9 @@ const shortHash = (value: unknown): string => hash('sha256', JSON.stringify(valu
 
 /** What a form enters, and which sending of it this is. */
 export interface Sending {
+  /** A hash of the person and of what they entered. */
   readonly entry: string;
+  /** A hash of the form's idempotency key. */
   readonly key: string;
 }
 
@@ -27,14 +29,15 @@ export function identifySending(form: FormData, { who }: MemberVisit): Sending {
 }
 
 export function readSentBefore({ headers }: Request): Sending[] {
+  // The cookie has `<entry>-<key>` for each sending, and each hash has twelve characters.
   const remembered = readCookie(headers, 'sent')?.match(/\w{12}-\w{12}/g) ?? [];
   return remembered.map((text) => ({ entry: text.slice(0, 12), key: text.slice(13) }));
 }
 
 /** A form with the same key is a retry, which the API records only once. */
 export function askAboutRepeat({ entry, key }: Sending, sentBefore: readonly Sending[]): Question[] {
-  const same = sentBefore.filter((earlier) => earlier.entry === entry);
-  const isRepeated = same.length > 0 && same.every((earlier) => earlier.key !== key);
+  const withSameEntry = sentBefore.filter((earlier) => earlier.entry === entry);
+  const isRepeated = withSameEntry.length > 0 && withSameEntry.every((earlier) => earlier.key !== key);
   return isRepeated ? [question('REPEATED_FORM', entry, {})] : [];
 }
 
