@@ -1,2 +1,2 @@
-/** The hours from which to choose when messages come. Nothing is sent at night. */
+/** The hours at which a person can have messages sent, 7:00 to 20:00, with their labels. Nothing is sent at night. */
 export const hours = Array.from({ length: 14 }, (_, index) => [index + 7, `${index + 7}:00`] as const);

@@ -1,7 +1,7 @@
 // Writes the messages that people get.
 import { mapValues } from 'es-toolkit';
 import { oneLine } from '@jointly/kernel';
-import { translatorFor, type Key, type Values } from '@jointly/languages';
+import { translatorFor, type Key, type Translate, type Values } from '@jointly/languages';
 import type { Asker, MessageInput, BidReminderParts, CodeParts } from '@jointly/console-contract';
 import { textMessage, type Letter } from '@jointly/messages';
 import { graphql } from '../api/graphql';
@@ -41,12 +41,17 @@ const withoutAmounts: Partial<Record<Key, Key>> = {
   'task.payCost': 'message.payCostTask',
 };
 
+function avoidAmounts(t: Translate): Translate {
+  const translate = (key: Key, values?: Values) => t(withoutAmounts[key] ?? key, values);
+  return Object.assign(translate, t);
+}
+
 /** The message for the person on whose behalf `server` asks; undefined if there is nothing to tell them any more. */
 export async function messageOf(server: Asker, input: MessageInput): Promise<Letter | undefined> {
   const t = translatorFor(input.language);
   const visit = {
     address: new URL(input.origin),
-    t: input.withAmounts ? t : Object.assign((key: Key, values?: Values) => t(withoutAmounts[key] ?? key, values), t),
+    t: input.withAmounts ? t : avoidAmounts(t),
     format: new Formatter(t, 'UTC', server.now),
   };
   const member = await loadMember({ ...server, readList: refuseList }, visit, input.association);
@@ -75,14 +80,14 @@ const withoutLineBreaks = <Parts extends Readonly<Record<string, string>>>(parts
   mapValues(parts, oneLine) as Parts;
 
 /** The message with a code to sign in. */
-export function codeMessage(requestedLanguage: string, given: CodeParts): Letter {
-  const parts = withoutLineBreaks(given);
+export function codeMessage(requestedLanguage: string, rawParts: CodeParts): Letter {
+  const parts = withoutLineBreaks(rawParts);
   const { person, association, code, link } = parts;
   const t = translatorFor(requestedLanguage);
   const hello = t('message.hello', { person });
   const codeText = t('message.code.text', { association, code });
   // The browser that asked for the code remembers the next page, so a text message can leave it out.
-  const shortLink = link.split('?')[0]!;
+  const shortLink = link.replace(/\?.*/s, '');
   return {
     type: 'sign_in.code',
     language: t.language,
@@ -97,23 +102,29 @@ export function codeMessage(requestedLanguage: string, given: CodeParts): Letter
 }
 
 const bidTexts = {
-  reminder: ['message.bid.reminder', 'tender.reminderMessage'],
-  moved: ['message.bid.moved', 'tender.move.message'],
-  restored: ['message.bid.again', 'tender.restored.message'],
+  reminder: { subject: 'message.bid.reminder', text: 'tender.reminderMessage' },
+  moved: { subject: 'message.bid.moved', text: 'tender.move.message' },
+  restored: { subject: 'message.bid.again', text: 'tender.restored.message' },
 } as const;
+
+function findReminderCause({ restoredAt, movedAt }: BidReminderParts): keyof typeof bidTexts {
+  if (restoredAt) return 'restored';
+  return movedAt ? 'moved' : 'reminder';
+}
 
 /**
  * Tells a supplier the deadline for bids, or asks it to bid again after a restore. The message has no link: two
  * people each sent the supplier one half of it, and no message may have both.
  */
-export function bidReminder(requestedLanguage: string, given: BidReminderParts): Letter {
-  const parts = withoutLineBreaks(given);
+export function bidReminder(requestedLanguage: string, rawParts: BidReminderParts): Letter {
+  const parts = withoutLineBreaks(rawParts);
   const t = translatorFor(requestedLanguage);
   const { association, title, closesAt, timeZone } = parts;
   const format = new Formatter(t, timeZone, closesAt);
   const time = format.dayAndTime(closesAt);
-  const cause = (parts.restoredAt && 'restored') || (parts.movedAt && 'moved') || 'reminder';
-  const [subject = '', text = ''] = bidTexts[cause].map((key) => t(key, { association, title, time }));
+  const cause = findReminderCause(parts);
+  const subject = t(bidTexts[cause].subject, { association, title, time });
+  const text = t(bidTexts[cause].text, { association, title, time });
   return {
     type: `bids.${cause}`,
     language: t.language,

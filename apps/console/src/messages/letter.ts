@@ -1,6 +1,6 @@
 // Joins what a person is told into a mail and into a text message.
 import type { MessageInput } from '@jointly/console-contract';
-import { oneLine } from '@jointly/kernel';
+import { oneLine, orThrow } from '@jointly/kernel';
 import { textMessage, type Letter } from '@jointly/messages';
 import type { MemberVisit } from '../visit';
 
@@ -34,29 +34,36 @@ export const withPrefix = (prefix: string, paragraph: Paragraph): Paragraph => (
 /** The most things that a mail spells out. */
 const mostInMail = 20;
 
-export function writeLetter(visit: MemberVisit, all: readonly Paragraph[], input: MessageInput): Letter {
+/** Writes the same paragraphs as a mail (`subject` and `text`) and as a text message (`short`). */
+export function writeLetter(visit: MemberVisit, topics: readonly Paragraph[], input: MessageInput): Letter {
   const { t, who } = visit;
   const { origin, to, stop, shortLink } = input;
   const person = oneLine(who.me?.person?.name ?? '');
   const association = oneLine(who.association?.name ?? '');
   const linkTo = (href: string): string => `${origin}${href}${href.includes('?') ? '&' : '?'}to=${to}`;
-  const paragraphs = all.map((one) => withMember(visit, one));
+  const paragraphs = topics.map((paragraph) => withMember(visit, paragraph));
   const shown = paragraphs.slice(0, mostInMail);
+  const omittedCount = paragraphs.length - shown.length;
   const texts = shown.map(({ sentences, details = [] }) => joinSentences([...sentences, ...details]));
-  const [{ headline, href }] = all as [Paragraph];
-  const link = linkTo(all.every((one) => one.href === href) ? href : visit.linkTo());
+  const textsWithLinks = shown.map((paragraph, index) => {
+    // Neighbouring paragraphs about the same page share its link, which follows the last of them.
+    const sharesNextLink = paragraph.href === shown[index + 1]?.href;
+    return sharesNextLink ? texts[index] : `${texts[index]}\n${linkTo(paragraph.href)}`;
+  });
+  const { headline, href } = orThrow(topics[0], 'the first paragraph of a message');
+  const isAboutOnePage = topics.every((paragraph) => paragraph.href === href);
+  const link = linkTo(isAboutOnePage ? href : visit.linkTo());
   const body = [
     t('message.greeting', { person }),
-    // Paragraphs about the same page share its link.
-    ...shown.map((one, at) => (one.href === shown[at + 1]?.href ? texts[at] : `${texts[at]}\n${linkTo(one.href)}`)),
-    all.length > shown.length && t('message.more', { count: all.length - shown.length }),
+    ...textsWithLinks,
+    omittedCount > 0 && t('message.more', { count: omittedCount }),
     association,
     `-- \n${t('message.unsubscribe')}\n${stop}`,
   ];
   return {
     type: 'tasks.waiting',
     language: t.language,
-    subject: oneLine(t('message.subject', { association, headline, more: all.length - 1 })),
+    subject: oneLine(t('message.subject', { association, headline, more: topics.length - 1 })),
     text: body.filter(Boolean).join('\n\n'),
     short: textMessage(listWordings(visit, paragraphs, association, person), `\n${shortLink}`),
     parts: { person, association, tasks: texts.join('\n'), link, stop },
@@ -71,17 +78,26 @@ function withMember({ t, who }: MemberVisit, paragraph: Paragraph): Paragraph {
 }
 
 /** The wordings of a text message, from the fullest to the shortest. */
-function listWordings({ t }: MemberVisit, all: readonly Paragraph[], association: string, person: string): string[] {
+function listWordings(
+  { t }: MemberVisit,
+  paragraphs: readonly Paragraph[],
+  association: string,
+  person: string,
+): string[] {
   const hello = t('message.hello', { person });
   const brief = ({ headline }: Paragraph): string => withFullStop(headline);
   // To shorten the text, paragraphs shrink to their headlines, the last ones first. Then the last headlines are
   // replaced by their number.
-  const counts = [5, 4, 3, 2, 1].filter((count) => count <= all.length);
-  const more = (count: number) => count < all.length && t('message.more', { count: all.length - count });
-  const inFull = (count: number) => all.flatMap((one, at) => (at < count ? one.sentences : [brief(one)]));
-  const asHeadlines = (count: number) => [...all.slice(0, count).map(brief), more(count)];
+  const counts = [5, 4, 3, 2, 1].filter((count) => count <= paragraphs.length);
+  const countRest = (count: number) =>
+    count < paragraphs.length && t('message.more', { count: paragraphs.length - count });
+  const inFull = (count: number) => [
+    ...paragraphs.slice(0, count).flatMap(({ sentences }) => sentences),
+    ...paragraphs.slice(count).map(brief),
+  ];
+  const asHeadlines = (count: number) => [...paragraphs.slice(0, count).map(brief), countRest(count)];
   const bodies = [
-    all.flatMap(({ sentences, details = [] }) => [...sentences, ...details]),
+    paragraphs.flatMap(({ sentences, details = [] }) => [...sentences, ...details]),
     ...counts.map(inFull),
     ...counts.map(asHeadlines),
   ];

@@ -16,13 +16,16 @@ const pages: Readonly<Record<string, string>> = {
   mark: 'marks',
 };
 
+/** An id begins with its kind: that of "round_7f3a" is "round". */
+const getIdPrefix = (id: string): string => id.replace(/_.*/s, '');
+
 /**
  * The page of a piece of news: the invoice if it has a number, its joint action, or else the member's account.
  */
 function getPagePath({ subjectId: id, number, became }: News): string[] {
   if (became === 'USE_ENTERED') return ['equipment', id, 'uses'];
   if (number) return ['invoices', id];
-  const page = pages[id.split('_')[0]!];
+  const page = pages[getIdPrefix(id)];
   return page ? [page, id] : ['money'];
 }
 
@@ -30,26 +33,27 @@ function getPagePath({ subjectId: id, number, became }: News): string[] {
 export function newsAndTasks(visit: MemberVisit, input: MessageInput, tasks: readonly Paragraph[]): Paragraph[] {
   const otherTasks = new Set(tasks);
   const newsParagraphs = input.news.map((news): Paragraph => {
-    const paragraph = newsInWords(visit, news);
+    const paragraph = writeNews(visit, news);
     const isItsBill = ({ bill, enterpriseId }: Paragraph): boolean =>
       news.became === 'INVOICE' && bill?.title === news.title && enterpriseId === news.enterpriseId;
     const [task, ...others] = [...otherTasks].filter(isItsBill);
     // If several bills have the invoice's title, it is unclear which one belongs to it, and none is joined.
-    if (task && others.length === 0) {
+    if (task?.bill && others.length === 0) {
       otherTasks.delete(task);
-      return { ...task, headline: paragraph.headline, sentences: [...paragraph.sentences, ...task.bill!.afterInvoice] };
+      return { ...task, headline: paragraph.headline, sentences: [...paragraph.sentences, ...task.bill.afterInvoice] };
     }
-    const { sentences = [], details = [] } = moreAbout(visit, news, input.withAmounts);
+    const { sentences = [], details = [] } = writeParticulars(visit, news, input.withAmounts);
     return { ...paragraph, sentences: [...paragraph.sentences, ...sentences], details };
   });
   return [...newsParagraphs, ...otherTasks];
 }
 
-function newsInWords({ t, format, linkAs }: MemberVisit, news: News): Paragraph {
+function writeNews({ t, format, linkAs }: MemberVisit, news: News): Paragraph {
   const { subjectId, enterpriseId, title, at, dueAt, number = '' } = news;
-  const became = news.became === 'GOES_AHEAD' && /^(purchase|round)_/.test(subjectId) ? 'ORDERED' : news.became;
+  const isPurchaseOrRound = /^(purchase|round)_/.test(subjectId);
+  const became = news.became === 'GOES_AHEAD' && isPurchaseOrRound ? 'ORDERED' : news.became;
   // The id of a credit says whether it is a dividend or a refund.
-  const kind = subjectId.split('_')[0]!;
+  const kind = getIdPrefix(subjectId);
   const values = { kind, title, number, day: at ? format.day(at) : '', lastDay: dueAt ? format.lastDay(dueAt) : '' };
   return {
     headline: t(`message.news.${became}.subject`, values),
@@ -59,27 +63,55 @@ function newsInWords({ t, format, linkAs }: MemberVisit, news: News): Paragraph 
   };
 }
 
-function moreAbout({ t, format }: MemberVisit, news: News, withAmounts: boolean): Partial<Paragraph> {
-  const { became, amount, place, dueAt, cuts = [] } = news;
-  const sum = withAmounts && amount && t('message.amount', { amount: format.money(amount) });
-  const describeLines = (key: 'message.cut' | 'message.took'): string[] =>
-    (withAmounts ? cuts : []).map(({ name, ordered, gets }) =>
-      t(key, { name, ordered: format.quantity(ordered), gets: format.quantity(gets) }),
-    );
+/** Says for each article what the member ordered, and what it gets or took. */
+const describeQuantities = ({ t, format }: MemberVisit, { cuts = [] }: News, key: 'message.cut' | 'message.took') =>
+  cuts.map(({ name, ordered, gets }) =>
+    t(key, { name, ordered: format.quantity(ordered), gets: format.quantity(gets) }),
+  );
+
+/** Says for each line of a basket how newer prices have changed it. */
+const describePriceChanges = ({ t, format }: MemberVisit, { repriced }: News): string[] =>
+  (repriced ?? []).map(({ outcome, before, after }) =>
+    t(`message.repriced.${outcome}`, {
+      name: before.name,
+      newName: after.name,
+      before: `${format.exact(priced(before.price))} ${before.price.currency}`,
+      after: `${format.exact(priced(after.price))} ${after.price.currency}`,
+      isSamePrice: String(Number(after.price.amount) === Number(before.price.amount)),
+    }),
+  );
+
+function describePhoneOrder({ t, format }: MemberVisit, { goods, amount }: News): Partial<Paragraph> {
+  const lines = (goods ?? []).map(({ name, quantity }) => `${name}: ${format.quantity(quantity)}`);
+  return {
+    sentences: [amount && t('message.payAtMost', { amount: format.money(amount) })],
+    details: [withFullStop(lines.join('; ') || t('round.answer.EMPTY'))],
+  };
+}
+
+/** News about a run or a use of equipment has its start in `at`, and its end in `dueAt`. */
+const writeStartAndEnd = ({ format }: MemberVisit, { at, dueAt }: News) => ({
+  start: at ? format.dayAndTime(at) : '',
+  end: dueAt ? format.dayAndTime(dueAt) : '',
+});
+
+/** Writes what follows the first sentence of a piece of news. `withAmounts` also allows quantities and prices. */
+function writeParticulars(visit: MemberVisit, news: News, withAmounts: boolean): Partial<Paragraph> {
+  const { t, format } = visit;
+  const { became, amount, place, dueAt } = news;
+  const amountSentence = withAmounts && amount && t('message.amount', { amount: format.money(amount) });
+  const describeLines = (key: 'message.cut' | 'message.took') =>
+    withAmounts ? describeQuantities(visit, news, key) : [];
   switch (became) {
     case 'ARRIVED':
       return {
         sentences: [place ? withFullStop(t('message.collectAt', { place })) : t('message.collectUnknown')],
         details: describeLines('message.cut'),
       };
-    case 'RUN_MOVED': {
-      const [start = '', end = ''] = [news.at, dueAt].map((at) => (at ? format.dayAndTime(at) : ''));
-      return { sentences: [withFullStop(t('message.runMoved', { start, end }))] };
-    }
-    case 'USE_ENTERED': {
-      const [start = '', end = ''] = [news.at, dueAt].map((at) => (at ? format.dayAndTime(at) : ''));
-      return { details: [withFullStop(t('message.useEntered', { start, end }))] };
-    }
+    case 'RUN_MOVED':
+      return { sentences: [withFullStop(t('message.runMoved', writeStartAndEnd(visit, news)))] };
+    case 'USE_ENTERED':
+      return { details: [withFullStop(t('message.useEntered', writeStartAndEnd(visit, news)))] };
     case 'TOOK': {
       const [first, ...others] = describeLines('message.took');
       return { sentences: [first], details: [...others, t('message.disputeTaken')] };
@@ -89,27 +121,14 @@ function moreAbout({ t, format }: MemberVisit, news: News, withAmounts: boolean)
       const others = lines.length > 1 && t('message.otherCuts', { count: lines.length - 1 });
       return { sentences: [lines[0], others], details: [t('message.payForLess')] };
     }
-    case 'PHONE_ORDER': {
-      const goods = (news.goods ?? []).map(({ name, quantity }) => `${name}: ${format.quantity(quantity)}`);
-      const most = amount && t('message.payAtMost', { amount: format.money(amount) });
-      return withAmounts
-        ? { sentences: [most], details: [withFullStop(goods.join('; ') || t('round.answer.EMPTY'))] }
-        : {};
-    }
+    case 'PHONE_ORDER':
+      return withAmounts ? describePhoneOrder(visit, news) : {};
     case 'PLACE_CHANGED':
       return { sentences: [place && withFullStop(t('message.collectAt', { place }))] };
     case 'PLACE_REMOVED':
       return { sentences: [place && t('message.placeRemoved', { place })] };
     case 'PRICES_CHANGED': {
-      const [first, ...others] = (withAmounts ? (news.repriced ?? []) : []).map(({ outcome, before, after }) =>
-        t(`message.repriced.${outcome}`, {
-          name: before.name,
-          newName: after.name,
-          before: `${format.exact(priced(before.price))} ${before.price.currency}`,
-          after: `${format.exact(priced(after.price))} ${after.price.currency}`,
-          isSamePrice: String(Number(after.price.amount) === Number(before.price.amount)),
-        }),
-      );
+      const [first, ...others] = withAmounts ? describePriceChanges(visit, news) : [];
       return { sentences: [first], details: others };
     }
     case 'COLLECTION_CHANGED': {
@@ -121,14 +140,22 @@ function moreAbout({ t, format }: MemberVisit, news: News, withAmounts: boolean)
     case 'SALES_RULE_EDITED':
       return { details: news.wording ? [t('message.newWording', { wording: news.wording })] : [] };
     case 'NOTICE_DISMISSED':
-      return { sentences: [sum, news.wording && withFullStop(t('message.dismissalReason', { reason: news.wording }))] };
+      return {
+        sentences: [
+          amountSentence,
+          news.wording && withFullStop(t('message.dismissalReason', { reason: news.wording })),
+        ],
+      };
     case 'MEETING_MOVED':
       return { sentences: [news.at && withFullStop(t('message.meetingBegins', { time: format.dayAndTime(news.at) }))] };
     case 'INVOICE':
       return {
-        sentences: [sum, dueAt ? t('message.invoiceDue', { day: format.lastDay(dueAt) }) : t('message.invoicePaid')],
+        sentences: [
+          amountSentence,
+          dueAt ? t('message.invoiceDue', { day: format.lastDay(dueAt) }) : t('message.invoicePaid'),
+        ],
       };
     default:
-      return { sentences: [sum] };
+      return { sentences: [amountSentence] };
   }
 }
