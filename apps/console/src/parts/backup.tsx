@@ -22,29 +22,29 @@ interface Props {
 export const loadBackup = async (visit: MemberVisit): Promise<Backup | null> =>
   isCoordinator(visit) ? (await visit.query(document)).serverBackup : null;
 
-const lastGood = ({ t, format }: Visit, { lastGoodAt }: Backup): string =>
+const describeLastBackup = ({ t, format }: Visit, { lastGoodAt }: Backup): string =>
   lastGoodAt ? t('backup.last', { time: format.dayAndTime(lastGoodAt) }) : t('backup.none');
 
 /** Shows nothing unless a backup failed or is overdue. */
-export function BackupWarning({ of }: Props) {
+export function BackupWarning({ of: backup }: Props) {
   const visit = useVisit();
-  if (of?.status !== 'FAILED' && of?.status !== 'OVERDUE') return null;
+  if (backup?.status !== 'FAILED' && backup?.status !== 'OVERDUE') return null;
   return (
-    <Notice tone="bad" title={visit.t(`backup.status.${of.status}`)}>
-      {lastGood(visit, of)} {visit.t('backup.tell')}
+    <Notice tone="bad" title={visit.t(`backup.status.${backup.status}`)}>
+      {describeLastBackup(visit, backup)} {visit.t('backup.tell')}
     </Notice>
   );
 }
 
-export function BackupCard({ of }: Props) {
+export function BackupCard({ of: backup }: Props) {
   const visit = useVisit();
   const { t } = visit;
-  if (!of) return null;
+  if (!backup) return null;
   const sentences = [
-    t(`backup.status.${of.status}`),
-    of.lastGoodAt && lastGood(visit, of),
-    of.lacksPapers && t('backup.lacksPapers'),
-    (of.lacksPapers || !['FINE', 'WAITING'].includes(of.status)) && t('backup.tell'),
+    t(`backup.status.${backup.status}`),
+    backup.lastGoodAt && describeLastBackup(visit, backup),
+    backup.lacksPapers && t('backup.lacksPapers'),
+    (backup.lacksPapers || !['FINE', 'WAITING'].includes(backup.status)) && t('backup.tell'),
   ];
   return <Card title={t('backup.title')} note={sentences.filter(Boolean).join(' ')} />;
 }

@@ -1,4 +1,5 @@
-// Whose book a page is about. A consortium's officers use the same pages as the association's, with their rights there.
+// Works out whose book (set of accounts) a page is about: the association's or a consortium's. A consortium's officers
+// use the same pages as the association's, with the rights that they have in the consortium.
 import type { Translate } from '@jointly/languages';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
@@ -32,6 +33,7 @@ const pagesOfBook = ['new', 'import', 'prices', 'compare'];
 /** The id of whatever belongs to a consortium ends in the consortium's id. */
 export const consortiumOf = (id: string): string | undefined => /(?:^|_)(consortium_\w{1,60})$/.exec(id)?.[1];
 
+/** Whether a path has the form `<kind>/<consortium>/<page>`, such as `purchases/consortium_1/new`. */
 const namesBook = ([kind = '', id = '', page = '']: readonly string[]): boolean =>
   kinds.includes(kind) && id === consortiumOf(id) && pagesOfBook.includes(page);
 
@@ -39,29 +41,40 @@ const namesBook = ([kind = '', id = '', page = '']: readonly string[]): boolean 
 export const withoutBook = (path: readonly string[]): readonly string[] =>
   namesBook(path) ? path.filter((_part, place) => place !== 1) : path;
 
+/** Lists the parts of the address that can be the id of a consortium, or of something that belongs to one. */
+function listIdsInAddress({ searchParams }: URL, [page = '', ...rest]: readonly string[]): (string | null)[] {
+  if (kinds.includes(page) || page === 'edit') return rest.slice(0, 1);
+  if (page === 'invoices') return [...rest, searchParams.get('action'), searchParams.get('book')];
+  return [];
+}
+
 /** The visit with the consortium that the address names, by its own id or by that of one of its joint actions. */
-export function withBookOfPage(visit: MemberVisit, [page = '', ...rest]: readonly string[]): Promise<MemberVisit> {
-  const { searchParams } = visit.address;
-  const ofInvoices = page === 'invoices' ? [...rest, searchParams.get('action'), searchParams.get('book')] : [];
-  const ids = kinds.includes(page) || page === 'edit' ? rest.slice(0, 1) : ofInvoices;
-  return withBook(visit, ids.map((id) => consortiumOf(id ?? '')).find(Boolean));
+export function withBookOfPage(visit: MemberVisit, path: readonly string[]): Promise<MemberVisit> {
+  const consortiumIds = listIdsInAddress(visit.address, path).map((id) => consortiumOf(id ?? ''));
+  return withBook(visit, consortiumIds.find(Boolean));
 }
 
 /** The visit with the person's rights in this consortium's book. Without a consortium, it stays as it is. */
 export async function withBook(visit: MemberVisit, consortiumId: string | undefined): Promise<MemberVisit> {
   const book = consortiumId && (await loadOwner(visit, consortiumId));
   if (!book) return visit;
-  const { linkTo, ...others } = visit.firm && visit.firm.id === book.enterpriseId ? asOfficer(visit) : visit;
-  const inBook = ([kind = '', ...rest]: string[]) =>
-    namesBook([kind, book.id, ...rest]) ? [kind, book.id, ...rest] : undefined;
-  return { ...others, book, t: speakingOfConsortium(visit.t), linkTo: (...path) => linkTo(...(inBook(path) ?? path)) };
+  const actsForConsortium = visit.firm && visit.firm.id === book.enterpriseId;
+  const viewer = actsForConsortium ? asOfficer(visit) : visit;
+  // Links to pages such as `purchases/new` stay within the consortium's book.
+  const linkTo = (...path: string[]): string => {
+    const [kind = '', ...rest] = path;
+    const pathInBook = [kind, book.id, ...rest];
+    return namesBook(pathInBook) ? viewer.linkTo(...pathInBook) : viewer.linkTo(...path);
+  };
+  return { ...viewer, book, t: speakingOfConsortium(visit.t), linkTo };
 }
 
 /** A text that says what the association pays or keeps has a twin, `inConsortium.<key>`, for a consortium's book. */
 export function speakingOfConsortium(t: Translate): Translate {
   const twin: Translate['optional'] = (key, values) => t.optional(`inConsortium.${key}`, values);
   const optional: Translate['optional'] = (key, values) => twin(key, values) ?? t.optional(key, values);
-  return Object.assign((...text: Parameters<Translate>) => twin(...text) ?? t(...text), t, { optional });
+  const translate = (...[key, values]: Parameters<Translate>) => twin(key, values) ?? t(key, values);
+  return Object.assign(translate, t, { optional });
 }
 
 /** Whoever acts for the consortium itself is its officer here, and no member. */
@@ -73,14 +86,14 @@ function asOfficer(visit: MemberVisit): MemberVisit {
 
 async function loadOwner({ query }: MemberVisit, id: string): Promise<BookOwner | undefined> {
   const data = await query(document, { id });
-  const found = unlessWithheld(() => data.consortium);
-  if (!found) return undefined;
-  const officers = unlessWithheld(() => found.officers) ?? [];
+  const consortium = unlessWithheld(() => data.consortium);
+  if (!consortium) return undefined;
+  const officers = unlessWithheld(() => consortium.officers) ?? [];
   return {
     id,
-    title: found.title,
-    enterpriseId: unlessWithheld(() => found.enterprise?.id),
-    roles: found.viewerRoles,
+    title: consortium.title,
+    enterpriseId: unlessWithheld(() => consortium.enterprise?.id),
+    roles: consortium.viewerRoles,
     officers: officers.flatMap(({ office, person }) => (person ? [{ ...person, office }] : [])),
   };
 }

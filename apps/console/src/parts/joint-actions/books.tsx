@@ -24,6 +24,7 @@ const document = graphql(`
   }
 `);
 
+/** Loads all consortia, each of which keeps a book of its own. */
 export const loadBooks = async (visit: MemberVisit) =>
   uses(visit, 'consortia')
     ? loadAll(async (after) => {
@@ -69,19 +70,16 @@ export function startButtons(
   const { t, linkTo, linkAs } = visit;
   const { page, text } =
     kind === 'consortia' ? ({ page: 'new', text: 'jointActions.start.consortia' } as const) : starts[kind];
-  const links = [
-    ...(isOffered ? [{ href: linkTo(kind, page), label: t(text) }] : []),
-    ...books.filter(mayStartIn).map(({ id, title }) => ({
-      href: linkAs(undefined, kind, id, page),
-      label: t('book.startFor', { action: t(text), name: title }),
-    })),
-  ];
-  return (
-    links.length > 0 &&
-    links.map(({ href, label }, place) => (
-      <LinkButton href={href} look={place === 0 ? 'primary' : undefined} icon="add">
-        {label}
-      </LinkButton>
-    ))
-  );
+  const associationLinks = isOffered ? [{ href: linkTo(kind, page), label: t(text) }] : [];
+  const consortiumLinks = books.filter(mayStartIn).map(({ id, title }) => ({
+    href: linkAs(undefined, kind, id, page),
+    label: t('book.startFor', { action: t(text), name: title }),
+  }));
+  const links = [...associationLinks, ...consortiumLinks];
+  if (links.length === 0) return false;
+  return links.map(({ href, label }, index) => (
+    <LinkButton href={href} look={index === 0 ? 'primary' : undefined} icon="add">
+      {label}
+    </LinkButton>
+  ));
 }

@@ -43,28 +43,43 @@ export const jointActionList =
     describe: (row: Row, visit: MemberVisit) => Listed,
   ) =>
   async (visit: MemberVisit) => {
-    const all = await loadAll(async (after) => (await visit.query(document, { after })).list);
+    const loaded = await loadAll(async (after) => (await visit.query(document, { after })).list);
     const books = kind === 'consortia' ? [] : await loadBooks(visit);
-    const rows = all.map((one) => describe(one, visit));
+    const rows = loaded.map((row) => describe(row, visit));
     const shown = rows.filter(({ id, isCalledOff }) => !isCalledOff || seesAsOfficer(visit, books, id));
     return listPage(visit, kind, icon, shown, books);
   };
 
-/** Those that are running come first. */
-function listPage(visit: MemberVisit, kind: Kind, icon: IconName, all: readonly Listed[], books: Books): PageContent {
+/** A longer list gets a search, filters and a choice of period. */
+const longestShortList = 8;
+
+function isOpenedInPeriod({ openedAt }: Listed, { start, end }: ReturnType<typeof readPeriod>): boolean {
+  if (!openedAt) return true;
+  if (start && openedAt < start) return false;
+  return !end || openedAt < end;
+}
+
+/** Joint actions that are running come first. */
+function listPage(
+  visit: MemberVisit,
+  kind: Kind,
+  icon: IconName,
+  actions: readonly Listed[],
+  books: Books,
+): PageContent {
   const { t, format, linkTo } = visit;
   const title = t(`navigation.to.${kind}`);
   const start = startButtons(visit, kind, books, mayPropose(visit));
-  const isLong = all.length > 8;
-  const { start: from, end: until } = readPeriod(visit);
-  const inPeriod = all.filter(
-    ({ openedAt }) => !openedAt || ((!from || openedAt >= from) && (!until || openedAt < until)),
-  );
-  const hasDays = all.some(({ openedAt }) => openedAt);
+  const isLong = actions.length > longestShortList;
+  const period = readPeriod(visit);
+  const inPeriod = actions.filter((action) => isOpenedInPeriod(action, period));
+  const running = inPeriod.filter(({ isOver }) => !isOver);
+  const ended = inPeriod.filter(({ isOver }) => isOver);
+  const hasDays = actions.some(({ openedAt }) => openedAt);
   const filters = {
     all: t('jointActions.all'),
-    running: { label: t('jointActions.running'), keeps: (one: Listed) => !one.isOver },
-    ended: { label: t('jointActions.ended'), keeps: (one: Listed) => one.isOver },
+    running: { label: t('jointActions.running'), keeps: (action: Listed) => !action.isOver },
+    ended: { label: t('jointActions.ended'), keeps: (action: Listed) => action.isOver },
   };
   return withHeader(
     { title, actions: start },
@@ -72,21 +87,21 @@ function listPage(visit: MemberVisit, kind: Kind, icon: IconName, all: readonly 
       {isLong && hasDays && <PeriodForm />}
       <Table
         name={title}
-        rows={inPeriod.sort((a, b) => Number(a.isOver) - Number(b.isOver))}
+        rows={[...running, ...ended]}
         {...(isLong && { hasSearch: true, filters })}
         download={kind === 'purchases' || kind === 'consortia' ? `actions.${kind}` : 'actions'}
         columns={{
           title: {
             label: t('common.title'),
             value: 'title',
-            href: (one) => linkTo(kind, one.id),
+            href: (action) => linkTo(kind, action.id),
             note: ({ id, dueAt }) =>
               joinWithDots(
                 whoseBook(visit, books, id),
                 dueAt && dueAt > format.now && t('common.daysLeft', { days: format.daysLeft(dueAt) }),
               ),
           },
-          supplier: all.some(({ supplier }) => supplier) && {
+          supplier: actions.some(({ supplier }) => supplier) && {
             label: t('common.supplier'),
             value: 'supplier',
           },
@@ -97,12 +112,12 @@ function listPage(visit: MemberVisit, kind: Kind, icon: IconName, all: readonly 
           stage: {
             label: t('print.columns.stage'),
             value: 'stage',
-            tone: (one) => (one.isOver ? undefined : 'good'),
+            tone: (action) => (action.isOver ? undefined : 'good'),
             place: 'key',
           },
         }}
         empty={
-          <EmptyState icon={icon} title={t(all.length > 0 ? 'table.noMatch' : 'table.empty')}>
+          <EmptyState icon={icon} title={t(actions.length > 0 ? 'table.noMatch' : 'table.empty')}>
             {t(`jointActions.about.${kind}`)}
           </EmptyState>
         }

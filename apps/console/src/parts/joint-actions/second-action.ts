@@ -25,6 +25,11 @@ const simplify = (title: string): string =>
 /** A typing mistake changes this many letters in a row at most. */
 const mostMistyped = 2;
 
+/** Shorter titles count as the same only if they are equal. */
+const shortestWithMistake = 6;
+
+const keepDigits = (text: string): string => text.replace(/\D/g, '');
+
 /** Titles with other numbers, such as "Week 12" and "Week 13", are meant to differ. */
 export function isNearlySame(title: string, otherTitle: string): boolean {
   const simple = simplify(title);
@@ -32,7 +37,8 @@ export function isNearlySame(title: string, otherTitle: string): boolean {
   const shorter = simple.length <= otherSimple.length ? simple : otherSimple;
   const longer = shorter === simple ? otherSimple : simple;
   if (shorter === longer) return true;
-  if (shorter.replace(/\D/g, '') !== longer.replace(/\D/g, '') || shorter.length < 6) return false;
+  if (keepDigits(shorter) !== keepDigits(longer) || shorter.length < shortestWithMistake) return false;
+  // The titles are compared up to their first difference, and again after the letters that may be mistyped.
   let sameAtStart = 0;
   while (shorter[sameAtStart] === longer[sameAtStart]) sameAtStart++;
   return shorter.endsWith(longer.slice(sameAtStart + mostMistyped));
@@ -42,6 +48,8 @@ export const askAboutSecondAction =
   (type: string): Ask =>
   async (form, { query }) => {
     const { jointActions } = await query(document, { type });
-    const same = jointActions?.nodes.find(({ title }) => isNearlySame(title, readText(form, 'title')));
-    return same ? [question('REPEATED_ACTION', same.id, { title: same.title }, 'title')] : [];
+    const similarAction = jointActions?.nodes.find(({ title }) => isNearlySame(title, readText(form, 'title')));
+    return similarAction
+      ? [question('REPEATED_ACTION', similarAction.id, { title: similarAction.title }, 'title')]
+      : [];
   };

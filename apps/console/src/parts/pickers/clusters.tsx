@@ -7,8 +7,8 @@ import type { Named } from './parties';
 export type Clusters = readonly Named[];
 
 /** The choice of a cluster. It is shown only if there are several. */
-export const Cluster = ({ label, of }: { readonly label?: string; readonly of: Clusters }) =>
-  of.length > 1 ? <Input name="clusterId" label={label} options={of} /> : null;
+export const Cluster = ({ label, of: clusters }: { readonly label?: string; readonly of: Clusters }) =>
+  clusters.length > 1 ? <Input name="clusterId" label={label} options={clusters} /> : null;
 
 const document = graphql(`
   query ClustersByName($after: String) {

@@ -16,8 +16,8 @@ interface FindProps {
 }
 
 /** Forms list a hundred suppliers at most. Where there are more, this finds the others by name. */
-export function FindSupplier({ of }: FindProps) {
+export function FindSupplier({ of: suppliers }: FindProps) {
   const visit = useMemberVisit();
-  if (!of || (!of.pageInfo.hasNextPage && !searchedSupplier(visit))) return null;
-  return <Search found={of.nodes.length} name={name} label={visit.t('people.suppliers.search')} />;
+  if (!suppliers || (!suppliers.pageInfo.hasNextPage && !searchedSupplier(visit))) return null;
+  return <Search found={suppliers.nodes.length} name={name} label={visit.t('people.suppliers.search')} />;
 }

@@ -19,10 +19,10 @@ const document = graphql(`
   }
 `);
 
-/** The API sorts them, with erased names last. */
-export const enterprisesByName = ({ query }: MemberVisit, which: Omit<VariablesOf<typeof document>, 'after'>) =>
+/** Loads enterprises in the order of their names, with erased names last. By default, it loads only members. */
+export const enterprisesByName = ({ query }: MemberVisit, filter: Omit<VariablesOf<typeof document>, 'after'>) =>
   loadAll(async (after) => {
-    const data = await query(document, { ...which, after });
+    const data = await query(document, { ...filter, after });
     return unlessWithheld(() => data.enterprises);
   });
 

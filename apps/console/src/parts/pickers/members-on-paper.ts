@@ -2,7 +2,7 @@ import { isCoordinator, type MemberVisit } from '../../visit';
 import { membersByName } from './members-by-name';
 import type { Named } from './parties';
 
-/** The members whose signed papers the viewer can record: for a coordinator, all but those that it acts for. */
+/** Loads the members whose signed papers the viewer can record. Only coordinators can, and not for their own firms. */
 export async function membersOnPaper(visit: MemberVisit): Promise<Named[]> {
   if (!isCoordinator(visit)) return [];
   const ownIds = new Set(visit.who.me?.enterprises.map(({ id }) => id));

@@ -53,10 +53,10 @@ export interface Named {
   readonly name: string | null;
 }
 
-/** Also former members, and enterprises that are none. */
+/** Loads all enterprises, including former members and non-members. */
 export const loadMembers = (visit: MemberVisit): Promise<Named[]> => enterprisesByName(visit, { membership: null });
 
-/** Also the suppliers that are no longer active. */
+/** Loads all suppliers, including inactive ones. */
 export const loadSuppliers = ({ query }: MemberVisit) =>
   loadAll(async (after) => (await query(suppliersDocument, { after })).suppliers);
 
@@ -67,7 +67,7 @@ export const onlyActive = <Supplier extends { readonly status: string }>(supplie
 export const loadActiveSuppliers = async (visit: MemberVisit): Promise<Named[]> =>
   onlyActive(await loadSuppliers(visit));
 
-/** Officers, also of the consortium that the page is about, and the people who act for members. */
+/** Loads the officers, including those of the page's consortium, followed by the people who act for members. */
 export async function loadPeople(visit: MemberVisit): Promise<Named[]> {
   const officers: (Named | null)[] = [...(visit.book?.officers ?? [])];
   const firms = await loadAll(async (after) => {
@@ -79,12 +79,12 @@ export async function loadPeople(visit: MemberVisit): Promise<Named[]> {
     mandates.filter((mandate) => !mandate.endedAt).map(({ person }) => person),
   );
   const { format } = visit;
-  return [officers, delegates].flatMap((all) =>
-    compact(all).sort((a, b) => format.compare(format.name(a), format.name(b))),
-  );
+  const sortByName = (people: readonly (Named | null)[]) =>
+    compact(people).sort((a, b) => format.compare(format.name(a), format.name(b)));
+  return [...sortByName(officers), ...sortByName(delegates)];
 }
 
-/** Parties of the association, by the name of the field that takes their id. */
+/** For each field that takes the id of a party, this has the function that loads the choices. */
 export const parties: Readonly<Record<string, (visit: MemberVisit) => Promise<Named[]>>> = {
   absent: loadMembers,
   buyerId: loadMembers,

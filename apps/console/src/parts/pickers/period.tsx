@@ -7,33 +7,43 @@ import { useMemberVisit, type MemberVisit } from '../../visit';
 export type UsualDays = Readonly<Partial<Record<'from' | 'until', string>>>;
 
 /** The period of an audit permit, on the pages of books and reports. An auditor's own account is not limited. */
-const findLimits = ({ address: { pathname }, sections, who }: MemberVisit) =>
-  /^\/[^/]+\/(money|print|audit)/.test(pathname) &&
-  !who.me?.enterprises.some(({ id }) => pathname.includes(id)) &&
-  sections?.[0]?.limits;
+function findLimits({ address: { pathname }, sections, who }: MemberVisit) {
+  const isBookOrReport = /^\/[^/]+\/(money|print|audit)/.test(pathname);
+  if (!isBookOrReport) return undefined;
+  const isOwnAccount = who.me?.enterprises.some(({ id }) => pathname.includes(id));
+  return isOwnAccount ? undefined : sections?.[0]?.limits;
+}
+
+/**
+ * Moves a day into the range from `first` to `last`, by taking the middle one of the three. An open start is the empty
+ * text, which sorts first. An open end is undefined, which sorts last.
+ */
+function clampDay(day: string | undefined, first: string, last: string | undefined): string {
+  const [, middle = ''] = [first, day, last].sort();
+  return middle;
+}
 
 /**
  * The two days as they were typed, and their moments. A day that can't be read has a refusal instead of a moment. Days
  * outside an audit permit are moved into it, so that a page names the days that its figures are for.
  */
-function typedPeriod(visit: MemberVisit, usual: UsualDays) {
+function readTypedPeriod(visit: MemberVisit, usual: UsualDays) {
   const { address, format } = visit;
-  const asked = Object.fromEntries(address.searchParams);
-  const typed = 'from' in asked || 'until' in asked ? asked : usual;
+  const parameters = Object.fromEntries(address.searchParams);
+  const typed = 'from' in parameters || 'until' in parameters ? parameters : usual;
   const { start, end } = findLimits(visit) || {};
   const first = start ? format.field(start) : '';
   const last = end ? format.field(lastMomentBefore(end)) : undefined;
-  // Sorting puts a missing day last.
-  const [from = '', until = ''] = [typed.from ?? '', typed.until || last].map((day) => [first, day, last].sort()[1]);
+  const from = clampDay(typed.from ?? '', first, last);
+  const until = clampDay(typed.until || last, first, last);
   return { from, until, moments: [from && format.moment(from, 'start'), until && format.moment(until, 'end')] };
 }
 
 /** The first moment of the period and the first one after it; null for a day that is missing or can't be read. */
 export function readPeriod(visit: MemberVisit, usual: UsualDays = {}) {
-  const [start = null, end = null] = typedPeriod(visit, usual).moments.map(
-    (moment) => (typeof moment === 'string' && moment) || null,
-  );
-  return { start, end };
+  const [start, end] = readTypedPeriod(visit, usual).moments;
+  const keepReadable = (moment: unknown) => (typeof moment === 'string' && moment !== '' ? moment : null);
+  return { start: keepReadable(start), end: keepReadable(end) };
 }
 
 interface PeriodFormProps extends WithChildren {
@@ -46,7 +56,7 @@ interface PeriodFormProps extends WithChildren {
 export function PeriodForm({ usual = {}, isOneDay, children }: PeriodFormProps) {
   const visit = useMemberVisit();
   const { t, address } = visit;
-  const { from, until, moments } = typedPeriod(visit, usual);
+  const { from, until, moments } = readTypedPeriod(visit, usual);
   return (
     <form class="inline no-print">
       {moments.map((moment) => typeof moment === 'object' && <Alert>{t.refusal(moment)}</Alert>)}

@@ -1,4 +1,5 @@
 // Says what one task is, and on which page it is done.
+import { orThrow } from '@jointly/kernel';
 import type { MemberVisit } from '../../visit';
 import { getQuestion } from '../approvals/proposal';
 import { folders } from '../joint-actions/folders';
@@ -38,15 +39,25 @@ const clusterTabs: Readonly<Record<string, readonly string[]>> = {
  * The texts are found by the task's mutation. What a member is asked to do is `request.<mutation>.action`, below the
  * subject's title. Any other task is called `step.<mutation>.title`, as its form is.
  */
+function chooseWords({ t }: MemberVisit, task: Waiting): TaskWords {
+  const { command, enterprise } = task;
+  const subjectName = nameSubject(task);
+  const request = enterprise ? t.optional(`request.${command}.action`) : undefined;
+  if (request) return { title: subjectName, go: request };
+  return { title: t.optional(`step.${command}.title`), as: enterprise?.name ?? subjectName };
+}
+
+/** Returns the words of a task and the path of its page, or undefined if it has no page. */
 export function describeTask(visit: MemberVisit, task: Waiting): Description | undefined {
   const { t } = visit;
-  const { command, enterprise, subject } = task;
+  const { command, subject } = task;
   if (subject?.__typename === 'AccountItem') return describeItem(visit, command, subject);
-  const name = nameSubject(task);
-  const request = { title: name, go: enterprise ? t.optional(`request.${command}.action`) : undefined };
-  const words = request.go ? request : { title: t.optional(`step.${command}.title`), as: enterprise?.name ?? name };
-  // Only a consortium's book has a subject.
-  if (command === 'closeYear') return { ...words, path: ['money', ...(name ? [subject!.id] : []), 'close-year'] };
+  const words = chooseWords(visit, task);
+  if (command === 'closeYear') {
+    // The task has a subject only if it closes the year of a consortium's book.
+    const bookPath = subject && nameSubject(task) ? [subject.id] : [];
+    return { ...words, path: ['money', ...bookPath, 'close-year'] };
+  }
   if (command === 'enterPayments')
     return {
       ...words,
@@ -69,10 +80,14 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
       return { ...words, path: ['meetings', id] };
     case 'SupplyAgreement':
       return { ...words, path: ['rounds', id] };
-    case 'Booking':
-      return { ...words, path: ['equipment', subject.asset?.id ?? '', ...(command === 'upholdUse' ? ['uses'] : [])] };
-    case 'Cluster':
-      return { ...words, path: ['clusters', id, ...(clusterTabs[command!] ?? [])] };
+    case 'Booking': {
+      const tab = command === 'upholdUse' ? ['uses'] : [];
+      return { ...words, path: ['equipment', subject.asset?.id ?? '', ...tab] };
+    }
+    case 'Cluster': {
+      const tab = command === null ? undefined : clusterTabs[command];
+      return { ...words, path: ['clusters', id, ...(tab ?? [])] };
+    }
     default: {
       const folder = folders[subject.__typename as keyof typeof folders];
       return folder && { ...words, path: [folder, id] };
@@ -86,7 +101,10 @@ function askApproval({ t }: MemberVisit, proposal: Proposal): string {
   return command ? t('approval.ask.change', { command }) : t(`approval.question.${getQuestion(proposal)}`);
 }
 
-/** An officer also sees its tasks on its own firm's home, where a debt could be taken for the firm's. */
+/**
+ * Says that the association or a consortium owes a debt. Officers also see their tasks on their own firm's home page,
+ * where the debt could otherwise be taken for the firm's.
+ */
 export const nameDebtor = ({ t, who }: MemberVisit, book?: Waiting['book']): string =>
   t('task.owedBy', { name: book?.title ?? who.association?.name ?? '' });
 
@@ -106,7 +124,9 @@ function describeItem(visit: MemberVisit, command: string | null, item: Item): D
     return { title: t('task.checkOpening'), go: t('request.openDispute.action'), path: ['money'] };
   if (command === 'reverseBatch') {
     const title = t('task.takeBack', { charge: item.purpose ?? '', member: format.name(item.party) });
-    return { title, path: ['money', 'batches', item.batch!.id, item.party!.id] };
+    const batch = orThrow(item.batch, 'the batch of a charge to take back');
+    const member = orThrow(item.party, 'the member of a charge to take back');
+    return { title, path: ['money', 'batches', batch.id, member.id] };
   }
   const amount = format.money(item.open);
   if (command !== 'enterPayments') {

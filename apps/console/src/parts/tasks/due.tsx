@@ -24,33 +24,38 @@ export const dueFields = graphql(`
 
 type WithDueSteps = ResultOf<typeof dueFields>;
 
-const listOwn = ({ who }: MemberVisit, { dueSteps }: WithDueSteps) =>
+const listViewerSteps = ({ who }: MemberVisit, { dueSteps }: WithDueSteps) =>
   dueSteps.filter(({ persons }) => persons.some((person) => isViewer(who, person)));
 
 /** The due steps that the viewer can take and that have a form among `fields`, the most urgent first. */
-export const ownSteps = <Step extends string>(visit: MemberVisit, of: WithDueSteps, fields: Record<Step, unknown>) =>
-  listOwn(visit, of).flatMap(({ command }) => (command! in fields ? [command as Step] : []));
+export function ownSteps<Step extends string>(visit: MemberVisit, action: WithDueSteps, fields: Record<Step, unknown>) {
+  const commands = listViewerSteps(visit, action).map(({ command }) => command);
+  return commands.filter((command): command is Step => command !== null && command in fields);
+}
 
 /**
- * Names the people for whom each step of others waits. If there are none, it has the text `step.<mutation>.waits`.
+ * Shows a notice for each due step that is not the viewer's, with the names of the people who can take it. If there
+ * are none, the notice has the text `step.<mutation>.waits`.
  * Payments are recorded on other pages, so a link leads there once they are the viewer's next step.
  */
-export function Waiting({ of }: { readonly of: WithDueSteps }) {
+export function Waiting({ of: action }: { readonly of: WithDueSteps }) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
-  const own = listOwn(visit, of);
-  return of.dueSteps.map((step) => {
+  const viewerSteps = listViewerSteps(visit, action);
+  return action.dueSteps.map((step) => {
     const { command, persons } = step;
     const payments = command === 'enterPayments' && describePayments(visit, step);
     const title = payments ? payments.title : t.optional(`step.${command}.title`);
-    if (payments && step === own[0])
+    if (payments && step === viewerSteps[0])
       return (
         <NextStepCard title={title} note={t(step.isPayout ? 'task.payoutsHelp' : 'step.enterPayments.help')}>
           <LinkButton href={linkTo(...payments.path)}>{title}</LinkButton>
         </NextStepCard>
       );
     const names = format.either(persons.map(format.name));
-    const text = names ? t('task.waitsFor', { step: title ?? command!, names }) : t.optional(`step.${command}.waits`);
-    return text && !own.includes(step) && <Notice tone="wait">{text}</Notice>;
+    // A step without a mutation has no title, and the text then gets no name for it.
+    const stepName = title ?? command ?? '';
+    const text = names ? t('task.waitsFor', { step: stepName, names }) : t.optional(`step.${command}.waits`);
+    return text && !viewerSteps.includes(step) && <Notice tone="wait">{text}</Notice>;
   });
 }

@@ -38,8 +38,8 @@ export function reportInWords({ t, format }: Pick<MemberVisit, 't' | 'format'>, 
 }
 
 /** The reports for the home page: those that the viewer can confirm, object to, or has half a code of. */
-export const lostPhoneToDos = (visit: MemberVisit, all: readonly Report[] | null): ToDo[] =>
-  (all ?? [])
+export const lostPhoneToDos = (visit: MemberVisit, reports: readonly Report[] | null): ToDo[] =>
+  (reports ?? [])
     .filter(({ status, mayConfirm, half }) => mayConfirm || status === 'CONFIRMED' || half)
     .map((report) => ({
       title: reportInWords(visit, report),

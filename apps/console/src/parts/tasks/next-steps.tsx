@@ -1,3 +1,4 @@
+import { orThrow } from '@jointly/kernel';
 import type { NameIn } from '@jointly/languages';
 import type { ComponentChildren, ComponentProps } from 'preact';
 import type { Mutation } from '../../api/mutations';
@@ -41,7 +42,7 @@ export function NextSteps<Step extends TitledStep>({
   const [next, ...others] = steps;
   const folded = [...others, ...also];
   const text = (step: Step, name: string) => textOf?.(step, name) ?? t.optional(`step.${step}.${name}`);
-  const formOf = (step: Step) => ({
+  const buildFormProps = (step: Step) => ({
     mutation: step,
     values,
     submit: text(step, 'submit') ?? t('common.save'),
@@ -51,13 +52,17 @@ export function NextSteps<Step extends TitledStep>({
     <>
       {next && (
         <NextStepCard title={text(next, 'title')} note={text(next, 'help')}>
-          <Form {...formOf(next)}>{fieldsOf(next)}</Form>
+          <Form {...buildFormProps(next)}>{fieldsOf(next)}</Form>
         </NextStepCard>
       )}
       {folded.length > 0 && (
         <Stack isTight>
           {folded.map((step) => (
-            <FoldedForm title={text(step, 'title')!} look="plain" {...formOf(step)}>
+            <FoldedForm
+              title={orThrow(text(step, 'title'), `the title of the step ${step}`)}
+              look="plain"
+              {...buildFormProps(step)}
+            >
               {text(step, 'help') && <small>{text(step, 'help')}</small>}
               {fieldsOf(step)}
             </FoldedForm>

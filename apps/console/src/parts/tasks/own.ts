@@ -61,37 +61,56 @@ function loadTasks(visit: MemberVisit) {
 }
 
 /** Whether a proposal is decided on a card of the tasks page. Payments and supply terms have pages of their own. */
-export const hasCard = (one: { readonly kind: string } & Parameters<typeof isSupplyTerms>[0]): boolean =>
-  one.kind !== 'PAYMENT' && !isSupplyTerms(one);
+export const hasCard = (proposal: { readonly kind: string } & Parameters<typeof isSupplyTerms>[0]): boolean =>
+  proposal.kind !== 'PAYMENT' && !isSupplyTerms(proposal);
 
 /** The approvals and other tasks on the page of tasks. */
 export async function countOfTasks(visit: MemberVisit): Promise<number> {
   const isApproval = ({ subject }: Waiting) => subject?.__typename === 'Proposal' && hasCard(subject);
-  const { waiting, toDos } = await loadOwnTasks(visit, (one) => !isApproval(one));
+  const { waiting, toDos } = await loadOwnTasks(visit, (task) => !isApproval(task));
   return waiting.filter(isApproval).length + toDos.length;
 }
 
-/** The most urgent first. `keeps` chooses among the tasks of the API, which are all in `waiting`. */
-export async function loadOwnTasks(visit: MemberVisit, keeps: (one: Waiting) => boolean = () => true) {
-  const { t, format, linkTo } = visit;
+type OwnTasks = ResultOf<typeof document>;
+
+/** A `half` of this length is a whole code, which is the viewer's own and needs no sending. */
+const wholeCodeLength = 10;
+
+/** Officers send people one half of their sign-in code each. Only the first sheet with unsent halves is a task. */
+function listCodesToSend({ t, linkTo, sentSheets }: MemberVisit, { signInSheets }: OwnTasks): ToDo[] {
+  const unsentSheet = signInSheets?.find((sheet) => {
+    if (sentSheets?.includes(markOf(sheet))) return false;
+    return sheet.codes?.some(
+      ({ half, hasSignedIn, isSent }) => half.length !== wholeCodeLength && !hasSignedIn && !isSent,
+    );
+  });
+  if (!unsentSheet?.expiresAt) return [];
+  return [{ href: linkTo('people', 'codes'), icon: 'phone', title: t('tasks.sendCodes'), due: unsentSheet.expiresAt }];
+}
+
+function listCodesToRenew({ t, format, linkTo }: MemberVisit, { expiredSignInCodes }: OwnTasks): ToDo[] {
+  const { expiredAt, persons = [] } = expiredSignInCodes ?? {};
+  if (!expiredAt || persons.length === 0) return [];
+  const expiredLately = Date.parse(format.now) - Date.parse(expiredAt) < renewalMs;
+  if (!expiredLately) return [];
+  return [
+    { href: linkTo('people', 'codes'), icon: 'phone', title: t('people.codes.renew', { count: persons.length }) },
+  ];
+}
+
+/**
+ * Returns all tasks of the API as `waiting`, and the entries to show as `toDos`, the most urgent first.
+ * @param keeps chooses the tasks of the API that get an entry
+ */
+export async function loadOwnTasks(visit: MemberVisit, keeps: (task: Waiting) => boolean = () => true) {
   const data = await loadTasks(visit);
   const waiting = data.me?.toDo ?? [];
-  const aboutCodes = { href: linkTo('people', 'codes'), icon: 'phone' } as const;
-  // The first sheet with halves that the viewer still has to send. A `half` of ten letters is a whole code of the
-  // viewer's own.
-  const toSend = data.signInSheets?.find(
-    (sheet) =>
-      !visit.sentSheets?.includes(markOf(sheet)) &&
-      sheet.codes?.some(({ half, hasSignedIn, isSent }) => half.length !== 10 && !hasSignedIn && !isSent),
-  );
-  const { expiredAt, persons = [] } = data.expiredSignInCodes ?? {};
-  const ranOutLately = expiredAt && persons.length > 0 && Date.parse(format.now) - Date.parse(expiredAt) < renewalMs;
   const toDos: ToDo[] = [
     ...lostPhoneToDos(visit, data.lostPhones),
     ...printedLinkToDos(visit, data.printedSignInLinks),
-    ...(toSend?.expiresAt ? [{ ...aboutCodes, title: t('tasks.sendCodes'), due: toSend.expiresAt }] : []),
+    ...listCodesToSend(visit, data),
     ...listToDos(visit, waiting.filter(keeps)),
-    ...(ranOutLately ? [{ ...aboutCodes, title: t('people.codes.renew', { count: persons.length }) }] : []),
+    ...listCodesToRenew(visit, data),
   ];
   return { waiting, toDos };
 }

@@ -20,9 +20,9 @@ export type PrintedLink = ResultOf<typeof printedLinkFields>;
 export const printedLinkInWords = ({ t, format }: MemberVisit, { person, printedAt }: PrintedLink): string =>
   t('printedLink.told', { name: format.name(person), time: format.dayAndTime(printedAt) });
 
-/** The home page tells of each link for a week. */
-export const printedLinkToDos = (visit: MemberVisit, all: readonly PrintedLink[] | null): ToDo[] =>
-  (all ?? [])
+/** A sign-in link can be printed on the server's command line. The home page tells of each such link for a week. */
+export const printedLinkToDos = (visit: MemberVisit, links: readonly PrintedLink[] | null): ToDo[] =>
+  (links ?? [])
     .filter(({ isNew }) => isNew)
     .map((link) => ({
       title: printedLinkInWords(visit, link),

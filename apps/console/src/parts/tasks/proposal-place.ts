@@ -1,11 +1,11 @@
-// Where a proposal belongs.
+// Finds what a proposal is about, and the page on which it is decided.
 import type { ResultOf } from 'gql.tada';
 import { folders } from '../joint-actions/folders';
 import type { proposalTaskFields } from './to-do.query';
 
 type Proposal = ResultOf<typeof proposalTaskFields>;
 
-/** A proposal about a funding has what is funded only as its subject. */
+/** A proposal about a funding names the funded asset, campaign or consortium only in its `subject`. */
 const findFunded = (subject: Proposal['subject']) =>
   subject?.__typename === 'SharedAsset' || subject?.__typename === 'Campaign' || subject?.__typename === 'Consortium'
     ? subject

@@ -16,12 +16,12 @@ function Due({ at }: { readonly at: string }) {
   return <Badge tone={days < urgentDays ? 'bad' : undefined}>{t('tasks.due', { days, day })}</Badge>;
 }
 
-export const ToDos = ({ all }: { readonly all: readonly ToDo[] }) =>
-  all.length === 0 ? (
+export const ToDos = ({ all: toDos }: { readonly all: readonly ToDo[] }) =>
+  toDos.length === 0 ? (
     <EmptyState icon="check" title={useVisit().t('tasks.none')} />
   ) : (
     <Tasks>
-      {all.map(({ due, as, title, href, go, about, icon }) => (
+      {toDos.map(({ due, as, title, href, go, about, icon }) => (
         <Task title={title} href={href} icon={icon ?? 'tasks'} note={joinWithDots(about ?? go, as)}>
           {due && <Due at={due} />}
         </Task>

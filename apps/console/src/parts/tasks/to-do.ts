@@ -1,6 +1,6 @@
 // Turns the tasks of the API into the entries of a list.
 import { sumBy } from 'es-toolkit';
-import { groupBy } from '@jointly/kernel';
+import { groupBy, orThrow } from '@jointly/kernel';
 import type { IconName } from '../../components';
 import type { MemberVisit } from '../../visit';
 import { describePayments, describeTask, nameDebtor, type TaskWords } from './describe-task';
@@ -58,14 +58,14 @@ function findGroup(task: Waiting): (typeof groups)[number]['name'] | 'refunds' |
 }
 
 /** Single tasks in the order of the API, and then the groups. */
-export function listToDos(visit: MemberVisit, all: readonly Waiting[]): ToDo[] {
-  const singleEntries = all.filter((task) => !findGroup(task)).flatMap((task) => toToDo(visit, task) ?? []);
+export function listToDos(visit: MemberVisit, waiting: readonly Waiting[]): ToDo[] {
+  const singleEntries = waiting.filter((task) => !findGroup(task)).flatMap((task) => toToDo(visit, task) ?? []);
   const groupEntries = groups.flatMap(({ name, title, path, icon }) => {
-    const tasks = all.filter((task) => findGroup(task) === name);
+    const tasks = waiting.filter((task) => findGroup(task) === name);
     const count = name === 'codes' ? sumBy(tasks, countCodes) : tasks.length;
     return count > 0 ? { title: visit.t(title, { count }), href: visit.linkTo(...path), icon } : [];
   });
-  const refunds = all.filter((task) => findGroup(task) === 'refunds');
+  const refunds = waiting.filter((task) => findGroup(task) === 'refunds');
   return [...withoutRepeats(singleEntries), ...groupEntries, ...listRefunds(visit, refunds)];
 }
 
@@ -97,9 +97,10 @@ export function toToDo(visit: MemberVisit, task: Waiting): ToDo | undefined {
 }
 
 /** Shows equal tasks once, with their number: several answers from one paper are confirmed together. */
-function withoutRepeats(all: readonly ToDo[]): ToDo[] {
-  const equal = groupBy(all, ({ title, as, about, href }) => JSON.stringify([title, as, about, href]));
-  return [...equal.values()].map((group) =>
-    group.length === 1 ? group[0]! : { ...group[0]!, title: `${group[0]!.title} (${group.length})` },
-  );
+function withoutRepeats(toDos: readonly ToDo[]): ToDo[] {
+  const equal = groupBy(toDos, ({ title, as, about, href }) => JSON.stringify([title, as, about, href]));
+  return [...equal.values()].map((group) => {
+    const toDo = orThrow(group[0], 'the first task of a group');
+    return group.length === 1 ? toDo : { ...toDo, title: `${toDo.title} (${group.length})` };
+  });
 }

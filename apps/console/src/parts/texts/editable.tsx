@@ -45,7 +45,7 @@ export function EditLink({ id }: { readonly id: string }) {
   );
 }
 
-/** Whoever relies on the words sees what they said before. */
+/** Lists the edits with the former texts, for people who relied on the earlier wording. */
 export function Edits({ of: { edits } }: { readonly of: Texts }) {
   const { t, format } = useMemberVisit();
   const [latest] = edits;
@@ -67,7 +67,7 @@ export function Edits({ of: { edits } }: { readonly of: Texts }) {
   );
 }
 
-/** The page is shown without them while the history is being prepared. */
+/** While the history is being prepared, the page is shown without the link to edit and without the edits. */
 function withoutTexts(error: unknown): null {
   if (error instanceof Unavailable) return null;
   throw error;
@@ -76,13 +76,16 @@ function withoutTexts(error: unknown): null {
 export const mayEditTexts = async (visit: MemberVisit, id: string): Promise<boolean> =>
   (await loadTexts(visit, id).catch(withoutTexts))?.mayEdit ?? false;
 
-/** For pages whose path begins with the id of what they show. */
+/** Matches an id such as "purchase_7f3a". */
+const idPattern = /^[a-z]+_[\w-]{1,70}$/;
+
+/** Adds "Edit" and the list of edits to a page whose path begins with the id of what it shows. */
 export const withEdit =
   (page: Page): Page =>
   async (visit, ...path) => {
     const [id = ''] = path;
     const content = await page(visit, ...path);
-    if (!content || !/^[a-z]+_[\w-]{1,70}$/.test(id) || isDownload(visit)) return content;
+    if (!content || !idPattern.test(id) || isDownload(visit)) return content;
     const texts = await loadTexts(visit, id).catch(withoutTexts);
     if (!texts) return content;
     const extras = {
