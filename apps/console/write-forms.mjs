@@ -13,17 +13,18 @@ const mutations = (await buildSortedSchema()).getMutationType().getFields();
 /** The constants for the types that fields refer to, each after those that it needs. */
 const constants = new Map();
 
-function refer(type, write) {
+/** Declares the constant for a type unless it exists, and returns its name. `write` gives what follows the name. */
+function declareConstant(type, write) {
   if (!constants.has(type.name)) constants.set(type.name, `const ${type.name}${write(type)};`);
   return type.name;
 }
 
-const writeCodes = (type) =>
-  ` = [${type
-    .getValues()
-    .map(({ name }) => `'${name}'`)
-    .join(', ')}]`;
+function writeCodes(enumType) {
+  const codes = enumType.getValues().map(({ name }) => `'${name}'`);
+  return ` = [${codes.join(', ')}]`;
+}
 
+/** Writes the source of one `InputField`. Properties that don't apply are left out. */
 function writeField({ name, type, extensions, defaultValue }) {
   const named = getNamedType(type);
   const parts = {
@@ -33,17 +34,19 @@ function writeField({ name, type, extensions, defaultValue }) {
     isList: isListType(getNullableType(type)),
     isShare: extensions.isShare,
     defaultValue: defaultValue !== undefined && `'${JSON.stringify(defaultValue).replaceAll('"', '')}'`,
-    codes: isEnumType(named) && refer(named, writeCodes),
-    fields: isInputObjectType(named) && refer(named, () => `: Fields = ${writeFields(named)}`),
+    codes: isEnumType(named) && declareConstant(named, writeCodes),
+    fields: isInputObjectType(named) && declareConstant(named, () => `: Fields = ${writeFields(named)}`),
   };
-  return `{ ${Object.entries(parts)
-    .flatMap(([key, value]) => (value ? `${key}: ${value}` : []))
-    .join(', ')} }`;
+  const properties = Object.entries(parts)
+    .filter(([, value]) => value)
+    .map(([key, value]) => `${key}: ${value}`);
+  return `{ ${properties.join(', ')} }`;
 }
 
 function writeFields(type, indent = '') {
   const fields = Object.values(type.getFields()).filter(({ name }) => name !== 'idempotencyKey');
-  return `[\n${fields.map((field) => `${indent}  ${writeField(field)},\n`).join('')}${indent}]`;
+  const lines = fields.map((field) => `${indent}  ${writeField(field)},\n`);
+  return `[\n${lines.join('')}${indent}]`;
 }
 
 const forms = Object.values(mutations)

@@ -1,5 +1,5 @@
-// Part of `npm run generated`: the schema as types, by which the console's documents are checked. One field a line, so
-// that two changes meet as rarely as in the schema itself.
+// Part of `npm run generated`: writes the API's schema as types, against which the console's documents are checked.
+// Each field gets a line of its own, so that merge conflicts are as rare as in the schema itself.
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 

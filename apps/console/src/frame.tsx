@@ -59,6 +59,7 @@ function Outcome() {
 function Page({ title, body, isForWall, isNarrow }: PageContent) {
   const visit = useVisit();
   const { t, format, hasStyle } = visit;
+  const hasShell = isSignedIn(visit) && !isForWall;
   return (
     <html lang={t.language} dir={t.direction} class={isForWall ? 'wall' : undefined}>
       <head>
@@ -75,12 +76,12 @@ function Page({ title, body, isForWall, isNarrow }: PageContent) {
         <a class="skip" href="#main">
           {t('frame.skipToContent')}
         </a>
-        {isSignedIn(visit) && !isForWall && <Shell />}
+        {hasShell && <Shell />}
         <main id="main" class={(isNarrow ?? !isSignedIn(visit)) ? 'narrow' : undefined}>
           <p class="notice wait stale-note" role="status">
             {t('frame.offline', { day: format.day(format.now), time: format.time(format.now) })}
           </p>
-          {isSignedIn(visit) && !isForWall && <RoleSwitch />}
+          {hasShell && <RoleSwitch />}
           {isSignedIn(visit) && needsPermitNotice(visit) && <Notice>{t('frame.underPermit')}</Notice>}
           <Outcome />
           {body}
@@ -130,11 +131,11 @@ export function renderPage(visit: Visit, content: PageContent): Response {
     </VisitContext.Provider>,
   );
   const { status = 200, reloadAfter, retryAfter } = content;
-  const own = ifSet({
+  const pageHeaders = ifSet({
     refresh: reloadAfter,
     'retry-after': retryAfter,
     'referrer-policy': secretPaths.test(visit.address.pathname) ? 'strict-origin' : undefined,
     'set-cookie': visit.hasStyle === false ? styleCookie : undefined,
   }) as object;
-  return new Response(`<!doctype html>${page}`, { status, headers: { ...headers, ...own } });
+  return new Response(`<!doctype html>${page}`, { status, headers: { ...headers, ...pageHeaders } });
 }

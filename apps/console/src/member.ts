@@ -11,6 +11,7 @@ export async function loadMember(
   visit: Visit,
   association: string,
 ): Promise<MemberVisit> {
+  // Every query notes here whether it got only the beginning of a list. The page then says so.
   const lists = { areCut: false };
   const queryAt =
     (past?: PastMoment) =>
@@ -23,7 +24,7 @@ export async function loadMember(
   const who = unwrapViewer(await server.ask(frame as unknown as string));
   const firms = who.me?.enterprises ?? [];
   const chosenId = visit.address.searchParams.get('for');
-  const firm = firms.find(({ id }) => id === chosenId) ?? presetFirm(who);
+  const firm = firms.find(({ id }) => id === chosenId) ?? chooseDefaultFirm(who);
   const linkAs: MemberVisit['linkAs'] = (firmId, ...path) =>
     ['', association, ...path].join('/') + (firmId ? `?for=${firmId}` : '');
   return {
@@ -45,7 +46,7 @@ export async function loadMember(
  * The firm of a person who has not chosen one. A person with a role and several firms first sees the pages for the role.
  * The leader of a network gets their own firm, and never one that they were only elected for.
  */
-function presetFirm({ me }: MemberVisit['who']) {
+function chooseDefaultFirm({ me }: MemberVisit['who']) {
   if (!me) return undefined;
   if (me.enterprises.length === 1) return me.enterprises[0];
   const isElectedFor = (firmId: string) => me.electedEnterprises.some(({ id }) => id === firmId);
@@ -56,10 +57,10 @@ function presetFirm({ me }: MemberVisit['who']) {
  * To a person who takes no part in the association, the API refuses its fields, but still answers `me`. That is enough
  * for the page that tells them so.
  */
-const unwrapViewer = (answer: Answer): MemberVisit['who'] =>
-  (answer.errors?.every(({ extensions }) => extensions?.['code'] === 'ASSOCIATION_UNKNOWN')
-    ? answer.data
-    : unwrapData(answer)) as MemberVisit['who'];
+function unwrapViewer(answer: Answer): MemberVisit['who'] {
+  const isOutsider = answer.errors?.every(({ extensions }) => extensions?.['code'] === 'ASSOCIATION_UNKNOWN');
+  return (isOutsider ? answer.data : unwrapData(answer)) as MemberVisit['who'];
+}
 
 /** @throws Unavailable or QueryFailed if the API answered any error, since no page is shown with missing parts */
 function unwrapData(answer: Answer): object {

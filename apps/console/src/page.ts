@@ -15,7 +15,8 @@ export const route =
   (pages: Readonly<Record<string, Page>>, otherwise?: Page): Page =>
   async (visit, ...path) => {
     const [name = '', ...rest] = path;
-    return Object.hasOwn(pages, name) ? pages[name]!(visit, ...rest) : otherwise?.(visit, ...path);
+    const page = Object.hasOwn(pages, name) ? pages[name] : undefined;
+    return page ? page(visit, ...rest) : otherwise?.(visit, ...path);
   };
 
 /** A page about the thing that the next part of the path names. Without that part there is no page. */
@@ -24,7 +25,7 @@ export const needsId =
   async (visit, ...path) =>
     path.length > 0 ? page(visit, ...path) : undefined;
 
-/** A page that, in a consortium's book, only its chair and manager have. */
+/** In a consortium's book, only its chair and manager get this page. Elsewhere it is not restricted. */
 export const forOfficersOfBook =
   (page: Page): Page =>
   (visit, ...path) =>

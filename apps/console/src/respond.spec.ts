@@ -13,7 +13,7 @@ describe('A link that changes the language', () => {
   });
 });
 
-test('a page of another version gets the present style sheet, and not for keeping', async () => {
+test('A request for the style sheet of another version gets the present one, without caching', async () => {
   const { headers } = await respond(new Request('http://localhost/look/style-00000000.css'), {
     now: '2026-03-01T08:00:00Z',
   } as Server);
@@ -28,7 +28,7 @@ describe('A refusal by the work budget', () => {
     respond(new Request(`http://localhost${path}`, init), { ...server, invitation: refuse } as unknown as Server);
 
   it.each(['/village', '/village/money/journal?download=csv', '/my-day'])(
-    'at %s is a page that reloads',
+    'answers %s with a page that reloads',
     async (path) => {
       const page = await answerTo(path);
       expect([page.status, page.headers.get('retry-after'), page.headers.get('refresh')]).toEqual([429, '7', '67']);
@@ -36,12 +36,12 @@ describe('A refusal by the work budget', () => {
     },
   );
 
-  it.each(['/village/money', '/enter'])('of a form at %s keeps what was typed', async (path) => {
+  it.each(['/village/money', '/enter'])('keeps what was typed in a form that was sent to %s', async (path) => {
     const page = await answerTo(path, { method: 'POST', body: new URLSearchParams({ code: 'ABCDE' }) });
     expect(await page.text()).toMatch(/id="again".*value="ABCDE".*Send again/);
   });
 
-  it('of a preview has the key of its long list, and not the list', async () => {
+  it('carries the key of a preview’s long list, and not the list itself', async () => {
     const fields = { 'kept.file': 'its-key', file: 'x'.repeat(1_000_000) };
     const page = await (await answerTo('/village/money', { method: 'POST', body: new URLSearchParams(fields) })).text();
     expect(page).toContain(fields['kept.file']);

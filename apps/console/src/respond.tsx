@@ -1,4 +1,5 @@
 // Answers the requests of browsers: pages, files, and forms that send mutations.
+import { orThrow } from '@jointly/kernel';
 import { findLanguage, translatorFor } from '@jointly/languages';
 import { routeOf, type Server, type ConsoleApp, type RouteName } from '@jointly/console-contract';
 import { downloadResponse, fileResponse, type Format } from './downloads/download';
@@ -58,7 +59,7 @@ export const consoleApp: ConsoleApp = {
 
 /** The response to a request for a page, or for a file that belongs to one. */
 export async function respond(request: Request, server: Server): Promise<Response> {
-  const visit = visitOf(request, server.now);
+  const visit = createVisit(request, server.now);
   const chosenLanguage = findLanguage(visit.address.searchParams.get('language'));
   const { name, rest } = routeOf(visit.address.pathname);
   try {
@@ -72,17 +73,17 @@ export async function respond(request: Request, server: Server): Promise<Respons
 
 function busyPage(request: Request, fault: Error): Response {
   const form = request.method === 'POST' ? new FormData() : undefined;
-  return waitingPage({ ...visitOf(request, new Date().toISOString()), form }, asUnavailable(fault));
+  return waitingPage({ ...createVisit(request, new Date().toISOString()), form }, asUnavailable(fault));
 }
 
 async function wrongAddressPage(request: Request, publicUrl: string | undefined): Promise<Response> {
-  const visit = visitOf(request, new Date().toISOString());
+  const visit = createVisit(request, new Date().toISOString());
   // Only the form to sign in is read, for its code. Any other may be very long.
   const form = visit.address.pathname === '/enter' ? await readForm(request).catch(() => undefined) : undefined;
   return renderPage(visit, wrongAddress(visit, publicUrl, form));
 }
 
-function visitOf({ url, headers }: Request, now: string): Visit {
+function createVisit({ url, headers }: Request, now: string): Visit {
   const t = translatorFor(chooseLanguage(headers));
   return { address: new URL(url), t, format: new Formatter(t, 'UTC', now) };
 }
@@ -100,7 +101,7 @@ const handlers: Readonly<Record<RouteName, Handler>> = {
   bid: async ({ request, server, visit }, link) => bidPage(request, visit, server, link, await readForm(request)),
   setup: async ({ request, server, visit }, [secret = '']) =>
     setupPage(visit, server.setup, { secret, headers: request.headers, form: await readForm(request) }),
-  signIn: signingIn,
+  signIn: handleSignIn,
   file: ({ server, visit }) => asset(visit.address.pathname) ?? askToSignIn(visit, server.messages),
   myDay: async ({ server, visit }) => renderPage(visit, await myDay(visit, server)),
   messageChoice: async ({ request, server: { messages }, visit }, [pageId = '']) =>
@@ -109,12 +110,12 @@ const handlers: Readonly<Record<RouteName, Handler>> = {
     followShortLink(visit, server.messages, association, token),
   association: ({ request, server, visit }, [association, ...path]) =>
     server.signedIn
-      ? pageOfAssociation(request, server, visit, association!, path)
+      ? respondForAssociation(request, server, visit, orThrow(association, 'the association in the path'), path)
       : askToSignIn(visit, server.messages),
 };
 
 /** The page to sign in, a link with a code, and the forms that send a code or ask for one. */
-async function signingIn({ request, server, visit }: Call, [code]: readonly string[]): Promise<Response> {
+async function handleSignIn({ request, server, visit }: Call, [code]: readonly string[]): Promise<Response> {
   const form = await readForm(request);
   if (code === 'app') return appCodePage(visit, server.messages, form);
   if (server.messages && form?.has('to')) return codeAsked(visit, server.messages, form);
@@ -137,7 +138,20 @@ async function readForm(request: Request): Promise<FormData | undefined> {
   return forms.get(request);
 }
 
-async function pageOfAssociation(request: Request, server: Server, visit: Visit, association: string, path: string[]) {
+/** Returns the segments after the association's id: `/abc/money/pay?for=1` gives "money" and "pay". */
+const parsePagePath = (address: string): string[] => address.replace(/\?.*/, '').split('/').slice(2);
+
+/**
+ * Answers a signed-in person. A form that is carried out leads to the next page. In every other case the page is shown,
+ * with the reasons if its form was refused.
+ */
+async function respondForAssociation(
+  request: Request,
+  server: Server,
+  visit: Visit,
+  association: string,
+  path: string[],
+) {
   const form = await readForm(request);
   if (form && path[0] === 'leave') {
     await server.leave();
@@ -146,15 +160,16 @@ async function pageOfAssociation(request: Request, server: Server, visit: Visit,
   const member = await loadMember(server, visit, association);
   await adoptLanguage(request, server, member);
   if (form?.has('sentSheet')) return markingSent(member, form);
-  const findPath = (address?: string) => (address ? address.replace(/\?.*/, '').split('/').slice(2) : path);
-  // Pages leave out the fields of what the association does not use, which its sections say.
+  const findPath = (address?: string) => (address ? parsePagePath(address) : path);
+  // The page is rendered on trial to find what others changed meanwhile. It needs the sections, since pages leave out
+  // the fields of what the association does not use.
   const render: RenderPage = async (viewer, address) => {
     const sections = await sectionsFor(viewer, server, Object.keys(pages));
-    return pageAt(findPath(address), { ...viewer, sections }, request).catch(ignoreWithheld);
+    return renderPageAt(findPath(address), { ...viewer, sections }, request).catch(ignoreWithheld);
   };
   const sent = form && (await receiveForm({ server, member, forms: declaredForms }, request, form, render));
   // A secret is shown in this answer, since a redirect would have to keep it somewhere.
-  if (sent?.reasons.length === 0 && !sent.secret) return leadOn(member, path, sent);
+  if (sent?.reasons.length === 0 && !sent.secret) return redirectAfterForm(member, path, sent);
   // Some rows of a refused form may have been done, and one of them may have ended the person's own role.
   const viewer = sent ? await loadMember(server, visit, association).catch(fallBackTo(member)) : member;
   return showPage(findPath(sent?.movedTo), request, {
@@ -169,7 +184,7 @@ async function pageOfAssociation(request: Request, server: Server, visit: Visit,
 }
 
 /** The answer to a form that was carried out. Its field `then` names the next page. */
-function leadOn(member: MemberVisit, path: string[], { form, awaitsApproval, cookie }: Received): Response {
+function redirectAfterForm(member: MemberVisit, path: string[], { form, awaitsApproval, cookie }: Received): Response {
   const answer = sentTo(readText(form, 'then') || member.linkTo(...path), sayingDone(member, form, awaitsApproval));
   return cookie ? withCookie(answer, cookie) : answer;
 }
@@ -180,7 +195,7 @@ function ignoreWithheld(error: unknown): void {
 
 async function showPage(path: string[], request: Request, shown: MemberVisit): Promise<Response> {
   try {
-    return forgettingDone(shown, await pageAt(path, shown, request));
+    return forgettingDone(shown, await renderPageAt(path, shown, request));
   } catch (error) {
     if (!(error instanceof Withheld)) return waitingPage(shown, asUnavailable(error));
     const title = shown.t('frame.withheld');
@@ -209,11 +224,12 @@ async function withNavigation(member: MemberVisit, request: Request, server: Ser
 }
 
 /** @throws Withheld, Unavailable */
-async function pageAt(path: string[], member: MemberVisit, request: Request): Promise<Response> {
+async function renderPageAt(path: string[], member: MemberVisit, request: Request): Promise<Response> {
   const [name = 'home', ...rest] = withoutBook(path);
   const page = takesPart(member) && Object.hasOwn(pages, name) ? pages[name] : undefined;
   const viewer = page ? await withOwnEntries(await withBookOfPage(member, path), rest[0]) : member;
-  const content = (page && choiceOfFirm(viewer, path)) ?? (await page?.(viewer, ...rest)) ?? notFoundPage(member);
+  const firmChoice = page && choiceOfFirm(viewer, path);
+  const content = firmChoice ?? (await page?.(viewer, ...rest)) ?? notFoundPage(member);
   const { file, movedTo } = content;
   if (movedTo) return sentTo(movedTo);
   if (file) return fileResponse(file.name, file.extension, 'text/plain; charset=utf-8', file.content);
@@ -231,6 +247,7 @@ async function pageAt(path: string[], member: MemberVisit, request: Request): Pr
 
 function notFoundPage(member: MemberVisit): PageContent {
   const { t } = member;
-  const [title, status] = takesPart(member) ? [t('frame.notFound'), 404] : [t('frame.noRole'), 403];
+  const title = takesPart(member) ? t('frame.notFound') : t('frame.noRole');
+  const status = takesPart(member) ? 404 : 403;
   return { title, body: <h1>{title}</h1>, status };
 }

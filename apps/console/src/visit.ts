@@ -1,4 +1,5 @@
-// What a page of the console gets with each request.
+// A visit is what a page of the console gets with each request. A book is a set of accounts: the association has one,
+// and so has each consortium.
 import type { Translate } from '@jointly/languages';
 import type { ResultOf, TadaDocumentNode } from 'gql.tada';
 import { createContext } from 'preact';
@@ -70,6 +71,7 @@ export interface MemberVisit extends Visit {
   readonly form?: FormData | undefined;
   /** The secret of the key that this form has just made. */
   readonly secret?: string | undefined;
+  /** The person with their roles and firms (`me`), and the association. */
   readonly who: ResultOf<typeof frame>;
   /** Whether a list that the page has asked for may be longer than it shows. Known once the page is loaded. */
   readonly lists?: { readonly areCut: boolean };

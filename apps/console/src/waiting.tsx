@@ -11,9 +11,16 @@ interface Sent {
   readonly secret?: string | undefined;
 }
 
-export function waitingPage(visit: Visit & Sent, { isLate, percent, retryAfter, status }: Unavailable): Response {
+function findReason({ isLate, percent, retryAfter }: Unavailable): 'busy' | 'unavailable' | 'updating' | 'preparing' {
+  if (retryAfter) return 'busy';
+  if (!isLate) return 'unavailable';
+  return percent === undefined ? 'updating' : 'preparing';
+}
+
+export function waitingPage(visit: Visit & Sent, unavailable: Unavailable): Response {
   const { t, format, form, secret } = visit;
-  const reason = retryAfter ? 'busy' : !isLate ? 'unavailable' : percent === undefined ? 'updating' : 'preparing';
+  const { percent, retryAfter, status } = unavailable;
+  const reason = findReason(unavailable);
   const title = t(`waiting.${reason}.title`);
   const reloads = reason !== 'unavailable' && !form;
   const isUnfinished = form !== undefined && !secret;

@@ -33,7 +33,7 @@ describe('A list for a file', () => {
     expect(await collect(batchesOf(list))).toEqual([1, 2, 3]);
   });
 
-  it('fails if the viewer loses the right to it, and does not end early', async () => {
+  it('fails, instead of ending early, if the viewer loses the right to see it', async () => {
     const list = await beginList((after) => (after ? Promise.resolve(null) : loadPage(after)));
     await expect(collect(batchesOf(list))).rejects.toThrow(Withheld);
   });

@@ -1,5 +1,6 @@
 // The API gives long lists page by page.
 import { setTimeout as pause } from 'node:timers/promises';
+import { orThrow } from '@jointly/kernel';
 import { isPlainObject } from 'es-toolkit';
 import type { Batches } from '../downloads/sheet';
 import { withParameter, type Visit } from '../visit';
@@ -14,17 +15,18 @@ export interface Connection<Row> {
 }
 
 /** Loads a whole list. For the page that a `Table` shows, see `loadPage`. */
-export async function loadAll<Row>(ask: LoadPageAfter<Row>): Promise<Row[]> {
-  const all: Row[] = [];
-  for (let after: string | null = null; ;) {
-    const page = await ask(after);
-    all.push(...(page?.nodes ?? []));
-    if (!page?.pageInfo.hasNextPage) return all;
+export async function loadAll<Row>(loadPageAfter: LoadPageAfter<Row>): Promise<Row[]> {
+  const rows: Row[] = [];
+  let after: string | null = null;
+  while (true) {
+    const page = await loadPageAfter(after);
+    rows.push(...(page?.nodes ?? []));
+    if (!page?.pageInfo.hasNextPage) return rows;
     after = page.pageInfo.endCursor;
   }
 }
 
-/** A page of a list. For a download it is the first one, and has the others. */
+/** A page of a list. In a download it is the first page, and `later` loads the rows of the remaining pages. */
 export interface LongList<Row> extends Connection<Row> {
   readonly later?: Batches<Row> | undefined;
 }
@@ -35,18 +37,19 @@ type LoadPageAfter<Row> = (after: string | null) => Promise<Connection<Row> | nu
  * Loads only the first page of a list for a file, so that a refusal comes before the file begins.
  * @throws Withheld if the viewer may not see the list
  */
-export async function beginList<Row>(ask: LoadPageAfter<Row>): Promise<LongList<Row>> {
-  const firstPage = await ask(null);
+export async function beginList<Row>(loadPageAfter: LoadPageAfter<Row>): Promise<LongList<Row>> {
+  const firstPage = await loadPageAfter(null);
   if (!firstPage) throw new Withheld();
-  return { ...firstPage, later: loadLaterPages(firstPage, ask) };
+  return { ...firstPage, later: loadLaterPages(firstPage, loadPageAfter) };
 }
 
-async function* loadLaterPages<Row>({ pageInfo }: Connection<Row>, ask: LoadPageAfter<Row>): Batches<Row> {
-  for (let { hasNextPage, endCursor } = pageInfo; hasNextPage;) {
+async function* loadLaterPages<Row>({ pageInfo }: Connection<Row>, loadPageAfter: LoadPageAfter<Row>): Batches<Row> {
+  let previous = pageInfo;
+  while (previous.hasNextPage) {
     try {
-      const page = await ask(endCursor);
+      const page = await loadPageAfter(previous.endCursor);
       if (!page) throw new Withheld();
-      ({ hasNextPage, endCursor } = page.pageInfo);
+      previous = page.pageInfo;
       yield page.nodes;
     } catch (error) {
       // A file that has begun can't be refused. If the person's work budget is used up, it goes on more slowly.
@@ -60,8 +63,8 @@ async function* loadLaterPages<Row>({ pageInfo }: Connection<Row>, ask: LoadPage
 }
 
 /**
- * For a list by accounting dates. When a year is reopened, late entries move to earlier dates, and a cursor moves with its
- * entry. The file then breaks off, since it would have rows twice.
+ * Makes a download fail as soon as a row comes twice. That can happen in a list that is ordered by accounting date:
+ * when a year is reopened, late entries move to earlier dates, and a cursor moves with its entry.
  */
 export function withoutRepeats<Row>(list: LongList<Row>, idOf: (row: Row) => unknown): LongList<Row> {
   const seen = new Set(list.nodes.map(idOf));
@@ -94,9 +97,13 @@ export const asOnePage = <Row>(nodes: readonly Row[]): Connection<Row> => ({
   pageInfo: { hasNextPage: false, endCursor: null },
 });
 
-/** Undefined on the last page. */
+/** Returns the link to the page after this one, or undefined on the last page. */
 export const linkToNextPage = (visit: Visit, { pageInfo }: Connection<unknown>): string | undefined =>
-  pageInfo.hasNextPage ? withParameter(visit, 'after', pageInfo.endCursor!) : undefined;
+  pageInfo.hasNextPage
+    ? withParameter(visit, 'after', orThrow(pageInfo.endCursor, 'the cursor of the next page'))
+    : undefined;
+
+const smallestFullPage = 50;
 
 /**
  * Whether an answer has a list that fills its page of 50 or 100, although the query does not ask whether more follow.
@@ -105,6 +112,6 @@ export const linkToNextPage = (visit: Visit, { pageInfo }: Connection<unknown>):
 export function hasCutList(part: unknown, document: string): boolean {
   if (!isPlainObject(part)) return false;
   const length = (part as Partial<Connection<unknown>>).nodes?.length ?? 0;
-  if (length < 50) return Object.values(part).some((value) => hasCutList(value, document));
+  if (length < smallestFullPage) return Object.values(part).some((value) => hasCutList(value, document));
   return document.includes(`first: ${length}`) && !('pageInfo' in part || 'totalCount' in part);
 }

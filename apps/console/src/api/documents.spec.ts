@@ -17,6 +17,6 @@ it('Every GraphQL document of the console is valid against the schema, and uses 
 });
 
 it('No form sends a deprecated mutation', () => {
-  const deprecated = Object.values(schema.getMutationType()!.getFields()).filter((one) => one.deprecationReason);
+  const deprecated = Object.values(schema.getMutationType()!.getFields()).filter((field) => field.deprecationReason);
   expect(deprecated.map(({ name }) => name).filter(hasForm)).toEqual([]);
 });

@@ -1,4 +1,5 @@
 // Gives GraphQL documents types from the API's schema.
+import { orThrow } from '@jointly/kernel';
 import type { graphql as typed, ResultOf } from 'gql.tada';
 import { uniq } from 'es-toolkit';
 
@@ -13,14 +14,17 @@ declare module 'gql.tada' {
 /** Every GraphQL document of the console, for the test that checks them against the schema. */
 export const documents: string[] = [];
 
-const partsOf = new Map<string, readonly string[]>();
+/** The parts of each document: its own text, and the texts of all fragments that it uses. */
+const partsByDocument = new Map<string, readonly string[]>();
+
+const requireParts = (fragment: string) => orThrow(partsByDocument.get(fragment), 'the parts of a GraphQL fragment');
 
 /** A GraphQL document with types from the schema. At run time it is its text, with the text of its fragments. */
 export const graphql = ((text: string, fragments: readonly string[] = []) => {
   // Two fragments may both contain a third one.
-  const parts = uniq([text, ...fragments.flatMap((fragment) => partsOf.get(fragment)!)]);
+  const parts = uniq([text, ...fragments.flatMap(requireParts)]);
   const document = parts.join('\n');
-  partsOf.set(document, parts);
+  partsByDocument.set(document, parts);
   documents.push(document);
   return document;
 }) as unknown as typeof typed;

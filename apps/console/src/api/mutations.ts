@@ -20,11 +20,11 @@ export const maySend = ({ viewerActions }: WithActions, mutation: Mutation): boo
  * list, whose empty rows are left out.
  */
 export function findField(mutation: Mutation, path: string): InputField | undefined {
-  let found: InputField = { name: mutation, type: '', isRequired: true, fields: forms[mutation] };
+  let current: InputField = { name: mutation, type: '', isRequired: true, fields: forms[mutation] };
   for (const name of path.split('.').filter((part) => !/^\d+$/.test(part))) {
-    const field = found.fields?.find((one) => one.name === name);
+    const field = current.fields?.find((candidate) => candidate.name === name);
     if (!field) return undefined;
-    found = { ...field, isRequired: Boolean(found.isRequired && field.isRequired && !field.isList) };
+    current = { ...field, isRequired: Boolean(current.isRequired && field.isRequired && !field.isList) };
   }
-  return found;
+  return current;
 }

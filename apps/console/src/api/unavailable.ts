@@ -1,7 +1,7 @@
 // Faults of the server that are not about what was asked, so that the same request may work later.
 import type { ApiError } from '@jointly/console-contract';
 
-const codes: readonly unknown[] = [
+const temporaryFaultCodes: readonly unknown[] = [
   'PROJECTION_BEHIND',
   'PROJECTION_FAULTED',
   'OVERLOADED',
@@ -10,7 +10,7 @@ const codes: readonly unknown[] = [
 ];
 
 /** After such a fault, a form may be saved in whole or in part. */
-export const leavesOutcomeOpen = (code: string): boolean => codes.includes(code) || code === 'INTERNAL';
+export const leavesOutcomeOpen = (code: string): boolean => temporaryFaultCodes.includes(code) || code === 'INTERNAL';
 
 /** The server can't answer now. */
 export class Unavailable extends Error {
@@ -27,9 +27,14 @@ export class Unavailable extends Error {
   }
 }
 
-/** Of several late read models, the one with the most left to do counts. */
+/**
+ * Turns the temporary faults among the API's errors into `Unavailable`, or returns undefined if there are none. If
+ * several read models are late, it reports the progress of the one with the most left to do.
+ */
 export function unavailableBy(errors: readonly ApiError[] = []): Unavailable | undefined {
-  const faults = errors.map(({ extensions = {} }) => extensions).filter(({ code }) => codes.includes(code));
+  const faults = errors
+    .map(({ extensions = {} }) => extensions)
+    .filter(({ code }) => temporaryFaultCodes.includes(code));
   if (faults.length === 0) return undefined;
   const percents = faults.map(({ percent }) => percent).filter((percent) => typeof percent === 'number');
   const isLate = faults.every(({ code }) => code === 'PROJECTION_BEHIND');
@@ -37,8 +42,8 @@ export function unavailableBy(errors: readonly ApiError[] = []): Unavailable | u
 }
 
 /**
- * Turns the error of a late or faulted read model into `Unavailable`, and so a refusal of the whole request. Reads that
- * bypass GraphQL, such as those of sign-in codes, fail with such errors.
+ * Turns a thrown error into `Unavailable` if it says when to retry, or if it comes from a late or faulted read model.
+ * Reads that bypass GraphQL, such as those of sign-in codes, fail with such errors.
  * @throws any other error again
  */
 export function asUnavailable(error: unknown): Unavailable {

@@ -7,14 +7,19 @@ export class Withheld extends Error {}
 /** Pages use these only for choices in forms and for seals on printouts, and leave those out if they are null. */
 const optionalFields: readonly string[] = ['suppliers', 'checkpoint', 'history'];
 
+function findValueAt(data: unknown, path: readonly string[]): unknown {
+  let value = data;
+  for (const step of path) value = (value as Record<string, unknown> | null)?.[step];
+  return value;
+}
+
 /** Makes each withheld field of an answer throw `Withheld` when it is read. */
 export function guardWithheld({ data, extensions }: Answer): void {
   for (const { path, reason } of extensions?.withheld ?? []) {
-    const parent = path
-      .slice(0, -1)
-      .reduce<unknown>((part, step) => (part as Record<string, unknown> | null)?.[step], data);
-    if (reason !== 'FORBIDDEN' || !parent || optionalFields.includes(path.at(-1)!)) continue;
-    Object.defineProperty(parent, path.at(-1)!, {
+    const parent = findValueAt(data, path.slice(0, -1));
+    const field = path.at(-1);
+    if (reason !== 'FORBIDDEN' || !parent || field === undefined || optionalFields.includes(field)) continue;
+    Object.defineProperty(parent, field, {
       get: () => {
         throw new Withheld(path.join('.'));
       },
@@ -22,7 +27,7 @@ export function guardWithheld({ data, extensions }: Answer): void {
   }
 }
 
-/** For a part of a page that is left out for viewers who may not see it. */
+/** Reads a value that a page can do without. Returns undefined if the viewer may not see it. */
 export function unlessWithheld<Value>(read: () => Value): Value | undefined {
   try {
     return read();

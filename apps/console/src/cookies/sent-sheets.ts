@@ -1,10 +1,10 @@
-// Officers send sign-in codes from their own phones, so the server can't know when they have. They say so, and their
-// browser remembers it for as long as codes last.
+// A sheet is a batch of sign-in codes. Officers send the codes from their own phones, so the server can't know whether
+// they were sent. An officer marks a sheet as sent, and a cookie remembers that for as long as codes last.
 import { sentTo } from '../forms/sent-to';
 import type { MemberVisit } from '../visit';
 import { readCookie } from './cookies';
 
-const seconds = 30 * 86_400;
+const cookieSeconds = 30 * 86_400;
 
 /** Two officers may share a computer. */
 const getCookieName = ({ who }: MemberVisit): string => `sent-${who.me?.person?.id}`;
@@ -14,7 +14,10 @@ interface Sheet {
   readonly codes: readonly { readonly hasFailed: boolean }[] | null;
 }
 
-/** What the browser remembers of a sheet. It changes if the server's codes fail, since more halves have to be sent then. */
+/**
+ * Returns the mark by which the cookie remembers a sheet. The mark changes if the server fails to deliver a code,
+ * because the officer then has more to send.
+ */
 export const markOf = ({ id, codes }: Sheet): string =>
   codes?.some(({ hasFailed }) => hasFailed) ? `${id}-failed` : id;
 
@@ -25,6 +28,6 @@ export const readSentSheets = ({ headers }: Request, visit: MemberVisit): string
 /** The answer to the button "Mark codes as sent". */
 export function markingSent(visit: MemberVisit, form: FormData): Response {
   const ids = form.getAll('sentSheet').filter((id) => typeof id === 'string' && /^[\w-]{1,80}$/.test(id)) as string[];
-  const cookie = `${getCookieName(visit)}=${ids.join('.')}; Path=/; Max-Age=${seconds}; HttpOnly; SameSite=Lax`;
+  const cookie = `${getCookieName(visit)}=${ids.join('.')}; Path=/; Max-Age=${cookieSeconds}; HttpOnly; SameSite=Lax`;
   return sentTo(visit.linkTo('people', 'codes'), { 'set-cookie': cookie });
 }

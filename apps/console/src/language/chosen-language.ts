@@ -9,7 +9,7 @@ import type { MemberVisit } from '../visit';
 import { readerFor } from '../forms/reader';
 import { readCookie, withCookie } from '../cookies/cookies';
 
-const year = 31_536_000;
+const secondsPerYear = 31_536_000;
 
 /** The names of the languages in themselves, by their tags. */
 export const languageNames = (): Record<string, string> =>
@@ -18,19 +18,20 @@ export const languageNames = (): Record<string, string> =>
 /** The field `language` of `chooseMessages`. It takes only a code of two letters, so other tags give no field. */
 export const languageOfMessages = (tag: string) => (/^..\b/.test(tag) ? { language: tag.slice(0, 2) } : {});
 
-type Stopped = { readonly myMessages: { readonly stopped: readonly string[] } | null } | null;
+type StoppedChannels = { readonly myMessages: { readonly stopped: readonly string[] } | null } | null;
 
 /** Makes this the language of the messages to the person who is signed in. Their other choices stay. */
 async function recordLanguage(server: Server, language: string): Promise<void> {
   const form = new FormData();
-  for (const [name, value] of Object.entries({ idempotencyKey: randomUUID(), ...languageOfMessages(language) }))
-    form.set(name, value);
+  const fields = { idempotencyKey: randomUUID(), ...languageOfMessages(language) };
+  for (const [name, value] of Object.entries(fields)) form.set(name, value);
   const { data, errors } = await server.ask('{ myMessages { stopped } }');
   // `chooseMessages` replaces the list of stopped channels. So the present list has to be known, and is sent again.
   const unavailable = unavailableBy(errors);
   if (unavailable) throw unavailable;
-  for (const one of (data as Stopped)?.myMessages?.stopped ?? []) form.append('stopped', one);
-  await server.act('chooseMessages', form, readerFor(new Formatter(translatorFor(language), 'UTC', server.now)));
+  for (const channel of (data as StoppedChannels)?.myMessages?.stopped ?? []) form.append('stopped', channel);
+  const format = new Formatter(translatorFor(language), 'UTC', server.now);
+  await server.act('chooseMessages', form, readerFor(format));
 }
 
 /** The answer to a link or a button that chooses a language: the same page in that language. */
@@ -40,7 +41,7 @@ export async function choosingLanguage(request: Request, server: Server, languag
   address.searchParams.delete('language');
   // A path that begins with two slashes would lead to another site.
   const page = sentTo(`${address.pathname.replace(/^\/+/, '/')}${address.search}`);
-  return withCookie(page, `language=${language}; Path=/; Max-Age=${year}; SameSite=Lax`);
+  return withCookie(page, `language=${language}; Path=/; Max-Age=${secondsPerYear}; SameSite=Lax`);
 }
 
 /** Messages follow the language in which the person reads the pages. */

@@ -7,24 +7,27 @@ const icon = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><path 
 
 const builtScript = (name: string): string => readFileSync(join(__dirname, '../../browser', `${name}.js`), 'utf8');
 
-const files = {
-  style: [style, 'text/css; charset=utf-8', 'css'],
-  icon: [icon, 'image/svg+xml', 'svg'],
-  script: [builtScript('script'), 'text/javascript; charset=utf-8', 'js'],
-  download: [builtScript('download'), 'text/javascript; charset=utf-8', 'js'],
-} as const;
+const styleType = 'text/css; charset=utf-8';
+const scriptType = 'text/javascript; charset=utf-8';
 
 const byPath = new Map<string, Response>();
 
-/** The addresses of the files. A name contains the hash of the content, so that browsers can keep the file forever. */
-export const assets = Object.fromEntries(
-  Object.entries(files).map(([name, [text, type, ending]]) => {
-    const path = `/look/${name}-${createHash('sha256').update(text).digest('hex').slice(0, 8)}.${ending}`;
-    const headers = { 'content-type': type, 'cache-control': 'public, max-age=31536000, immutable' };
-    byPath.set(path, new Response(text, { headers }));
-    return [name, path];
-  }),
-) as Readonly<Record<keyof typeof files, string>>;
+/** Serves a file, and returns its address. That has a hash of the content, so browsers can keep the file forever. */
+function publish(name: string, extension: string, type: string, content: string): string {
+  const hash = createHash('sha256').update(content).digest('hex').slice(0, 8);
+  const path = `/look/${name}-${hash}.${extension}`;
+  const headers = { 'content-type': type, 'cache-control': 'public, max-age=31536000, immutable' };
+  byPath.set(path, new Response(content, { headers }));
+  return path;
+}
+
+/** The addresses of the files that pages load. */
+export const assets = {
+  style: publish('style', 'css', styleType, style),
+  icon: publish('icon', 'svg', 'image/svg+xml', icon),
+  script: publish('script', 'js', scriptType, builtScript('script')),
+  download: publish('download', 'js', scriptType, builtScript('download')),
+} as const;
 
 /** A browser with this cookie was told to fetch the present style sheet. */
 export const styleCookie = `style=${assets.style}; Path=/; Max-Age=31536000; HttpOnly; SameSite=Lax`;
@@ -37,7 +40,7 @@ byPath.set(
   '/look/worker.js',
   new Response(builtScript('worker'), {
     headers: {
-      'content-type': 'text/javascript; charset=utf-8',
+      'content-type': scriptType,
       'cache-control': 'no-cache',
       'service-worker-allowed': '/',
     },
@@ -56,9 +59,10 @@ const verifier = (): Response =>
     },
   });
 
-/** While servers are updated, a page can ask for the style sheet of another version. It gets this one, for once. */
+/** While servers are updated, a page can ask for the style sheet of another version. It gets this one, uncached. */
 const otherStyle = (path: string): Response | undefined =>
-  path.startsWith('/look/style-') ? new Response(style, { headers: { 'content-type': files.style[1] } }) : undefined;
+  path.startsWith('/look/style-') ? new Response(style, { headers: { 'content-type': styleType } }) : undefined;
 
+/** Returns the file at a path below `/look/`, or undefined if there is none. */
 export const asset = (path: string): Response | undefined =>
   path === verifierPath ? verifier() : (byPath.get(path)?.clone() ?? otherStyle(path));

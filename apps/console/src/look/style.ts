@@ -12,9 +12,9 @@ const sheet = [base, forms, shell, parts, charts, table, print].join('');
 
 /** The style sheet without comments and unneeded spaces. */
 export const style = sheet
-  .replace(/\/\*[^*]*\*\//g, '')
-  .replace(/\s*\n\s*/g, '')
-  .replace(/\s*([{};,>])\s*/g, '$1')
+  .replace(/\/\*[^*]*\*\//g, '') // comments
+  .replace(/\s*\n\s*/g, '') // line breaks and indentation
+  .replace(/\s*([{};,>])\s*/g, '$1') // spaces around punctuation
   .replace(/: /g, ':');
 
 /** The hash by which the content security policy allows this style and no other. */

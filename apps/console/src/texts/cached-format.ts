@@ -7,7 +7,7 @@ export function cachedFormat<Format extends object, Options>(
   options: Options,
 ): Format {
   const key = `${Kind.name} ${language} ${JSON.stringify(options)}`;
-  const known = formats.get(key) ?? new Kind(language, options);
-  formats.set(key, known);
-  return known as Format;
+  const format = formats.get(key) ?? new Kind(language, options);
+  formats.set(key, format);
+  return format as Format;
 }

@@ -47,10 +47,10 @@ export class DateFormatter {
   }
 
   /** The name of a day of the week. Monday is 0. */
-  dayOfWeek(place: number): string {
+  dayOfWeek(index: number): string {
     const monday = Date.UTC(2024, 0, 1);
     const name = cachedFormat(Intl.DateTimeFormat, this.language, { timeZone: 'UTC', weekday: 'long' });
-    return name.format(monday + days(place));
+    return name.format(monday + days(index));
   }
 
   time(at: string): string {
@@ -89,7 +89,8 @@ export class DateFormatter {
 
   /** A sentence of the API, with its moments written as people write them. */
   withMoments(sentence: string): string {
-    return sentence.replace(/(\d{4}-\d\d-\d\dT[\d:.]+Z)(\.?)/g, (_, at: string, stop: string) => {
+    const isoMomentWithFullStop = /(\d{4}-\d\d-\d\dT[\d:.]+Z)(\.?)/g;
+    return sentence.replace(isoMomentWithFullStop, (_, at: string, stop: string) => {
       const text = this.dayAndTime(at);
       // In Spanish, "p.m." ends with a full stop already.
       return text.endsWith('.') ? text : text + stop;
@@ -102,7 +103,8 @@ export class DateFormatter {
 
   /** The whole days that are left; 0 on the last day, and -1 once the deadline has passed. */
   daysLeft(end: string): number {
-    return Math.max(0, Math.ceil((Date.parse(end) - Date.parse(this.now)) / days(1))) - 1;
+    const millisecondsLeft = Date.parse(end) - Date.parse(this.now);
+    return Math.max(0, Math.ceil(millisecondsLeft / days(1))) - 1;
   }
 
   /** A moment that stands for a day such as 2026-02-09: its noon in the association's time zone. */
@@ -136,8 +138,9 @@ export class DateFormatter {
   }
 
   /**
-   * A time in the association's time zone. `edge` is `at` for a date with a time. For a day, `start` is its first
-   * moment, and `end` the first moment after it. Browsers without a date picker send the day as it was typed.
+   * Reads the text of a date field as a moment in the association's time zone. Browsers without a date picker send the
+   * day as it was typed.
+   * @param edge `at` for a date with a time, `start` for a day's first moment, or `end` for the first moment after it
    */
   moment(text: string, edge: string): string | Unclear {
     const isIso = /^\d{4}-\d\d-\d\d(T\d\d:\d\d)?$/.test(text);

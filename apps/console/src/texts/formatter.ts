@@ -1,6 +1,6 @@
 import { Decimal } from 'decimal.js';
 import { escapeRegExp } from 'es-toolkit';
-import { currencyDigits, getOrAdd, isCurrency, withUnit } from '@jointly/kernel';
+import { currencyDigits, getOrAdd, isCurrency, orThrow, withUnit } from '@jointly/kernel';
 import type { Refusal, Translate } from '@jointly/languages';
 import { intendedValue, writtenFigure } from '@jointly/tables';
 import type { Expected, Unclear } from '@jointly/console-contract';
@@ -22,6 +22,7 @@ interface Named {
   readonly name?: string | null | undefined;
 }
 
+/** Matches a text such as "2.5 kg" or "-10 ETB", and captures the figure and the unit. */
 const figureWithUnit = /^(-?\d+(?:\.\d+)?) (\D+)$/;
 
 /** Puts names, figures and dates into words. Decimal text of the API is never converted to a floating-point number. */
@@ -46,12 +47,12 @@ export class Formatter extends DateFormatter {
     (typeof party === 'string' ? party : party?.name) ?? this.t('common.erasedName');
 
   /** The options of a field that chooses among these. */
-  namesById(all: readonly (Named & { readonly id: string })[]): Record<string, string> {
-    return Object.fromEntries(all.map((one) => [one.id, this.name(one)]));
+  namesById(parties: readonly (Named & { readonly id: string })[]): Record<string, string> {
+    return Object.fromEntries(parties.map((party) => [party.id, this.name(party)]));
   }
 
   /** Orders names as the language does, and "Plot 2" before "Plot 10". */
-  get compare(): (one: string, other: string) => number {
+  get compare(): (first: string, second: string) => number {
     return cachedFormat(Intl.Collator, this.language, { numeric: true }).compare;
   }
 
@@ -149,8 +150,8 @@ export class Formatter extends DateFormatter {
   }
 
   /** Reads a typed number for the API, or says why it is unclear. */
-  read(text: string, asked: Expected): string | Unclear {
-    return readFigure(text, asked, this.language, (value) => this.typed(value));
+  read(text: string, expected: Expected): string | Unclear {
+    return readFigure(text, expected, this.language, (value) => this.typed(value));
   }
 
   /**
@@ -162,10 +163,12 @@ export class Formatter extends DateFormatter {
     // Fields are read in the digits 0 to 9, also where a language shows others.
     const grouped = this.number(value, { numberingSystem: 'latn' });
     const plain = this.number(value, { numberingSystem: 'latn', useGrouping: false });
-    const isClear = (text: string): boolean =>
-      [0, 2, 3].every(
-        (decimals) => Number(intendedValue(writtenFigure(text)!, decimals, this.language)?.value) === Number(value),
+    const isClear = (text: string): boolean => {
+      const figure = orThrow(writtenFigure(text), 'the reading of a formatted number');
+      return [0, 2, 3].every(
+        (decimals) => Number(intendedValue(figure, decimals, this.language)?.value) === Number(value),
       );
+    };
     const clear = [grouped, plain].find(isClear);
     // If both forms are ambiguous, the number has three decimals, which look like thousands. A fourth decimal settles
     // it.

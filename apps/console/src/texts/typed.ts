@@ -5,6 +5,7 @@ import { translatorFor, type NameIn } from '@jointly/languages';
 import { typedFigure, usualDecimals, type FigureField, type Language } from '@jointly/tables';
 import type { Expected, Unclear } from '@jointly/console-contract';
 
+/** Builds a refusal that the console makes itself. Its text is `formError.<code>`. */
 export function unclear(code: NameIn<'formError'>, values: Readonly<Record<string, string>>): Unclear {
   const named = Object.entries(values).map(([name, text]) => ({ name, text }));
   return { code, message: translatorFor('en')(`formError.${code}`, values), values: named };
@@ -23,28 +24,34 @@ function toFigureField({ unit, currency, isPrice, isWhole }: Expected, language:
   return { of: { unit }, ...(usualDecimals(unit) > 0 && { mostDecimals }), language };
 }
 
-/** Reads a typed number for the API. `format` shows its possible meanings. */
+/** Matches a per cent sign, in its Latin, Arabic or wide form, at the start or the end. */
+const percentSign = /^\s*[%٪％]|[%٪％]\s*$/;
+
+/** Matches what marks a figure as negative: dashes, the minus sign, and the brackets that accountants use. */
+const negativeMarks = /[\p{Pd}−()]/gu;
+
+/** Reads a typed number as decimal text for the API. If it is ambiguous, `format` writes its possible meanings. */
 export function readFigure(
   typed: string,
-  asked: Expected,
+  expected: Expected,
   language: Language,
   format: (value: string) => string,
 ): string | Unclear {
-  if (asked.isPercent) {
-    const percent = readFigure(typed.replace(/^\s*[%٪％]|[%٪％]\s*$/, '').trim(), {}, language, format);
+  if (expected.isPercent) {
+    const percent = readFigure(typed.replace(percentSign, '').trim(), {}, language, format);
     return typeof percent === 'string' ? new Decimal(percent).div(100).toFixed() : percent;
   }
-  const field = toFigureField(asked, language);
-  const read = typedFigure(typed, field);
-  if ('value' in read) return read.value;
-  if ('either' in read) {
-    const [one, other] = read.either;
-    return unclear('FIGURE_IN_TWO_WAYS', { typed, one: format(one), other: format(other) });
+  const field = toFigureField(expected, language);
+  const reading = typedFigure(typed, field);
+  if ('value' in reading) return reading.value;
+  if ('either' in reading) {
+    const [first, second] = reading.either;
+    return unclear('FIGURE_IN_TWO_WAYS', { typed, one: format(first), other: format(second) });
   }
-  if ('mostDecimals' in read) return unclear('FIGURE_TOO_FINE', { typed, decimals: `${read.mostDecimals}` });
-  if (read.wrong === 'NEGATIVE' && asked.isSigned) {
-    const size = readFigure(typed.replace(/[\p{Pd}−()]/gu, ''), { ...asked, isSigned: false }, language, format);
-    return typeof size === 'string' ? new Decimal(size).neg().toFixed() : size;
+  if ('mostDecimals' in reading) return unclear('FIGURE_TOO_FINE', { typed, decimals: `${reading.mostDecimals}` });
+  if (reading.wrong === 'NEGATIVE' && expected.isSigned) {
+    const magnitude = readFigure(typed.replace(negativeMarks, ''), { ...expected, isSigned: false }, language, format);
+    return typeof magnitude === 'string' ? new Decimal(magnitude).neg().toFixed() : magnitude;
   }
-  return unclear(read.wrong === 'NEGATIVE' ? 'FIGURE_BELOW_ZERO' : 'NOT_A_FIGURE', { typed });
+  return unclear(reading.wrong === 'NEGATIVE' ? 'FIGURE_BELOW_ZERO' : 'NOT_A_FIGURE', { typed });
 }

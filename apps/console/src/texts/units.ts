@@ -5,31 +5,33 @@ import { languageTags, textsOf, translatorFor, type NameIn } from '@jointly/lang
 type Inflect = (count: number) => string;
 
 /** Each unit that a language knows, by its singular and by its plural. */
-function getUnits(language: string): Map<string, Inflect> {
+function loadUnits(language: string): Map<string, Inflect> {
   const t = translatorFor(language);
   const names = Object.keys(textsOf(language)).flatMap((key) => /^unit\.(\w+)$/.exec(key)?.[1] ?? []);
-  return new Map(
-    names.flatMap((name) => {
-      const inflect: Inflect = (count) => t(`unit.${name as NameIn<'unit'>}`, { count });
-      // 1 gives the singular, and 5 the plural.
-      return [1, 5].map((count) => [inflect(count), inflect] as const);
-    }),
-  );
+  const units = new Map<string, Inflect>();
+  for (const name of names) {
+    const writeUnit: Inflect = (count) => t(`unit.${name as NameIn<'unit'>}`, { count });
+    const singular = writeUnit(1);
+    const plural = writeUnit(5);
+    units.set(singular, writeUnit).set(plural, writeUnit);
+  }
+  return units;
 }
 
-const unitsByLanguage = once(() => new Map(languageTags().map((tag) => [tag, getUnits(tag)])));
+const unitsByLanguage = once(() => new Map(languageTags().map((tag) => [tag, loadUnits(tag)])));
 
 /** The units of all languages. A word that several of them have belongs to the reader's, or else to the first. */
 const unitsFor = memoize((locale: string): ReadonlyMap<string, Inflect> => {
   const languages = [unitsByLanguage().get(translatorFor(locale).language), ...unitsByLanguage().values()];
+  // Later entries of a map replace earlier ones, so the preferred language comes last.
   return new Map(languages.toReversed().flatMap((units) => [...(units ?? [])]));
 });
 
 /** The form of a known word that goes with this number, in the language and the letter case in which it was typed. */
 function inflect(count: number, word: string, locale: string): string | undefined {
-  const known = word.toLowerCase();
-  const form = unitsFor(locale).get(known)?.(count);
-  if (!form || word === known) return form;
+  const lowerCase = word.toLowerCase();
+  const form = unitsFor(locale).get(lowerCase)?.(count);
+  if (!form || word === lowerCase) return form;
   return word === word.toUpperCase() ? form.toUpperCase() : word.charAt(0) + form.slice(1);
 }
 
@@ -45,7 +47,8 @@ export const knownUnitFor = (count: number, unit: string, locale: string): strin
 
 /** The form of a unit that goes with this number. The plural of an unknown word is not guessed: "40 × lectern". */
 export function unitFor(count: number, unit: string, locale: string): string {
-  if (/\p{N}/u.test(unit.charAt(0))) return unit;
+  const beginsWithDigit = /\p{N}/u.test(unit.charAt(0));
+  if (beginsWithDigit) return unit;
   const isUnknown = singularNoun.test(unit) && !unitsFor(locale).has(unit.toLowerCase());
   if (isUnknown) return count === 1 ? unit : `× ${unit}`;
   return knownUnitFor(count, unit, locale);
