@@ -62,6 +62,7 @@ export interface News {
   readonly enterpriseId: string;
   /** The title of the joint action or the meeting. */
   readonly title: string;
+  /** What happened. Its texts are `message.news.<became>.subject` and `.text`. */
   readonly became:
     | ('GOES_AHEAD' | 'FAILED' | 'CANCELLED' | 'LEFT_OUT' | 'PASSED' | 'REJECTED' | 'COUNTED')
     | ('SALE_MOVED' | 'MEETING_MOVED' | 'QUESTION_EDITED' | 'REGISTRATION_MOVED' | 'NOTICE_DISMISSED')
@@ -117,7 +118,7 @@ export interface ConsoleApp {
   /** The page for a form that came from another address than the server's. `publicUrl` is that setting, if it is set. */
   wrongAddressPage(request: Request, publicUrl: string | undefined): Promise<Response>;
   /** The public page about a licence for a quality mark, or about why there is none. */
-  markPage(request: Request, found: Licence | NoLicence): Response;
+  markPage(request: Request, licence: Licence | NoLicence): Response;
   /** The message about a person's tasks; undefined if there are none. */
   messageOf(server: Asker, to: MessageInput): Promise<Letter | undefined>;
   /** The message with a code to sign in. */

@@ -3,7 +3,7 @@
 export interface Address {
   /** A pattern as Fastify reads it. */
   readonly url: string;
-  /** The largest form, if it may be larger than a paper. */
+  /** The size limit of a form at this address. Without it, the limit is that for an uploaded paper. */
   readonly maxBytes?: number;
   /** Set if the metrics must not count its requests. */
   readonly isSecret?: boolean;
@@ -47,22 +47,25 @@ export const routes = {
 
 export type RouteName = keyof typeof routes;
 
-const segmentsOf = (path: string): string[] => path.split('/').filter(Boolean);
+const splitPath = (path: string): string[] => path.split('/').filter(Boolean);
 
 /** The segments before the first parameter of each route's first address. */
-const beginnings = Object.entries(routes).map(([name, [{ url }]]) => ({
-  name: name as RouteName,
-  fixed: segmentsOf(url.split(':')[0]!),
-}));
+const beginnings = Object.entries(routes).map(([name, [{ url }]]) => {
+  const beforeParameters = url.replace(/:.*/, '');
+  return { name: name as RouteName, fixed: splitPath(beforeParameters) };
+});
 
 /**
  * The route of a path, and the segments after its fixed beginning. Only the beginning counts, so that a link that
  * arrived cut off or with a slash at its end still leads to its page.
  */
 export function routeOf(path: string): { readonly name: RouteName; readonly rest: readonly string[] } {
-  const segments = segmentsOf(path);
+  const segments = splitPath(path);
   if (segments.length === 0) return { name: 'signIn', rest: [] };
+  for (const { name, fixed } of beginnings) {
+    const fits = fixed.every((segment, index) => segment === segments[index]);
+    if (fits) return { name, rest: segments.slice(fixed.length) };
+  }
   // The last route has no fixed beginning, so one always fits.
-  const { name, fixed } = beginnings.find((route) => route.fixed.every((segment, at) => segment === segments[at]))!;
-  return { name, rest: segments.slice(fixed.length) };
+  throw new Error('No route fits the path.');
 }

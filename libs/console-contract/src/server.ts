@@ -61,7 +61,10 @@ export interface Sent {
   readonly createdId?: string | null | undefined;
   /** The secret of a new key. It is shown once, in the answer to the form. */
   readonly secret?: string | null | undefined;
-  /** Whether a proposal in the answer waits for a second person. That is unknown while the read model of proposals is late. */
+  /**
+   * Whether a proposal in the answer waits for a second person. It is `unknown` while the read model of proposals is
+   * late, and `nobody` if there is no person who could approve.
+   */
   readonly awaitsApproval?: boolean | 'unknown' | 'nobody';
   /** How many members a list added and changed. */
   readonly listed?: Readonly<Record<'entered' | 'updated', number>> | null;
@@ -105,7 +108,7 @@ export interface MessageServer {
   sendCodes(to: string, then: string): void;
   /** How messages reach a person, after the change if there is one. Undefined if the server issued no such address. */
   choiceAt(address: string, change?: MessageChoice): Promise<MessageChoice | undefined>;
-  /** The page that a text message is about, and the `address` for `choiceAt`. Undefined if the link is unknown or old. */
+  /** The page that a text message is about, and the `address` for `choiceAt`. Undefined for an unknown or old link. */
   behindShortLink(
     association: string,
     token: string,

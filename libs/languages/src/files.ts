@@ -12,17 +12,24 @@ const folder = join(__dirname, '../texts');
 
 let tags: readonly string[] | undefined;
 
+/** Matches the name of a language's file, such as "pt-BR.json", and captures its tag. */
+const languageFile = /^([a-z]{2,3}(?:-\w+)*)\.json$/;
+
 /** The names of the files, such as "en" and "pt-BR". */
-export const languageTags = (): readonly string[] =>
-  (tags ??= readdirSync(folder)
-    .flatMap((file) => /^([a-z]{2,3}(?:-\w+)*)\.json$/.exec(file)?.[1] ?? [])
-    .sort());
+export function languageTags(): readonly string[] {
+  tags ??= readdirSync(folder)
+    .flatMap((file) => languageFile.exec(file)?.[1] ?? [])
+    .sort();
+  return tags;
+}
 
 /** The language whose file fits a tag best: "fr" for "fr-SN". Undefined if there is no file in this language. */
 export function findLanguage(tag: string | null | undefined): string | undefined {
   const wanted = tag?.toLowerCase() ?? '';
-  const related = languageTags().filter((one) => one.split('-')[0] === wanted.split('-')[0]);
-  return related.findLast((one) => `${wanted}-`.startsWith(`${one.toLowerCase()}-`)) ?? related[0];
+  const related = languageTags().filter((fileTag) => fileTag.split('-')[0] === wanted.split('-')[0]);
+  // The tags are sorted, so the last one that fits is the most specific: "pt-BR" comes after "pt".
+  const closest = related.findLast((fileTag) => `${wanted}-`.startsWith(`${fileTag.toLowerCase()}-`));
+  return closest ?? related[0];
 }
 
 /** Reads the file of a language. Editors on Windows put a byte-order mark before the text. */

@@ -2,9 +2,15 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+/** Reads the column headings by which an uploaded list of this kind is understood, in all languages. */
 export function headingsOf(kind: string) {
   const json = readFileSync(join(__dirname, '../headings', `${kind}.json`), 'utf8');
-  return Object.entries(JSON.parse(json.trim()) as Record<string, Record<string, string>>).flatMap(([language, all]) =>
-    Object.entries(all).flatMap(([meaning, texts]) => texts.split(',').map((text) => ({ language, meaning, text }))),
-  );
+  const byLanguage = JSON.parse(json.trim()) as Record<string, Record<string, string>>;
+  const headings: { language: string; meaning: string; text: string }[] = [];
+  for (const [language, byMeaning] of Object.entries(byLanguage)) {
+    for (const [meaning, texts] of Object.entries(byMeaning)) {
+      for (const text of texts.split(',')) headings.push({ language, meaning, text });
+    }
+  }
+  return headings;
 }

@@ -22,6 +22,7 @@ export class Messages {
   /** Values are put in after parsing, so braces and tags in them stay text. Throws if a value is missing. */
   format(key: string, values?: object): unknown {
     const text = this.text(key);
+    // A text without a placeholder, a tag or ICU's escape character needs no parsing.
     if (text === undefined || !/[{<']/.test(text)) return text;
     const fitted = values ? fitSmallWords(text, this.language, values) : text;
     const message = this.parsed.get(fitted) ?? new IntlMessageFormat(fitted, this.locale);

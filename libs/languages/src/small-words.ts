@@ -7,6 +7,7 @@ interface Rule {
   readonly change: (word: string) => string;
 }
 
+/** Matches one of these words before a placeholder, as in "de {name}" or "de <b>{name}</b>". */
 const beforePlaceholder = (words: string): RegExp =>
   new RegExp(String.raw`(?<![\p{L}’])(${words}) (?=(?:<\w+>)?\{(\w+)\})`, 'giu');
 
@@ -29,9 +30,9 @@ const rulesByLanguage: Readonly<Record<string, readonly Rule[]>> = {
 /** The message with its small words fitted to the values that follow them. The values themselves stay as they are. */
 export function fitSmallWords(message: string, language: string, values: object): string {
   const fit = (text: string, { word, nextSound, change }: Rule) =>
-    text.replace(word, (whole, found: string, name: string) => {
+    text.replace(word, (whole, smallWord: string, name: string) => {
       const value: unknown = Reflect.get(values, name);
-      return typeof value === 'string' && nextSound.test(value.normalize('NFD')) ? change(found) : whole;
+      return typeof value === 'string' && nextSound.test(value.normalize('NFD')) ? change(smallWord) : whole;
     });
   return rulesByLanguage[language]?.reduce(fit, message) ?? message;
 }

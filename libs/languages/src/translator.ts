@@ -54,23 +54,42 @@ type RichValues<Element> = Readonly<
 
 const translators = new Map<string, Translate>();
 let englishMessages: Messages | undefined;
-const english = (): Messages => (englishMessages ??= new Messages('en', textsOf('en')));
+
+function english(): Messages {
+  englishMessages ??= new Messages('en', textsOf('en'));
+  return englishMessages;
+}
 
 /** The texts in the language of a tag such as "fr-SN", or in English if there is no file for it. */
 export function translatorFor(tag: string | null | undefined): Translate {
   const language = findLanguage(tag) ?? 'en';
-  if (!translators.has(language)) translators.set(language, translator(language));
-  return translators.get(language)!;
+  const cached = translators.get(language);
+  if (cached) return cached;
+  const translator = createTranslator(language);
+  translators.set(language, translator);
+  return translator;
 }
 
-function translator(language: string): Translate {
+/** `Intl` gives the tag itself for a language whose name it does not know. */
+const nameLanguage = (language: string): string =>
+  new Intl.DisplayNames(language, { type: 'language' }).of(language) ?? language;
+
+/** Writes the sentence of an event. The values are a proxy, so that only those that the text names are worked out. */
+function writeEvent(t: Translate['optional'], type: string, valueOf: (name: string) => string): string {
+  // This handles the tag `<t>`, whose content is the key of another text.
+  const insertText = ([key]: [string]): string => t(key, values) ?? '…';
+  const get = (_: Values, name: string) => (name === 't' ? insertText : valueOf(name) || 'none');
+  const values: Values = new Proxy({}, { has: () => true, get });
+  return insertText([`event.${type}`]);
+}
+
+function createTranslator(language: string): Translate {
   const ownMessages = language === 'en' ? english() : new Messages(language, textsOf(language));
   const format = (key: string, values?: object) => ownMessages.tryFormat(key, values) ?? english().format(key, values);
   const t = (key: string, values?: Values) => format(key, values) as string;
   return Object.assign((key: Key, values?: Values) => t(key, values), {
     language,
-    languageName:
-      ownMessages.text('language.name') ?? new Intl.DisplayNames(language, { type: 'language' }).of(language)!,
+    languageName: ownMessages.text('language.name') ?? nameLanguage(language),
     locale: ownMessages.locale,
     direction: directionOf(ownMessages.locale),
     rich: format as Translate['rich'],
@@ -78,14 +97,9 @@ function translator(language: string): Translate {
     optional: t,
     labels: (prefix: string, names: readonly string[]) =>
       Object.fromEntries(names.map((name) => [name, t(`${prefix}.${name}`)])) as never,
-    event(type: string, valueOf: (name: string) => string) {
-      const insertText = ([key]: [string]): string => t(key, values) ?? '…';
-      const get = (_: Values, name: string) => (name === 't' ? insertText : valueOf(name) || 'none');
-      const values: Values = new Proxy({}, { has: () => true, get });
-      return insertText([`event.${type}`]);
-    },
-    refusal: (refusal: Refusal) => sentenceOf(refusal, ownMessages),
-    refusalOfApi: (refusal: Refusal) => translationOf(refusal, ownMessages) ?? refusal.message,
+    event: (type: string, valueOf: (name: string) => string) => writeEvent(t, type, valueOf),
+    refusal: (refusal: Refusal) => writeRefusal(refusal, ownMessages),
+    refusalOfApi: (refusal: Refusal) => translateApiRefusal(refusal, ownMessages) ?? refusal.message,
   });
 }
 
@@ -93,17 +107,18 @@ function translator(language: string): Translate {
  * `formError.CODE` is what pages say where the API's sentence names its fields, or where the API was not asked.
  * `refusal.CODE` translates the API's sentence, so it is not used in English.
  */
-function sentenceOf(refusal: Refusal, ownMessages: Messages): string {
-  const onPages = (messages: Messages) => messages.tryFormat(`formError.${refusal.code}`, valuesOf(refusal));
+function writeRefusal(refusal: Refusal, ownMessages: Messages): string {
+  const onPages = (messages: Messages) => messages.tryFormat(`formError.${refusal.code}`, indexValuesByName(refusal));
   return (onPages(ownMessages) ??
-    translationOf(refusal, ownMessages) ??
+    translateApiRefusal(refusal, ownMessages) ??
     onPages(english()) ??
     refusal.message) as string;
 }
 
-const translationOf = (refusal: Refusal, ownMessages: Messages) =>
+const translateApiRefusal = (refusal: Refusal, ownMessages: Messages) =>
   ownMessages === english()
     ? undefined
-    : (ownMessages.tryFormat(`refusal.${refusal.code}`, valuesOf(refusal)) as string | undefined);
+    : (ownMessages.tryFormat(`refusal.${refusal.code}`, indexValuesByName(refusal)) as string | undefined);
 
-const valuesOf = ({ values = [] }: Refusal) => Object.fromEntries(values.map(({ name, text }) => [name, text]));
+const indexValuesByName = ({ values = [] }: Refusal) =>
+  Object.fromEntries(values.map(({ name, text }) => [name, text]));
