@@ -4,13 +4,13 @@ import { itemSchema } from '@jointly/domain';
 import { participantShape, type ParticipantDocument } from '@jointly/read-models';
 import { defineCacheId } from '../../core/fields/cache-id';
 
-/** Items with equal fields share it. */
+/** Items with equal fields have the same id. */
 export const itemId = defineCacheId<Static<typeof itemSchema>>(itemSchema, 'goods', (item) => [
   item.name,
   JSON.stringify([item.specification, item.unit, item.unitDecimals]),
 ]);
 
-export const participantId = defineCacheId<ParticipantDocument>(participantShape, 'participant', (one) => [
-  one.purchaseId,
-  one.enterpriseId,
+export const participantId = defineCacheId<ParticipantDocument>(participantShape, 'participant', (participant) => [
+  participant.purchaseId,
+  participant.enterpriseId,
 ]);

@@ -14,7 +14,7 @@ const invitedMembers = defineQuery({
   async answer(_viewer, { id }: Identified, models): Promise<string[]> {
     const state = await loadPurchase(id, models);
     const invited = state.status === 'ABSENT' ? [] : [...state.invitations.keys()].sort();
-    return filterAsync(invited, async (one) => isMember(await loadEnterprise(one, models)));
+    return filterAsync(invited, async (enterpriseId) => isMember(await loadEnterprise(enterpriseId, models)));
   },
 });
 

@@ -1,6 +1,6 @@
 import { ID } from '@nestjs/graphql';
 import { mapAsync } from 'es-toolkit';
-import { idsOf, indexBy, type EnterpriseId, described, moneySchema } from '@jointly/kernel';
+import { described, idsOf, indexBy, moneySchema, orThrow, type EnterpriseId } from '@jointly/kernel';
 import {
   bulkPurchasePhase,
   compareOffers,
@@ -80,9 +80,9 @@ export const purchaseList = defineField('Query', 'bulkPurchases', {
     const cacheKey = `view ${viewer.seesTotals} ${args.first} ${args.backward} ${args.after ?? ''} ${args.clusterId ?? ''} ${args.phases?.join() ?? ''}`;
     const page = await models.cache.answer(bulkPurchases.name, cacheKey, async () => {
       const { clusterId, phases } = args;
-      const only = { ...(clusterId && { clusterId }), ...(phases?.length && { phases }) };
-      const page = await models.bulkPurchases.actions(pageRequest(args), only);
-      return connectionOf(page, (action) => visibleTo(viewer, action));
+      const filter = { ...(clusterId && { clusterId }), ...(phases?.length && { phases }) };
+      const purchases = await models.bulkPurchases.actions(pageRequest(args), filter);
+      return connectionOf(purchases, (action) => visibleTo(viewer, action));
     });
     // Offices in a consortium, limited roles and permits give rights in single purchases.
     const belongsToConsortium = ({ bookId }: ActionDocument): boolean => bookId !== null;
@@ -100,8 +100,8 @@ export const purchaseList = defineField('Query', 'bulkPurchases', {
 
 /** Returns the purchases with these ids, without those that do not exist. */
 export async function purchasesShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
-  const found = await models.bulkPurchases.actionsById(ids);
-  return mapAsync(found, async (action) => visibleTo(await viewer.withRightsIn(action.id), action));
+  const purchases = await models.bulkPurchases.actionsById(ids);
+  return mapAsync(purchases, async (action) => visibleTo(await viewer.withRightsIn(action.id), action));
 }
 
 /** The details of a purchase without the members' parts. @throws Fault NOT_FOUND */
@@ -114,20 +114,20 @@ export const purchaseDetails = defineFields(bulkPurchaseShape, purchaseDetailsSh
   },
 });
 
-/** A duplicate that was joined to another member was only invited, and is left out. */
-async function readParts(
-  purchase: string,
-  page: PageArgs,
-  { bulkPurchases: purchases, directory: entries }: ReadModels,
-) {
-  const withoutDuplicates = async (parts: readonly ParticipantDocument[]) => {
-    const members = await entries.enterprisesById(parts.map(({ enterpriseId }) => enterpriseId));
-    const duplicates = new Set(members.flatMap(({ id, originalId }) => (originalId ? id : [])));
-    return parts.filter(({ enterpriseId }) => !duplicates.has(enterpriseId));
-  };
-  const found = await purchases.participants(purchase, pageRequest(page));
-  if ((await withoutDuplicates(found.entries)).length === found.entries.length) return found;
-  return pageAmong(await withoutDuplicates((await purchases.participants(purchase, wholeList)).entries), page);
+/** Leaves out the parts of duplicates that were joined to another member. Such a duplicate was only invited. */
+async function leaveOutDuplicates(parts: readonly ParticipantDocument[], models: ReadModels) {
+  const members = await models.directory.enterprisesById(parts.map(({ enterpriseId }) => enterpriseId));
+  const duplicateIds = new Set(idsOf(members.filter(({ originalId }) => originalId)));
+  return parts.filter(({ enterpriseId }) => !duplicateIds.has(enterpriseId));
+}
+
+/** Reads a page of the members' parts. If it contains a duplicate, the page is cut from the whole list without them. */
+async function readParts(purchaseId: string, pageArgs: PageArgs, models: ReadModels) {
+  const page = await models.bulkPurchases.participants(purchaseId, pageRequest(pageArgs));
+  const hasDuplicates = (await leaveOutDuplicates(page.entries, models)).length < page.entries.length;
+  if (!hasDuplicates) return page;
+  const { entries: allParts } = await models.bulkPurchases.participants(purchaseId, wholeList);
+  return pageAmong(await leaveOutDuplicates(allParts, models), pageArgs);
 }
 
 /** All members' parts for viewers who may see them. Others see the parts of their own enterprises. */
@@ -143,12 +143,14 @@ export const participants = defineField(bulkPurchaseShape, 'participants', {
     const isOpenToMembers = await isDisclosed(viewer, args.id, models);
     const maySeeAllParts = viewer.seesMembers || isOpenToMembers;
     const read = async (page: PageArgs) =>
-      maySeeAllParts ? readParts(args.id, page, models) : pageAmong(await ownParts(viewer, args.id, models), page);
+      maySeeAllParts ? readParts(args.id, page, models) : pageAmong(await loadOwnParts(viewer, args.id, models), page);
     const show = (part: ParticipantDocument) =>
       visiblePart({ totals: viewer.seesTotals || isOpenToMembers }, participantShape, part);
     if (!args.orderBy) return connectionOf(await read(args), show);
-    const parts = indexBy((await read({ first: wholeList.first })).entries, 'enterpriseId');
-    return connectionOf(await pageByName([...parts.keys()], args, models), ({ id }) => show(parts.get(id)!));
+    const { entries: allParts } = await read({ first: wholeList.first });
+    const partsByMember = indexBy(allParts, 'enterpriseId');
+    const members = await pageByName([...partsByMember.keys()], args, models);
+    return connectionOf(members, ({ id }) => show(orThrow(partsByMember.get(id), 'the part of a listed member')));
   },
 });
 
@@ -164,14 +166,14 @@ export const participant = defineField(bulkPurchaseShape, 'part', {
     if (enterpriseId && !isOpenToMembers && !(await viewer.sees(enterpriseId))) return null;
     const part = enterpriseId
       ? await models.bulkPurchases.participant(id, enterpriseId as EnterpriseId)
-      : (await ownParts(viewer, id, models))[0];
+      : (await loadOwnParts(viewer, id, models))[0];
     return part ? visiblePart({ totals: viewer.seesTotals || isOpenToMembers }, participantShape, part) : null;
   },
 });
 
-async function ownParts(viewer: Viewer, purchase: string, models: ReadModels): Promise<ParticipantDocument[]> {
-  const own = await viewer.ownEnterprises();
-  const parts = await mapAsync(own, (enterprise) => models.bulkPurchases.participant(purchase, enterprise));
+async function loadOwnParts(viewer: Viewer, purchase: string, models: ReadModels): Promise<ParticipantDocument[]> {
+  const ownEnterprises = await viewer.ownEnterprises();
+  const parts = await mapAsync(ownEnterprises, (enterprise) => models.bulkPurchases.participant(purchase, enterprise));
   return parts.filter((part) => part !== undefined);
 }
 

@@ -62,16 +62,16 @@ export const whatWillIPay = defineField('Query', 'whatWillIPay', {
     const wanted = quantity ? { value: quantity, unit: item.unit } : declared;
     if (!wanted) return null;
     const maySeeTotals = seesTotals(await viewer.withRightsIn(purchaseId), state);
-    const compute = () => visibleQuote(state, member, wanted, maySeeTotals);
-    const found = quantity ? compute() : getOrAdd(quotesOf(state), `${member} ${maySeeTotals}`, compute);
-    return (
-      found && { ...found, prepayment: await expectedPrepayment(state, member, found.present.total, viewer, models) }
-    );
+    const compute = () => calculateVisibleQuote(state, member, wanted, maySeeTotals);
+    const memberQuote = quantity ? compute() : getOrAdd(getQuoteCache(state), `${member} ${maySeeTotals}`, compute);
+    if (!memberQuote) return null;
+    const prepayment = await calculatePrepayment(state, member, memberQuote.present.total, viewer, models);
+    return { ...memberQuote, prepayment };
   },
 });
 
 /** What the member would be asked to pay ahead if it committed now, by the functions that decide on it then. */
-async function expectedPrepayment(
+async function calculatePrepayment(
   purchase: Purchase,
   member: EnterpriseId,
   estimatedCost: Money,
@@ -80,9 +80,10 @@ async function expectedPrepayment(
 ) {
   const { terms, thresholdMet, purchaseId } = purchase;
   if (!terms.prepayment || thresholdMet !== undefined) return null;
-  const account =
-    terms.prepayment.waivedForGoodRecord &&
-    (await load<AccountState>(accountStream(viewer.association, member, bookOf(purchaseId))));
+  // The member's account shows whether it has paid well enough to be spared the prepayment.
+  const account = terms.prepayment.waivedForGoodRecord
+    ? await load<AccountState>(accountStream(viewer.association, member, bookOf(purchaseId)))
+    : undefined;
   const waiver = account ? computeWaiver(account, estimatedCost, purchaseId, clock.now(), viewer.rules) : undefined;
   const minor = prepaymentFor(purchase, { estimatedCost, ...ifSet({ waiver }) });
   return {
@@ -103,19 +104,24 @@ const isCounted = defineQuery({
 });
 
 /** @throws Fault BAD_USER_INPUT for a quantity that is not possible */
-function visibleQuote(purchase: Purchase, member: EnterpriseId, wanted: Quantity, maySeeTotals: boolean): Quote | null {
+function calculateVisibleQuote(
+  purchase: Purchase,
+  member: EnterpriseId,
+  wanted: Quantity,
+  maySeeTotals: boolean,
+): Quote | null {
   const refusal = quoteRefusal(purchase, wanted, member);
   if (refusal) throw badInput(refusal.message, { field: refusal.field, reason: refusal.code });
   // `banded` computes the price from a coarse step of the total, so that it does not reveal others' quantities.
-  const found = quote(purchase, member, wanted, { banded: !maySeeTotals });
-  return found ? visiblePart({ totals: maySeeTotals }, quoteShape, found) : null;
+  const fullQuote = quote(purchase, member, wanted, { banded: !maySeeTotals });
+  return fullQuote ? visiblePart({ totals: maySeeTotals }, quoteShape, fullQuote) : null;
 }
 
 /**
  * The cached quotes for the quantities that members stated. The key is the state object itself: every event makes a new
  * state, so outdated quotes are never found and are garbage-collected.
  */
-const quotesOf = oncePerState((_purchase: Purchase) => new Map<string, Quote | null>());
+const getQuoteCache = oncePerState((_purchase: Purchase) => new Map<string, Quote | null>());
 
 export const counts = defineField(commitmentShape, 'counts', {
   description:

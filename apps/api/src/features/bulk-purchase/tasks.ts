@@ -25,7 +25,8 @@ import { partsOfPurchase } from './purchase.fields';
 
 export const purchaseCommands: CommandTarget = { aggregate: bulkPurchase, id: 'purchaseId', parts: partsOfPurchase };
 
-const steps: Partial<Record<BulkPurchasePhase, (purchase: Purchase) => Steps>> = {
+/** What is due in each phase, the most urgent first. A step that does not apply is `false`. */
+const stepsByPhase: Partial<Record<BulkPurchasePhase, (purchase: Purchase) => Steps>> = {
   DRAFT: () => ['inviteEnterprises'],
   // A baseline is the price that members would pay if they bought alone.
   OPEN: ({ baselines }) => [baselines.isEmpty() && 'declareBaseline'],
@@ -49,39 +50,45 @@ const steps: Partial<Record<BulkPurchasePhase, (purchase: Purchase) => Steps>> =
 const loadPurchase = stateLoader<Purchase>(bulkPurchaseStream);
 
 export async function listPurchaseSteps(id: string, models: ReadModels, { phase }: ActionDocument): Promise<Steps> {
-  const due = steps[phase]?.(await loadPurchase(id, models)) ?? [];
-  return phase === 'SETTLING' && (await lacksInvoice(id, models)) ? union(['recordInvoice'], due) : due;
+  const due = stepsByPhase[phase]?.(await loadPurchase(id, models)) ?? [];
+  const needsInvoice = phase === 'SETTLING' && (await lacksInvoice(id, models));
+  return needsInvoice ? union(['recordInvoice'], due) : due;
 }
 
 /**
- * In earlier releases, a correction voided its invoice at once. If the correction was then withdrawn or rejected, neither
- * counts, until the next invoice of that supplier is recorded.
+ * Whether a supplier's invoice has to be recorded again. In logs of earlier releases, a correction voided its invoice
+ * at once. If the correction was then withdrawn or rejected, neither counts until that supplier's next invoice is
+ * recorded.
  */
 async function lacksInvoice(id: string, models: ReadModels): Promise<boolean> {
   const { invoices } = await loadPurchase(id, models);
-  const lost = invoices.filter(
-    ({ corrects = '', voided, approval }) => invoices.get(corrects)?.voided && voided && approval === 'AWAITED',
-  );
-  if (lost.isEmpty()) return false;
-  const inOrder = (await models.bulkPurchases.purchase(id))?.invoices ?? [];
-  return lost.some(
-    ({ supplierId }, invoiceId) => inOrder.findLast((invoice) => invoice.supplierId === supplierId)?.id === invoiceId,
-  );
+  const failedCorrections = invoices.filter(({ corrects = '', voided, approval }) => {
+    const isOriginalVoided = invoices.get(corrects)?.voided;
+    return isOriginalVoided && voided && approval === 'AWAITED';
+  });
+  if (failedCorrections.isEmpty()) return false;
+  const invoicesInOrder = (await models.bulkPurchases.purchase(id))?.invoices ?? [];
+  return failedCorrections.some(({ supplierId }, correctionId) => {
+    const latestInvoice = invoicesInOrder.findLast((invoice) => invoice.supplierId === supplierId);
+    return latestInvoice?.id === correctionId;
+  });
 }
 
 export const findPurchaseSteps: FindTasks = async (search) => {
   const { viewer, models } = search;
   if (!(await hasRoleOrOfficeAnywhere(viewer, models))) return [];
   const isInReach = await reachOfOffices(viewer, models);
-  const phases = Object.keys(steps) as BulkPurchasePhase[];
+  const phases = Object.keys(stepsByPhase) as BulkPurchasePhase[];
   const { entries } = await models.bulkPurchases.actions(wholeList, { phases });
   return flatMapAsync(entries, async (action) => {
     const { id, phase } = action;
     if (!isInReach(id)) return [];
-    // Invoices that are as agreed are shared among the members automatically. The server accepts `AbsorbExcessCost` only
-    // for others. With `asLoss`, it does not matter how much is in the reserve.
-    if (phase === 'SETTLING' && !(await refusalNow(AbsorbExcessCost, { purchaseId: id, asLoss: true }, viewer, models)))
-      return [{ command: 'absorbExcessCost', dueAt: null, subjectId: id }];
+    if (phase === 'SETTLING') {
+      // Invoices that are as agreed are shared among the members automatically. The server accepts `AbsorbExcessCost`
+      // only for other invoices. With `asLoss`, it does not matter how much is in the reserve.
+      const refusal = await refusalNow(AbsorbExcessCost, { purchaseId: id, asLoss: true }, viewer, models);
+      if (!refusal) return [{ command: 'absorbExcessCost', dueAt: null, subjectId: id }];
+    }
     return findNextSteps([action], search);
   });
 };
@@ -111,11 +118,11 @@ async function findExpectedAnswer(
   search: TaskSearch,
 ): Promise<Pick<PossibleTask, 'definition' | 'dueAt'> | undefined> {
   if (response === 'DECLINED') return undefined;
-  // After a change to the members' disadvantage, a demand has to be stated again.
-  if (phase === 'OPEN')
-    return demand && demand.termsVersion >= answersCountFrom
-      ? undefined
-      : { definition: RegisterDemand, dueAt: demandClosesAt };
+  if (phase === 'OPEN') {
+    // After a change to the members' disadvantage, a demand has to be stated again.
+    const hasValidDemand = demand && demand.termsVersion >= answersCountFrom;
+    return hasValidDemand ? undefined : { definition: RegisterDemand, dueAt: demandClosesAt };
+  }
   if (!commitment) return { definition: MakeCommitment, dueAt: commitmentsCloseAt };
   if (search.models.clock.now() < commitmentsCloseAt) return undefined;
   // Once commitments are closed, only a member whose price rose above its maximum may commit again.

@@ -18,8 +18,10 @@ export async function campaignVisibility(person: Viewer, id: string): Promise<Vi
 }
 
 /** The campaigns without the fields that the viewer may not see. */
-const visibleTo = (viewer: Viewer, found: readonly CampaignDocument[]): Promise<CampaignDocument[]> =>
-  mapAsync(found, async (one) => visiblePart(await campaignVisibility(viewer, one.id), campaignShape, one));
+const visibleTo = (viewer: Viewer, documents: readonly CampaignDocument[]): Promise<CampaignDocument[]> =>
+  mapAsync(documents, async (campaign) =>
+    visiblePart(await campaignVisibility(viewer, campaign.id), campaignShape, campaign),
+  );
 
 /** Returns the campaigns with these ids, without those that do not exist. */
 export const campaignsShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>

@@ -11,20 +11,20 @@ import type { FindTasks } from '../joint-actions/tasks';
 export const campaignCommands: CommandTarget = { aggregate: campaign, id: 'campaignId' };
 
 /** The budget comes first, and then the money. The end is due once the budget is spent and everything is paid. */
-export async function listCampaignSteps(id: string, models: ReadModels, found: CampaignDocument): Promise<Steps> {
-  const { ended, isFunding, budget, proposedBudget } = found;
-  const payments = found.open.length > 0 && 'enterPayments';
-  if (ended) return [payments];
+export async function listCampaignSteps(id: string, models: ReadModels, document: CampaignDocument): Promise<Steps> {
+  const { ended, isFunding, budget, proposedBudget } = document;
+  const paymentStep = document.open.length > 0 && 'enterPayments';
+  if (ended) return [paymentStep];
   if (isFunding) return ['closeFunding'];
   if (!budget) return [proposedBudget ? 'decide' : 'proposeCampaignBudget'];
-  const costs = found.costs.filter(({ status }) => status !== 'VOIDED');
+  const costs = document.costs.filter(({ status }) => status !== 'VOIDED');
   // Once there are costs without a funding, the association pays them itself.
   const isRaised = (await models.fundings.ofAction(id)).some(({ outcome }) => outcome === 'REACHED');
   if (!isRaised && costs.length === 0) return ['openFunding'];
-  // A small cost on each line is more likely a deposit than the whole bill.
   const hasAllCosts = budget.lines.every(({ name }) => costs.some(({ line }) => line === name));
+  // The costs must also reach half of the budget, since a small cost is more likely a deposit than the whole bill.
   const isSpent = hasAllCosts && 2 * sumAmounts(costs) >= sumAmounts(budget.lines);
-  return isSpent ? [payments || 'endCampaign'] : ['recordCampaignCost', payments];
+  return isSpent ? [paymentStep || 'endCampaign'] : ['recordCampaignCost', paymentStep];
 }
 
 /** Closing a funding is among the tasks of fundings. */

@@ -1,5 +1,6 @@
 // How joint sales appear in the list of joint actions and among people's tasks.
 import { listSaleSteps, type JointSalePhase } from '@jointly/domain';
+import { orThrow } from '@jointly/kernel';
 import type { JointSaleDocument } from '@jointly/read-models';
 import type { ActionStage, Kind } from '../joint-actions/kind';
 import { loadSale, saleList } from './sale.fields';
@@ -21,7 +22,8 @@ export const saleKind: Kind = {
   targets: [saleCommands],
   list: saleList,
   stages: saleStages,
-  dueAt: ({ phase, contract }: JointSaleDocument) => (saleStages[phase] === 'RUNNING' ? contract!.deliveryDueAt : null),
+  dueAt: ({ phase, contract }: JointSaleDocument) =>
+    saleStages[phase] === 'RUNNING' ? orThrow(contract, 'the contract of a running sale').deliveryDueAt : null,
   steps: async (id, models) => listSaleSteps(await loadSale(id, models), models.clock.now()),
   tasks: [findSaleTasks],
 };

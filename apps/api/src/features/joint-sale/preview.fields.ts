@@ -43,8 +43,8 @@ export const contractCorrection = defineField(jointSaleShape, 'contractCorrectio
     const { contract, terms } = sale;
     if (!seesMembers || !contract) return null;
     const currency = contract.prices[0]?.unitPrice.currency ?? sale.currency;
-    const prices = terms.grades.flatMap((grade, place) => {
-      const amount = amounts[place];
+    const prices = terms.grades.flatMap((grade, index) => {
+      const amount = amounts[index];
       return amount ? [{ grade, unitPrice: { amount, currency } }] : [];
     });
     const exchange = contract.exchange && rate ? { exchange: { ...contract.exchange, rate } } : {};

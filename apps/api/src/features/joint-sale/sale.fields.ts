@@ -68,9 +68,9 @@ export const saleParts = defineField(jointSaleShape, 'parts', {
   },
 });
 
-export const salePartId = defineCacheId<SalePartDocument>(salePartShape, 'part', (one) => [
-  one.saleId,
-  one.enterpriseId,
+export const salePartId = defineCacheId<SalePartDocument>(salePartShape, 'part', (part) => [
+  part.saleId,
+  part.enterpriseId,
 ]);
 
 export const salePart = defineField(jointSaleShape, 'part', {
@@ -104,25 +104,28 @@ export const saleShares = defineField(jointSaleShape, 'shares', {
   answer: async ({ seesMembers }, { id }, models) => (seesMembers ? listShares(await loadSale(id, models)) : []),
 });
 
-/** Two members with a promise, since an officer can't weigh the goods of their own, and another one without a promise. */
+/**
+ * The members with which commands are tried: two with a promise, and one without. Two are needed, since officers can't
+ * weigh the goods of their own enterprises.
+ */
 async function listMembersToTry({ promises }: Sale, viewer: Viewer, models: ReadModels): Promise<string[]> {
   const own = await viewer.ownEnterprises();
   const { entries } = await models.directory.enterprises({ first: 20 }, { membership: 'MEMBER' });
-  const others = entries.filter(({ id }) => !promises.has(id) && !own.includes(id));
-  return [...promises.keySeq().take(2), ...idsOf(others.slice(0, 1))];
+  const withoutPromise = entries.filter(({ id }) => !promises.has(id) && !own.includes(id));
+  return [...promises.keySeq().take(2), ...idsOf(withoutPromise.slice(0, 1))];
 }
 
-/**
- * The ids that commands on a sale can name, to find out which commands are possible.
- */
+/** The ids that commands on a sale can name, to find out which commands are possible. */
 export async function partsOfSale(id: string, models: ReadModels, viewer: Viewer) {
   const state = await loadSale(id, models);
   const { entries } = await models.directory.suppliers({ first: 100 });
-  const unjudged = state.lots.filter(({ result, correctedContract }) => !result || !!correctedContract);
+  const activeSupplier = entries.find(({ status }) => status === 'ACTIVE');
+  const lotsAwaitingResult = state.lots.filter(({ result, correctedContract }) => !result || !!correctedContract);
+  const lotsToTry = lotsAwaitingResult.isEmpty() ? state.lots : lotsAwaitingResult;
   return {
-    // Without an active supplier, an id that is none still shows who may record offers.
-    buyerId: [...state.offers.keys(), entries.find(({ status }) => status === 'ACTIVE')?.id ?? id],
-    lotId: [...(unjudged.isEmpty() ? state.lots : unjudged).keys()],
+    // Without an active supplier, the sale's id stands in for one. That still shows who may record offers.
+    buyerId: [...state.offers.keys(), activeSupplier?.id ?? id],
+    lotId: [...lotsToTry.keys()],
     enterpriseId: viewer.seesTotals ? await listMembersToTry(state, viewer, models) : [],
   };
 }

@@ -14,15 +14,15 @@ export const saleCommands: CommandTarget = { aggregate: jointSale, id: 'saleId',
 export const findSaleTasks: FindTasks = async (search) => {
   const { viewer, own, models } = search;
   const { entries } = await models.jointSales.sales(wholeList);
-  const open = entries.filter(({ phase }) => phase === 'OPEN');
-  const toPromise = await flatMapAsync(open, async ({ id }) => {
+  const openSales = entries.filter(({ phase }) => phase === 'OPEN');
+  const promiseTasks = await flatMapAsync(openSales, async ({ id }) => {
     const parts = await models.jointSales.memberParts(id, own);
     return askToAnswer(own, parts, { definition: PromiseToSell, input: { saleId: id }, subjectId: id });
   });
-  const ofMembers = [...toPromise, ...(await flatMapAsync(entries, (sale) => findDateToAgreeTo(sale, search)))];
+  const dateTasks = await flatMapAsync(entries, (sale) => findDateToAgreeTo(sale, search));
   const isInReach = await reachOfOffices(viewer, models);
-  const toRun = entries.filter(({ id }) => isInReach(id));
-  return [...ofMembers, ...(await findNextSteps(toRun, search))];
+  const salesInReach = entries.filter(({ id }) => isInReach(id));
+  return [...promiseTasks, ...dateTasks, ...(await findNextSteps(salesInReach, search))];
 };
 
 /** Members answer again only if the deadline for handing over has become earlier. */

@@ -12,7 +12,7 @@ import {
   type Purchase,
   type Tender,
 } from '@jointly/domain';
-import { canonicalJson, type AssociationId, type Instant, type JsonObject } from '@jointly/kernel';
+import { canonicalJson, orThrow, type AssociationId, type Instant, type JsonObject } from '@jointly/kernel';
 import { bidFiles, evidenceOf, requireAll, type SealedBid } from '@jointly/papers';
 import type { AllReadModels } from '@jointly/installation';
 import type { BidLink, Invitation, Receipt } from '@jointly/console-contract';
@@ -44,7 +44,10 @@ export const bidMutation = 'recordOffer';
 
 const idPattern = /^[\w-]{1,80}$/;
 
-/** Receives the sealed bids of suppliers, who have no account and use a link. It never shows a bid. */
+/**
+ * Receives the sealed bids of suppliers, and never shows a bid. Suppliers have no account and use a link. The link has
+ * two halves, which two different officers send. Each invited supplier has one file, in which its bid is stored.
+ */
 @Injectable()
 export class Bidding {
   constructor(
@@ -54,49 +57,62 @@ export class Bidding {
 
   /** What the supplier reads; undefined if a half of the link is missing or wrong. @throws Fault RATE_LIMITED */
   async invitation(link: SentLink): Promise<Invitation | undefined> {
-    const found = await this.find(link);
-    if (!found) return undefined;
-    const { association, purchase, tender, supplierId } = found;
-    const file = await this.fileOf(found);
+    const invited = await this.find(link);
+    if (!invited) return undefined;
+    const { association, purchase, tender, supplierId } = invited;
+    const file = await this.fileOf(invited);
     // Each visit sets the time of the supplier's file. Otherwise a new time would show that the supplier has bid.
     if (file) await this.models.bids.touch(file);
-    const { name, timeZone } = (await this.models.of(association).directory.association())!;
+    const associationDocument = await this.models.of(association).directory.association();
+    const { name, timeZone } = orThrow(associationDocument, 'the association');
     const { title, item, currency, terms, purchaseId } = purchase;
     // A consortium buys in its own name.
     const [owner] = await this.models.of(association).consortia.consortiaById([bookOf(purchaseId)]);
-    // Whether the supplier can still send a bid.
-    const takes = latenessOf(purchase, tender, this.models.clock.now()) === undefined;
+    const acceptsBids = latenessOf(purchase, tender, this.models.clock.now()) === undefined;
     // Suppliers see the members' quantity rounded to two digits.
-    const about = demandPool(purchase).quantity.toSignificantDigits(2).toFixed();
-    const wanted = { ...tender, title, item, currency, about, packSize: terms.packSize, takes };
+    const roundedQuantity = demandPool(purchase).quantity.toSignificantDigits(2).toFixed();
+    const request = {
+      ...tender,
+      title,
+      item,
+      currency,
+      about: roundedQuantity,
+      packSize: terms.packSize,
+      takes: acceptsBids,
+    };
     const restoredAt = restoredWhileSealed(tender, this.models.of(association));
-    return { association: owner?.title ?? name, timeZone, restoredAt, ...wanted, ...resultFor(purchase, supplierId) };
+    return { association: owner?.title ?? name, timeZone, restoredAt, ...request, ...resultFor(purchase, supplierId) };
   }
 
   /**
-   * Stores a sealed bid with its scanned paper in place of the earlier one. Withdraws the earlier one if `sent` is
+   * Stores a sealed bid with its scanned paper in place of the earlier one. Withdraws the earlier one if `bidInput` is
    * absent. Returns the errors if the bid is refused.
    * @throws Fault RATE_LIMITED, UNAVAILABLE
    */
-  async send(link: SentLink, sent?: JsonObject, scan?: Buffer): Promise<Receipt | readonly UserError[]> {
-    const found = await this.find(link);
-    if (!found) return [userError(refusal('NOT_FOUND', { thing: 'invitation' }))];
-    const { purchase, tender } = found;
+  async send(link: SentLink, bidInput?: JsonObject, scan?: Buffer): Promise<Receipt | readonly UserError[]> {
+    const invited = await this.find(link);
+    if (!invited) return [userError(refusal('NOT_FOUND', { thing: 'invitation' }))];
+    const { purchase, tender } = invited;
     const at = this.models.clock.now();
     const latenessRefusal = latenessOf(purchase, tender, at);
     if (latenessRefusal) {
-      await this.write(found, (before) => ({ ...before, lateAt: at }));
+      await this.write(invited, (before) => ({ ...before, lateAt: at }));
       return [userError(latenessRefusal)];
     }
-    if (!sent) {
-      await this.write(found, () => ({}));
+    if (!bidInput) {
+      await this.write(invited, () => ({}));
       return { at };
     }
-    const bid = checkedBid(purchase, tender, { ...sent, ...(scan && { paper: evidenceOf(scan) }) });
+    const bid = checkedBid(purchase, tender, { ...bidInput, ...(scan && { paper: evidenceOf(scan) }) });
     // `checkedBid` returns the bid, which has `tiers`, or a list of refusals.
-    if (!('tiers' in bid)) return bid.map((one) => userError(one));
+    if (!('tiers' in bid)) return bid.map((bidRefusal) => userError(bidRefusal));
     const evidence = createEvidence(bid, at);
-    await this.write(found, () => ({ bid, evidence, receivedAt: at, ...(scan && { scan: scan.toString('base64') }) }));
+    await this.write(invited, () => ({
+      bid,
+      evidence,
+      receivedAt: at,
+      ...(scan && { scan: scan.toString('base64') }),
+    }));
     return { at, code: evidence.sha256.slice(0, 12) };
   }
 
@@ -124,10 +140,15 @@ export class Bidding {
   }
 
   /** The tender and the supplier that a link belongs to. Undefined unless both halves are right. */
-  private async find({ association: named, purchaseId, halves, address }: SentLink): Promise<Invited | undefined> {
+  private async find({
+    association: associationText,
+    purchaseId,
+    halves,
+    address,
+  }: SentLink): Promise<Invited | undefined> {
     this.budget.spend({ issuer: 'address', subject: address }, cost);
-    if (!idPattern.test(named) || !idPattern.test(purchaseId) || halves.length !== 2) return undefined;
-    const association = named as AssociationId;
+    if (!idPattern.test(associationText) || !idPattern.test(purchaseId) || halves.length !== 2) return undefined;
+    const association = associationText as AssociationId;
     const { state } = await this.models.load<BulkPurchaseState>(bulkPurchaseStream(association, purchaseId));
     const tender = state.status === 'ABSENT' ? undefined : state.tender;
     if (!tender?.approvedById) return undefined;

@@ -12,8 +12,8 @@ const maxPurchases = 100;
 /** The last purchases whose delivery is complete. They are read once for all suppliers of a request. */
 async function loadDelivered(models: ReadModels): Promise<Purchase[]> {
   const { entries } = await models.bulkPurchases.actions({ first: maxPurchases }, { phases });
-  const all = await mapAsync(entries, ({ id }) => loadPurchase(id, models));
-  return all.flatMap((state) => (state.status !== 'ABSENT' && state.confirmation ? state : []));
+  const states = await mapAsync(entries, ({ id }) => loadPurchase(id, models));
+  return states.flatMap((state) => (state.status !== 'ABSENT' && state.confirmation ? state : []));
 }
 
 export const record = defineField(supplierShape, 'record', {
@@ -25,9 +25,9 @@ export const record = defineField(supplierShape, 'record', {
   waitsFor: [bulkPurchases, facts],
   async answer(viewer, { id }, models) {
     if (!viewer.seesTotals) return null;
-    // The texts are the keys of the answers, which are the same for all suppliers.
-    const all = await viewer.once(loadDelivered, '', () => loadDelivered(models));
-    const orders = all.filter(({ confirmation }) => confirmation!.supplierId === id);
+    // `once` shares each answer among all suppliers of a request. Its second argument tells the two answers apart.
+    const purchases = await viewer.once(loadDelivered, '', () => loadDelivered(models));
+    const orders = purchases.filter(({ confirmation }) => confirmation?.supplierId === id);
     const rounds = await viewer.once(loadDelivered, 'rounds', () =>
       models.associationRecord.latestRounds(maxPurchases),
     );

@@ -12,7 +12,7 @@ import {
   supplierIdSchema,
   type OpenedBid,
 } from '@jointly/domain';
-import { optional, nullable, described } from '@jointly/kernel';
+import { described, nullable, optional, orThrow } from '@jointly/kernel';
 import { bulkPurchaseShape, defineDocument, directory } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { bidFiles, requireAll } from '@jointly/papers';
@@ -70,23 +70,23 @@ export const tender = defineField(bulkPurchaseShape, 'tender', {
   nullable: true,
   waitsFor: [directory],
   async answer(viewer, { id }, models) {
-    const found = await loadTender(id, models);
-    if (!found || !(await viewer.withRightsIn(id)).seesTotals) return null;
-    const { tenderId, supplierIds } = found;
+    const latestTender = await loadTender(id, models);
+    if (!latestTender || !(await viewer.withRightsIn(id)).seesTotals) return null;
+    const { tenderId, supplierIds } = latestTender;
     // Two people each have one half of every link. Nobody else gets one.
-    const halfIndex = linkHolders(found).indexOf(viewer.person);
-    const linkOf = (supplierId: string): string | null => {
+    const halfIndex = linkHolders(latestTender).indexOf(viewer.person);
+    const buildLink = (supplierId: string): string | null => {
       const code = models.bidLink(viewer.association, tenderId, supplierId)[halfIndex];
       // Several suppliers may share a phone, and the end of the id says whose half it is.
       return code ? `/enter/bid/${viewer.association}/${id}/${code}?of=${supplierId.slice(-6)}` : null;
     };
     const suppliers = await models.directory.suppliersById(supplierIds);
-    const untold = listUntoldSuppliers(found, models.clock.now());
+    const unawareOfMove = listUntoldSuppliers(latestTender, models.clock.now());
     return {
-      ...found,
+      ...latestTender,
       id: tenderId,
       invited: supplierIds.map((supplierId) => {
-        const supplier = suppliers.find((one) => one.id === supplierId);
+        const supplier = suppliers.find((candidate) => candidate.id === supplierId);
         const { phone = null, email = null } = supplier ?? {};
         // `name` returns the plain text of any sealed value.
         const contacts = { phone: models.name(phone), email: models.name(email) };
@@ -94,14 +94,14 @@ export const tender = defineField(bulkPurchaseShape, 'tender', {
         return {
           supplierId,
           ...contacts,
-          link: linkOf(supplierId),
-          isUntold: untold.includes(supplierId),
+          link: buildLink(supplierId),
+          isUntold: unawareOfMove.includes(supplierId),
           isReachable,
         };
       }),
-      restoredAt: restoredWhileSealed(found, models),
-      isSealed: areBidsSealed(found),
-      linksToBeSentByIds: linksAwaitedFrom(found, models.clock.now()),
+      restoredAt: restoredWhileSealed(latestTender, models),
+      isSealed: areBidsSealed(latestTender),
+      linksToBeSentByIds: linksAwaitedFrom(latestTender, models.clock.now()),
     };
   },
 });
@@ -114,12 +114,12 @@ export const sealedBids = defineQuery({
   waitsFor: [],
   async answer(viewer, { purchaseId }: { readonly purchaseId?: string }, models) {
     const { association } = viewer;
-    const files = bidFiles(association, await loadTender(purchaseId!, models));
+    const files = bidFiles(association, await loadTender(orThrow(purchaseId, 'the purchase of a tender'), models));
     return {
       make: () => mapAsync([...files.values()], (name) => models.bids.make(name)),
       require: () => requireAll(models, files),
       remove: () => mapAsync([...files.values()], (name) => models.bids.remove(name)),
-      /** The papers that came with them are kept like all others from now on. */
+      /** Returns the bids, and stores the scanned papers that came with them as ordinary evidence. */
       open: (): Promise<OpenedBid[]> =>
         mapAsync([...files], async ([supplierId, name]) => {
           const { scan, ...bid } = await models.bids.open(name);
