@@ -4,6 +4,7 @@ import { systemOnly } from '@jointly/domain';
 import {
   futureStates,
   oncePerState,
+  orThrow,
   type AnyAggregate,
   type AnyCommandDefinition,
   type FutureState,
@@ -28,7 +29,10 @@ export interface ViewerAction {
 /** The number of coming deadlines that are checked. Later ones do not matter today. */
 const deadlinesChecked = 3;
 
-/** A deadline can work out the price of every member, and a page asks for the same joint action several times. */
+/**
+ * The states that a joint action will have after its coming deadlines. They are cached, since a deadline can calculate
+ * the price of every member, and a page asks for the same joint action several times.
+ */
 const statesAtDeadlines = oncePerState((state: object, aggregate: AnyAggregate, stream: StreamId) => [
   ...futureStates(aggregate, stream, state, deadlinesChecked),
 ]);
@@ -45,42 +49,48 @@ type Ids = Readonly<Record<string, unknown>>;
  * The commands on a joint action that the viewer may send. `refusal` says why a command is not possible now. `dueAt` is
  * the deadline after which it is no longer possible.
  * @param ids the ids in the commands' input that are given: of the joint action and, for a member, of its enterprise
- * @param only the mutations to check; all if absent
+ * @param onlyMutations the mutations to check; all if absent
  */
 export async function actionsOn(
   { aggregate, id: idField, parts }: CommandTarget,
   ids: Ids,
   viewer: Viewer,
   models: ReadModels,
-  only?: readonly string[],
+  onlyMutations?: readonly string[],
 ): Promise<ViewerAction[]> {
   const partIds = (await parts?.(ids[idField] as string, models, viewer)) ?? {};
   const candidates = aggregate.commands
     .filter(({ type, policies }) => isOffered(type) && !policies.includes(systemOnly))
-    .filter(({ type }) => !only || only.includes(fieldName(type)))
+    .filter(({ type }) => !onlyMutations || onlyMutations.includes(fieldName(type)))
     .map((definition) => ({ definition, inputs: listInputs(definition, ids, partIds) }))
     .filter(({ inputs }) => inputs.length > 0);
-  if (candidates.length === 0) return [];
+  const [firstCandidate] = candidates;
+  if (!firstCandidate) return [];
   // All commands of an aggregate are decided on the same stream, so the first one is enough to find it.
-  const { definition } = candidates[0]!;
+  const { definition } = firstCandidate;
   const now = models.clock.now();
   const { stream, state } = await models.load(definition.stream(draftCommand(definition, ids, viewer, now)));
   const atDeadlines = statesAtDeadlines(state as object, aggregate, stream);
-  const actions = await mapAsync(candidates, (one) =>
-    checkCandidate(one, { due: now, state }, atDeadlines, viewer, models),
+  const actions = await mapAsync(candidates, (candidate) =>
+    checkCandidate(candidate, { due: now, state }, atDeadlines, viewer, models),
   );
   return compact(actions);
 }
 
-/** A command that needs ids of two different parts is left out, since there could be too many combinations. */
+/**
+ * The inputs with which a command is tried: one for each part that it can name. A command that needs ids of two
+ * different parts gets none, since there could be too many combinations.
+ */
 function listInputs({ input }: AnyCommandDefinition, ids: Ids, partIds: Readonly<Record<string, Iterable<string>>>) {
   const { properties, required = [] } = input;
-  // Required ids that are not given, such as that of a delivery.
-  const [part, ...more] = required.filter((field) => properties[field]!.title === 'ID' && !(field in ids));
-  if (part === undefined) return [ids];
+  const isId = (field: string) => orThrow(properties[field], 'the schema of a required field').title === 'ID';
+  // The fields for required ids that are not given, such as `deliveryId`.
+  const [partField, ...furtherFields] = required.filter((field) => isId(field) && !(field in ids));
+  if (partField === undefined) return [ids];
+  if (furtherFields.length > 0) return [];
   // A person who records something about a member is assumed to have the member's signed paper.
-  const paper = part === 'enterpriseId' && { evidence: {} };
-  return more.length > 0 ? [] : [...(partIds[part] ?? [])].map((one) => ({ ...ids, [part]: one, ...paper }));
+  const signedPaper = partField === 'enterpriseId' ? { evidence: {} } : {};
+  return [...(partIds[partField] ?? [])].map((partId) => ({ ...ids, [partField]: partId, ...signedPaper }));
 }
 
 /** Undefined if the command is only for others, since the viewer could never send it. */
@@ -92,14 +102,14 @@ async function checkCandidate(
   models: ReadModels,
 ): Promise<ViewerAction | undefined> {
   /** The command is possible if it is possible with one of the inputs. */
-  const refusalIn = async (state: FutureState): Promise<Refusal | undefined> => {
-    const all = await mapAsync(inputs, (input) => refusalInState(definition, input, viewer, models, state));
-    return all.includes(undefined) ? undefined : all[0];
+  const findRefusal = async (state: FutureState): Promise<Refusal | undefined> => {
+    const refusals = await mapAsync(inputs, (input) => refusalInState(definition, input, viewer, models, state));
+    return refusals.includes(undefined) ? undefined : refusals[0];
   };
   const command = fieldName(definition.type);
-  const refusal = await refusalIn(now);
+  const refusal = await findRefusal(now);
   if (refusal?.code === 'NOT_PERMITTED') return undefined;
   if (refusal) return { command, dueAt: null, refusal: userError(refusal) };
-  for (const state of atDeadlines) if (await refusalIn(state)) return { command, dueAt: state.due, refusal: null };
+  for (const state of atDeadlines) if (await findRefusal(state)) return { command, dueAt: state.due, refusal: null };
   return { command, dueAt: null, refusal: null };
 }

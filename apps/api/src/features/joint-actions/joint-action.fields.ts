@@ -19,7 +19,7 @@ import { findPart } from '../../core/rights/taking-part';
 import { matchesSearch, matchingPage } from '../../core/lists/search';
 import { languageOf, sortedPage, readToSort, type Order } from '../../core/lists/sorting';
 import type { Viewer } from '../../core/rights/viewer';
-import { actionStageSchema, type ActionStage, type Listed } from './kind';
+import { actionStageSchema, type ActionStage, type Kind, type Listed } from './kind';
 import { kindOf, kinds, stageOf, readModelsOfKinds } from './kinds';
 
 const actionOrders = {
@@ -59,7 +59,11 @@ class JointActionsArgs extends SortedPageArgs {
   orderBy?: keyof typeof actionOrders | null;
 }
 
-const dueAtOf = (action: Listed): Instant | null => kindOf(action.id).dueAt?.(action as never) ?? null;
+/** When the joint action's present stage ends by itself. Null if it has no deadline. */
+const findStageDeadline = (action: Listed): Instant | null => kindOf(action.id).dueAt?.(action as never) ?? null;
+
+/** Titles are sorted by this many of their first characters. */
+const sortedTitleLength = 100;
 
 /** Joint actions of all kinds, the newest first unless another order is asked for. @throws Fault */
 export const jointActions = defineField('Query', 'jointActions', {
@@ -70,58 +74,76 @@ export const jointActions = defineField('Query', 'jointActions', {
   waitsFor: [readModelsOfKinds()],
   async answer(viewer, args, models): Promise<Connection<Listed>> {
     const { orderBy, descending } = args;
-    const read = (page: PageArgs) => newestFirst(viewer, args, page, models);
+    const read = (page: PageArgs) => readNewestFirst(viewer, args, page, models);
     if (!orderBy) return connectionOf(await read(args));
     if (orderBy === 'OPENED') return connectionOf(await read(descending ? args : reversed(args)));
-    const all = await readToSort(read);
+    const actions = await readToSort(read);
     const order: Order<Listed> =
       orderBy === 'DUE'
-        ? { keyOf: dueAtOf }
+        ? { keyOf: findStageDeadline }
         : {
-            keyOf: ({ title }) => title.slice(0, 100),
+            keyOf: ({ title }) => title.slice(0, sortedTitleLength),
             nameOf: String,
             language: await languageOf(models),
           };
-    return sortedPage(await withinLimit(viewer, all, models), order, args);
+    return sortedPage(await keepWithinLimit(viewer, actions, models), order, args);
   },
 });
 
 /** Cursors contain titles and deadlines, so what is closed to the viewer is left out before sorting. */
-async function withinLimit(viewer: Viewer, actions: readonly Listed[], models: ReadModels) {
+async function keepWithinLimit(viewer: Viewer, actions: readonly Listed[], models: ReadModels) {
   const { limit } = await findPart(viewer, models);
   return limit ? ((await limitedTo(limit, actions, false)) as Listed[]) : actions;
 }
 
-async function newestFirst(viewer: Viewer, only: JointActionsArgs, page: PageArgs, models: ReadModels) {
-  const { stages, types, book, clusterId, supplierId, start, end, search } = only;
-  const openedAt = (action: Listed) => Date.parse(action.openedAt ?? eventAt(action.since, models).event.recordedAt);
-  const fits = (action: Listed): boolean =>
+/** Whether a joint action passes all filters but those by type and by supplier, which depend on its kind. */
+function matchesFilter(action: Listed, filter: JointActionsArgs, models: ReadModels): boolean {
+  const { stages, book, clusterId, start, end, search } = filter;
+  const openedAt = () => Date.parse(action.openedAt ?? eventAt(action.since, models).event.recordedAt);
+  return (
     (!stages?.length || stages.includes(stageOf(action))) &&
     (!book || bookOf(action.id) === book) &&
     (!clusterId || action.clusterId === clusterId) &&
-    (!start || openedAt(action) >= Date.parse(start)) &&
-    (!end || openedAt(action) < Date.parse(end)) &&
-    matchesSearch(search, action.title);
-  const wanted = kinds().filter(
-    ({ type, supplierOf }) => (!types?.length || types.includes(type)) && (!supplierId || supplierOf),
+    (!start || openedAt() >= Date.parse(start)) &&
+    (!end || openedAt() < Date.parse(end)) &&
+    matchesSearch(search, action.title)
   );
-  const lists = await mapAsync(wanted, async (kind) => {
-    const list = async (pageArgs: PageArgs) => {
-      const listed = await kind.list.answer(viewer, pageArgs, models);
-      if (supplierId && (!viewer.seesTotals || viewer.permit)) throw forbidden('Only officers can filter by supplier.');
-      return listed;
-    };
-    const isWanted = async (action: Listed) =>
-      fits(action) && (!supplierId || (await kind.supplierOf!(action as never, models)) === supplierId);
-    // `Infinity` removes the limit on entries read, so that each list fills the page if it can. The next page
-    // begins after the last entry shown, whichever list it is from, and would skip entries that were not read.
-    const { nodes, pageInfo } = await matchingPage(list, page, isWanted, Infinity);
-    return {
-      entries: nodes.map((action) => ({ __typename: kind.type, ...action })),
-      hasNextPage: pageInfo.hasNextPage,
-    };
-  });
-  return mergePages<Listed>(lists, page, (one, other) => other.since - one.since);
+}
+
+/** Reads a page of each kind's list, and merges them into one page. */
+async function readNewestFirst(viewer: Viewer, filter: JointActionsArgs, page: PageArgs, models: ReadModels) {
+  const { types, supplierId } = filter;
+  const wantedKinds = kinds()
+    .filter(({ type }) => !types?.length || types.includes(type))
+    .filter(({ supplierOf }) => !supplierId || supplierOf);
+  const pages = await mapAsync(wantedKinds, (kind) => readPageOfKind(kind, viewer, filter, page, models));
+  return mergePages<Listed>(pages, page, (left, right) => right.since - left.since);
+}
+
+async function readPageOfKind(
+  kind: Kind,
+  viewer: Viewer,
+  filter: JointActionsArgs,
+  page: PageArgs,
+  models: ReadModels,
+) {
+  const { supplierId } = filter;
+  const readList = async (pageArgs: PageArgs) => {
+    const listed = await kind.list.answer(viewer, pageArgs, models);
+    if (supplierId && (!viewer.seesTotals || viewer.permit)) throw forbidden('Only officers can filter by supplier.');
+    return listed;
+  };
+  const isWanted = async (action: Listed) => {
+    if (!matchesFilter(action, filter, models)) return false;
+    return !supplierId || (await kind.supplierOf?.(action as never, models)) === supplierId;
+  };
+  // `Infinity` removes the limit on entries read, so that each list fills the page if it can. The next page
+  // begins after the last entry shown, whichever list it is from, and would skip entries that were not read.
+  const { nodes, pageInfo } = await matchingPage(readList, page, isWanted, Infinity);
+  return {
+    entries: nodes.map((action) => ({ __typename: kind.type, ...action })),
+    hasNextPage: pageInfo.hasNextPage,
+  };
 }
 
 export const stage = defineField(JointAction, 'stage', {
@@ -134,5 +156,5 @@ export const dueAt = defineField(JointAction, 'dueAt', {
   description: 'When its stage ends by itself. Null if it has no deadline.',
   type: DateTime,
   nullable: true,
-  resolve: dueAtOf,
+  resolve: findStageDeadline,
 });

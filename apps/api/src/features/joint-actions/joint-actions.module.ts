@@ -8,7 +8,10 @@ import * as jointActionFields from './joint-action.fields';
 import { readModelsOfKinds } from './kinds';
 import * as viewerActionsFields from './viewer-actions.fields';
 
-/** Items and disputes name a run of dues or an opening list in the place of a joint action. */
+/**
+ * Finds joint actions by their ids. Items and disputes may have the id of a batch (a run of dues or an opening list) in
+ * the place of a joint action's, and such ids are left out.
+ */
 const actionsShownTo: typeof nodesShownTo = (viewer, ids, models) =>
   nodesShownTo(
     viewer,

@@ -1,4 +1,5 @@
-// Features register here their kinds of joint action.
+// The register of the kinds of joint action. Each feature's module adds its kind.
+import { orThrow } from '@jointly/kernel';
 import { getEntityQuery, typeOfId } from '../../core/entities/entity-registry';
 import type { WaitsFor } from '../../core/queries/query';
 import type { ActionStage, CommandTarget, Kind, Listed } from './kind';
@@ -6,20 +7,24 @@ import type { ActionStage, CommandTarget, Kind, Listed } from './kind';
 const byType = new Map<Kind['type'], Kind>();
 
 /** Puts the kind of a feature's module into the list of all joint actions, people's tasks and their messages. */
-export const RegisterKind =
-  (kind: Kind): ClassDecorator =>
-  () =>
-    void byType.set(kind.type, kind);
+export function RegisterKind(kind: Kind): ClassDecorator {
+  return () => {
+    byType.set(kind.type, kind);
+  };
+}
 
-/** Call it while answering, when all modules are loaded. */
+/** All kinds. The list is complete only when all modules are loaded, so call this while answering a request. */
 export const kinds = (): readonly Kind[] => [...byType.values()];
 
-export const kindOf = (id: string): Kind => byType.get(typeOfId(id))!;
+export const kindOf = (id: string): Kind => orThrow(byType.get(typeOfId(id)), 'the kind of a joint action');
 
-export const stageOf = ({ id, phase }: Pick<Listed, 'id' | 'phase'>): ActionStage => kindOf(id).stages[phase]!;
+export const stageOf = ({ id, phase }: Pick<Listed, 'id' | 'phase'>): ActionStage =>
+  orThrow(kindOf(id).stages[phase], 'the stage of a phase');
 
 /** For `waitsFor`: the read models of all kinds, or of those that have these commands. */
-export const readModelsOfKinds = (commands?: CommandTarget) => (): WaitsFor =>
-  kinds()
-    .filter(({ targets }) => !commands || targets.includes(commands))
-    .flatMap(({ type }) => getEntityQuery(type).waitsFor);
+export function readModelsOfKinds(commands?: CommandTarget): () => WaitsFor {
+  return () =>
+    kinds()
+      .filter(({ targets }) => !commands || targets.includes(commands))
+      .flatMap(({ type }) => getEntityQuery(type).waitsFor);
+}

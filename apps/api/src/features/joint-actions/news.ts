@@ -21,6 +21,7 @@ export const startOfNews = ({ clock }: ReadModels): Instant => daysBefore(clock.
 export const isRecent = (at: Instant | null, models: ReadModels): boolean =>
   at !== null && at > startOfNews(models) && at <= models.clock.now();
 
+/** The title of a joint action. It is empty if there is none that the viewer may see. */
 export async function titleOf(actionId: string | null, viewer: Viewer, models: ReadModels): Promise<string> {
   const [action] = await nodesShownTo(viewer, actionId ? [actionId] : [], models);
   return (action as { title: string } | undefined)?.title ?? '';

@@ -16,16 +16,18 @@ export async function listDueSteps(action: Listed, models: ReadModels): Promise<
   return uniq(steps.map((step) => (waiting.includes(step) ? 'decide' : step)));
 }
 
-/** Those of the steps that the person may take now. */
+/** Keeps the steps that the viewer may take now. */
 export async function keepOwnSteps(steps: readonly string[], id: string, viewer: Viewer, models: ReadModels) {
   const person = await withOfficeIn(viewer, id);
   // An inspector may send a lot, but does not see the members' deliveries to choose from, and so is not asked.
-  const asked = steps.filter((step) => step !== 'sendSaleLot' || person.seesMembers);
+  const relevantSteps = steps.filter((step) => step !== 'sendSaleLot' || person.seesMembers);
   // `target.id` is the name of the field that contains the joint action's id, such as `saleId`.
   const actions = await flatMapAsync(kindOf(id).targets, (target) =>
     actionsOn(target, { [target.id]: id }, person, models, steps),
   );
-  return asked.filter((step) => actions.some(({ command, refusal }) => command === step && isNoObstacle(refusal)));
+  return relevantSteps.filter((step) =>
+    actions.some(({ command, refusal }) => command === step && isNoObstacle(refusal)),
+  );
 }
 
 const endStages = ['CLOSED', 'FAILED', 'CANCELLED'];

@@ -64,5 +64,7 @@ const laterActions = new Set([
   'answerNewPrices',
 ]);
 
-export const inReleasedOrder = (actions: readonly ViewerAction[]): ViewerAction[] =>
-  partition(actions, ({ command }) => !laterActions.has(command)).flat();
+export function inReleasedOrder(actions: readonly ViewerAction[]): ViewerAction[] {
+  const [later, earlier] = partition(actions, ({ command }) => laterActions.has(command));
+  return [...earlier, ...later];
+}

@@ -1,6 +1,6 @@
-// What waits for other people with a role.
+// Lists the tasks that wait for other officers, so that an officer sees where work is stuck.
 import { mapAsync, sortBy, uniq } from 'es-toolkit';
-import { groupBy, type PersonId } from '@jointly/kernel';
+import { groupBy, orThrow, type PersonId } from '@jointly/kernel';
 import { history } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { nodesShownTo } from '../../core/entities/node.fields';
@@ -16,7 +16,7 @@ interface Stuck extends ToDo {
   readonly personIds: readonly string[];
 }
 
-/** Each list of tasks takes many queries. */
+/** The number of officers whose tasks are searched. It is limited, since each search takes many queries. */
 const maxPeople = 50;
 
 /**
@@ -27,17 +27,17 @@ export const stuck = defineQuery({
   waitsFor: [...toDo.waitsFor, history],
   async answer(viewer, _args: object, models): Promise<Stuck[]> {
     if (!viewer.seesTotals && !viewer.isLimited) return [];
-    const others = uniq(viewer.officers).filter((person) => person !== viewer.person);
+    const otherOfficers = uniq(viewer.officers).filter((person) => person !== viewer.person);
     // Roles are in the order in which they took effect.
-    const tasks = await mapAsync(others.slice(0, maxPeople), (person) => findWaitingTasks(person, models));
+    const tasks = await mapAsync(otherOfficers.slice(0, maxPeople), (person) => findWaitingTasks(person, models));
     const visibleTasks = await filterAsync(tasks.flat(), ({ subjectId }) => isSeen(viewer, subjectId, models));
     const byTask = groupBy(visibleTasks, ({ subjectId, command }) => `${subjectId} ${command}`);
-    const found = await mapAsync([...byTask.values()], async (all) => ({
-      ...all[0]!,
-      beganAt: all[0]!.dueAt ?? (await findLastChange(all[0]!.subjectId, models)),
-      personIds: all.map(({ personId }) => personId),
-    }));
-    return sortBy(found, ['beganAt']);
+    const stuckTasks = await mapAsync([...byTask.values()], async (sameTasks) => {
+      const task = orThrow(sameTasks[0], 'the first task of a group');
+      const beganAt = task.dueAt ?? (await findLastChange(task.subjectId, models));
+      return { ...task, beganAt, personIds: sameTasks.map(({ personId }) => personId) };
+    });
+    return sortBy(stuckTasks, ['beganAt']);
   },
 });
 
@@ -51,7 +51,7 @@ async function findWaitingTasks(personId: PersonId, models: ReadModels) {
   const viewer = await Viewer.of(personId, models);
   const now = models.clock.now();
   return (await toDo.answer(viewer, {}, models))
-    .filter(({ enterpriseId, dueAt }) => !enterpriseId && (dueAt ?? '') < now)
+    .filter(({ enterpriseId, dueAt }) => !enterpriseId && (!dueAt || dueAt < now))
     .map((task) => ({ ...task, personId }));
 }
 

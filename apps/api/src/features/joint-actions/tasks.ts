@@ -16,7 +16,7 @@ export interface ToDo {
   readonly bookId?: string | null;
 }
 
-/** It becomes a task if the viewer may send the command with this input now. */
+/** A command that becomes a task if the viewer may send the command with this input now. */
 export interface PossibleTask extends Partial<Pick<ToDo, 'dueAt' | 'enterpriseId'>> {
   readonly definition: AnyCommandDefinition;
   readonly input: object;
@@ -35,10 +35,16 @@ export interface TaskSearch {
 
 export type FindTasks = (search: TaskSearch) => Promise<FoundTask[]>;
 
-/** For lists of which only the start matters, such as the next bookings. What can be due anywhere in a list is read whole. */
+/**
+ * The number of entries that are read of a list whose tasks are at its start, such as the next bookings. A list that
+ * can have tasks anywhere is read whole.
+ */
 export const searchLimit = 50;
 
-/** A command that is checked in advance may lack a meter reading or a buyer. Its page asks for these. */
+/**
+ * Whether a command that was checked in advance can be sent. It may be refused for lack of a meter reading or a buyer,
+ * since its page asks for these.
+ */
 export const isNoObstacle = (refusal?: { readonly code: string; readonly path?: string | null } | null): boolean =>
   !refusal || refusal.code === 'READING_NEEDED' || refusal.path === 'buyerId';
 
@@ -58,9 +64,9 @@ export const askToAnswer = (
  */
 export const findFundingTasks: FindTasks = async ({ own, models }) =>
   (await models.fundings.open()).flatMap(({ action, pledges, closesAt: dueAt }) => {
-    const about = { subjectId: action.id, input: { actionId: action.id } };
+    const subject = { subjectId: action.id, input: { actionId: action.id } };
     return [
-      ...askToAnswer(own, pledges, { ...about, definition: Pledge, dueAt }),
-      { ...about, definition: CloseFunding },
+      ...askToAnswer(own, pledges, { ...subject, definition: Pledge, dueAt }),
+      { ...subject, definition: CloseFunding },
     ];
   });

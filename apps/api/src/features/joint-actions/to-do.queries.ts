@@ -28,29 +28,31 @@ const registered: { readonly waitsFor: WaitsFor; readonly finders: readonly Find
  * Puts the tasks of a feature's module on people's home pages and into their messages. A kind of joint action lists
  * its own in `Kind.tasks`.
  */
-export const RegisterTasks =
-  (waitsFor: WaitsFor, ...finders: readonly FindTasks[]): ClassDecorator =>
-  () =>
-    void registered.push({ waitsFor, finders });
+export function RegisterTasks(waitsFor: WaitsFor, ...finders: readonly FindTasks[]): ClassDecorator {
+  return () => {
+    registered.push({ waitsFor, finders });
+  };
+}
 
-/** Empty for a possible task whose command would be refused, or waits for approval. */
+/** Returns the task in a list. The list is empty if the task's command would be refused, or waits for approval. */
 async function keepIfAllowed(task: FoundTask, { viewer, models }: TaskSearch): Promise<ToDo[]> {
   if ('command' in task) return [task];
-  const { definition, input, ...about } = task;
+  const { definition, input, ...details } = task;
   const refusal = await refusalNow(definition, input, viewer, models);
   const isDue = isNoObstacle(refusal) && !(await isWaiting(definition, input, viewer, models));
-  return isDue ? [{ command: fieldName(definition.type), dueAt: null, ...about }] : [];
+  return isDue ? [{ command: fieldName(definition.type), dueAt: null, ...details }] : [];
 }
 
 /** The tasks that the finders give and that the viewer may do, in the order of the finders. */
 export async function collectTasks(finders: readonly FindTasks[], search: TaskSearch): Promise<ToDo[]> {
-  const found = await flatMapAsync(finders, (find) => find(search));
-  return flatMapAsync(found, (task) => keepIfAllowed(task, search));
+  const tasks = await flatMapAsync(finders, (find) => find(search));
+  return flatMapAsync(tasks, (task) => keepIfAllowed(task, search));
 }
 
+/** Times are compared as text, and "~" sorts after all of them. */
 const afterEveryDate = '~';
 
-/** Sorted by due date. Entries without one come last. */
+/** The viewer's tasks, sorted by due date. Tasks without one come last. */
 export const toDo = defineQuery({
   waitsFor: [directory, fundings, readModelsOfKinds(), () => registered.flatMap(({ waitsFor }) => waitsFor)],
   // People can ask this even if they have no part in the association, since it is only about themselves.
@@ -58,7 +60,7 @@ export const toDo = defineQuery({
   async answer(viewer, _args: object, models): Promise<ToDo[]> {
     const own = await viewer.ownEnterprises();
     const finders = [
-      ...registered.flatMap((one) => one.finders),
+      ...registered.flatMap((feature) => feature.finders),
       findFundingTasks,
       ...kinds().flatMap(({ tasks }) => tasks),
     ];

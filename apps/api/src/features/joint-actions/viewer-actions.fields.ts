@@ -37,10 +37,12 @@ export const viewerActions = defineField(JointAction, 'viewerActions', {
   cost: 300,
   // Some actions name a supplier, which is looked up in the directory.
   waitsFor: [directory],
-  answer: async (viewer, { id, enterpriseId }, models): Promise<ViewerAction[]> =>
-    inReleasedOrder(
-      await flatMapAsync(kindOf(id).targets, (target) =>
-        actionsOn(target, { [target.id]: id, ...(enterpriseId && { enterpriseId }) }, viewer, models),
-      ),
-    ),
+  async answer(viewer, { id, enterpriseId }, models): Promise<ViewerAction[]> {
+    const actions = await flatMapAsync(kindOf(id).targets, (target) => {
+      // `target.id` is the name of the field that contains the joint action's id, such as `saleId`.
+      const ids = { [target.id]: id, ...(enterpriseId && { enterpriseId }) };
+      return actionsOn(target, ids, viewer, models);
+    });
+    return inReleasedOrder(actions);
+  },
 });

@@ -1,4 +1,4 @@
-// A command that waits for approval is not asked for again.
+// Finds the commands that wait for a second person's approval, so that no task asks for them again.
 import { flatMapAsync } from 'es-toolkit';
 import type { HasChanges } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -7,6 +7,7 @@ import { fieldName } from '../../core/graphql/types/field-name';
 import { draftCommand, type Who } from '../../core/queries/refusal';
 import { kindOf } from './kinds';
 
+/** A change is a command that was sent and waits for approval. Its input is in `said`. */
 const listChanges = (state: unknown) => Object.values((state as HasChanges).changes ?? {});
 
 /** The mutations that were sent in a joint action and wait for a second person. */
@@ -17,9 +18,9 @@ export const listWaitingMutations = (id: string, { association, load }: ReadMode
   });
 
 /** Whether the command waits for a second person already, about the same things. */
-export async function isWaiting(definition: AnyCommandDefinition, input: object, who: Who, models: ReadModels) {
-  const { state } = await models.load(definition.stream(draftCommand(definition, input, who, models.clock.now())));
-  const isAboutSame = (said: JsonObject) =>
-    Object.entries(input).every(([field, id]) => !field.endsWith('Id') || said[field] === id);
-  return listChanges(state).some(({ command, said }) => command === definition.type && isAboutSame(said));
+export async function isWaiting(definition: AnyCommandDefinition, input: object, sender: Who, models: ReadModels) {
+  const { state } = await models.load(definition.stream(draftCommand(definition, input, sender, models.clock.now())));
+  const hasSameIds = (waitingInput: JsonObject) =>
+    Object.entries(input).every(([field, id]) => !field.endsWith('Id') || waitingInput[field] === id);
+  return listChanges(state).some((change) => change.command === definition.type && hasSameIds(change.said));
 }

@@ -6,7 +6,7 @@ import type { RecordedEvent } from '@jointly/kernel';
 import { isFull } from '../../core/rights/inspect';
 import { Viewer } from '../../core/rights/viewer';
 
-/** Empty for every other proposal. */
+/** Empty unless the event grants a role with a `scope`, which is an auditor's permit. */
 export async function auditorInterests(event: RecordedEvent, models: ReadModels): Promise<FieldChange[]> {
   const { type, data } = event as RecordedEvent<AssociationEvent>;
   if (type !== 'RoleGranted' || !data.scope) return [];

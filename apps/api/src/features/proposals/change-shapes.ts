@@ -49,8 +49,10 @@ type ProposalChange = Static<typeof changeShape>;
 
 /** "maximumLandedUnitPrice" → "Maximum landed unit price", "supplierId" → "Supplier". */
 export function fieldLabel(field: string): string {
-  const words = field.replace(/Id(s?)$/, '$1').replace(/[A-Z.]/g, (one) => ` ${one.replace('.', '').toLowerCase()}`);
-  return `${words[0]!.toUpperCase()}${words.slice(1)}`;
+  const withoutId = field.replace(/Id(s?)$/, '$1');
+  // A capital or a dot begins a new word.
+  const words = withoutId.replace(/[A-Z.]/g, (start) => (start === '.' ? ' ' : ` ${start.toLowerCase()}`));
+  return words.charAt(0).toUpperCase() + words.slice(1);
 }
 
 /** The field of a `ChangeValue` that holds a figure or a time. Other values are in `text`. */
@@ -70,13 +72,14 @@ type ToContent = (value: TypedValue) => ValueContent | undefined;
 
 /** Gives values the form of the API. Those without content are left out. */
 export const showValues = (values: readonly TypedValue[], toContent: ToContent, toLabel = fieldLabel): ChangeValue[] =>
-  values.flatMap((one) => {
-    const { field, type, value } = one;
-    const content = type in fieldOfType ? { [fieldOfType[type]!]: value } : toContent(one);
+  values.flatMap((typedValue) => {
+    const { field, type, value } = typedValue;
+    const valueField = fieldOfType[type];
+    const content = valueField ? { [valueField]: value } : toContent(typedValue);
     return content ? [{ field, label: toLabel(field), type, ...content } as ChangeValue] : [];
   });
 
-/** The same for changes. Those of which nothing remains are left out. */
+/** Gives changes the form of the API. Those of which nothing remains are left out. */
 export function showChanges(
   changes: readonly FieldChange[],
   toContent: ToContent,

@@ -29,32 +29,46 @@ import { findInterestedFirms } from './who-may-decide.fields';
 
 const registry = new EventRegistry(allEvents);
 
-/** `proposal` is one that the viewer has found. Null if they may not see what it changes. */
+/** The changes of a proposal that the viewer may see. Null if they may not see what it changes. */
 const changesShown = defineQuery({
   waitsFor: [...waitsFor, orderRounds, accounts, qualityMarks],
-  async answer(asking, { proposal }: { readonly proposal: ProposalDocument }, models) {
-    const viewer = await withRightsFor(proposal, asking);
+  async answer(requester, { proposal }: { readonly proposal: ProposalDocument }, models) {
+    const viewer = await withRightsFor(proposal, requester);
     if (!(await seesChanges(viewer, proposal, models))) return null;
     const event = registry.upcast(eventAt(proposal.since, models).event);
-    const whileOpen = proposal.status === 'OPEN' && {
-      state: (await models.load(event.stream)).state,
-      now: models.clock.now(),
-      formerValues: await findFormerValues(event, models),
-    };
-    const added = whileOpen ? [await proposedPrices(event, models), await auditorInterests(event, models)] : [];
-    const listed = listProposalChanges(event, whileOpen || undefined);
-    const named = proposal.roundId ? await withArticleNames(listed, proposal.roundId, models) : listed;
-    const figures = whileOpen
-      ? [...(await closingFigures(event, models)), ...(await proposedOrder(event, models))]
-      : [];
-    const visible = await withoutOthers([...named, ...added.flat(), ...figures], viewer, () =>
-      findInterestedFirms(proposal, viewer, models),
-    );
-    return showChanges(visible, await formatterFor(visible, event, viewer, models));
+    const changes =
+      proposal.status === 'OPEN'
+        ? await listOpenChanges(proposal, event, models)
+        : await nameArticles(listProposalChanges(event, undefined), proposal, models);
+    const visible = await hideOthersDetails(changes, viewer, () => findInterestedFirms(proposal, viewer, models));
+    return showChanges(visible, await createFormatter(visible, event, viewer, models));
   },
 });
 
-/** Many see that something waits. The details are for those who are asked, and for those who know them anyway. */
+/** While a proposal is open, its changes also have the old values, and further figures for the person who decides. */
+async function listOpenChanges(
+  proposal: ProposalDocument,
+  event: RecordedEvent,
+  models: ReadModels,
+): Promise<FieldChange[]> {
+  const present = {
+    state: (await models.load(event.stream)).state,
+    now: models.clock.now(),
+    formerValues: await findFormerValues(event, models),
+  };
+  const prices = await proposedPrices(event, models);
+  const interests = await auditorInterests(event, models);
+  const changes = await nameArticles(listProposalChanges(event, present), proposal, models);
+  const figures = await closingFigures(event, models);
+  const order = await proposedOrder(event, models);
+  return [...changes, ...prices, ...interests, ...figures, ...order];
+}
+
+/** Only the changes in an order round have articles. */
+const nameArticles = (changes: FieldChange[], { roundId }: ProposalDocument, models: ReadModels) =>
+  roundId ? withArticleNames(changes, roundId, models) : changes;
+
+/** Many people see that a proposal waits. Its changes are for those who decide, and for those who know them anyway. */
 async function seesChanges(viewer: Viewer, proposal: ProposalDocument, models: ReadModels): Promise<boolean> {
   if (proposal.proposedById === viewer.person || (viewer.seesMembers && proposal.kind !== 'DISPUTE')) return true;
   return proposal.status === 'OPEN' && mayDecide(viewer, proposal, models);
@@ -68,16 +82,21 @@ const isContact = ({ field, value }: TypedValue): boolean =>
  * they stand in. Contacts that are in the register already are only for coordinators and treasurers, and nobody else
  * confirms them with a role or a mandate.
  */
-async function withoutOthers(changes: readonly FieldChange[], viewer: Viewer, findConcerned: () => Promise<string[]>) {
+async function hideOthersDetails(
+  changes: readonly FieldChange[],
+  viewer: Viewer,
+  findConcerned: () => Promise<string[]>,
+) {
   if (viewer.seesMembers) return changes;
   const isOfficer = viewer.holds(...offices);
-  const shown = [...(await viewer.ownEnterprises()), ...(isOfficer ? [] : await findConcerned())];
+  const visibleEnterprises = [...(await viewer.ownEnterprises()), ...(isOfficer ? [] : await findConcerned())];
   const namesAnother = ({ type, value }: TypedValue) =>
-    type === 'REFERENCE' && String(value).startsWith('enterprise_') && !shown.includes(String(value));
+    type === 'REFERENCE' && String(value).startsWith('enterprise_') && !visibleEnterprises.includes(String(value));
   const isAboutAnother = (row: readonly TypedValue[]) => row.length > 1 && row.some(namesAnother);
-  const isWithheld = (one: TypedValue) => isContact(one) && (!isOfficer || one.value instanceof EntryDetail);
+  // An `EntryDetail` stands for a value that is in the register already.
+  const isWithheld = (cell: TypedValue) => isContact(cell) && (!isOfficer || cell.value instanceof EntryDetail);
   const visible = (row: readonly TypedValue[]) =>
-    !isOfficer && isAboutAnother(row) ? [] : row.filter((one) => !isWithheld(one));
+    !isOfficer && isAboutAnother(row) ? [] : row.filter((cell) => !isWithheld(cell));
   return changes.map(({ field, before, after }) => ({ field, before: visible(before), after: visible(after) }));
 }
 
@@ -86,18 +105,23 @@ type Entry = { readonly [Field in 'name' | 'title' | 'phone' | 'email']?: Sealed
 /** The things that the changes name, by their ids. Contacts come from the register, since they were filtered before. */
 async function findNamedEntries(changes: readonly FieldChange[], viewer: Viewer, models: ReadModels) {
   const values = changes.flatMap(({ before, after }) => [...before, ...after]);
-  const named = values.flatMap(({ type, value }) => (type === 'REFERENCE' ? (value as string) : []));
-  const registered = values.flatMap(({ value }) => (value instanceof EntryDetail ? value.id : []));
-  const found = await Promise.all([
-    nodesShownTo(viewer, uniq(named), models),
-    registered.length > 0 ? models.directory.personsById(registered) : [],
-    registered.length > 0 ? models.directory.suppliersById(registered) : [],
+  const referencedIds = values.flatMap(({ type, value }) => (type === 'REFERENCE' ? (value as string) : []));
+  const registerIds = values.flatMap(({ value }) => (value instanceof EntryDetail ? value.id : []));
+  const entries = await Promise.all([
+    nodesShownTo(viewer, uniq(referencedIds), models),
+    registerIds.length > 0 ? models.directory.personsById(registerIds) : [],
+    registerIds.length > 0 ? models.directory.suppliersById(registerIds) : [],
   ]);
-  return new Map(found.flat().map((one) => [one.id, one as Entry]));
+  return new Map(entries.flat().map((entry) => [entry.id, entry as Entry]));
 }
 
 /** Makes the function that gives a value its text. It leaves out contacts that somebody does not have. */
-async function formatterFor(changes: readonly FieldChange[], event: RecordedEvent, viewer: Viewer, models: ReadModels) {
+async function createFormatter(
+  changes: readonly FieldChange[],
+  event: RecordedEvent,
+  viewer: Viewer,
+  models: ReadModels,
+) {
   const entries = await findNamedEntries(changes, viewer, models);
   const plainText = (text: Entry['name']) => (typeof text === 'string' ? text : models.name(text ?? null));
   return ({ type, value }: TypedValue): ValueContent | undefined => {

@@ -10,7 +10,7 @@ import {
   refusal,
   reasonSchema,
 } from '@jointly/domain';
-import { named, optional, described, enumSchema } from '@jointly/kernel';
+import { described, enumSchema, named, optional } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
 import { defineMutation } from '../../core/commands/define-mutation';
 import { hasOpenVote, noteNetAssets } from '../consortium/books.fields';
@@ -66,8 +66,16 @@ type Known = Awaited<ReturnType<typeof loadKnown>>;
 
 const withdrawnReason = 'Withdrawn by the person who entered it.';
 
+/** An approval records no reason. A withdrawal without one gets a standard reason if its command requires one. */
+function chooseReason(verdict: Decision['verdict'], commandType: string, reason: string | undefined) {
+  if (verdict === 'FOR') return undefined;
+  return verdict === 'WITHDRAW' && requiresReason(commandType) ? (reason ?? withdrawnReason) : reason;
+}
+
+/** The type of the command that carries out the verdict. */
 async function findCommand({ ask }: MutationContext, proposal: ProposalDocument, verdict: Decision['verdict']) {
-  if (verdict !== 'WITHDRAW') return verdict === 'FOR' ? proposal.approve : proposal.reject;
+  if (verdict === 'FOR') return proposal.approve;
+  if (verdict === 'AGAINST') return proposal.reject;
   const withdrawal = await ask(withdrawalOf, proposal);
   if (withdrawal) return withdrawal;
   throw new MalformedCommand([refusal('NOT_PERMITTED', { who: 'the person who entered it' })]);
@@ -85,10 +93,12 @@ async function decideOnOne(
   const proposal = proposals.find(({ id }) => id === proposalId);
   if (!proposal) throw unknownId('proposal', 'proposalId');
   const type = await findCommand(work, proposal, verdict);
-  // Approvals record no reason.
-  const given = verdict === 'WITHDRAW' && requiresReason(type) ? (reason ?? withdrawnReason) : reason;
-  const why = verdict !== 'FOR' && given !== undefined && { reason: given };
-  const input = fieldsAcceptedBy(type, { ...proposal.data, identity: hashLogin(work, login), ...why });
+  const recordedReason = chooseReason(verdict, type, reason);
+  const input = fieldsAcceptedBy(type, {
+    ...proposal.data,
+    identity: hashLogin(work, login),
+    ...(recordedReason !== undefined && { reason: recordedReason }),
+  });
   // Whoever confirms a role or a mandate sees the holder's telephone number and e-mail address, and confirms them too.
   const { personId } = proposal;
   const confirmsPerson = personId && (type === ConfirmRole.type || type === ConfirmMandate.type);
@@ -125,18 +135,22 @@ export const decide = defineMutation(
       const areIndependent = decisions.every(isOnMandate);
       const getId = ({ proposalId }: Decision) => proposalId;
       let knownOfAll: Promise<Known> | undefined;
-      const knownFor = (one: Decision, ask: Ask) =>
-        areIndependent ? (knownOfAll ??= loadKnown(ask, decisions)) : loadKnown(ask, [one]);
+      const knownFor = (item: Decision, ask: Ask) => {
+        if (!areIndependent) return loadKnown(ask, [item]);
+        knownOfAll ??= loadKnown(ask, decisions);
+        return knownOfAll;
+      };
       const list = {
         field: 'decisions',
         items: decisions,
         idempotencyKey,
         nameOf: getId,
+        // The decisions of one group are carried out one after another.
         groupOf: areIndependent ? getId : () => 'all',
       };
-      const { answer } = await carryOutEach(list, (one, itemEnvelope, inputPath) => {
-        const handle: MutationHandler = async (work) => decideOnOne(work, one, await knownFor(one, work.ask));
-        return run(itemEnvelope, { ...one }, handle, { within: inputPath });
+      const { answer } = await carryOutEach(list, (item, itemEnvelope, inputPath) => {
+        const handle: MutationHandler = async (work) => decideOnOne(work, item, await knownFor(item, work.ask));
+        return run(itemEnvelope, { ...item }, handle, { within: inputPath });
       });
       return { ...answer, decidedOn: decisions.map(getId) };
     },

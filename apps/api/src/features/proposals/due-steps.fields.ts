@@ -1,8 +1,9 @@
 // What a joint action waits for, and for whom.
+import type { ReadModels } from '@jointly/installation';
 import { mapAsync, uniq } from 'es-toolkit';
 import { associationBook } from '@jointly/domain';
 import { idsOf } from '@jointly/kernel';
-import { accounts } from '@jointly/read-models';
+import { accounts, type ItemDocument } from '@jointly/read-models';
 import { nodesShownTo } from '../../core/entities/node.fields';
 import { defineField } from '../../core/fields/define-field';
 import { JointAction } from '../../core/graphql/types/interfaces';
@@ -16,9 +17,19 @@ import { toDoShape } from '../joint-actions/to-do.queries';
 import { actionProposals } from './proposal.fields';
 import { whoMayDecide } from './who-may-decide.fields';
 
-/** The rules are checked for each officer, and a large association has many. */
+/** The most officers that are checked. The rules are run for each of them, and a large association has many. */
 const maxOfficers = 50;
+/** The most open items on which an officer's right to enter payments is tried. */
 const maxItems = 3;
+
+/** Whether the person is asked to enter the payment for one of these items. */
+async function isAskedToEnterPayments(person: Viewer, items: readonly ItemDocument[], models: ReadModels) {
+  const [firstItem] = items;
+  if (!firstItem) return false;
+  const mayEnter = await mapAsync(items, ({ partyId, bookId }) => mayEnterOn(partyId, bookId, person, models));
+  // The association's officers may stand in for a consortium's, but only those who keep its book are asked.
+  return mayEnter.includes(true) && mayEnterOn(associationBook, firstItem.bookId, person, models);
+}
 
 export const dueSteps = defineField(JointAction, 'dueSteps', {
   description:
@@ -34,27 +45,29 @@ export const dueSteps = defineField(JointAction, 'dueSteps', {
     // A payment that waits for approval is not asked for again. Money is received before it is paid out.
     const toEnter = await loadUnentered({ actionId: id }, models);
     const toReceive = toEnter.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');
-    const open = (toReceive.length > 0 ? toReceive : toEnter).slice(0, maxItems);
-    const people = await mapAsync(uniq(officers).slice(0, maxOfficers), async (personId) => {
-      const person = await Viewer.of(personId, models);
-      const own = await keepOwnSteps(steps, id, person, models);
-      const mayEnter = await mapAsync(open, ({ partyId, bookId }) => mayEnterOn(partyId, bookId, person, models));
-      // The association's officers may stand in for a consortium's, but only those who keep its book are asked.
-      const keepsBook = mayEnter.includes(true) && (await mayEnterOn(associationBook, open[0]!.bookId, person, models));
-      return { personId, own: keepsBook ? [...own, 'enterPayments'] : own };
+    const openItems = (toReceive.length > 0 ? toReceive : toEnter).slice(0, maxItems);
+
+    const officersWithSteps = await mapAsync(uniq(officers).slice(0, maxOfficers), async (personId) => {
+      const officer = await Viewer.of(personId, models);
+      const ownSteps = await keepOwnSteps(steps, id, officer, models);
+      const entersPayments = await isAskedToEnterPayments(officer, openItems, models);
+      return { personId, ownSteps: entersPayments ? [...ownSteps, 'enterPayments'] : ownSteps };
     });
     const [proposal] = await actionProposals.answer(viewer, { id }, models);
-    const deciders = proposal && idsOf(await whoMayDecide.answer(viewer, proposal, models));
+    const deciders = proposal ? idsOf(await whoMayDecide.answer(viewer, proposal, models)) : [];
+    const findPeople = (command: string) => {
+      if (command === 'decide' && proposal) return deciders;
+      return officersWithSteps.filter(({ ownSteps }) => ownSteps.includes(command)).map(({ personId }) => personId);
+    };
+
     // The check of a gain holds nothing up, so it is due only if somebody can make it.
-    const awaitsApproval = proposal?.kind === 'GAIN' ? deciders?.length : proposal;
+    const awaitsApproval = proposal !== undefined && (proposal.kind !== 'GAIN' || deciders.length > 0);
     return uniq(awaitsApproval ? ['decide', ...steps] : steps).map((command) => ({
       command,
       subjectId: id,
       isPayout: command === 'enterPayments' && toReceive.length === 0,
-      bookId: open[0]?.bookId,
-      personIds:
-        (command === 'decide' && deciders) ||
-        people.flatMap(({ personId, own }) => (own.includes(command) ? personId : [])),
+      bookId: openItems[0]?.bookId,
+      personIds: findPeople(command),
     }));
   },
 });

@@ -3,7 +3,7 @@ import type { Values } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { JsonObject, RecordedEvent } from '@jointly/kernel';
 
-type FindValues = (said: JsonObject, models: ReadModels) => Promise<Values>;
+type FindValues = (input: JsonObject, models: ReadModels) => Promise<Values>;
 
 const findersByCommand: Readonly<Partial<Record<string, FindValues>>> = {
   async EditMarkRequirements({ markId, criteriaVersion }, { qualityMarks }) {
@@ -16,6 +16,9 @@ const findersByCommand: Readonly<Partial<Record<string, FindValues>>> = {
   },
 };
 
-/** Empty for every other proposal. */
-export const findFormerValues = async ({ data }: RecordedEvent, models: ReadModels): Promise<Values> =>
-  (await findersByCommand[data['command'] as string]?.(data['said'] as JsonObject, models)) ?? {};
+/** The values that a proposed change would replace. Empty unless its command is one of those above. */
+export async function findFormerValues({ data }: RecordedEvent, models: ReadModels): Promise<Values> {
+  const findValues = findersByCommand[data['command'] as string];
+  // `said` is the input of the command that waits for approval.
+  return findValues ? findValues(data['said'] as JsonObject, models) : {};
+}

@@ -48,15 +48,15 @@ export const mayReject = defineField(proposalShape, 'mayReject', {
   resolve: (proposal: ProposalDocument, { ask }) => ask(rejectable, proposal),
 });
 
-const obstacleOf = defineQuery({
+const obstacleToApproval = defineQuery({
   waitsFor,
-  async answer(viewer, given: ProposalDocument, models) {
-    if (given.status !== 'OPEN' || given.proposedById === viewer.person) return null;
-    const proposal = await addInvolvement(viewer, given, models);
+  async answer(viewer, stored: ProposalDocument, models) {
+    if (stored.status !== 'OPEN' || stored.proposedById === viewer.person) return null;
+    const proposal = await addInvolvement(viewer, stored, models);
     const refused = await refusalOfStep(viewer, proposal.approve, proposal, models);
     // The rules of a change are also those of its proposer, who may have lost the right to make it.
     if (!refused || (isRefusalOfPerson(refused) && proposal.kind !== 'CHANGE')) return null;
-    return (await maySend(viewer, proposal.reject, given, models)) ? userError(refused) : null;
+    return (await maySend(viewer, proposal.reject, stored, models)) ? userError(refused) : null;
   },
 });
 
@@ -65,5 +65,5 @@ export const obstacle = defineField(proposalShape, 'obstacle', {
   type: userErrorShape,
   nullable: true,
   cost: 20,
-  resolve: (proposal: ProposalDocument, { ask }) => ask(obstacleOf, proposal),
+  resolve: (proposal: ProposalDocument, { ask }) => ask(obstacleToApproval, proposal),
 });

@@ -44,8 +44,8 @@ class AllProposalsArgs extends PageArgs {
 /** The most proposals in an answer, and on a page that is read for it. */
 export const maxProposals = 200;
 
-/** An empty filter is none. */
-const oneOf = <Value>(values: readonly Value[] | null | undefined) => (values?.length ? uniq(values) : undefined);
+/** An empty list filters nothing, like an absent one. */
+const toFilter = <Value>(values: readonly Value[] | null | undefined) => (values?.length ? uniq(values) : undefined);
 
 export const proposalList = defineField('Query', 'proposals', {
   description:
@@ -56,28 +56,61 @@ export const proposalList = defineField('Query', 'proposals', {
   cost: 500,
   waitsFor,
   async answer(viewer, args, models): Promise<ProposalDocument[]> {
-    const kinds = oneOf(args.kinds);
-    const statuses = oneOf(args.statuses);
-    const isSearch = statuses ?? args.mine;
-    // The database leaves out what can't be the viewer's, so that a short page does not read all proposals.
-    const own = await viewer.ownEnterprises();
-    const isOfficer = await hasRoleOrOfficeAnywhere(viewer, models);
-    const naming = args.mine ? [viewer.person] : isOfficer ? undefined : [viewer.person, ...own];
-    const found: ProposalDocument[] = [];
-    for (let after: number | undefined, hasMore = true; hasMore && found.length < upToPage(args).first;) {
-      const page = { first: maxProposals, ...ifSet({ after }) };
-      const { entries, hasNextPage } = await (isSearch
-        ? models.proposals.list(page, { status: statuses, kind: kinds, about: args.about ?? undefined }, naming)
-        : models.proposals.openFor(viewer.person, page, kinds));
-      const kept = isSearch
-        ? withOwnInvolvement(await filterAsync(entries, (one) => isListed(one, args, viewer, models)), viewer, models)
-        : keepDecidable(entries, viewer, models);
-      found.push(...(await kept));
-      [after, hasMore] = [entries.at(-1)?.since, hasNextPage];
+    const isSearch = Boolean(args.statuses?.length) || args.mine;
+    const namedIds = await listIdsToMatch(viewer, args, models);
+    const proposals: ProposalDocument[] = [];
+    let after: number | undefined;
+    // Pages are read until enough proposals have passed the checks of the viewer's rights.
+    while (proposals.length < upToPage(args).first) {
+      const request = { first: maxProposals, ...ifSet({ after }) };
+      const page = isSearch
+        ? await searchProposals(request, namedIds, args, viewer, models)
+        : await readWaitingProposals(request, args, viewer, models);
+      proposals.push(...page.visible);
+      if (!page.hasNextPage) break;
+      after = page.entries.at(-1)?.since;
     }
-    return found;
+    return proposals;
   },
 });
+
+/**
+ * The people and enterprises of which a proposal has to name one, or undefined for all proposals. With these the
+ * database leaves out what can't be the viewer's, so that a short page does not read all proposals.
+ */
+async function listIdsToMatch(viewer: Viewer, { mine }: ProposalsArgs, models: ReadModels) {
+  const ownEnterprises = await viewer.ownEnterprises();
+  const isOfficer = await hasRoleOrOfficeAnywhere(viewer, models);
+  if (mine) return [viewer.person];
+  return isOfficer ? undefined : [viewer.person, ...ownEnterprises];
+}
+
+type ProposalPageRequest = { readonly first: number; readonly after?: number };
+
+/** Reads a page of open and decided proposals. `visible` has those of its entries that are listed for the viewer. */
+async function searchProposals(
+  request: ProposalPageRequest,
+  namedIds: readonly string[] | undefined,
+  args: ProposalsArgs,
+  viewer: Viewer,
+  models: ReadModels,
+) {
+  const filter = { status: toFilter(args.statuses), kind: toFilter(args.kinds), about: args.about ?? undefined };
+  const page = await models.proposals.list(request, filter, namedIds);
+  const listed = await filterAsync(page.entries, (proposal) => isListed(proposal, args, viewer, models));
+  return { ...page, visible: await withOwnInvolvement(listed, viewer, models) };
+}
+
+/** Reads a page of open proposals. `visible` has those of its entries on which the viewer can decide. */
+async function readWaitingProposals(
+  request: ProposalPageRequest,
+  args: ProposalsArgs,
+  viewer: Viewer,
+  models: ReadModels,
+) {
+  const page = await models.proposals.openFor(viewer.person, request, toFilter(args.kinds));
+  return { ...page, visible: await keepDecidable(page.entries, viewer, models) };
+}
 
 /**
  * A list of members leaves thousands of these. Only people with a role, or the enterprise's delegates, decide on them.
@@ -89,35 +122,41 @@ const kindsFromLists = ['CONTACT', 'LOGIN', 'MANDATE', 'WORD'];
 /** The officers' firms. They are looked up only if there is a paper that could be about one. */
 async function findOfficersFirms(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
   if (viewer.hasOfficeAnywhere || !proposals.some(({ kind }) => kind === 'WORD')) return new Set<string | undefined>();
-  const firms = await flatMapAsync(viewer.officers, async (one) => (await Viewer.of(one, models)).ownEnterprises());
+  const firms = await flatMapAsync(viewer.officers, async (officer) =>
+    (await Viewer.of(officer, models)).ownEnterprises(),
+  );
   return new Set<string | undefined>(firms);
 }
 
 async function keepDecidable(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
   if (proposals.length === 0) return [];
-  const own = await viewer.ownEnterprises();
+  const ownEnterprises = await viewer.ownEnterprises();
   const isInReach = await reachOfOffices(viewer, models);
   const officersFirms = await findOfficersFirms(proposals, viewer, models);
-  const mayNeedStandIn = ({ kind, enterpriseId, assetId, saleId, terms }: ProposalDocument) =>
-    assetId ??
-    saleId ??
-    (kind === 'WORD' && [enterpriseId, ...terms.map(({ value }) => value)].some((id) => officersFirms.has(id)));
+  const isAboutOfficersFirm = ({ enterpriseId, terms }: ProposalDocument) =>
+    [enterpriseId, ...terms.map(({ value }) => value)].some((id) => officersFirms.has(id));
+  const mayNeedSubstitute = (proposal: ProposalDocument) =>
+    proposal.assetId ?? proposal.saleId ?? (proposal.kind === 'WORD' && isAboutOfficersFirm(proposal));
   // This is cheap to check, and leaves few proposals of a member for the full rules.
-  const possible = proposals.filter(
+  const candidates = proposals.filter(
     (proposal) =>
       isInReach(proposal.subjectId) ||
       !kindsFromLists.includes(proposal.kind) ||
-      own.includes(proposal.enterpriseId!) ||
-      mayNeedStandIn(proposal),
+      ownEnterprises.some((id) => id === proposal.enterpriseId) ||
+      mayNeedSubstitute(proposal),
   );
-  return filterAsync(await withOwnInvolvement(possible, viewer, models), (one) => mayDecide(viewer, one, models));
+  return filterAsync(await withOwnInvolvement(candidates, viewer, models), (proposal) =>
+    mayDecide(viewer, proposal, models),
+  );
 }
 
-async function isListed(one: ProposalDocument, { mine }: ProposalsArgs, viewer: Viewer, models: ReadModels) {
-  if (mine) return one.proposedById === viewer.person;
-  const own = await viewer.ownEnterprises();
-  const isInvolved = [one.proposedById, one.decidedBy].includes(viewer.person) || own.includes(one.enterpriseId!);
-  return (isInvolved || (await hasRoleOrOfficeAnywhere(viewer, models))) && maySee(viewer, one, models);
+async function isListed(proposal: ProposalDocument, { mine }: ProposalsArgs, viewer: Viewer, models: ReadModels) {
+  if (mine) return proposal.proposedById === viewer.person;
+  const ownEnterprises = await viewer.ownEnterprises();
+  const isInvolved =
+    [proposal.proposedById, proposal.decidedBy].includes(viewer.person) ||
+    ownEnterprises.some((id) => id === proposal.enterpriseId);
+  return (isInvolved || (await hasRoleOrOfficeAnywhere(viewer, models))) && maySee(viewer, proposal, models);
 }
 
 export const allProposals = defineField('Query', 'allProposals', {
@@ -130,8 +169,8 @@ export const allProposals = defineField('Query', 'allProposals', {
   waitsFor,
   async answer(viewer, args, models) {
     const list = async (page: PageArgs) =>
-      connectionOf(await models.proposals.list(pageRequest(page), { status: oneOf(args.statuses) }));
-    const page = await matchingPage(list, args, (one) => isListed(one, args, viewer, models));
+      connectionOf(await models.proposals.list(pageRequest(page), { status: toFilter(args.statuses) }));
+    const page = await matchingPage(list, args, (proposal) => isListed(proposal, args, viewer, models));
     return withNodes(page, await withOwnInvolvement(page.nodes, viewer, models));
   },
 });

@@ -31,21 +31,27 @@ export const proposalsById = defineQuery({
   waitsFor,
   latest: true,
   async answer(viewer, ids: readonly string[], models): Promise<ProposalDocument[]> {
-    const found = await withOwnInvolvement(await models.proposals.byIds(ids), viewer, models);
-    const byId = indexBy(found, 'id');
+    const stored = await models.proposals.byIds(ids);
+    const byId = indexBy(await withOwnInvolvement(stored, viewer, models), 'id');
     return ids
       .flatMap((id) => byId.get(id) ?? [])
-      .map((one) => (one.kind === 'CHANGE' ? withOpenedInput(one, models) : one));
+      .map((proposal) => (proposal.kind === 'CHANGE' ? withOpenedInput(proposal, models) : proposal));
   },
 });
 
-/** The events that carry a change out record its proposer's reason, notes and paper. Only the server can open these. */
+/**
+ * Adds the decrypted reason, notes and paper of a change's proposer to its input, as `opened`. The events that carry
+ * the change out record these, and only the server can decrypt them.
+ */
 function withOpenedInput(change: ProposalDocument, models: ReadModels): ProposalDocument {
   const { event } = eventAt(change.since, models);
-  const open = (sealed: unknown) => (isSealed(sealed) && models.name(sealedAt(sealed, event))) || undefined;
+  const decrypt = (sealed: unknown): string | undefined => {
+    const text = isSealed(sealed) ? models.name(sealedAt(sealed, event)) : null;
+    return text || undefined;
+  };
   const paper = event.data['evidence'] as { readonly uri: unknown; readonly sha256: string } | undefined;
-  const uri = open(paper?.uri);
-  const texts = Object.fromEntries(personalInput.map((field) => [field, open(event.data[field])]));
+  const uri = decrypt(paper?.uri);
+  const texts = Object.fromEntries(personalInput.map((field) => [field, decrypt(event.data[field])]));
   const opened = ifSet({ ...texts, evidence: paper && uri ? { ...paper, uri } : undefined });
   return { ...change, data: { ...change.data, ...ifSet({ reason: texts['reason'] }), opened } };
 }
@@ -83,8 +89,8 @@ export const proposedPaymentAccount = defineField(associationShape, 'proposedPay
   async answer(viewer, _args, models): Promise<ProposalDocument | null> {
     const { proposedAccount } = (await models.directory.association()) ?? {};
     if (!proposedAccount) return null;
-    const [found = null] = await actionProposals.answer(viewer, { id: proposedAccount.paymentAccountId }, models);
-    return found;
+    const [proposal = null] = await actionProposals.answer(viewer, { id: proposedAccount.paymentAccountId }, models);
+    return proposal;
   },
 });
 
@@ -95,7 +101,7 @@ export const proposedPaymentAccount = defineField(associationShape, 'proposedPay
 export const proposalsByCommands = defineQuery({
   waitsFor,
   answer: async (viewer, commands: readonly CommandId[], models): Promise<ProposalDocument[]> =>
-    filterAsync(await models.proposals.madeBy(commands), (one) => maySee(viewer, one, models)),
+    filterAsync(await models.proposals.madeBy(commands), (proposal) => maySee(viewer, proposal, models)),
 });
 
 export const payloadProposals = defineField(MutationPayload, 'proposals', {
@@ -104,7 +110,7 @@ export const payloadProposals = defineField(MutationPayload, 'proposals', {
   type: [proposalShape],
   async resolve({ commands, decidedOn }: Answer, { ask }): Promise<object[]> {
     if (decidedOn?.length === 0) return [];
-    if (decidedOn) return (await ask(getEntityQuery(proposalShape), decidedOn)).filter((one) => one !== null);
+    if (decidedOn) return (await ask(getEntityQuery(proposalShape), decidedOn)).filter((proposal) => proposal !== null);
     return commands?.length ? ask(proposalsByCommands, commands) : [];
   },
 });

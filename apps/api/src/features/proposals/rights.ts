@@ -2,7 +2,7 @@
 import { mapAsync } from 'es-toolkit';
 import { allCommands, bookOfCommand, isRefusalOfPerson, offices } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { ifSet, indexBy, type JsonObject } from '@jointly/kernel';
+import { ifSet, indexBy, orThrow, type JsonObject } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
 import { filterAsync } from '../../core/queries/filter-async';
 import { refusalNow, type Who } from '../../core/queries/refusal';
@@ -14,9 +14,10 @@ export async function proposalsShownTo(viewer: Viewer, ids: readonly string[], m
   return seenBy(viewer, await models.proposals.byIds(ids), models);
 }
 
-export async function seenBy(viewer: Viewer, given: readonly ProposalDocument[], models: ReadModels) {
-  const found = await withOwnInvolvement(given, viewer, models);
-  return filterAsync(found, (proposal) => maySee(viewer, proposal, models));
+/** Keeps the proposals that the viewer may see, and prepares them for the viewer. */
+export async function seenBy(viewer: Viewer, proposals: readonly ProposalDocument[], models: ReadModels) {
+  const prepared = await withOwnInvolvement(proposals, viewer, models);
+  return filterAsync(prepared, (proposal) => maySee(viewer, proposal, models));
 }
 
 /**
@@ -37,7 +38,10 @@ const kindsOfTotals: readonly ProposalDocument['kind'][] = [
   'TENDER',
 ];
 
-/** Roles that are limited to its joint action count, and so do offices in the consortium whose book it is in. */
+/**
+ * The viewer with their rights where the proposal belongs. Roles that are limited to its joint action count, and so do
+ * offices in the consortium whose book it is in.
+ */
 export const withRightsFor = ({ assetId, roundId, subjectId, data }: ProposalDocument, viewer: Viewer) =>
   viewer.withRightsIn('book' in data ? bookOfCommand(data) : (assetId ?? roundId ?? subjectId));
 
@@ -49,33 +53,35 @@ export async function maySee(viewer: Viewer, proposal: ProposalDocument, models:
   const { kind, enterpriseId, proposedById, decidedBy, status } = proposal;
   if (kind === 'DISPUTE') return (await disputesShownTo(viewer, [proposal.subjectId], models)).length > 0;
   if (viewer.seesMembers || [proposedById, decidedBy].includes(viewer.person)) return true;
-  const there = await withRightsFor(proposal, viewer);
-  const readsIt = enterpriseId ? await there.sees(enterpriseId) : there.seesTotals && kindsOfTotals.includes(kind);
-  return readsIt || there.seesMembers || (status === 'OPEN' && mayDecide(viewer, proposal, models));
+  const viewerWithRights = await withRightsFor(proposal, viewer);
+  const readsSubject = enterpriseId
+    ? await viewerWithRights.sees(enterpriseId)
+    : viewerWithRights.seesTotals && kindsOfTotals.includes(kind);
+  return readsSubject || viewerWithRights.seesMembers || (status === 'OPEN' && mayDecide(viewer, proposal, models));
 }
 
 /**
  * Prepares proposals for a viewer: hides others' details, and adds the viewer's involvement to the input for deciding.
  */
 export async function withOwnInvolvement(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
-  const shared = await models.proposals.sharedPapers(proposals.flatMap(({ evidence }) => evidence?.sha256 ?? []));
-  return mapAsync(proposals, async (given) => {
-    const proposal = await addInvolvement(viewer, given, models);
+  const sharedPapers = await models.proposals.sharedPapers(proposals.flatMap(({ evidence }) => evidence?.sha256 ?? []));
+  return mapAsync(proposals, async (stored) => {
+    const proposal = await addInvolvement(viewer, stored, models);
     const { contact, evidence, status } = proposal;
-    const seesLists = Boolean(contact ?? evidence) && (await seesOthersIn(proposal, viewer, models));
+    const seesLists = Boolean(contact ?? evidence) && (await seesContactsAndLists(proposal, viewer, models));
     return {
       ...proposal,
       contact: seesLists && status === 'OPEN' ? contact : null,
-      evidence: evidence && (seesLists || !shared.has(evidence.sha256)) ? { ...evidence, seesLists } : null,
+      evidence: evidence && (seesLists || !sharedPapers.has(evidence.sha256)) ? { ...evidence, seesLists } : null,
     };
   });
 }
 
-/** Contacts, and papers that name other members, are for those who keep the books, and for an officer who has to compare them. */
-async function seesOthersIn(proposal: ProposalDocument, viewer: Viewer, models: ReadModels): Promise<boolean> {
-  const there = await withRightsFor(proposal, viewer);
-  if (there.isCoordinatorOrTreasurer) return true;
-  return proposal.status === 'OPEN' && there.holds(...offices) && mayDecide(viewer, proposal, models);
+/** Contacts, and papers that name other members, are for bookkeepers, and for an officer who has to compare them. */
+async function seesContactsAndLists(proposal: ProposalDocument, viewer: Viewer, models: ReadModels): Promise<boolean> {
+  const viewerWithRights = await withRightsFor(proposal, viewer);
+  if (viewerWithRights.isCoordinatorOrTreasurer) return true;
+  return proposal.status === 'OPEN' && viewerWithRights.holds(...offices) && mayDecide(viewer, proposal, models);
 }
 
 /**
@@ -96,31 +102,40 @@ export async function addInvolvement(
 
 const definitions = indexBy(allCommands, 'type');
 
-/** The fields that this command accepts. */
-export const fieldsAcceptedBy = (type: string, input: JsonObject): JsonObject =>
-  Object.fromEntries(Object.entries(input).filter(([field]) => field in definitions.get(type)!.input.properties));
+const requireDefinition = (type: string) => orThrow(definitions.get(type), 'the command that decides on a proposal');
+
+/** Keeps the fields of the input that this command accepts. */
+export function fieldsAcceptedBy(type: string, input: JsonObject): JsonObject {
+  const { properties } = requireDefinition(type).input;
+  return Object.fromEntries(Object.entries(input).filter(([field]) => field in properties));
+}
 
 /**
- * Whether the viewer is asked to decide now on the proposal, to which their involvement was added. What a member ordered or promised is not put before an
- * officer who acts for another member, as long as a coordinator or a treasurer can decide.
+ * Whether the viewer is asked to decide on the proposal now. Their involvement must have been added to it. What a
+ * member ordered or promised is not put before an officer who acts for another member, as long as a coordinator or a
+ * treasurer can decide.
  */
 export async function mayDecide(viewer: Viewer, proposal: ProposalDocument, models: ReadModels): Promise<boolean> {
   const { kind, enterpriseId } = proposal;
   if (!(await rulesLetDecide(viewer, proposal, models))) return false;
   if (!enterpriseId || (kind !== 'WORD' && kind !== 'PHONE_ORDER')) return true;
   const isRival = (await viewer.ownEnterprises()).length > 0;
-  if (!isRival || (await (await withRightsFor(proposal, viewer)).sees(enterpriseId))) return true;
+  if (!isRival) return true;
+  const viewerWithRights = await withRightsFor(proposal, viewer);
+  if (await viewerWithRights.sees(enterpriseId)) return true;
   const { association, bookkeepers } = viewer;
-  const instead = await filterAsync(bookkeepers, (person) => rulesLetDecide({ association, person }, proposal, models));
-  return instead.length === 0;
+  const otherDeciders = await filterAsync(bookkeepers, (person) =>
+    rulesLetDecide({ association, person }, proposal, models),
+  );
+  return otherDeciders.length === 0;
 }
 
 export const requiresReason = (type: string): boolean =>
   definitions.get(type)?.input.required?.includes('reason') ?? false;
 
 /** The refusal that the person would get now for this command on the proposal. */
-export function refusalOfStep(who: Who, type: string, { data }: ProposalDocument, models: ReadModels) {
-  return refusalNow(definitions.get(type)!, fieldsAcceptedBy(type, data), who, models);
+export function refusalOfStep(sender: Who, type: string, { data }: ProposalDocument, models: ReadModels) {
+  return refusalNow(requireDefinition(type), fieldsAcceptedBy(type, data), sender, models);
 }
 
 /** These refusals of an approval pass by themselves, or say that the person has approved already. */
@@ -132,18 +147,20 @@ const passingRefusals = ['ALREADY_APPROVED', 'GAIN_OUTDATED', 'NOTICE_RUNS'];
  * can only be rejected, and those who would have approved it are asked to. A change is also impossible once its proposer
  * may not make it any more.
  */
-export async function rulesLetDecide(who: Who, proposal: ProposalDocument, models: ReadModels): Promise<boolean> {
+export async function rulesLetDecide(sender: Who, proposal: ProposalDocument, models: ReadModels): Promise<boolean> {
   const { approve, reject, kind, proposedById } = proposal;
-  const refused = await refusalOfStep(who, approve, proposal, models);
+  const refused = await refusalOfStep(sender, approve, proposal, models);
   if (!refused) return true;
   const isImpossible =
     kind === 'PAYMENT' || kind === 'CHANGE' || !(isRefusalOfPerson(refused) || passingRefusals.includes(refused.code));
-  return isImpossible && proposedById !== who.person && !(await refusalOfStep(who, reject, proposal, models));
+  if (!isImpossible || proposedById === sender.person) return false;
+  const refusalToReject = await refusalOfStep(sender, reject, proposal, models);
+  return !refusalToReject;
 }
 
 /** The command by which the person withdraws the proposal. Undefined unless they entered it. */
-export async function findWithdrawal(who: Who, proposal: ProposalDocument, models: ReadModels) {
+export async function findWithdrawal(sender: Who, proposal: ProposalDocument, models: ReadModels) {
   const { withdraw, reject, proposedById } = proposal;
-  if (proposedById !== who.person) return undefined;
-  return withdraw && !(await refusalOfStep(who, withdraw, proposal, models)) ? withdraw : reject;
+  if (proposedById !== sender.person) return undefined;
+  return withdraw && !(await refusalOfStep(sender, withdraw, proposal, models)) ? withdraw : reject;
 }

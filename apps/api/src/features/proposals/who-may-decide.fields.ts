@@ -29,13 +29,15 @@ export const whoMayDecide = defineField(proposalShape, 'waitsFor', {
   type: [personShape],
   cost: 100,
   waitsFor: [...waitsFor, sharedAssets],
-  answer: async (viewer, { id }, models) =>
-    peopleShownTo(viewer, (await findDeciders(id, viewer, models)) ?? [], models),
+  async answer(viewer, { id }, models) {
+    const deciders = await findDeciders(id, viewer, models);
+    return peopleShownTo(viewer, deciders ?? [], models);
+  },
 });
 
 const allDeciders = defineQuery({
   waitsFor: whoMayDecide.waitsFor,
-  answer: (viewer, id: string, models) => findDeciders(id, viewer, models, true),
+  answer: (viewer, id: string, models) => findDeciders(id, viewer, models, { seesAll: true }),
 });
 
 export const noApprover = defineField(proposalShape, 'noApprover', {
@@ -43,10 +45,12 @@ export const noApprover = defineField(proposalShape, 'noApprover', {
   type: String,
   nullable: true,
   cost: 100,
-  resolve: async ({ id }: ProposalDocument, { ask }) =>
-    (await ask(allDeciders, id))?.length === 0
+  async resolve({ id }: ProposalDocument, { ask }) {
+    const deciders = await ask(allDeciders, id);
+    return deciders?.length === 0
       ? 'Nobody can approve this now. Appoint one more officer who has no part in it.'
-      : null,
+      : null;
+  },
 });
 
 const delegatesInPlaceOfOfficers = defineQuery({
@@ -54,7 +58,7 @@ const delegatesInPlaceOfOfficers = defineQuery({
   async answer(viewer, id: string, models): Promise<PersonId[]> {
     const [proposal] = await models.proposals.byIds([id]);
     if (proposal?.status !== 'OPEN' || (await officersWhoMayDecide(proposal, viewer, models)).length > 0) return [];
-    return (await findDeciders(id, viewer, models, true)) ?? [];
+    return (await findDeciders(id, viewer, models, { seesAll: true })) ?? [];
   },
 });
 
@@ -66,27 +70,31 @@ export const waitsForMember = defineField(itemShape, 'waitsForMember', {
 });
 
 /**
- * Undefined if it is not open. Delegates are asked only if no officer can decide.
- * @param seesAll without it, people who may not see all mandates find only delegates that they know
+ * The people who can decide on a proposal, or undefined if it is not open. Delegates are asked only if no officer can
+ * decide. Without `seesAll`, only the viewer and the delegates whose mandates they may see are found.
  */
-async function findDeciders(id: string, viewer: Viewer, models: ReadModels, seesAll = viewer.seesMembers) {
+async function findDeciders(id: string, viewer: Viewer, models: ReadModels, { seesAll = viewer.seesMembers } = {}) {
   const [proposal] = await models.proposals.byIds([id]);
   if (proposal?.status !== 'OPEN') return undefined;
   const officers = await officersWhoMayDecide(proposal, viewer, models);
   if (officers.length > 0) return officers;
   const { enterpriseId = 'none' } = proposal;
-  const current = (
-    await (seesAll ? models.directory.mandates() : mandates.answer(viewer, { id: enterpriseId }, models))
-  ).filter(({ endedAt }) => !endedAt);
-  const ownFirst = sortBy(current, [(one) => one.enterpriseId !== enterpriseId]).map(({ personId }) => personId);
-  return whoCan([viewer.person, ...ownFirst].slice(0, maxDelegates), proposal, models);
+  const visibleMandates = seesAll
+    ? await models.directory.mandates()
+    : await mandates.answer(viewer, { id: enterpriseId }, models);
+  const currentMandates = visibleMandates.filter(({ endedAt }) => !endedAt);
+  // The delegates of the enterprise that the proposal is about come first, since the list is cut off.
+  const sortedMandates = sortBy(currentMandates, [(mandate) => (mandate.enterpriseId === enterpriseId ? 0 : 1)]);
+  const candidates = [viewer.person, ...sortedMandates.map(({ personId }) => personId)];
+  return keepDeciders(candidates.slice(0, maxDelegates), proposal, models);
 }
 
 /** The officers, and the custodians of its asset, who can decide on it now. */
 export async function officersWhoMayDecide(proposal: ProposalDocument, viewer: Viewer, models: ReadModels) {
   const asset = proposal.assetId && (await models.sharedAssets.asset(proposal.assetId));
+  // A change keeps the input of its command in `said`.
   const { officers } = await viewer.withRightsIn(bookOfCommand(proposal.data['said'] ?? proposal.data));
-  return whoCan([...officers, ...(asset ? asset.custodianIds : [])], proposal, models);
+  return keepDeciders([...officers, ...(asset ? asset.custodianIds : [])], proposal, models);
 }
 
 /** The firms of the officers who can't decide on it because they have an interest. */
@@ -99,7 +107,11 @@ export async function findInterestedFirms(proposal: ProposalDocument, viewer: Vi
   });
 }
 
-const whoCan = (people: readonly PersonId[], proposal: ProposalDocument, models: ReadModels): Promise<PersonId[]> =>
+const keepDeciders = (
+  people: readonly PersonId[],
+  proposal: ProposalDocument,
+  models: ReadModels,
+): Promise<PersonId[]> =>
   filterAsync(uniq(people), async (person) => {
     const decider = await Viewer.of(person, models);
     return mayDecide(decider, await addInvolvement(decider, proposal, models), models);
