@@ -1,4 +1,4 @@
-// What people say about their own contacts, language and messages.
+// The query for a person's own choices about messages: the channels, the hour and the language.
 import { Type, type Static } from '@sinclair/typebox';
 import { contactSchema } from '@jointly/domain';
 import { described, nullable } from '@jointly/kernel';

@@ -22,10 +22,13 @@ interface Delivery {
   readonly letter: Letter;
 }
 
-/** Hands codes to sign in to the mail server or the provider of text messages. */
+/** Delivers sign-in codes by e-mail or text message, and tries again if that fails. */
 @Injectable()
 export class CodeDeliveries {
-  /** Why a channel failed its check, by its name. A code is tried on it only once, so that the officers soon hear of it. */
+  /**
+   * The channels that failed their check, by name, each with the reason. A code is tried only once on such a channel,
+   * so that the officers soon hear of the failure.
+   */
   readonly brokenChannels = new Map<string, string>();
   /** The codes that are not delivered yet, each with the reason why its last try failed. */
   private readonly pending = new Map<Delivery, string | undefined>();
@@ -37,7 +40,9 @@ export class CodeDeliveries {
 
   /** Why the codes that are still being tried have failed. */
   get faults(): string[] {
-    return uniq(compact([...this.pending.values()])).map((why) => `A code to sign in is not delivered yet: ${why}`);
+    return uniq(compact([...this.pending.values()])).map(
+      (reason) => `A code to sign in is not delivered yet: ${reason}`,
+    );
   }
 
   async send(delivery: Delivery): Promise<void> {
@@ -45,7 +50,10 @@ export class CodeDeliveries {
     try {
       for (const seconds of secondsBeforeTries) {
         if (seconds > 0) await sleep(seconds * 1_000, undefined, { ref: false });
-        if (!this.pending.has(delivery) || (await this.tryOnce(delivery))) return;
+        const isGivenUp = !this.pending.has(delivery);
+        if (isGivenUp) return;
+        const isDone = await this.tryOnce(delivery);
+        if (isDone) return;
         if (this.brokenChannels.has(delivery.contact)) break;
       }
       await this.giveUp(delivery);
@@ -75,9 +83,9 @@ export class CodeDeliveries {
       await this.installation.channels[contact]?.(address, sheetId, letter);
     } catch (error) {
       if (!(error instanceof AddressRefused)) {
-        const why = describeFailure(error as Error);
-        if (this.pending.has(delivery)) this.pending.set(delivery, why);
-        this.log.warn({ personId, why }, 'a code to sign in could not be sent');
+        const reason = describeFailure(error as Error);
+        if (this.pending.has(delivery)) this.pending.set(delivery, reason);
+        this.log.warn({ personId, why: reason }, 'a code to sign in could not be sent');
         return false;
       }
       const refused = { personId, messageId: sheetId, channel: contact, isFinal: true };

@@ -9,15 +9,18 @@ it.each([
   ['left before the period began', 'FORMER', '2026-12-20T08:00:00Z', true],
   ['left within the period', 'FORMER', '2027-02-01T08:00:00Z', false],
   ['has not left', 'MEMBER', null, false],
-])('The reminder of dues for a member that %s is held back or not', async (_what, membership, end, isHeldBack) => {
-  const models = {
-    clock: { now: () => '2027-03-01T08:00:00Z' },
-    directory: { enterprisesById: () => [{ id: bill.partyId, membership, memberships: [{ end }] }] },
-    batches: {
-      inBook: () => [{ id: bill.batchId, status: 'APPROVED', dues, proposalId: null }],
-      lines: () => Promise.resolve([{ itemId: bill.id, partyId: bill.partyId, kind: 'DUES', isReversed: false }]),
-    },
-    accounts: { items: () => ({ entries: [] }) },
-  } as unknown as ReadModels;
-  expect(await isReminderHeldBack(bill, models)).toBe(isHeldBack);
-});
+])(
+  'A reminder of dues is held back only if the member left before their period: a member that %s',
+  async (_what, membership, end, isHeldBack) => {
+    const models = {
+      clock: { now: () => '2027-03-01T08:00:00Z' },
+      directory: { enterprisesById: () => [{ id: bill.partyId, membership, memberships: [{ end }] }] },
+      batches: {
+        inBook: () => [{ id: bill.batchId, status: 'APPROVED', dues, proposalId: null }],
+        lines: () => Promise.resolve([{ itemId: bill.id, partyId: bill.partyId, kind: 'DUES', isReversed: false }]),
+      },
+      accounts: { items: () => ({ entries: [] }) },
+    } as unknown as ReadModels;
+    expect(await isReminderHeldBack(bill, models)).toBe(isHeldBack);
+  },
+);

@@ -3,7 +3,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 import type { FastifyInstance } from 'fastify';
 import { lastTold, newAmong, personStream, type MessagesState, type PersonState } from '@jointly/domain';
-import type { AssociationId, PersonId } from '@jointly/kernel';
+import { orThrow, type AssociationId, type PersonId } from '@jointly/kernel';
 import type { Installation } from '@jointly/installation';
 import type { Letter } from '@jointly/messages';
 import type { Answer, Asker, BidReminderParts, CodeParts } from '@jointly/console-contract';
@@ -19,6 +19,7 @@ export const shortId = (person: string): string => person.slice(-8);
 /** A short link has this many characters of the person's id, and then a random code. */
 export const personInLink = 4;
 
+/** Eight random digits and lower-case letters. */
 const newLinkCode = (): string =>
   randomInt(36 ** 8)
     .toString(36)
@@ -72,9 +73,10 @@ export class Letters {
         tasks: newTopics.flatMap(({ key, task }) => (task ? [{ ...task, isRepeated: toldKeys.includes(key) }] : [])),
       },
     );
-    const hash = links.hashOf(code);
+    if (!letter) return undefined;
     const whenSent = newTopics.flatMap(({ news }) => news?.whenSent ?? []);
-    return letter && { letter, whenSent, link: { code: hash, path: letter.parts['link']!.slice(origin.length) } };
+    const path = orThrow(letter.parts['link'], 'the link of a message').slice(origin.length);
+    return { letter, whenSent, link: { code: links.hashOf(code), path } };
   }
 
   /** What makes the links in a person's messages valid. It changes when they are signed out everywhere. */
@@ -90,6 +92,7 @@ export class Letters {
     };
   }
 
+  /** Returns a function that sends GraphQL queries with the person's rights. */
   private askingAs(association: AssociationId, person: PersonId): Asker['ask'] {
     const http = this.host.httpAdapter.getInstance<FastifyInstance>();
     // `signInBy` is who recorded the login and could sign in as the person. Here nobody signs in, so it names nobody else.

@@ -22,6 +22,9 @@ import { contactsFor, listPeople } from './people';
 /** The cost of asking for a code. It is high, since all contacts are decrypted to find the person. */
 const costOfCode = 20 * costOfMillisecond;
 
+/** Matches the start of "<association>.<person>.<secret>", which names a person's page about messages. */
+const pageIdPattern = /^[a-z][a-z\d_]{0,63}\.\w{1,80}\./;
+
 /** What people can do without signing in: have a code sent to them, and choose how messages reach them. */
 @Injectable()
 export class MessagePages implements MessageServer {
@@ -66,14 +69,16 @@ export class MessagePages implements MessageServer {
     }
   }
 
+  /** A sheet lists people who get sign-in codes. Yields the people on all sheets whose codes are valid. */
   private async *peopleOnSheets() {
     for (const id of await this.installation.models.acrossAssociations.associationIds()) {
       const models = this.installation.models.of(id);
       const { sheets } = await loadSignIn(models);
-      const valid = sheets.filter((sheet) => !sheet.isOwn && hasValidCodes(sheet, models.clock.now()));
-      const association = valid.length > 0 && (await models.directory.association());
+      const validSheets = sheets.filter((sheet) => !sheet.isOwn && hasValidCodes(sheet, models.clock.now()));
+      if (validSheets.length === 0) continue;
+      const association = await models.directory.association();
       if (!association) continue;
-      for (const sheet of valid)
+      for (const sheet of validSheets)
         for (const person of await models.directory.personsById(sheet.personIds)) yield { association, person, sheet };
     }
   }
@@ -83,12 +88,14 @@ export class MessagePages implements MessageServer {
     const association = id as AssociationId;
     const models = this.installation.models.of(association);
     this.budget.spend(anonymousHolder, 2 * costOfMillisecond);
-    const end = token.slice(0, personInLink);
+    const endOfPersonId = token.slice(0, personInLink);
     const code = token.slice(personInLink);
-    const people = (await models.directory.people()).filter((one) => one.id.slice(-personInLink) === end);
+    const people = (await models.directory.people()).filter(
+      (person) => person.id.slice(-personInLink) === endOfPersonId,
+    );
     for (const { id: person } of people) {
       const { hashOf, choicePage } = await this.letters.linksOf(association, person);
-      const link = (await loadMessages(person, models)).links?.find((one) => one.code === hashOf(code));
+      const link = (await loadMessages(person, models)).links?.find((candidate) => candidate.code === hashOf(code));
       if (link) return { path: link.path, choicePage };
     }
     return undefined;
@@ -96,7 +103,8 @@ export class MessagePages implements MessageServer {
 
   /** Each further association costs as much as a request of its own. */
   private async sendEverywhere(to: string): Promise<void> {
-    for (const [index, association] of (await this.installation.models.acrossAssociations.associationIds()).entries()) {
+    const associationIds = await this.installation.models.acrossAssociations.associationIds();
+    for (const [index, association] of associationIds.entries()) {
       if (index > 0) this.budget.spend(anonymousHolder, costOfCode);
       await this.sendTo(association, to, `/${association}`);
     }
@@ -110,12 +118,16 @@ export class MessagePages implements MessageServer {
     if (!associationDocument) return;
     // Brings a telephone number or an e-mail address into the form in which contacts are stored. A number
     // without a country code gets that of the association's country.
-    const typed = await withContacts({ phone: to, email: to }, () => Promise.resolve(associationDocument as never));
+    const typedContacts = await withContacts({ phone: to, email: to }, () =>
+      Promise.resolve(associationDocument as never),
+    );
     // `models.name` opens any sealed text, here a number or an address.
     const isNamed = ({ id, phone, email }: PersonDocument): boolean =>
-      to === shortId(id) || models.name(phone) === typed['phone'] || models.name(email) === typed['email'];
-    const named = (await listPeople(models)).filter(isNamed);
-    await mapAsync(named, (person) => this.sendCode(associationDocument, person, then, Object.values(typed)));
+      to === shortId(id) ||
+      models.name(phone) === typedContacts['phone'] ||
+      models.name(email) === typedContacts['email'];
+    const people = (await listPeople(models)).filter(isNamed);
+    await mapAsync(people, (person) => this.sendCode(associationDocument, person, then, Object.values(typedContacts)));
   }
 
   /**
@@ -125,7 +137,7 @@ export class MessagePages implements MessageServer {
    */
   async choiceAt(pageId: string, change?: MessageChoice): Promise<MessagesState['choice'] | undefined> {
     // A link may arrive cut off.
-    if (!/^[a-z][a-z\d_]{0,63}\.\w{1,80}\./.test(pageId)) return undefined;
+    if (!pageIdPattern.test(pageId)) return undefined;
     const [association, person] = pageId.split('.') as [AssociationId, PersonId];
     if (pageId !== (await this.letters.linksOf(association, person)).choicePage) return undefined;
     const models = this.installation.models.of(association);
@@ -134,11 +146,16 @@ export class MessagePages implements MessageServer {
     return (await loadMessages(person, models)).choice;
   }
 
+  /**
+   * Records a new code for the person, and hands it over for delivery.
+   * @param typedContacts what the person typed to ask for the code. A contact among these is preferred.
+   * @param sheetKey for the code of a sheet: the idempotency key, which keeps it from being sent twice
+   */
   private async sendCode(
     associationDocument: AssociationDocument,
     person: PersonDocument,
     then: string,
-    typed: readonly unknown[],
+    typedContacts: readonly unknown[],
     sheetKey?: string,
   ): Promise<void> {
     const { keys } = this.installation;
@@ -149,10 +166,13 @@ export class MessagePages implements MessageServer {
     const messages = await loadMessages(personId, models);
     const refused = await refusedContacts(personId, messages, models);
     // A person who asks for a code gets it, even if they stopped other messages.
-    const all = contactsFor(person, [], models).filter(({ contact }) => isContactConfirmed(state, contact));
+    const confirmedContacts = contactsFor(person, [], models).filter(({ contact }) =>
+      isContactConfirmed(state, contact),
+    );
     // Somebody who lost their telephone types their e-mail address.
     const chosen =
-      all.find(({ address }) => typed.includes(address)) ?? all.find(({ contact }) => !refused.includes(contact));
+      confirmedContacts.find(({ address }) => typedContacts.includes(address)) ??
+      confirmedContacts.find(({ contact }) => !refused.includes(contact));
     if (!chosen) return;
     const { contact, address } = chosen;
     // After a refusal, the sheet's code goes once more: to the other contact, or to the corrected one.

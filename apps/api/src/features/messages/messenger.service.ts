@@ -18,8 +18,8 @@ import { describeFailure, never, Outbox } from './outbox';
 import { MessagePages } from './message-pages.service';
 
 /**
- * The time between two checks, in milliseconds: the shortest, what each person adds whose tasks were searched, and the
- * longest. To search a person's tasks takes about one millisecond of processor time, so this stays a small part of it.
+ * The pause between two rounds of sending, in milliseconds. It grows with each person whose tasks were searched, up to
+ * a maximum. A search takes about one millisecond of processor time, so searching stays a small part of the time.
  */
 const minPause = 2_000;
 const pausePerPerson = 30;
@@ -46,9 +46,10 @@ export class Messenger implements OnModuleDestroy {
   ) {}
 
   get health(): NamedHealth {
-    const ofMessages = this.outboxes.flatMap(({ fault, retryAt }) => (fault && retryAt !== never ? [fault] : []));
-    const ofSending = [...ofMessages, ...this.codes.faults];
-    const error = (ofSending.length > 0 ? ofSending : [...this.codes.brokenChannels.values()]).join(' ');
+    const outboxFaults = this.outboxes.flatMap(({ fault, retryAt }) => (fault && retryAt !== never ? [fault] : []));
+    const sendingFaults = [...outboxFaults, ...this.codes.faults];
+    const faults = sendingFaults.length > 0 ? sendingFaults : [...this.codes.brokenChannels.values()];
+    const error = faults.join(' ');
     return { name: 'messages', ...healthy, ...(error && { state: 'retrying', error }) };
   }
 
@@ -94,30 +95,31 @@ export class Messenger implements OnModuleDestroy {
 
   private async run(outbox: Outbox): Promise<void> {
     const { signal } = this.stopping;
-    for (let seen = ''; !signal.aborted;) {
+    let mark = '';
+    while (!signal.aborted) {
       outbox.searched = 0;
       try {
-        seen = await this.check(outbox, seen);
+        mark = await this.sendDueMessages(outbox, mark);
       } catch (err) {
         // Messages wait for read models that are late.
         if (!isBehind(err)) this.log.error({ err }, 'messages could not be sent');
       }
-      const rest = Math.min(minPause + pausePerPerson * outbox.searched, maxPause);
-      await sleep(rest, undefined, { signal }).catch(() => undefined);
+      const pause = Math.min(minPause + pausePerPerson * outbox.searched, maxPause);
+      await sleep(pause, undefined, { signal }).catch(() => undefined);
     }
   }
 
   /**
-   * Sends what is due. Returns a mark of the log's end and the time, which the next call gets as `before`. While the
-   * mark stays the same and no retry is due, there is nothing to send.
+   * Sends what is due. Returns a mark of the log's end and the time, which the next call gets as `previousMark`. While
+   * the mark stays the same and no retry is due, there is nothing to send.
    */
-  private async check(outbox: Outbox, before: string): Promise<string> {
+  private async sendDueMessages(outbox: Outbox, previousMark: string): Promise<string> {
     const { models } = this.installation;
     const head = await models.head();
     const now = models.clock.now();
     // The first 15 characters of the time change every ten minutes.
-    const seen = `${head} ${now.slice(0, 15)}`;
-    if (seen === before && now < outbox.retryAt && !this.shouldResendCodes) return seen;
+    const mark = `${head} ${now.slice(0, 15)}`;
+    if (mark === previousMark && now < outbox.retryAt && !this.shouldResendCodes) return mark;
     await models.status.waitFor(
       [...readModelNames(toDo.waitsFor), memberInvoices.name],
       head,
@@ -125,17 +127,20 @@ export class Messenger implements OnModuleDestroy {
       this.stopping.signal,
     );
     // The loops of all channels share one call of `begin`.
-    await (this.beginning ??= this.begin().finally(() => (this.beginning = undefined)));
+    this.beginning ??= this.begin().finally(() => {
+      this.beginning = undefined;
+    });
+    await this.beginning;
     await this.pages.sendCodesOfSheets();
     if (this.shouldResendCodes) {
       this.shouldResendCodes = false;
       await this.pages.sendFailedCodes();
     }
     await outbox.sendAll();
-    return seen;
+    return mark;
   }
 
-  /** The first check of a log notes the tasks that wait already, and sends nothing about them. */
+  /** The first round on a new or restored log notes the tasks that wait already, and sends nothing about them. */
   private async begin(): Promise<void> {
     const { models, identity, executor } = this.installation;
     const log = `${identity.logId}_${identity.restoreEpoch}`;

@@ -15,7 +15,7 @@ import {
   type Contact,
   type MessagesState,
 } from '@jointly/domain';
-import type { Instant, PersonId } from '@jointly/kernel';
+import { orThrow, type Instant, type PersonId } from '@jointly/kernel';
 import type { AssociationDocument, PersonDocument } from '@jointly/read-models';
 import type { Installation, ReadModels } from '@jointly/installation';
 import { AddressRefused } from '@jointly/messages';
@@ -29,7 +29,7 @@ import { topicsFor } from './tasks';
 /** Stands for "no retry". Times are compared as text, and "~" sorts after all of them. */
 export const never = '~';
 
-type Written = NonNullable<Awaited<ReturnType<Letters['about']>>>;
+type WrittenMessage = NonNullable<Awaited<ReturnType<Letters['about']>>>;
 
 interface Parts {
   readonly installation: Installation;
@@ -38,8 +38,8 @@ interface Parts {
   readonly signal: AbortSignal;
 }
 
-/** An association during one check. */
-interface Place extends AssociationDocument {
+/** An association with what one round of sending needs: its read models, its local hour, and its shared addresses. */
+interface AssociationContext extends AssociationDocument {
   readonly models: ReadModels;
   readonly hour: number;
   readonly isShared: (address: string) => boolean;
@@ -69,7 +69,7 @@ export class Outbox {
     this.retryAt = never;
     for (const association of await this.associations()) {
       await remindSuppliers(association, { ...installation, log, letters, channel: this.channel });
-      await this.forEveryone(association, (place, recipient) => this.writeTo(place, recipient));
+      await this.forEveryone(association, (context, recipient) => this.writeTo(context, recipient));
     }
   }
 
@@ -85,29 +85,32 @@ export class Outbox {
   private async associations(): Promise<AssociationDocument[]> {
     const { models } = this.parts.installation;
     const ids = await models.acrossAssociations.associationIds();
-    return mapAsync(ids, async (id) => (await models.of(id).directory.association())!);
+    return mapAsync(ids, async (id) => orThrow(await models.of(id).directory.association(), 'a listed association'));
   }
 
-  /** Calls `take` for each person whose preferred channel this is. A failure is noted, and does not stop the others. */
-  private async forEveryone(association: AssociationDocument, take: (place: Place, to: Recipient) => Promise<void>) {
+  /** Calls `visit` for each person whose preferred channel this is. A failure is noted, and the others go on. */
+  private async forEveryone(
+    association: AssociationDocument,
+    visit: (context: AssociationContext, to: Recipient) => Promise<void>,
+  ) {
     const models = this.parts.installation.models.of(association.id);
     const people = await listPeople(models);
     const { hour } = localTime(models.clock.now(), association.timeZone);
-    const place = { ...association, models, hour, isShared: sharedAddresses(people, models) };
-    const takeOne = async (person: PersonDocument): Promise<void> => {
+    const context = { ...association, models, hour, isShared: sharedAddresses(people, models) };
+    const visitIfPreferred = async (person: PersonDocument): Promise<void> => {
       const recipient = await loadRecipient(association, person, models);
-      if (recipient.contacts[0]?.contact === this.channel) await take(place, recipient);
+      if (recipient.contacts[0]?.contact === this.channel) await visit(context, recipient);
     };
     await inParallel(people, async (person) => {
       if (this.parts.signal.aborted) return;
-      await takeOne(person).catch((error: unknown) => {
+      await visitIfPreferred(person).catch((error: unknown) => {
         this.fault = `A message to ${person.id} is not delivered yet: ${describeFailure(error as Error)}`;
       });
     });
   }
 
-  private async writeTo(place: Place, { personId, state, contacts }: Recipient): Promise<void> {
-    const { id: association, models, hour, locale } = place;
+  private async writeTo(context: AssociationContext, { personId, state, contacts }: Recipient): Promise<void> {
+    const { id: association, models, hour, locale } = context;
     const now = models.clock.now();
     this.noteRetry(state, now);
     if (!isTimeForMessage(state, now, hour)) return;
@@ -116,7 +119,7 @@ export class Outbox {
     await this.nextTurn();
     const { language = locale ?? 'en' } = state.choice;
     // Amounts are left out if several people share one of the addresses.
-    const withAmounts = !contacts.some(({ address }) => place.isShared(address));
+    const withAmounts = !contacts.some(({ address }) => context.isShared(address));
     const written = await this.parts.letters.about(topics, { association, personId, state, language, withAmounts });
     const link = this.channel === 'PHONE' && written?.link;
     // If nothing is left to say, the claim only closes a message that could not be sent.
@@ -130,7 +133,7 @@ export class Outbox {
     // The key is random. If two servers used the same key, both would get the event as the result of their own command.
     const { events } = await sendAsSystem(ClaimMessage, claim, models);
     // Without an event, another server has claimed the message.
-    if (written && events[0]) await this.deliver(written, place, personId, events[0].data['messageId'] as string);
+    if (written && events[0]) await this.deliver(written, context, personId, events[0].data['messageId'] as string);
   }
 
   /** Keeps the earliest time at which a failed message is to be tried again. */
@@ -141,38 +144,49 @@ export class Outbox {
 
   /** Reads the person again, since they may have changed their address or stopped messages while others got theirs. */
   private async deliver(
-    { letter, whenSent }: Written,
-    place: Place,
+    { letter, whenSent }: WrittenMessage,
+    context: AssociationContext,
     personId: PersonId,
     messageId: string,
   ): Promise<void> {
-    const { channels } = this.parts.installation;
-    const { models } = place;
+    const { models } = context;
     const [person] = await models.directory.personsById([personId]);
-    const { contacts, isWarned } = await loadRecipient(place, person!, models);
-    const [first, ...others] = contacts;
-    if (!first) return;
+    const { contacts, isWarned } = await loadRecipient(context, orThrow(person, 'the recipient of a message'), models);
+    const [preferred, ...otherContacts] = contacts;
+    if (!preferred) return;
     // A warning about a lost phone also goes to the person's other contacts.
-    for (const { contact, address } of isWarned ? others : [])
-      channels[contact]!(address, messageId, letter).catch(() =>
-        this.parts.log.warn('a copy of a warning was not sent'),
-      );
-    const sent = { personId, messageId, channel: first.contact };
+    if (isWarned) {
+      for (const { contact, address } of otherContacts) {
+        const sendCopy = this.requireChannel(contact);
+        sendCopy(address, messageId, letter).catch(() => this.parts.log.warn('a copy of a warning was not sent'));
+      }
+    }
+    const sent = { personId, messageId, channel: preferred.contact };
     let doubt: string | undefined;
     try {
-      ({ doubt } = await channels[first.contact]!(first.address, messageId, letter));
+      const send = this.requireChannel(preferred.contact);
+      const receipt = await send(preferred.address, messageId, letter);
+      doubt = receipt.doubt;
     } catch (error) {
       if (!(error instanceof AddressRefused)) throw error;
       // The key is random, since a message can be refused on both channels.
       await sendAsSystem(RecordMessageRefused, { ...sent, isFinal: true }, models);
       return;
     }
-    if (doubt) this.parts.log.warn({ personId, why: doubt }, 'a text message may be lost; it is not sent again');
-    // An order by phone must not bind a member who may not have heard of it.
-    for (const command of doubt ? [] : whenSent) await sendAsSystem(command, { ...command.data, personId }, models);
+    if (doubt) {
+      // The commands in `whenSent` are left out: an order by phone must not bind a member who may not have heard of it.
+      this.parts.log.warn({ personId, why: doubt }, 'a text message may be lost; it is not sent again');
+    } else {
+      for (const command of whenSent) await sendAsSystem(command, { ...command.data, personId }, models);
+    }
     await sendAsSystem(RecordMessageSent, sent, models, messageId);
   }
 
+  private requireChannel(contact: Contact) {
+    return orThrow(this.parts.installation.channels[contact], 'the channel of a message');
+  }
+
+  /** Finds the tasks and news of a person, and counts the search. */
   private async search(person: PersonId, models: ReadModels) {
     await this.nextTurn();
     this.searched++;
@@ -181,7 +195,8 @@ export class Outbox {
 
   /** Lets requests be answered in between, since messages to several people are written at the same time. */
   private nextTurn(): Promise<unknown> {
-    return (this.lastTurn = this.lastTurn.then(() => turn()));
+    this.lastTurn = this.lastTurn.then(() => turn());
+    return this.lastTurn;
   }
 }
 
@@ -189,5 +204,6 @@ export class Outbox {
 export function describeFailure({ message, cause }: Error): string {
   const { code } = (cause ?? {}) as { readonly code?: string };
   const why = code ? `${message}: ${code}` : message;
-  return why.replace(/\S+@\S+/g, '…');
+  const emailAddresses = /\S+@\S+/g;
+  return why.replace(emailAddresses, '…');
 }

@@ -55,7 +55,7 @@ export function sharedAddresses(people: readonly PersonDocument[], models: ReadM
   const countAddresses = once(() =>
     countBy(
       people.flatMap((person) => contactsFor(person, [], models)),
-      (one) => one.address,
+      (contact) => contact.address,
     ),
   );
   return (address) => (countAddresses()[address] ?? 0) > 1;

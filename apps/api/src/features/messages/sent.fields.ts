@@ -34,14 +34,14 @@ const sentShape = defineDocument('MessagesToPerson', 'How messages reach a perso
 });
 
 /** What keeps messages from a person, the most lasting obstacle first. */
-function obstacleTo(
+function findObstacle(
   person: PersonDocument,
   { stopped, refused }: Readonly<Record<'stopped' | 'refused', readonly Contact[]>>,
   last: Message | undefined,
   models: ReadModels,
 ) {
   const hasNoAddress = contactsFor(person, [], models).length === 0;
-  const found: Partial<Record<Obstacle, boolean>> = {
+  const applies: Partial<Record<Obstacle, boolean>> = {
     NO_SERVICE: models.contacts.length === 0,
     NO_GATEWAY: hasNoAddress && !person.newEmail && Boolean(person.phone),
     NO_MAIL_SERVER: hasNoAddress && !person.newPhone && Boolean(person.email),
@@ -51,7 +51,13 @@ function obstacleTo(
     REFUSED: contactsFor(person, [...stopped, ...refused], models).length === 0,
     NOT_DELIVERED: last?.isDone === false,
   };
-  return (Object.keys(found) as Obstacle[]).find((obstacle) => found[obstacle]) ?? null;
+  return (Object.keys(applies) as Obstacle[]).find((obstacle) => applies[obstacle]) ?? null;
+}
+
+/** The first word of a topic's key is the id of what the topic is about. */
+function parseSubjectId(topicKey: string): string {
+  const endOfId = topicKey.indexOf(' ');
+  return endOfId < 0 ? topicKey : topicKey.slice(0, endOfId);
 }
 
 /** @throws Fault FORBIDDEN */
@@ -64,22 +70,21 @@ export const messages = defineField('Query', 'messages', {
   async answer(viewer, _args, models): Promise<Static<typeof sentShape>[]> {
     if (!viewer.holds('COORDINATOR')) throw forbidden('Only coordinators can see whom messages reach.');
     const people = (await listPeople(models)).filter(({ erasedAt }) => !erasedAt);
-    const found = await mapAsync(people, async (person) => {
+    const rows = await mapAsync(people, async (person) => {
       const state = await loadMessages(person.id, models);
       const { last, choice } = state;
       const refused = await refusedContacts(person.id, state, models);
       // A message that `isOld` was only noted and never sent.
       const written = last?.isOld ? undefined : last;
-      const obstacle = obstacleTo(person, { stopped: choice.stopped, refused }, written, models);
+      const obstacle = findObstacle(person, { stopped: choice.stopped, refused }, written, models);
       return {
         personId: person.id,
         isReached: obstacle === null,
         obstacle,
         writtenAt: written?.since ?? null,
-        // The key of a task begins with the id of what it is about.
-        subjectIds: uniq(written?.about.map((task) => task.split(' ')[0]!) ?? []),
+        subjectIds: uniq(written?.about.map(parseSubjectId) ?? []),
       };
     });
-    return sortBy(found, ['isReached']);
+    return sortBy(rows, ['isReached']);
   },
 });

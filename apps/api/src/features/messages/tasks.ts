@@ -44,17 +44,19 @@ export interface Topic extends Task {
 /** Everything that a person could be told now, the most important first. */
 export async function topicsFor(person: PersonId, models: ReadModels): Promise<Topic[]> {
   const viewer = await Viewer.of(person, models);
-  const own = await viewer.ownEnterprises();
+  const ownEnterprises = await viewer.ownEnterprises();
   // Everybody is told of a lost phone while they can object.
-  const reports = own.length > 0 || viewer.hasOfficeAnywhere ? await loadReports(models) : [];
-  const lostPhones = reports.flatMap(({ reportId: key, status }) =>
-    status === 'CONFIRMED' ? [{ key, dueAt: null, lostPhone: key }] : [],
-  );
-  const printedLinks = (await printedSignInLinks.answer(viewer, {}, models)).flatMap(({ id, isNew }) =>
-    isNew ? [{ key: id, dueAt: null, printedLinkId: id }] : [],
-  );
-  const news = await newsTopics(own, viewer, models);
-  const tasks = await flatMapAsync(await toDo.answer(viewer, {}, models), (one) => toTopics(one, viewer, models));
+  const reports = ownEnterprises.length > 0 || viewer.hasOfficeAnywhere ? await loadReports(models) : [];
+  const lostPhones = reports
+    .filter(({ status }) => status === 'CONFIRMED')
+    .map(({ reportId }) => ({ key: reportId, dueAt: null, lostPhone: reportId }));
+  const links = await printedSignInLinks.answer(viewer, {}, models);
+  const printedLinks = links
+    .filter(({ isNew }) => isNew)
+    .map(({ id }) => ({ key: id, dueAt: null, printedLinkId: id }));
+  const news = await findNewsTopics(ownEnterprises, viewer, models);
+  const openTasks = await toDo.answer(viewer, {}, models);
+  const tasks = await flatMapAsync(openTasks, (task) => toTopics(task, viewer, models));
   return [...lostPhones, ...printedLinks, ...news, ...tasks].slice(0, mostInMessage);
 }
 
@@ -101,24 +103,28 @@ const newsFinders = [
 ];
 
 /** What has happened to these members. */
-const newsTopics = (own: readonly EnterpriseId[], viewer: Viewer, models: ReadModels): Promise<Topic[]> =>
-  flatMapAsync(newsFinders, (find) =>
-    flatMapAsync(own, async (enterpriseId) =>
-      (await find(enterpriseId, models, viewer)).map(({ version, ...news }) => ({
-        key: joinKey(news.subjectId, news.became, enterpriseId, version),
-        dueAt: null,
-        news: { ...news, enterpriseId },
-      })),
-    ),
+const findNewsTopics = (members: readonly EnterpriseId[], viewer: Viewer, models: ReadModels): Promise<Topic[]> =>
+  flatMapAsync(newsFinders, (findNews) =>
+    flatMapAsync(members, async (member) => {
+      const memberNews = await findNews(member, models, viewer);
+      return memberNews.map((news) => toNewsTopic(news, member));
+    }),
   );
 
-/** Empty for a task of which no message tells. */
+const toNewsTopic = ({ version, ...news }: FoundNews, enterpriseId: EnterpriseId): Topic => ({
+  key: joinKey(news.subjectId, news.became, enterpriseId, version),
+  dueAt: null,
+  news: { ...news, enterpriseId },
+});
+
+/** Returns the topic of a task in a list. The list is empty if no message tells of the task. */
 async function toTopics(waiting: ToDo, viewer: Viewer, models: ReadModels): Promise<Topic[]> {
   const { subjectId, command, enterpriseId, dueAt } = waiting;
+  // A task without a command is a bill to pay.
   const [bill] = command === null ? await models.accounts.itemsById([subjectId]) : [];
   if (bill && (await isReminderHeldBack(bill, models))) return [];
-  const role =
-    command === 'decide' && !viewer.hasOfficeAnywhere ? await findPartInDecision(subjectId, viewer, models) : 'OWN';
+  const decidesWithoutOffice = command === 'decide' && !viewer.hasOfficeAnywhere;
+  const role = decidesWithoutOffice ? await findPartInDecision(subjectId, viewer, models) : 'OWN';
   if (role === 'NONE') return [];
   // A bill is named once more when it has become overdue.
   const isOverdue = bill !== undefined && dueAt !== null && dueAt <= models.clock.now();

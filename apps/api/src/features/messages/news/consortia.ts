@@ -13,7 +13,7 @@ export const newsOfConsortia: FindNews = async (member, models) => {
   });
 };
 
-/** A member that has to sign again gets that task too. */
+/** Tells those who signed that the statutes were edited. A member that has to sign again also gets a task for that. */
 export const newsOfStatutes: FindNews = async (member, models) => {
   const { entries } = await models.consortia.newest(wholeList);
   return entries.flatMap(({ id: subjectId, title, phase, signatures, draftedAt: version }): FoundNews[] => {

@@ -7,9 +7,8 @@ export const hasPledged = (member: string, { pledges }: FundingDocument): boolea
   pledges.some(({ enterpriseId, status }) => enterpriseId === member && status !== 'WITHDRAWN');
 
 export const newsOfFundings: FindNews = async (member, models, viewer) => {
-  const pledgedTo = (await models.fundings.endedSince(startOfNews(models))).filter((funding) =>
-    hasPledged(member, funding),
-  );
+  const endedFundings = await models.fundings.endedSince(startOfNews(models));
+  const pledgedTo = endedFundings.filter((funding) => hasPledged(member, funding));
   return mapAsync(pledgedTo, async ({ action, outcome }) => ({
     subjectId: action.id,
     title: await titleOf(action.id, viewer, models),
@@ -17,7 +16,7 @@ export const newsOfFundings: FindNews = async (member, models, viewer) => {
   }));
 };
 
-/** Other members are asked to pledge, and that request names the new deadline. */
+/** Only those who pledged are told. Other members are asked to pledge, and that request names the new deadline. */
 export const newsOfFundingDeadlines: FindNews = async (member, models, viewer) => {
   const moved = (await models.fundings.open()).filter(
     (funding) => isRecent(funding.movedAt ?? null, models) && hasPledged(member, funding),

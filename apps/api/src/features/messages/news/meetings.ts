@@ -1,25 +1,29 @@
 // Tells shareholders what a meeting decided, that it was moved or cancelled, or that its agenda changed.
+import type { MeetingDocument } from '@jointly/read-models';
 import { flatMapAsync } from 'es-toolkit';
 import { isRecent, startOfNews, type FindNews, type FoundNews } from '../../joint-actions/news';
 
 export const newsOfMeetings: FindNews = async (member, models) => {
   const meetings = await models.consortia.meetingsUntil(startOfNews(models));
   const isMember = ({ enterpriseId }: { readonly enterpriseId: string }) => enterpriseId === member;
-  return flatMapAsync(
-    meetings,
-    async ({ id: subjectId, consortiumId, title, endsAt, items, isCancelled }): Promise<FoundNews[]> => {
-      if (isCancelled && endsAt > models.clock.now())
-        return (await models.consortia.capTable(consortiumId)).some(isMember)
-          ? [{ subjectId, title, became: 'CANCELLED' }]
-          : [];
-      const couldVote = items.some(({ ballots }) => ballots.some(isMember));
-      if (!couldVote || !isRecent(endsAt, models) || items.some(({ result }) => !result)) return [];
-      const passed = items.filter(({ result }) => result!.outcome === 'PASSED').length;
-      // `COUNTED` means that some items passed and others did not.
-      return [{ subjectId, title, became: passed === items.length ? 'PASSED' : passed === 0 ? 'REJECTED' : 'COUNTED' }];
-    },
-  );
+  return flatMapAsync(meetings, async (meeting): Promise<FoundNews[]> => {
+    const { id: subjectId, consortiumId, title, endsAt, items, isCancelled } = meeting;
+    if (isCancelled && endsAt > models.clock.now()) {
+      const holdings = await models.consortia.capTable(consortiumId);
+      return holdings.some(isMember) ? [{ subjectId, title, became: 'CANCELLED' }] : [];
+    }
+    const couldVote = items.some(({ ballots }) => ballots.some(isMember));
+    if (!couldVote || !isRecent(endsAt, models) || items.some(({ result }) => !result)) return [];
+    return [{ subjectId, title, became: summarizeResults(meeting) }];
+  });
 };
+
+/** The outcome of a meeting whose items are all decided. `COUNTED` means that some passed and others did not. */
+function summarizeResults({ items }: MeetingDocument): FoundNews['became'] {
+  const passedCount = items.filter(({ result }) => result?.outcome === 'PASSED').length;
+  if (passedCount === items.length) return 'PASSED';
+  return passedCount === 0 ? 'REJECTED' : 'COUNTED';
+}
 
 export const newsOfEditedQuestions: FindNews = async (member, models) => {
   const meetings = await models.consortia.meetingsUntil(models.clock.now());

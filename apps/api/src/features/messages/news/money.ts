@@ -2,10 +2,10 @@
 import { mapAsync, sumBy } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import { formatMoney, money, type EnterpriseId, type Money } from '@jointly/kernel';
-import type { MemberInvoiceDocument } from '@jointly/read-models';
+import type { ItemDocument, MemberInvoiceDocument } from '@jointly/read-models';
 import { isRecent, titleOf, type FindNews, type FoundNews } from '../../joint-actions/news';
 
-/** The payments and invoices of a member that are looked at. */
+/** The number of a member's latest payments and invoices that are looked at. */
 const pageSize = 20;
 
 const formatAmount = ({ minor, currency }: Money) => ({
@@ -24,18 +24,30 @@ const newsOfKind = {
 } as const;
 const kinds = Object.keys(newsOfKind) as (keyof typeof newsOfKind)[];
 
+/** Whether the member is told of this item on its account. */
+function isWorthTelling({ id, kind, actionId, inFavourOf }: ItemDocument): boolean {
+  switch (kind) {
+    case 'CREDIT':
+      // Purchases and rounds tell of a credit with its credit note.
+      return !actionId?.startsWith('purchase_') && !actionId?.startsWith('round_');
+    case 'CORRECTION':
+      // A correction is told only if a funding gives money back.
+      return id.startsWith('return_') && inFavourOf === 'PARTY';
+    case 'WRITE_OFF':
+      // Only the write-off of a credit is told, and that is in the association's favour.
+      return inFavourOf === 'ASSOCIATION';
+    default:
+      return true;
+  }
+}
+
 export const newsOfPayments: FindNews = async (enterpriseId, models, viewer) => {
-  const only = { party: enterpriseId, kinds, status: 'POSTED' } as const;
-  const { entries } = await models.accounts.items({ first: pageSize, backward: true }, only);
-  const found = entries
+  const filter = { party: enterpriseId, kinds, status: 'POSTED' } as const;
+  const { entries } = await models.accounts.items({ first: pageSize, backward: true }, filter);
+  const items = entries
     .filter(({ amount, recordedAt }) => amount.minor !== 0 && isRecent(recordedAt, models))
-    // Purchases and rounds tell of a credit with its credit note.
-    .filter(({ kind, actionId }) => kind !== 'CREDIT' || !/^(purchase|round)_/.test(actionId ?? ''))
-    // Of corrections, only what a funding gives back is told here.
-    .filter(({ kind, id, inFavourOf }) => kind !== 'CORRECTION' || (id.startsWith('return_') && inFavourOf === 'PARTY'))
-    // The write-off of a credit is itself in the association's favour.
-    .filter(({ kind, inFavourOf }) => kind !== 'WRITE_OFF' || inFavourOf === 'ASSOCIATION');
-  return mapAsync(found, async ({ id: subjectId, kind, actionId, purpose, amount, paidAt, recordedAt }) => ({
+    .filter(isWorthTelling);
+  return mapAsync(items, async ({ id: subjectId, kind, actionId, purpose, amount, paidAt, recordedAt }) => ({
     subjectId,
     title: purpose ?? (await titleOf(actionId, viewer, models)),
     became: newsOfKind[kind as keyof typeof newsOfKind],
@@ -44,6 +56,7 @@ export const newsOfPayments: FindNews = async (enterpriseId, models, viewer) => 
   }));
 };
 
+/** Tells a member that officers dismissed its notice of a payment. */
 export const newsOfDismissedNotices: FindNews = async (party, models) => {
   const { entries } = await models.accounts.items(
     { first: pageSize, backward: true },
@@ -51,8 +64,8 @@ export const newsOfDismissedNotices: FindNews = async (party, models) => {
   );
   return entries.flatMap(({ id: subjectId, paymentNotice: notice }): FoundNews | [] => {
     if (!notice?.dismissedAt || !isRecent(notice.dismissedAt, models)) return [];
-    const told = { amount: formatAmount(notice.amount), at: notice.paidAt, wording: models.name(notice.reason) };
-    return { subjectId, title: '', became: 'NOTICE_DISMISSED', version: notice.dismissedAt, ...told };
+    const details = { amount: formatAmount(notice.amount), at: notice.paidAt, wording: models.name(notice.reason) };
+    return { subjectId, title: '', became: 'NOTICE_DISMISSED', version: notice.dismissedAt, ...details };
   });
 };
 
@@ -62,22 +75,26 @@ export const newsOfInvoices: FindNews = async (enterpriseId, models, viewer) => 
   return mapAsync(
     recent,
     async ({ id: subjectId, kind: became, number, actionId, total, dueAt }): Promise<FoundNews> => {
-      const ofSameAction = entries.filter((one) => one.actionId === actionId);
+      const invoicesOfAction = entries.filter((invoice) => invoice.actionId === actionId);
       const title = await titleOf(actionId, viewer, models);
-      const isPaid = await arePaid(ofSameAction, enterpriseId, models);
+      const isPaid = await arePaid(invoicesOfAction, actionId, enterpriseId, models);
       return { subjectId, title, became, number, amount: formatAmount(total), ...(!isPaid && { dueAt }) };
     },
   );
 };
 
-/** The charge may reach the account a moment after its invoice. Until then, the invoice does not count as paid. */
+/**
+ * Whether a member has paid its invoices in one joint action. The charge may reach the account a moment after its
+ * invoice. Until then, the invoice does not count as paid.
+ */
 async function arePaid(
   invoices: readonly MemberInvoiceDocument[],
+  actionId: MemberInvoiceDocument['actionId'],
   party: EnterpriseId,
   { accounts }: ReadModels,
 ): Promise<boolean> {
-  const only = { party, actionId: invoices[0]!.actionId, kinds: ['CHARGE'] } as const;
-  const { entries } = await accounts.items({ first: pageSize, backward: true }, only);
+  const filter = { party, actionId, kinds: ['CHARGE'] } as const;
+  const { entries } = await accounts.items({ first: pageSize, backward: true }, filter);
   const settled = sumBy(entries, ({ amount, open }) => amount.minor - open.minor);
   // Fees for a machine are charges too, and no invoice lists them.
   return entries.every(({ open }) => open.minor === 0) && settled >= sumBy(invoices, ({ total }) => total.minor);

@@ -1,6 +1,6 @@
 // Tells a member of an order that an officer entered for it.
 import { flatMapAsync } from 'es-toolkit';
-import { isByPhone, limitWithTax, NotePhoneOrderTold, type BasketLine } from '@jointly/domain';
+import { getOrThrow, isByPhone, limitWithTax, NotePhoneOrderTold, type BasketLine } from '@jointly/domain';
 import { formatMoney } from '@jointly/kernel';
 import { loadRound } from '../../order-round/reading';
 import type { FindNews, FoundNews } from '../../joint-actions/news';
@@ -10,12 +10,13 @@ export const newsOfPhoneOrders: FindNews = async (enterpriseId, models) => {
   const { entries } = await models.orderRounds.rounds(wholeList, { phase: ['OPEN', 'CLOSED'] });
   return flatMapAsync(entries, async ({ id: roundId, title }): Promise<FoundNews[]> => {
     const { round, articles } = await loadRound(roundId, models);
+    // A `word` is a command that an officer entered for a member, and `said` is its input.
     const order = round.words.find((word) => word.enterpriseId === enterpriseId && isByPhone(word));
     if (!order) return [];
     const { wordId } = order;
     const lines = order.said['lines'] as BasketLine[];
     const goods = lines.map(({ article, quantity: value }) => {
-      const { name, unit } = articles.get(article)!;
+      const { name, unit } = getOrThrow(articles, article);
       return { name, quantity: { value, unit } };
     });
     const amount = { amount: formatMoney(limitWithTax(round, articles, lines)), currency: round.currency };

@@ -1,6 +1,6 @@
 // Tells members what became of a purchase, that their goods have arrived, and that they get less than they ordered.
 import { flatMapAsync } from 'es-toolkit';
-import { Decimal } from '@jointly/kernel';
+import { Decimal, type Quantity } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { wholeList, type ActionDocument, type ParticipantDocument } from '@jointly/read-models';
 import { isRecent, type FindNews, type FoundNews } from '../../joint-actions/news';
@@ -18,8 +18,9 @@ export const newsOfPurchases: FindNews = async (member, models) => {
     if (phase === 'FAILED' || phase === 'CANCELLED')
       return status === 'BINDING' || part?.demand ? [{ subjectId, title, became: phase }] : [];
     if (phase === 'ORDERED' && status === 'RELEASED') return [{ subjectId, title, became: 'LEFT_OUT' }];
-    if (status !== 'BINDING') return [];
-    return phase === 'ORDERED' ? [{ subjectId, title, became: 'GOES_AHEAD' }] : newsFor(part!, action, models);
+    if (!part?.commitment || status !== 'BINDING') return [];
+    if (phase === 'ORDERED') return [{ subjectId, title, became: 'GOES_AHEAD' }];
+    return findDeliveryNews(part, part.commitment.quantity, action, models);
   });
 };
 
@@ -38,7 +39,8 @@ export const newsOfMovedDates: FindNews = async (member, models) => {
   const { entries } = await models.bulkPurchases.actions(wholeList, { phases: movablePhases });
   return flatMapAsync(entries, async (action): Promise<FoundNews[]> => {
     const { movedAt = {} } = (await models.bulkPurchases.purchase(action.id)) ?? {};
-    if (!isRecent(movedAt[comingDates[action.phase as keyof typeof comingDates]] ?? null, models)) return [];
+    const comingDate = comingDates[action.phase as keyof typeof comingDates];
+    if (!isRecent(movedAt[comingDate] ?? null, models)) return [];
     const part = await models.bulkPurchases.participant(action.id, member);
     const news = part && findMovedDate(part, action);
     return news ? [{ subjectId: action.id, title: action.title, ...news }] : [];
@@ -69,26 +71,32 @@ function findMovedDate({ demand, commitment }: ParticipantDocument, action: Acti
 }
 
 /** Goods are announced once they have passed the inspection, so that nobody comes for goods that are sent back. */
-async function newsFor(part: ParticipantDocument, action: ActionDocument, models: ReadModels): Promise<FoundNews[]> {
+async function findDeliveryNews(
+  part: ParticipantDocument,
+  ordered: Quantity,
+  action: ActionDocument,
+  models: ReadModels,
+): Promise<FoundNews[]> {
   const { id: subjectId, title, item, collection: place, phase, phaseSince } = action;
-  const { acceptedQuantity: gets, commitment, isHandedOut } = part;
+  const { acceptedQuantity: gets, isHandedOut } = part;
   const deliveries = (await models.bulkPurchases.purchase(subjectId))?.deliveries ?? [];
   const lastAccepted = deliveries.findLast(({ inspection }) => inspection && Number(inspection.accepted.value) > 0);
-  const isNew = lastAccepted !== undefined && isRecent(lastAccepted.recordedAt, models);
-  const about = { subjectId, title };
-  const ordered = commitment!.quantity;
-  const found: FoundNews[] = [];
-  if (isNew && gets?.value !== '0')
-    found.push({
-      ...about,
+  const hasNewDelivery = lastAccepted !== undefined && isRecent(lastAccepted.recordedAt, models);
+  const subject = { subjectId, title };
+  const news: FoundNews[] = [];
+  if (hasNewDelivery && gets?.value !== '0')
+    news.push({
+      ...subject,
       became: 'ARRIVED',
       version: lastAccepted.originalId ?? lastAccepted.id,
       at: lastAccepted.recordedAt,
       place,
     });
-  // After a hand-out no cut is reported, since the member was there and knows what it took.
+  // A cut means that the member gets less than it ordered.
+  // No cut is reported after a hand-out, since the member was there and knows what it took.
   const isCut = gets !== null && !isHandedOut && new Decimal(gets.value).lt(ordered.value);
-  if (isCut && (isNew || (phase === 'SETTLING' && isRecent(phaseSince, models))))
-    found.push({ ...about, became: 'CUT', version: gets.value, cuts: [{ name: item.name, ordered, gets }] });
-  return found;
+  const hasBegunSettling = phase === 'SETTLING' && isRecent(phaseSince, models);
+  if (isCut && (hasNewDelivery || hasBegunSettling))
+    news.push({ ...subject, became: 'CUT', version: gets.value, cuts: [{ name: item.name, ordered, gets }] });
+  return news;
 }

@@ -15,8 +15,9 @@ export const newsOfRoundPrices: FindNews = async (member, models) => {
     const { title, status, baskets } = loaded.round;
     const changes = await loadLineChanges(loaded, baskets.get(member), models);
     if (changes.length === 0 || status === 'CANCELLED' || status === 'FAILED') return [];
-    // A text message has room for the first line only.
-    const lines = sortBy(changes, [({ awaitsAnswer }) => (awaitsAnswer ? 0 : 1)]).map(({ outcome, before, after }) => ({
+    // A text message has room for the first line only, so lines that await the member's answer come first.
+    const sortedChanges = sortBy(changes, [({ awaitsAnswer }) => (awaitsAnswer ? 0 : 1)]);
+    const lines = sortedChanges.map(({ outcome, before, after }) => ({
       outcome,
       before: toOffer(before),
       after: toOffer(after ?? before),

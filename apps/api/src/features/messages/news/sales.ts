@@ -9,9 +9,8 @@ export const newsOfSales: FindNews = async (member, models) => {
   return flatMapAsync(entries, async ({ id: subjectId, title, phase: became, phaseSince, contract }) => {
     if (!isRecent(phaseSince, models) || (became !== 'CONTRACTED' && became !== 'CANCELLED')) return [];
     const [part] = await models.jointSales.memberParts(subjectId, [member]);
-    return part?.promised.length
-      ? [{ subjectId, title, became, ...(contract && { dueAt: contract.deliveryDueAt }) }]
-      : [];
+    if (!part?.promised.length) return [];
+    return [{ subjectId, title, became, ...(contract && { dueAt: contract.deliveryDueAt }) }];
   });
 };
 
