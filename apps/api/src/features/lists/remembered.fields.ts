@@ -18,6 +18,7 @@ export const remembered = defineField('Query', 'rememberedListChoices', {
   async answer(viewer, { list, book }, models) {
     await requireBookkeeper(viewer, book);
     const stream = listChoicesStream(viewer.association, book ?? associationBook);
-    return (await models.load<RememberedLists>(stream)).state.lists.filter((one) => one.list === list);
+    const { state } = await models.load<RememberedLists>(stream);
+    return state.lists.filter((choices) => choices.list === list);
   },
 });

@@ -72,7 +72,7 @@ export const seesContacts = defineQuery({
 export async function peopleShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
   const people = await models.directory.personsById(ids);
   const seesAllDetails = viewer.isCoordinatorOrTreasurer;
-  const officers = viewer.roles.includes('CDA') ? viewer.officers : [];
+  const reachableOfficers = viewer.roles.includes('CDA') ? viewer.officers : [];
   const hiddenContacts = { phone: null, email: null };
   const hiddenDetails = {
     newPhone: null,
@@ -81,11 +81,11 @@ export async function peopleShownTo(viewer: Viewer, ids: readonly string[], mode
     sex: null,
     yearOfBirth: null,
   };
-  return people.map((person) =>
-    seesAllDetails || viewer.person === person.id
-      ? person
-      : { ...person, ...hiddenDetails, ...(!officers.includes(person.id) && hiddenContacts) },
-  );
+  return people.map((person) => {
+    if (seesAllDetails || viewer.person === person.id) return person;
+    if (reachableOfficers.includes(person.id)) return { ...person, ...hiddenDetails };
+    return { ...person, ...hiddenDetails, ...hiddenContacts };
+  });
 }
 
 /** @throws Fault NOT_FOUND */
@@ -96,9 +96,9 @@ export const person = defineField('Query', 'person', {
   waitsFor,
   async answer(viewer, { id }, models): Promise<PersonDocument> {
     const mayLook = viewer.person === id || viewer.holds('COORDINATOR');
-    const [found] = mayLook ? await peopleShownTo(viewer, [id], models) : [];
-    if (!found) throw notFound('person');
-    return found;
+    const [document] = mayLook ? await peopleShownTo(viewer, [id], models) : [];
+    if (!document) throw notFound('person');
+    return document;
   },
 });
 
@@ -119,7 +119,7 @@ export const plots = defineField(enterpriseShape, 'plots', {
   waitsFor,
   async answer(viewer, { id }, models): Promise<readonly PlotDocument[]> {
     const maySee = viewer.holds('INSPECTOR') || (await viewer.sees(id));
-    const [found] = maySee ? await models.directory.enterprisesById([id]) : [];
-    return found?.plots ?? [];
+    const [enterprise] = maySee ? await models.directory.enterprisesById([id]) : [];
+    return enterprise?.plots ?? [];
   },
 });

@@ -39,9 +39,11 @@ const theCluster = changedEntity(clusterShape);
 const theEnterprise = changedEntity(enterpriseShape);
 const theSupplier = changedEntity(supplierShape);
 
+/** Grants a role. If the input has a person's details, that person is entered first. */
 const grantRole: MutationHandler = async (work, { person, ...data }) => {
-  const enteredPersonId = person && newPersonId((await enterPerson(work, person as PersonData)).commandId);
-  return work.send(GrantRole, { ...data, ...(enteredPersonId && { personId: enteredPersonId }) });
+  if (!person) return work.send(GrantRole, data);
+  const { commandId } = await enterPerson(work, person as PersonData);
+  return work.send(GrantRole, { ...data, personId: newPersonId(commandId) });
 };
 
 /** Clients name only the mandate. The server looks up the id in `follows`: that of its enterprise. */

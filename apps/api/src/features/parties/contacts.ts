@@ -13,7 +13,8 @@ const latestAssociation = defineQuery({ ...association, latest: true });
  * belongs to the association's country. Text that can't be read is left unchanged, and the command refuses it.
  */
 export async function withContacts(data: JsonObject, ask: Ask): Promise<JsonObject> {
-  if (!/"(phones?|email)":/.test(JSON.stringify(data))) return data;
+  const hasContactField = /"(phones?|email)":/.test(JSON.stringify(data));
+  if (!hasContactField) return data;
   // The input for a new association says where it is.
   const place = 'timeZone' in data ? (data as { timeZone: string; locale?: string }) : await ask(latestAssociation, {});
   return normalizeContacts(data, findCountry(place)) as JsonObject;
@@ -30,16 +31,21 @@ function findCountry(place: Parameters<typeof countryOf>[0]): CountryCode | unde
 }
 
 function normalizeContacts(value: JsonValue, country: CountryCode | undefined): JsonValue {
-  if (Array.isArray(value)) return (value as readonly JsonValue[]).map((each) => normalizeContacts(each, country));
+  if (Array.isArray(value))
+    return (value as readonly JsonValue[]).map((element) => normalizeContacts(element, country));
   if (typeof value !== 'object' || value === null) return value;
-  return mapValues(value as JsonObject, (given, field) => {
-    if (field === 'phones' && Array.isArray(given))
-      return (given as readonly JsonValue[]).flatMap((typed) =>
-        typeof typed === 'string' ? normalizePhones(typed, country) : typed,
-      );
-    if (typeof given !== 'string') return normalizeContacts(given, country);
-    return field === 'phone' ? normalizePhone(given, country) : field === 'email' ? normalizeEmail(given) : given;
-  });
+  return mapValues(value as JsonObject, (fieldValue, field) => normalizeField(field, fieldValue, country));
+}
+
+function normalizeField(field: string | number, value: JsonValue, country: CountryCode | undefined): JsonValue {
+  if (field === 'phones' && Array.isArray(value)) {
+    const entries = value as readonly JsonValue[];
+    return entries.flatMap((typed) => (typeof typed === 'string' ? normalizePhones(typed, country) : typed));
+  }
+  if (typeof value !== 'string') return normalizeContacts(value, country);
+  if (field === 'phone') return normalizePhone(value, country);
+  if (field === 'email') return normalizeEmail(value);
+  return value;
 }
 
 /** People write several numbers in one field. */
@@ -49,8 +55,8 @@ function normalizePhones(typed: string, country: CountryCode | undefined): reado
 }
 
 function normalizePhone(typed: string, country: CountryCode | undefined): string {
-  const phones = normalizePhones(typed, country);
-  return phones.length === 1 ? phones[0]! : typed;
+  const [phone, ...furtherPhones] = normalizePhones(typed, country);
+  return phone !== undefined && furtherPhones.length === 0 ? phone : typed;
 }
 
 /**

@@ -12,27 +12,31 @@ import type { Identified } from '../../core/entities/entity-registry';
 import { defineQuery } from '../../core/queries/query';
 import { hasEnded } from './has-ended';
 
+/** Whether an enterprise or a person has a history of its own, and to whom its current mandates link it. */
 const duplicateEntry = defineQuery({
   waitsFor: [directory, history],
   latest: true,
   async answer(_viewer, { id }: Identified, models) {
     const isPerson = id.startsWith('person_');
-    const [types, [entry], all] = await Promise.all([
+    const [eventTypes, [entry], allMandates] = await Promise.all([
       // The command itself looks at what is left on the account in the association's book.
       models.history.typesAbout(id, `${associationBook}-${id}`),
       isPerson ? models.directory.personsById([id]) : models.directory.enterprisesById([id]),
       isPerson ? models.directory.mandatesOfPerson(id as PersonId) : models.directory.mandatesOfEnterprise(id),
     ]);
-    const mandates = all.filter((mandate) => !hasEnded(mandate, models.clock.now()));
+    const mandates = allMandates.filter((mandate) => !hasEnded(mandate, models.clock.now()));
     return {
-      hasHistory: types.some(isHistory) || Boolean(entry?.duplicateIds?.length),
+      hasHistory: eventTypes.some(isHistory) || Boolean(entry?.duplicateIds?.length),
       personIds: isPerson ? [] : uniq(mandates.map(({ personId }) => personId)),
       enterpriseIds: isPerson ? uniq(mandates.map(({ enterpriseId }) => enterpriseId)) : [],
     };
   },
 });
 
-/** Call it after the command was tried, so that only officers learn of a history. @throws MalformedCommand */
+/**
+ * Refuses an entry that has a history. Call it after the command was tried, so that only officers learn of a history.
+ * @throws MalformedCommand
+ */
 export async function requireNoHistory({ ask }: MutationContext, id: string): Promise<void> {
   if ((await ask(duplicateEntry, { id })).hasHistory) throw new MalformedCommand([joinRefusal('ENTRY_HAS_HISTORY')]);
 }
@@ -40,10 +44,10 @@ export async function requireNoHistory({ ask }: MutationContext, id: string): Pr
 const join: MutationHandler = async (work, data) => {
   const duplicateId = data['duplicateId'] as string;
   const originalId = data['originalId'] as string;
-  const { hasHistory, ...mandated } = await work.ask(duplicateEntry, { id: duplicateId });
+  const { hasHistory, ...linkedByMandate } = await work.ask(duplicateEntry, { id: duplicateId });
   const original = await work.ask(duplicateEntry, { id: originalId });
   const withHistory = compact([hasHistory && duplicateId, original.hasHistory && originalId]);
-  return work.send(JoinEntries, { ...data, ...mandated, withHistory });
+  return work.send(JoinEntries, { ...data, ...linkedByMandate, withHistory });
 };
 
 const returns = [changedEntity(Node)];

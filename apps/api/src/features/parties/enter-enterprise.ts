@@ -22,20 +22,21 @@ export const enterEnterprise: MutationHandler = async (
   { registrationNumber, identity, isMember, delegate, ...data },
 ) => {
   const { send, association, actor, idempotencyKey, keys } = work;
-  // The same whenever this request is sent again. The id of a new enterprise is derived from it.
+  // This id is the same whenever the request is sent again. The id of a new enterprise is derived from it.
   const thisRegistration = commandId(keys.secrets.hash, association, actor, RegisterEnterprise.type, idempotencyKey);
-  const wanted = newId('enterprise', thisRegistration) as EnterpriseId;
+  const newEnterpriseId = newId('enterprise', thisRegistration) as EnterpriseId;
   const entered = { ...(await firstClusterUnlessNamed(work, data)), ...data };
   const legalIdentity = hashLegalIdentity(
     work,
     (identity ?? registrationNumber) as string | undefined,
     data['name'] as string,
   );
-  const reserved = await send(ReserveLegalIdentity, { legalIdentity, enterpriseId: wanted });
-  const enterpriseId = (reserved.state as LegalIdentityState).enterpriseId ?? wanted;
+  const reserved = await send(ReserveLegalIdentity, { legalIdentity, enterpriseId: newEnterpriseId });
+  const enterpriseId = (reserved.state as LegalIdentityState).enterpriseId ?? newEnterpriseId;
+  // Only an enterprise without a registration number gets a member number.
   const memberNumber =
     registrationNumber === undefined &&
-    (await freeNumber(work, enterpriseId, data['memberNumber'] as string | undefined));
+    (await reserveMemberNumber(work, enterpriseId, data['memberNumber'] as string | undefined));
   const registered = await send(RegisterEnterprise, {
     ...entered,
     legalIdentity,
@@ -50,20 +51,28 @@ export const enterEnterprise: MutationHandler = async (
 };
 
 /**
- * The first member number that no other enterprise has, beginning with `given`. It is reserved like a registration
+ * Reserves the first member number, such as "M-12", that no other enterprise has. It is reserved like a registration
  * number, since several enterprises may be registered at the same time.
  */
-async function freeNumber(work: MutationContext, enterpriseId: EnterpriseId, given?: string): Promise<string> {
-  const wanted = given ?? (await work.ask(memberNumberFor, enterpriseId));
+async function reserveMemberNumber(
+  work: MutationContext,
+  enterpriseId: EnterpriseId,
+  firstToTry?: string,
+): Promise<string> {
+  const memberNumber = firstToTry ?? (await work.ask(memberNumberFor, enterpriseId));
   const { state } = await work.send(
     ReserveLegalIdentity,
-    { legalIdentity: work.keys.secrets.legalIdentityKey(work.association, `member number ${wanted}`), enterpriseId },
+    {
+      legalIdentity: work.keys.secrets.legalIdentityKey(work.association, `member number ${memberNumber}`),
+      enterpriseId,
+    },
     // Each number that is tried needs a command of its own.
-    wanted,
+    memberNumber,
   );
-  return (state as LegalIdentityState).enterpriseId === enterpriseId
-    ? wanted
-    : freeNumber(work, enterpriseId, `M-${Number(wanted.slice(2)) + 1}`);
+  const isOwnNumber = (state as LegalIdentityState).enterpriseId === enterpriseId;
+  if (isOwnNumber) return memberNumber;
+  const nextNumber = Number(memberNumber.slice('M-'.length)) + 1;
+  return reserveMemberNumber(work, enterpriseId, `M-${nextNumber}`);
 }
 
 const firstClusterUnlessNamed = (work: MutationContext, data: JsonObject): Promise<object> | object =>

@@ -77,28 +77,35 @@ export const enterprises = defineField('Query', 'enterprises', {
   waitsFor: [directory],
   async answer(viewer, args, models): Promise<Connection<EnterpriseDocument>> {
     const { clusterId, membership, search, byName, orderBy, only } = args;
-    if (byName || orderBy || only) return sortedEnterprises(viewer, args, models);
+    if (byName || orderBy || only) return readSortedEnterprises(viewer, args, models);
     const filter = { ...(clusterId && { clusterId }), ...ifSet({ membership }) };
     const list = async (page: PageArgs) => connectionOf(await models.directory.enterprises(pageRequest(page), filter));
     return search ? matchingPage(list, args, ({ name }) => matchesSearch(search, models.name(name))) : list(args);
   },
 });
 
-async function sortedEnterprises(viewer: Viewer, args: EnterprisesArgs, models: ReadModels) {
+async function readSortedEnterprises(viewer: Viewer, args: EnterprisesArgs, models: ReadModels) {
   const { clusterId, membership, search, only } = args;
   const { entries } = await models.directory.enterprises(wholeList);
   const delegates = search && viewer.seesMembers ? await loadDelegateNames(models) : undefined;
   const figures = only && (await loadFigures(viewer, only, models));
-  const found = entries.filter(
-    (one) =>
-      (!clusterId || one.clusterId === clusterId) &&
-      (!membership || one.membership === membership) &&
-      // OWING and OVERDUE keep members whose figure is not zero. The other filters keep the rest.
-      (!figures || Boolean(figures.get(one.id)) === (only === 'OWING' || only === 'OVERDUE')) &&
-      (!search ||
-        [models.name(one.name), ...(delegates?.get(one.id) ?? [])].some((name) => matchesSearch(search, name))),
-  );
-  return sortedPage(found, await chooseOrder(viewer, args, entries, models), args);
+  const matchesFigure = ({ id }: EnterpriseDocument): boolean => {
+    if (!figures) return true;
+    const hasFigure = Boolean(figures.get(id));
+    // OWING and OVERDUE keep members whose figure is not zero. The other filters keep the rest.
+    return only === 'OWING' || only === 'OVERDUE' ? hasFigure : !hasFigure;
+  };
+  const matchesName = (enterprise: EnterpriseDocument): boolean => {
+    if (!search) return true;
+    const names = [models.name(enterprise.name), ...(delegates?.get(enterprise.id) ?? [])];
+    return names.some((name) => matchesSearch(search, name));
+  };
+  const matches = entries
+    .filter((enterprise) => !clusterId || enterprise.clusterId === clusterId)
+    .filter((enterprise) => !membership || enterprise.membership === membership)
+    .filter(matchesFigure)
+    .filter(matchesName);
+  return sortedPage(matches, await chooseOrder(viewer, args, entries, models), args);
 }
 
 async function chooseOrder(
@@ -116,7 +123,7 @@ async function chooseOrder(
 
 type Figure = keyof typeof enterpriseFilters | Exclude<keyof typeof enterpriseOrders, 'REGISTERED' | 'NAME'>;
 
-/** One figure of each member that has it. An order or a filter would reveal it, so the viewer must see them all. */
+/** Loads one figure of each member. An order or a filter reveals it, so the viewer must see all members' figures. */
 async function loadFigures(viewer: Viewer, figure: Figure, models: ReadModels): Promise<Map<string, number | null>> {
   if (!viewer.seesMembers)
     throw forbidden('Only coordinators and treasurers can sort or filter members by their figures.');

@@ -1,7 +1,7 @@
 // Lets commands leave out the cluster.
 import type { Type } from '@nestjs/common';
 import { clusterIdSchema, CreateCluster, newClusterId } from '@jointly/domain';
-import { optional, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
+import { optional, orThrow, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
 import { directory } from '@jointly/read-models';
 import { allOrNothing, type MutationContext } from '../../core/commands/handler';
 import { mutation, type MutationOptions } from '../../core/commands/mutation';
@@ -12,7 +12,7 @@ const firstClusterAndName = defineQuery({
   latest: true,
   answer: async (_viewer, _args: object, { directory }) => ({
     cluster: (await directory.clusters({ first: 1 })).entries[0] ?? null,
-    name: (await directory.association())!.name,
+    name: orThrow(await directory.association(), 'the association').name,
   }),
 });
 

@@ -57,8 +57,8 @@ export const myAssociations = defineField(meShape, 'associations', {
       const person = await viewers.personOf(holder, association);
       return person && queries.takesPart({ association, person });
     });
-    const found = await mapAsync(ids, (id) => models.of(id).directory.association());
-    return found.filter((association) => association !== undefined);
+    const associations = await mapAsync(ids, (id) => models.of(id).directory.association());
+    return associations.filter((association) => association !== undefined);
   },
 });
 

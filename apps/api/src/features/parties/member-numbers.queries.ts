@@ -4,7 +4,7 @@ import { defineQuery } from '../../core/queries/query';
 
 /** The next member number: one more than the highest in the register, such as 13 after "M-12". Gaps are not filled. */
 export const nextMemberNumber = (register: readonly EnterpriseDocument[]): number =>
-  1 + Math.max(0, ...register.map(({ memberNumber }) => Number(memberNumber?.slice(2) ?? 0)));
+  1 + Math.max(0, ...register.map(({ memberNumber }) => Number(memberNumber?.slice('M-'.length) ?? 0)));
 
 /**
  * The member number of an enterprise, or the next free one if it is not registered yet. A registration that is sent
@@ -16,6 +16,6 @@ export const memberNumberFor = defineQuery({
   latest: true,
   async answer(_viewer, id: EnterpriseId, { directory }): Promise<string> {
     const { entries } = await directory.enterprises(wholeList);
-    return entries.find((one) => one.id === id)?.memberNumber ?? `M-${nextMemberNumber(entries)}`;
+    return entries.find((enterprise) => enterprise.id === id)?.memberNumber ?? `M-${nextMemberNumber(entries)}`;
   },
 });

@@ -32,11 +32,11 @@ import { enterEnterprise } from './enter-enterprise';
 import { enterPerson, hashLogin, login, person, type Login, type PersonData } from './people';
 import { formerTexts } from './texts.fields';
 
-// Mutations that need several commands, since each command is decided on a stream of its own. All commands are tried
-// before the first one is recorded, so that a refusal leaves nothing behind. An interrupted request is completed by
-// sending it again.
+// Most of these mutations need several commands, since each command is decided on a stream of its own. `allOrNothing`
+// tries all commands before the first one is recorded, so that a refusal leaves nothing behind. An interrupted request
+// is completed by sending it again.
 
-/** The installation's own log is no association. Its people are operators. */
+/** An association can't have the id `platform`, which names the installation's own log. */
 const associationIdSchema = Type.String({
   title: 'ID',
   pattern: `^(?!${platform}$)[a-z][a-z0-9_]{0,63}$`,
@@ -48,14 +48,21 @@ interface Officer {
   readonly role: string;
 }
 
-const foundAssociation: MutationHandler = async (work, { associationId: _new, coordinator, officers, ...founded }) => {
+const foundAssociation: MutationHandler = async (
+  work,
+  { associationId: _new, coordinator, officers, ...associationData },
+) => {
   const registered = await enterPerson(work, coordinator as PersonData);
   const appointed: JsonObject[] = [];
   for (const [index, { person, role }] of (officers as unknown as Officer[]).entries()) {
     const { commandId: entered } = await enterPerson(work, person, `officer ${index}`);
     appointed.push({ personId: newPersonId(entered), role });
   }
-  await work.send(CreateAssociation, { ...founded, personId: newPersonId(registered.commandId), officers: appointed });
+  await work.send(CreateAssociation, {
+    ...associationData,
+    personId: newPersonId(registered.commandId),
+    officers: appointed,
+  });
   // The payload's `coordinatorId` is derived from this outcome.
   return registered;
 };
@@ -81,6 +88,7 @@ const erase: MutationHandler = async ({ send, ask, association, keys }, data) =>
 
 const correctDetails: MutationHandler = async (work, { login, ...corrected }) => {
   const id = (corrected['partId'] ?? corrected['id']) as string;
+  // The command gets the texts as they read before the correction, unless they are a person's.
   const former = !id.startsWith('person_') && { former: await work.ask(formerTexts, { id }) };
   return work.send(CorrectEntry, {
     ...corrected,
@@ -98,7 +106,7 @@ const correctWithNumber = allOrNothing(async (work, data) => {
 });
 
 const correct: MutationHandler = (work, data) =>
-  (data['registrationNumber'] === undefined ? correctDetails : correctWithNumber)(work, data);
+  data['registrationNumber'] === undefined ? correctDetails(work, data) : correctWithNumber(work, data);
 
 const { personId: _first, officers: _officers, ...association } = CreateAssociation.input.properties;
 const registrationNumber = described(
@@ -106,13 +114,13 @@ const registrationNumber = described(
   'Its registration or tax number. There is one record for each number, so that an enterprise keeps its history when it registers again. Without one, the association gives it a member number.',
 );
 
-const whoTheyAre = described(person, 'Their name, contacts and login.');
+const personDetails = described(person, 'Their name, contacts and login.');
 
 const officer = named(
   'Officer',
   'An officer from the first day.',
   Type.Object({
-    person: whoTheyAre,
+    person: personDetails,
     role: described(roleSchema, 'Their role. Auditors can only be appointed later.'),
   }),
 );
@@ -121,7 +129,7 @@ const mandate = omit(AppointDelegate.input.properties, ['enterpriseId', 'personI
 const delegate = named(
   'Delegate',
   'A delegate of an enterprise, appointed by a signed paper.',
-  Type.Object({ person: whoTheyAre, ...mandate }),
+  Type.Object({ person: personDetails, ...mandate }),
 );
 
 export const registrationMutations = [
@@ -149,7 +157,7 @@ export const registrationMutations = [
     },
   ),
   mutation(
-    { ...RegisterPerson, input: Type.Object({ person: whoTheyAre }) },
+    { ...RegisterPerson, input: Type.Object({ person: personDetails }) },
     {
       returns: [changedEntity(personShape)],
       creates: ['personId', newPersonId],

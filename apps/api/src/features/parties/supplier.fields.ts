@@ -27,14 +27,14 @@ class SuppliersArgs extends SortedPageArgs {
   isBuyer?: boolean | null;
 }
 
-const fits = ({ search, isBuyer }: SuppliersArgs, supplier: SupplierDocument, models: ReadModels): boolean =>
+const matchesFilter = ({ search, isBuyer }: SuppliersArgs, supplier: SupplierDocument, models: ReadModels): boolean =>
   (typeof isBuyer !== 'boolean' || isBuyer === Boolean(supplier.isBuyer)) &&
   (!search || matchesSearch(search, models.name(supplier.name)));
 
 async function suppliersByName(args: SuppliersArgs, models: ReadModels) {
   const entries = await readToSort((page) => models.directory.suppliers(page));
-  const found = entries.filter((one) => fits(args, one, models));
-  return sortedPage(found, await orderByName(entries, models), args);
+  const matches = entries.filter((supplier) => matchesFilter(args, supplier, models));
+  return sortedPage(matches, await orderByName(entries, models), args);
 }
 
 /** For people whose role has to do with suppliers, and for a consortium's officers. @throws Fault FORBIDDEN */
@@ -50,7 +50,7 @@ export const suppliers = defineField('Query', 'suppliers', {
     if (args.orderBy) return suppliersByName(args, models);
     const list = async (page: PageArgs) => connectionOf(await models.directory.suppliers(pageRequest(page)));
     return args.search || typeof args.isBuyer === 'boolean'
-      ? matchingPage(list, args, (one) => fits(args, one, models))
+      ? matchingPage(list, args, (supplier) => matchesFilter(args, supplier, models))
       : list(args);
   },
 });
@@ -61,8 +61,8 @@ export const supplierContacts = defineFields(supplierShape, supplierContactsShap
   async answer(viewer, { id }, models) {
     const sendsOrders =
       viewer.isCoordinatorOrTreasurer || (await businessOfficesOf(viewer, models)).some((office) => office !== 'BOARD');
-    const found = sendsOrders ? await models.directory.suppliersById([id]) : [];
-    const { phone = null, email = null } = found[0] ?? {};
+    const [supplier] = sendsOrders ? await models.directory.suppliersById([id]) : [];
+    const { phone = null, email = null } = supplier ?? {};
     return { phone, email };
   },
 });

@@ -54,11 +54,12 @@ async function findCorrectableCluster(id: string, viewer: Viewer, models: ReadMo
   return (await refusalNow(CorrectCluster, { actionId: id, clusterId }, viewer, models)) ? null : clusterId;
 }
 
-const textsOfThing = defineQuery({
+const textsById = defineQuery({
   waitsFor: [history],
   async answer(viewer, { id }: Identified, models) {
     // A meeting has many questions. They are among its edits, and their present words are on its agenda.
     const texts = (await models.history.texts.of([id])).filter((text) => text.edited !== 'QUESTION');
+    // The texts of a meeting, a run or maintenance are a `part` of another `entry`, which is their owner.
     const entry = texts[0]?.owner;
     if (entry === undefined) return null;
     const part = entry === id ? null : id;
@@ -77,24 +78,25 @@ export const editableTexts = defineField('Query', 'editableTexts', {
   cost: 40,
   async resolve({ id }: IdArgs, { ask }) {
     // The names of categories are stored with the same texts, under keys that are no ids.
-    const found = /^[\w-]{1,80}$/.test(id) ? await ask(textsOfThing, { id }) : null;
-    if (!found || found.isOfAssociation) return found;
-    // Runs and maintenance are seen with their asset.
-    const seenId = found.entry.startsWith('asset_') ? found.entry : id;
-    const [seen] = await ask(getEntityQuery(typeOfId(seenId)), [seenId]);
-    return seen ? found : null;
+    const isId = /^[\w-]{1,80}$/.test(id);
+    const texts = isId ? await ask(textsById, { id }) : null;
+    if (!texts || texts.isOfAssociation) return texts;
+    // Whoever sees an asset also sees its runs and maintenance.
+    const idToCheck = texts.entry.startsWith('asset_') ? texts.entry : id;
+    const [visibleEntity] = await ask(getEntityQuery(typeOfId(idToCheck)), [idToCheck]);
+    return visibleEntity ? texts : null;
   },
 });
 
 async function readFirmDetails(id: string, models: ReadModels) {
   if (id.startsWith('supplier_')) {
-    const [{ name = null, phone = null, email = null, isBuyer = false } = {}] = await models.directory.suppliersById([
-      id,
-    ]);
+    const [supplier] = await models.directory.suppliersById([id]);
+    const { name = null, phone = null, email = null, isBuyer = false } = supplier ?? {};
     const contacts = { phone: models.name(phone), email: models.name(email) };
     return ifSet({ name: models.name(name), ...contacts, isBuyer: String(isBuyer) });
   }
-  const [{ name = null, village = null, sector = null } = {}] = await models.directory.enterprisesById([id]);
+  const [enterprise] = await models.directory.enterprisesById([id]);
+  const { name = null, village = null, sector = null } = enterprise ?? {};
   return ifSet({ name: models.name(name), village: models.name(village), sector });
 }
 
@@ -103,7 +105,7 @@ export const formerTexts = defineQuery({
   waitsFor: [history, directory],
   latest: true,
   async answer(_viewer, { id }: Identified, models): Promise<Record<string, string>> {
-    if (/^(enterprise|supplier)_/.test(id)) return readFirmDetails(id, models);
+    if (id.startsWith('enterprise_') || id.startsWith('supplier_')) return readFirmDetails(id, models);
     const texts = await models.history.texts.of([id]);
     return Object.fromEntries(texts.map((row) => [fieldOfText[row.edited], row.text ?? '']));
   },

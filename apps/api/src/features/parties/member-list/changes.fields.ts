@@ -2,7 +2,7 @@
 import { Type } from '@sinclair/typebox';
 import { ArrayMaxSize } from 'class-validator';
 import { enterpriseIdSchema } from '@jointly/domain';
-import { described, enumSchema, idsOf, nullable } from '@jointly/kernel';
+import { described, enumSchema, idsOf, nullable, orThrow } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { Arg } from '../../../core/fields/arg-decorators';
 import { domainData, nestedInputType } from '../../../core/graphql/types/input';
@@ -53,37 +53,54 @@ class MemberListArgs {
   members!: object[];
 }
 
-function listDifferences(
-  { known, differences: { entry, person, delegate }, number }: Extract<Plan, { is: 'KNOWN' }>,
-  row: Listed,
-) {
-  const rowsOf = (values: object, old: object | undefined, nameField: string) =>
-    Object.entries(values).map(([field, after]: [string, string]) => ({
-      field: field === 'name' ? nameField : field,
-      before: (old as Record<string, string | null> | undefined)?.[field] ?? null,
-      after,
-    }));
-  const admission = known.membership === 'NONE' && !row.id && { membership: 'MEMBER' };
+/** One difference for each new value. The field `name` is listed as `nameField`, which says whose name it is. */
+function compareValues(newValues: object, oldValues: object | undefined, nameField: string) {
+  return Object.entries(newValues).map(([field, after]: [string, string]) => ({
+    field: field === 'name' ? nameField : field,
+    before: (oldValues as Record<string, string | null> | undefined)?.[field] ?? null,
+    after,
+  }));
+}
+
+function listDifferences({ known, differences, number }: Extract<Plan, { is: 'KNOWN' }>, row: Listed) {
+  const { entry, person, delegate } = differences;
+  const isAdmitted = known.membership === 'NONE' && !row.id;
+  const enterpriseValues = {
+    ...entry,
+    ...(number && { registrationNumber: number }),
+    ...(isAdmitted && { membership: 'MEMBER' }),
+  };
   return [
-    ...rowsOf({ ...entry, ...(number && { registrationNumber: number }), ...admission }, known, 'name'),
-    ...rowsOf(person, delegate, delegate ? 'person' : 'newPerson'),
+    ...compareValues(enterpriseValues, known, 'name'),
+    ...compareValues(person, delegate, delegate ? 'person' : 'newPerson'),
   ];
 }
 
-function aboutOfficer(plan: Plan, { email }: Listed) {
+/** The officer who would get the row's mandate, and the e-mail address that would stay although the row has another. */
+function describeOfficer(plan: Plan, { email }: Listed) {
   const { delegate, isAppointed, person = {} } = 'differences' in plan ? plan.differences : {};
-  const isKept = email && !('email' in person) && !delegate?.contacts.includes(email);
-  return { officer: (isAppointed && delegate?.name) || null, keptEmail: (isKept && delegate?.email) || null };
+  const isEmailIgnored = email && !('email' in person) && !delegate?.contacts.includes(email);
+  return {
+    officer: isAppointed && delegate?.name ? delegate.name : null,
+    keptEmail: isEmailIgnored && delegate?.email ? delegate.email : null,
+  };
 }
 
-function shown(plan: Plan, row: Listed) {
-  const enterpriseIds = idsOf('known' in plan ? [plan.known] : 'like' in plan ? plan.like : []);
-  if (plan.is !== 'KNOWN') return { outcome: plan.is, enterpriseIds, differences: [] };
-  return {
-    outcome: changesSomething(plan) ? 'CHANGED' : 'UNCHANGED',
-    enterpriseIds,
-    differences: listDifferences(plan, row),
-  };
+function describeOutcome(plan: Plan, row: Listed) {
+  switch (plan.is) {
+    case 'NEW':
+      return { outcome: plan.is, enterpriseIds: [], differences: [] };
+    case 'LEFT':
+      return { outcome: plan.is, enterpriseIds: [plan.known.id], differences: [] };
+    case 'UNCLEAR':
+      return { outcome: plan.is, enterpriseIds: idsOf(plan.like), differences: [] };
+    case 'KNOWN':
+      return {
+        outcome: changesSomething(plan) ? 'CHANGED' : 'UNCHANGED',
+        enterpriseIds: [plan.known.id],
+        differences: listDifferences(plan, row),
+      };
+  }
 }
 
 export const changes = defineField('Query', 'memberListChanges', {
@@ -96,10 +113,13 @@ export const changes = defineField('Query', 'memberListChanges', {
   latest: true,
   async answer(viewer, args, models) {
     if (!viewer.holds('COORDINATOR')) throw forbidden('Only coordinators can import a list of members.');
-    const ask: Ask = (query, asked) => query.answer(viewer, asked, models);
+    const ask: Ask = (query, queryArgs) => query.answer(viewer, queryArgs, models);
     const list = await tidied({ members: args.members.map((member) => domainData(listedSchema, member)) }, ask);
     const members = list['members'] as unknown as Listed[];
     const { plans } = await ask(planned, { members, request: 'preview' });
-    return members.map((row, index) => ({ ...shown(plans[index]!, row), ...aboutOfficer(plans[index]!, row) }));
+    return members.map((row, index) => {
+      const plan = orThrow(plans[index], 'the plan of a row');
+      return { ...describeOutcome(plan, row), ...describeOfficer(plan, row) };
+    });
   },
 });

@@ -11,7 +11,7 @@ import {
   RegisterEnterprise,
   RegisterPerson,
 } from '@jointly/domain';
-import { optional, described, parseStreamId, type Refusal } from '@jointly/kernel';
+import { described, optional, orThrow, parseStreamId, type Refusal } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { asSignedList } from '@jointly/papers';
 import {
@@ -39,7 +39,7 @@ const input = Type.Object({
 
 type List = Static<typeof input>;
 
-/** So many rows take each step together, and share its write to the disk. Other requests are answered in between. */
+/** The number of rows that are entered together and share their writes to disk. Other requests run between groups. */
 const rowsAtOnce = 100;
 
 /** Rows that are entered together. */
@@ -49,7 +49,7 @@ interface Group {
   readonly newIds: string[];
 }
 
-/** A single member, as a form adds or corrects one, has no progress and waits for no list. */
+/** A list waits for earlier lists, and reports its progress. A single member from a form is entered at once. */
 const importMembers: MutationHandler = (work, data) => {
   const list = data as unknown as List;
   return list.members.length > 1 ? inTurn(work, (report) => importList(work, list, report)) : importList(work, list);
@@ -66,9 +66,12 @@ async function importList(work: MutationContext, list: List, report?: (counts: C
   return enterAll(work, list, groups, report);
 }
 
-/** Notes the `newIds` of each group. @throws MalformedCommand with the refusals of all rows */
+/**
+ * Tries all rows in a rehearsal, which records nothing, and fills the `newIds` of each group.
+ * @throws MalformedCommand with the refusals of all rows
+ */
 async function tryAll(rehearsal: MutationContext, list: List, groups: readonly Group[]): Promise<void> {
-  const about = await commonDetails(rehearsal, list);
+  const details = await loadCommonDetails(rehearsal, list);
   const refusals: Refusal[] = [];
   for (const { rows, newIds } of groups) {
     const send: SendCommand = async (definition, data, part) => {
@@ -77,7 +80,7 @@ async function tryAll(rehearsal: MutationContext, list: List, groups: readonly G
         newIds.push(parseStreamId(outcome.stream).id);
       return outcome;
     };
-    refusals.push(...(await enterRows({ ...rehearsal, send }, rows, about, list)));
+    refusals.push(...(await enterRows({ ...rehearsal, send }, rows, details, list)));
     // A rehearsal waits for no disk, so it would keep the thread to itself.
     await letOthersGo();
   }
@@ -94,15 +97,18 @@ async function enterAll(
   const counts = { total: list.members.length, done: 0, entered: 0, updated: 0 };
   report?.(counts);
   const { send, written } = trackWrites(work);
-  const about = await commonDetails({ ...work, send }, list);
+  const details = await loadCommonDetails({ ...work, send }, list);
   const refusals: Refusal[] = [];
   for (const { rows, newIds } of groups) {
     work.keys.store.createKeys(work.association, newIds);
-    const refused = await enterRows({ ...work, send }, rows, about, list);
+    const refused = await enterRows({ ...work, send }, rows, details, list);
     refusals.push(...refused);
     counts.done += rows.length - refused.length;
-    for (const { part, plan } of rows)
-      if (written.parts.has(part)) counts[plan.is === 'KNOWN' ? 'updated' : 'entered']++;
+    const writtenRows = rows.filter(({ part }) => written.parts.has(part));
+    for (const { plan } of writtenRows) {
+      if (plan.is === 'KNOWN') counts.updated++;
+      else counts.entered++;
+    }
     report?.({ ...counts, written: written.last?.position });
   }
   if (refusals.length > 0) throw new MalformedCommand(refusals);
@@ -123,16 +129,19 @@ function trackWrites(work: MutationContext) {
   return { send, written };
 }
 
-const commonDetails = async (work: MutationContext, { members: _, evidence, ...cluster }: List): Promise<About> => ({
+const loadCommonDetails = async (
+  work: MutationContext,
+  { members: _, evidence, ...cluster }: List,
+): Promise<About> => ({
   ...(await firstCluster(work, cluster)),
   ...cluster,
   evidence: asSignedList(evidence),
 });
 
-/** Returns the refusals. */
-async function enterRows(work: MutationContext, rows: readonly Row[], about: About, list: List): Promise<Refusal[]> {
+/** Enters the rows at the same time, and returns the refusals. */
+async function enterRows(work: MutationContext, rows: readonly Row[], details: About, list: List): Promise<Refusal[]> {
   const refusals = rows.map(async (row) => {
-    const refused = planRefusal(row, list) ?? (await enterRow(work, row, about).catch(catchRefusal));
+    const refused = findPlanRefusal(row, list) ?? (await enterRow(work, row, details).catch(catchRefusal));
     return refused ? [{ ...refused, field: `members.${row.index}` }] : [];
   });
   // After a fault, the other rows end first, so that a second attempt meets none that is under way.
@@ -141,13 +150,13 @@ async function enterRows(work: MutationContext, rows: readonly Row[], about: Abo
 }
 
 /** A former member in a longer list is left out. Whoever adds it alone is told why nothing happens. */
-function planRefusal({ plan }: Row, { members }: List): Refusal | undefined {
+function findPlanRefusal({ plan }: Row, { members }: List): Refusal | undefined {
   if (plan.is === 'UNCLEAR') return refusal(plan.why);
   return plan.is === 'LEFT' && members.length === 1 ? refusal('FORMER_MEMBER') : undefined;
 }
 
 function catchRefusal(error: unknown): Refusal {
-  if (error instanceof CommandRefused) return error.outcome.refusal!;
+  if (error instanceof CommandRefused) return orThrow(error.outcome.refusal, 'the refusal of a refused command');
   throw error;
 }
 

@@ -1,4 +1,5 @@
 // An import that was cut off may have entered a member and its person, but not the mandate that links them.
+// This file finds such a person who was left over, so that the next import does not enter them again.
 import type { ReadModels } from '@jointly/installation';
 import { groupBy } from '@jointly/kernel';
 import { eventAt } from '../../../core/queries/event-at';
@@ -6,7 +7,7 @@ import { eventAt } from '../../../core/queries/event-at';
 const fields = ['name', 'phone', 'otherPhones', 'email', 'sex', 'yearOfBirth'] as const;
 type Details = Readonly<Partial<Record<(typeof fields)[number], string | null>>>;
 
-/** `since` is the number of the event that entered it. */
+/** A member or a person in the register. `since` is the number of the event that entered it. */
 interface Entry {
   readonly id: string;
   readonly since: number;
@@ -22,11 +23,11 @@ export async function leftPeople(people: ReadonlyMap<string, Details>, models: R
   const withoutMandate = await models.directory.peopleWithoutMandate();
   const byDetails = groupBy(withoutMandate, ({ id }) => detailsKey(people.get(id) ?? {}));
   const taken = new Set<Entry>();
-  const requestOf = ({ since }: Entry) => eventAt(since, models).event.metadata.correlationId;
+  const readRequestId = ({ since }: Entry) => eventAt(since, models).event.metadata.correlationId;
   return (member, details) => {
     const alike = byDetails.get(detailsKey(details)) ?? [];
-    const found = alike.find((person) => !taken.has(person) && requestOf(person) === requestOf(member));
-    if (found) taken.add(found);
-    return found?.id;
+    const leftPerson = alike.find((person) => !taken.has(person) && readRequestId(person) === readRequestId(member));
+    if (leftPerson) taken.add(leftPerson);
+    return leftPerson?.id;
   };
 }

@@ -7,18 +7,22 @@ import type { KnownDelegate } from './register';
 
 type Values = Readonly<Record<string, string>>;
 
-const partsOf = (name: string | null): string[] => (name ?? '').split(/[\s,]+/).flatMap((part) => plain(part) || []);
+/** Splits a name at blanks and commas, and brings each part into the form in which names are compared. */
+function splitName(name: string | null): string[] {
+  const parts = (name ?? '').split(/[\s,]+/).map((part) => plain(part));
+  return parts.filter((part) => part !== '');
+}
 
-/** Lists write the family name first or last. */
-export const hasSameParts = (one: string, other: string): boolean =>
-  sameName(one, other) || partsOf(one).sort().join() === partsOf(other).sort().join();
+/** Whether two names have the same parts in any order. Lists write the family name first or last. */
+export const hasSameParts = (left: string, right: string): boolean =>
+  sameName(left, right) || splitName(left).sort().join() === splitName(right).sort().join();
 
-const hasName = ({ name, confirmedName }: KnownDelegate, listed: string): boolean =>
-  [name, confirmedName].some((one) => one && hasSameParts(one, listed));
+const hasName = (officer: KnownDelegate, listedName: string): boolean =>
+  [officer.name, officer.confirmedName].some((name) => name && hasSameParts(name, listedName));
 
 /** Officers enter their own phone for members who have none, so a part of the name has to fit too. */
 function hasContact({ name, contacts, isAgent }: KnownDelegate, row: Listed): boolean {
-  const sharesName = intersection(partsOf(name), partsOf(row.person ?? row.name)).length > 0;
+  const sharesName = intersection(splitName(name), splitName(row.person ?? row.name)).length > 0;
   const hasEmail = contacts.some((contact) => contact.toLowerCase() === row.email?.toLowerCase());
   if (sharesName) return hasEmail || intersection(contacts, row.phones ?? []).length > 0;
   return hasEmail && !row.person && !isAgent;
@@ -27,18 +31,22 @@ function hasContact({ name, contacts, isAgent }: KnownDelegate, row: Listed): bo
 /** The only officer with the row's name and a contact of it, or else with one of the two. */
 export function findOfficer(row: Listed, officers: readonly KnownDelegate[]): KnownDelegate | undefined {
   if (row.isNewPerson) return undefined;
-  const named = officers.filter((officer) => hasName(officer, row.person ?? row.name));
-  const reached = officers.filter((officer) => hasContact(officer, row));
-  return [intersection(named, reached), named, reached].find(({ length }) => length === 1)?.[0];
+  const byName = officers.filter((officer) => hasName(officer, row.person ?? row.name));
+  const byContact = officers.filter((officer) => hasContact(officer, row));
+  const byBoth = intersection(byName, byContact);
+  const singleMatch = [byBoth, byName, byContact].find((matches) => matches.length === 1);
+  return singleMatch?.[0];
 }
+
+const maxOtherPhones = 5;
 
 /** A list only adds to what is known of an officer. The phone and the e-mail address for signing in stay. */
 export function missingDetails(officer: KnownDelegate, row: Listed): Values {
-  const phones = (row.phones ?? []).filter((phone) => !officer.contacts.includes(phone));
-  const others = officer.phone ? phones : phones.slice(1);
-  const otherPhones = [...(officer.otherPhones?.split(' ') ?? []), ...others].slice(0, 5).join(' ');
+  const newPhones = (row.phones ?? []).filter((phone) => !officer.contacts.includes(phone));
+  const furtherPhones = officer.phone ? newPhones : newPhones.slice(1);
+  const otherPhones = [...(officer.otherPhones?.split(' ') ?? []), ...furtherPhones].slice(0, maxOtherPhones).join(' ');
   return ifSet({
-    phone: officer.phone ? undefined : phones[0],
+    phone: officer.phone ? undefined : newPhones[0],
     otherPhones: otherPhones === (officer.otherPhones ?? '') ? undefined : otherPhones,
     email: officer.email ? undefined : row.email,
     sex: officer.sex ? undefined : row.sex,

@@ -30,8 +30,8 @@ export type Counts = Omit<Progress, 'status'>;
 
 const importKey = (association: string, personOrRequest: string): string => `${association} ${personOrRequest}`;
 
-/** The latest import of each person, with the idempotency key of its request. */
-const latest = new LRUCache<string, Progress & { readonly request: string }>({ max: 1_000, ttl: 86_400_000 });
+/** The latest import of each person, with the idempotency key of its request. It is kept for a day. */
+const latestImports = new LRUCache<string, Progress & { readonly request: string }>({ max: 1_000, ttl: 86_400_000 });
 /** For each association that is importing: the end of its last import. */
 const turns = new Map<string, Promise<unknown>>();
 const reports = new EventEmitter().setMaxListeners(0);
@@ -43,29 +43,33 @@ const reports = new EventEmitter().setMaxListeners(0);
 export function inTurn<Result>(work: MutationContext, run: (report: (counts: Counts) => void) => Promise<Result>) {
   const { association } = work;
   const start = () => runWithProgress(work, run);
-  const turn = turns.get(association)?.then(start, start) ?? start();
+  const previousTurn = turns.get(association);
+  // The import starts whether the previous one succeeds or fails.
+  const turn = previousTurn ? previousTurn.then(start, start) : start();
   turns.set(association, turn);
-  // The entry is removed only if no later import has queued behind this one.
-  return turn.finally(() => turns.get(association) === turn && turns.delete(association));
+  return turn.finally(() => {
+    // The entry is removed only if no later import has queued behind this one.
+    if (turns.get(association) === turn) turns.delete(association);
+  });
 }
 
 async function runWithProgress<Result>(
   { association, actor, idempotencyKey: request }: MutationContext,
   run: (report: (counts: Counts) => void) => Promise<Result>,
 ): Promise<Result> {
-  const person = importKey(association, actor);
-  const before = latest.get(person);
+  const personKey = importKey(association, actor);
+  const previousImport = latestImports.get(personKey);
   // A repeated request finds nothing to do. What the first one did is still the answer.
-  if (before?.request === request && before.status === 'DONE') return run(() => undefined);
+  if (previousImport?.request === request && previousImport.status === 'DONE') return run(() => undefined);
   try {
     return await run((counts) => {
-      latest.set(person, { ...counts, request, status: 'RUNNING' });
+      latestImports.set(personKey, { ...counts, request, status: 'RUNNING' });
       reports.emit(importKey(association, request));
     });
   } finally {
-    const last = latest.get(person);
-    if (last?.status === 'RUNNING')
-      latest.set(person, { ...last, status: last.done === last.total ? 'DONE' : 'STOPPED' });
+    const progress = latestImports.get(personKey);
+    if (progress?.status === 'RUNNING')
+      latestImports.set(personKey, { ...progress, status: progress.done === progress.total ? 'DONE' : 'STOPPED' });
   }
 }
 
@@ -83,7 +87,7 @@ export const ownImport = defineField('Query', 'memberImport', {
   waitsFor: [],
   async answer(viewer, _args, { status }): Promise<Progress | null> {
     if (!viewer.holds('COORDINATOR')) throw forbidden('Only coordinators can import a list of members.');
-    const progress = latest.get(importKey(viewer.association, viewer.person));
+    const progress = latestImports.get(importKey(viewer.association, viewer.person));
     if (!progress) return null;
     // The page after an import offers all members, so it must not come too early.
     const isShown = status.position(directory.name) >= (progress.written ?? 0n);

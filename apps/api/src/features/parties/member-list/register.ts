@@ -1,4 +1,5 @@
 // The register of enterprises, as a list of members is compared with it.
+import { getOrAdd } from '@jointly/kernel';
 import { uniq } from 'es-toolkit';
 import {
   associationStream,
@@ -60,32 +61,21 @@ export interface Register {
 
 export async function loadRegister(models: ReadModels): Promise<Register> {
   const { entries } = await models.directory.enterprises(wholeList);
-  const people = new Map((await models.directory.people()).map((one) => [one.id, toKnownDelegate(one, models)]));
+  const personDocuments = await models.directory.people();
+  const people = new Map(personDocuments.map((person) => [person.id, toKnownDelegate(person, models)]));
   const mandatesOf = buildLookup(await models.directory.mandates(), ({ enterpriseId }) => [enterpriseId]);
-  const peopleOf = (id: string, fits: (mandate: MandateDocument) => boolean) =>
-    mandatesOf(id).flatMap((mandate) => (fits(mandate) && people.get(mandate.personId)) || []);
-  const joinedIds = entries.flatMap(({ duplicateIds = [] }) => duplicateIds);
-  const duplicatesOf = buildLookup(await models.directory.enterprisesById(joinedIds), ({ originalId }) => [
-    originalId!,
-  ]);
-  const all = entries.map(({ id, since, membership, memberNumber, name, village }) => ({
-    id,
-    since,
-    membership,
-    memberNumber,
-    name: models.name(name),
-    village: models.name(village),
-    otherNames: duplicatesOf(id).flatMap((other) => models.name(other.name) ?? []),
-    delegates: peopleOf(id, (mandate) => !hasEnded(mandate, models.clock.now())),
-    dismissed: peopleOf(id, ({ endedAt }) => endedAt !== null),
-  }));
+  const duplicates = await models.directory.enterprisesById(entries.flatMap(({ duplicateIds = [] }) => duplicateIds));
+  const duplicatesOf = buildLookup(duplicates, ({ originalId }) => (originalId ? [originalId] : []));
+  const members = entries.map((enterprise) =>
+    toKnownMember(enterprise, duplicatesOf(enterprise.id), mandatesOf(enterprise.id), people, models),
+  );
+
   // The id, the number and the name of a duplicate lead to its original.
   const lookupBy = (keyOf: (entry: Pick<KnownMember, 'id' | 'name' | 'memberNumber'>) => string | null) =>
-    buildLookup<KnownMember>(all, (one) =>
-      [one, ...duplicatesOf(one.id).map((other) => ({ ...other, name: models.name(other.name) }))].flatMap(
-        (entry) => keyOf(entry) ?? [],
-      ),
-    );
+    buildLookup(members, (member) => {
+      const aliases = duplicatesOf(member.id).map((duplicate) => ({ ...duplicate, name: models.name(duplicate.name) }));
+      return [member, ...aliases].flatMap((entry) => keyOf(entry) ?? []);
+    });
   const byId = lookupBy(({ id }) => id);
   const byNumber = lookupBy(({ memberNumber }) => memberNumber && plain(memberNumber));
   const byName = lookupBy(({ name }) => name && plain(name));
@@ -95,15 +85,41 @@ export async function loadRegister(models: ReadModels): Promise<Register> {
     officers: await loadOfficers(people, models),
     withId: (id) => byId(id)[0],
     withName: (name) => byName(plain(name)),
-    withContact: buildLookup(all, ({ delegates }) => delegates.flatMap(({ contacts }) => contacts)),
-    withNumber: async (number) => byNumber(plain(number))[0] ?? byId((await findOwnerId(number, models)) ?? '')[0],
+    withContact: buildLookup(members, ({ delegates }) => delegates.flatMap(({ contacts }) => contacts)),
+    async withNumber(number) {
+      const [byMemberNumber] = byNumber(plain(number));
+      if (byMemberNumber) return byMemberNumber;
+      const ownerId = await findOwnerId(number, models);
+      return ownerId === undefined ? undefined : byId(ownerId)[0];
+    },
+  };
+}
+
+function toKnownMember(
+  { id, since, membership, memberNumber, name, village }: EnterpriseDocument,
+  duplicates: readonly EnterpriseDocument[],
+  mandates: readonly MandateDocument[],
+  people: ReadonlyMap<string, KnownDelegate>,
+  models: ReadModels,
+): KnownMember {
+  const toPerson = ({ personId }: MandateDocument) => people.get(personId) ?? [];
+  return {
+    id,
+    since,
+    membership,
+    memberNumber,
+    name: models.name(name),
+    village: models.name(village),
+    otherNames: duplicates.flatMap((duplicate) => models.name(duplicate.name) ?? []),
+    delegates: mandates.filter((mandate) => !hasEnded(mandate, models.clock.now())).flatMap(toPerson),
+    dismissed: mandates.filter(({ endedAt }) => endedAt !== null).flatMap(toPerson),
   };
 }
 
 async function loadOfficers(people: ReadonlyMap<string, KnownDelegate>, { association, load, clock }: ReadModels) {
   const { state } = await load<AssociationState>(associationStream(association));
   const grants = grantsIn(state).filter(({ end }) => end === undefined || clock.now() < end);
-  const agents = new Set(grants.flatMap(({ personId, role }) => (role === 'CDA' ? personId : [])));
+  const agents = new Set(grants.filter(({ role }) => role === 'CDA').map(({ personId }) => personId));
   return uniq(grants.map(({ personId }) => personId)).flatMap((id) => {
     const person = people.get(id);
     return person ? { ...person, isAgent: agents.has(id) } : [];
@@ -122,24 +138,23 @@ async function findOwnerId(number: string, models: ReadModels): Promise<string |
 }
 
 /** Returns a function that finds the entries with a key. An entry can have several keys. */
-function buildLookup<Entry>(all: readonly Entry[], keysOf: (entry: Entry) => readonly string[]) {
+function buildLookup<Entry>(entries: readonly Entry[], keysOf: (entry: Entry) => readonly string[]) {
   const index = new Map<string, Entry[]>();
-  for (const entry of all)
-    for (const key of new Set(keysOf(entry))) (index.get(key) ?? index.set(key, []).get(key)!).push(entry);
+  for (const entry of entries) for (const key of new Set(keysOf(entry))) getOrAdd(index, key, () => []).push(entry);
   return (key: string): readonly Entry[] => index.get(key) ?? [];
 }
 
-function toKnownDelegate(one: PersonDocument, { name: decrypt }: ReadModels): KnownDelegate {
-  const contacts = [one.phone, one.newPhone, one.otherPhones, one.email, one.newEmail];
+function toKnownDelegate(person: PersonDocument, { name: decrypt }: ReadModels): KnownDelegate {
+  const contacts = [person.phone, person.newPhone, person.otherPhones, person.email, person.newEmail];
   return {
-    id: one.id,
-    name: decrypt(one.corrections?.name ?? one.name),
-    confirmedName: decrypt(one.name),
-    phone: decrypt(one.newPhone ?? one.phone),
-    otherPhones: decrypt(one.otherPhones),
-    email: decrypt(one.newEmail ?? one.email),
-    sex: decrypt(one.sex),
-    yearOfBirth: decrypt(one.yearOfBirth),
+    id: person.id,
+    name: decrypt(person.corrections?.name ?? person.name),
+    confirmedName: decrypt(person.name),
+    phone: decrypt(person.newPhone ?? person.phone),
+    otherPhones: decrypt(person.otherPhones),
+    email: decrypt(person.newEmail ?? person.email),
+    sex: decrypt(person.sex),
+    yearOfBirth: decrypt(person.yearOfBirth),
     contacts: contacts.flatMap((sealed) => decrypt(sealed)?.split(' ') ?? []),
   };
 }

@@ -8,7 +8,7 @@ import {
   ReserveLegalIdentity,
   type Evidence,
 } from '@jointly/domain';
-import { ifSet, parseStreamId, type JsonObject } from '@jointly/kernel';
+import { ifSet, orThrow, parseStreamId, type JsonObject } from '@jointly/kernel';
 import type { MutationContext } from '../../../core/commands/handler';
 import { enterEnterprise, hashLegalIdentity } from '../enter-enterprise';
 import { enterPerson, hashLogin } from '../people';
@@ -28,13 +28,17 @@ export interface Row {
 
 export async function planRows(work: MutationContext, members: readonly Listed[]): Promise<Row[]> {
   const { plans, nextNumber } = await work.ask(planned, { members, request: work.idempotencyKey });
-  let number = nextNumber;
-  return members.map((member, index) => {
-    const plan = plans[index]!;
+  const rows: Row[] = [];
+  let freeNumber = nextNumber;
+  for (const [index, member] of members.entries()) {
+    const plan = orThrow(plans[index], 'the plan of a row');
     const identity = hashLegalIdentity(work, member.registrationNumber, member.name);
     const part = member.isNew || member.id ? `${identity}-${index}` : identity;
-    return { index, member, plan, part, memberNumber: plan.is === 'NEW' && !plan.number ? `M-${number++}` : undefined };
-  });
+    const needsMemberNumber = plan.is === 'NEW' && !plan.number;
+    rows.push({ index, member, plan, part, memberNumber: needsMemberNumber ? `M-${freeNumber}` : undefined });
+    if (needsMemberNumber) freeNumber++;
+  }
+  return rows;
 }
 
 /** The same work for one row, with idempotency keys of its own. */
@@ -44,6 +48,7 @@ const contextOfRow = (work: MutationContext, part: string): MutationContext => (
   send: (definition, data, step = '') => work.send(definition, data, `${part} ${step}`),
 });
 
+/** What all rows of a list have in common. */
 export interface About {
   readonly clusterId: string;
   readonly sector: string;
@@ -54,11 +59,11 @@ export interface About {
 const scopes = Object.keys(mandateScopeSchema.words);
 
 export async function enterRow(
-  list: MutationContext,
+  listWork: MutationContext,
   { member, plan, part, memberNumber }: Row,
-  { evidence, ...about }: About,
+  { evidence, ...cluster }: About,
 ): Promise<void> {
-  const work = contextOfRow(list, part);
+  const work = contextOfRow(listWork, part);
   if (plan.is === 'KNOWN') return amend(work, member, plan, evidence);
   if (plan.is !== 'NEW') return;
   const { name, village } = member;
@@ -75,8 +80,8 @@ export async function enterRow(
     size: 'MICRO',
     isMember: true,
   };
-  const admitted = await enterEnterprise(work, ifSet({ ...entered, ...about }) as JsonObject);
-  const enterpriseId = parseStreamId(admitted!.stream).id;
+  const admitted = await enterEnterprise(work, ifSet({ ...entered, ...cluster }) as JsonObject);
+  const enterpriseId = parseStreamId(orThrow(admitted, 'the outcome of entering a member').stream).id;
   await enterDelegate(work, { enterpriseId, evidence, ...listedAs(member) }, plan.differences);
 }
 
@@ -113,7 +118,8 @@ async function enterDelegate(
 ): Promise<void> {
   if (delegate && !isEmpty(person))
     await work.send(CorrectEntry, { id: delegate.id, ...person, ...listedAs(mandate) }, 'delegate');
-  if (delegate ? !isAppointed : isEmpty(person)) return;
+  const needsMandate = delegate ? isAppointed : !isEmpty(person);
+  if (!needsMandate) return;
   const personId = delegate?.id ?? enteredId ?? newPersonId((await enterPerson(work, person)).commandId);
   await work.send(AppointDelegate, { ...mandate, personId, identity: hashLogin(work), scopes });
 }
