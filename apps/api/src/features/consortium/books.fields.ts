@@ -32,8 +32,10 @@ export const consortiumBooks = defineField(consortiumShape, 'books', {
   type: booksShape,
   nullable: true,
   waitsFor: [accounts, consortia, directory],
-  answer: async (viewer, { id }, models) =>
-    (await consortiumVisibility(viewer, id, models)).all ? readBooks(id, models) : null,
+  async answer(viewer, { id }, models) {
+    const visibility = await consortiumVisibility(viewer, id, models);
+    return visibility.all ? readBooks(id, models) : null;
+  },
 });
 
 const latestBooks = defineQuery({

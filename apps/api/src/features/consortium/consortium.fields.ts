@@ -46,7 +46,8 @@ async function findVisibility(
   const holdings = await models.consortia.capTable(id);
   // A role that is limited to other joint actions does not count here.
   const { seesMembers } = await viewer.within(id);
-  return { own, all: seesMembers || isOfficer || visibleParts(holdings, { own }).length > 0 };
+  const seesEverything = seesMembers || isOfficer || visibleParts(holdings, { own }).length > 0;
+  return { own, all: seesEverything };
 }
 
 /** Returns the consortia with these ids, without those that do not exist. */
@@ -56,12 +57,14 @@ export const consortiaShownTo = async (viewer: Viewer, ids: readonly string[], m
 /** Consortia without the fields that the viewer may not see. */
 const visibleTo = (
   viewer: Viewer,
-  found: readonly ConsortiumDocument[],
+  documents: readonly ConsortiumDocument[],
   models: ReadModels,
 ): Promise<ConsortiumDocument[]> =>
-  mapAsync(found, async (one) => visiblePart(await findVisibility(viewer, one, models), consortiumShape, one));
+  mapAsync(documents, async (consortium) =>
+    visiblePart(await findVisibility(viewer, consortium, models), consortiumShape, consortium),
+  );
 
-/** `consortia` returns the oldest first. */
+/** Defines the query for a page of consortia. The order `consortia` has the oldest first, and `newest` the newest. */
 const listInOrder = (order: 'consortia' | 'newest') =>
   defineQuery({
     waitsFor,
@@ -82,16 +85,16 @@ export const newestConsortia = listInOrder('newest');
 /** What the viewer may see of a consortium. Found out once in a request. @throws Fault NOT_FOUND */
 export const consortiumVisibility = (viewer: Viewer, id: string, models: ReadModels): Promise<Visibility> =>
   viewer.once(consortiumVisibility, id, async () => {
-    const [found] = await models.consortia.consortiaById([id]);
-    if (!found) throw notFound('consortium');
-    return findVisibility(viewer, found, models);
+    const [consortium] = await models.consortia.consortiaById([id]);
+    if (!consortium) throw notFound('consortium');
+    return findVisibility(viewer, consortium, models);
   });
 
 /**
  * Motions and minutes say what a member owes. So viewers who may not see everything get only the items on which their
  * enterprises can vote.
  */
-function meetingFor(visibility: Visibility, document: MeetingDocument): MeetingDocument {
+function limitMeetingToViewer(visibility: Visibility, document: MeetingDocument): MeetingDocument {
   const meeting = { ...document, items: document.items.map((item) => withoutOpenVotes(visibility, item)) };
   if (visibility.all) return meeting;
   const visible = visiblePart(visibility, meetingShape, meeting);
@@ -115,26 +118,30 @@ export const consortiumMeetings = defineField(consortiumShape, 'meetings', {
   async answer(viewer, { id, ...args }, models): Promise<Connection<MeetingDocument>> {
     const visibility = await consortiumVisibility(viewer, id, models);
     const page = await models.consortia.meetings(id, pageRequest(args));
-    return connectionOf(page, (meeting) => meetingFor(visibility, meeting));
+    return connectionOf(page, (meeting) => limitMeetingToViewer(visibility, meeting));
   },
 });
 
 /** Returns the meetings with these ids, without those that do not exist. */
 export async function meetingsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
-  const found = await models.consortia.meetingsById(ids);
-  return mapAsync(found, async (one) => meetingFor(await consortiumVisibility(viewer, one.consortiumId, models), one));
+  const documents = await models.consortia.meetingsById(ids);
+  return mapAsync(documents, async (meeting) =>
+    limitMeetingToViewer(await consortiumVisibility(viewer, meeting.consortiumId, models), meeting),
+  );
 }
 
 /** The meetings and agenda items that commands can name. They are used to find out what the viewer can do now. */
 export async function partsOfConsortium(id: string, models: ReadModels) {
   const state = await loadConsortium(id, models);
-  const all = state.status === 'ABSENT' ? [] : [...state.meetings.sortBy(({ endsAt }) => endsAt)];
-  const begun = all.filter(([, { opened }]) => opened);
-  const coming = all.filter(([, { opened }]) => !opened);
+  const meetingsById = state.status === 'ABSENT' ? [] : [...state.meetings.sortBy(({ endsAt }) => endsAt)];
+  const allMeetings = meetingsById.map(([meetingId, { opened, items }]) => ({ meetingId, opened, items }));
+  const begun = allMeetings.filter(({ opened }) => opened);
+  const coming = allMeetings.filter(({ opened }) => !opened);
   const meetings = [...begun.slice(-meetingsChecked), ...coming.slice(0, meetingsChecked)];
+  const undecidedItems = meetings.flatMap(({ items }) => [...items].filter(([, item]) => !item.result));
   return {
-    meetingId: meetings.map(([meetingId]) => meetingId),
-    itemId: meetings.flatMap(([, { items }]) => [...items].flatMap(([itemId, { result }]) => (result ? [] : itemId))),
+    meetingId: meetings.map(({ meetingId }) => meetingId),
+    itemId: undecidedItems.map(([itemId]) => itemId),
   };
 }
 
@@ -170,7 +177,7 @@ export const delegates = defineField(consortiumShape, 'delegates', {
     const mandates = await flatMapAsync(holdings, ({ enterpriseId }) =>
       models.directory.mandatesOfEnterprise(enterpriseId),
     );
-    const people = mandates.flatMap((mandate) => (hasEnded(mandate, models.clock.now()) ? [] : mandate.personId));
+    const people = mandates.filter((mandate) => !hasEnded(mandate, models.clock.now())).map(({ personId }) => personId);
     return peopleShownTo(viewer, uniq(people), models);
   },
 });

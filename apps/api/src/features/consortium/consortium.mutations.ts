@@ -37,8 +37,8 @@ const guaranteePart: Part = { field: 'guaranteeId', follows: ['consortiumId'] };
 const meetingPart: Part = { field: 'meetingId', follows: ['consortiumId'] };
 const agendaItemPart: Part = { field: 'itemId', follows: ['consortiumId'] };
 
-/** Notes the net assets in the books before the command. */
-const byTheBooks = (command: Pick<AnyCommandDefinition, 'type'>) =>
+/** A handler that first notes the net assets in the books, since they limit the payouts that a meeting can decide. */
+const afterNotingNetAssets = (command: Pick<AnyCommandDefinition, 'type'>) =>
   allOrNothing(async (work, data) => {
     await noteNetAssets(work, data['consortiumId'] as string);
     return work.send(command, data);
@@ -56,14 +56,14 @@ export const consortiumMutations = [
   mutation(WithdrawGuaranteeClaim, { returns, part: guaranteePart }),
   mutation(WithdrawOfficerDecision, { returns, part: { field: 'decisionId', follows: ['consortiumId'] } }),
 
-  mutation(CallMeeting, { returns, creates: ['meetingId', newMeetingId], handle: byTheBooks(CallMeeting) }),
+  mutation(CallMeeting, { returns, creates: ['meetingId', newMeetingId], handle: afterNotingNetAssets(CallMeeting) }),
   mutation(CancelMeeting, { returns, part: meetingPart }),
   mutation(MoveMeeting, { returns, part: meetingPart }),
-  mutation(AddAgendaItems, { returns, part: meetingPart, handle: byTheBooks(AddAgendaItems) }),
-  mutation(CorrectAgendaItem, { returns, part: agendaItemPart, handle: byTheBooks(CorrectAgendaItem) }),
+  mutation(AddAgendaItems, { returns, part: meetingPart, handle: afterNotingNetAssets(AddAgendaItems) }),
+  mutation(CorrectAgendaItem, { returns, part: agendaItemPart, handle: afterNotingNetAssets(CorrectAgendaItem) }),
   mutation(WithdrawAgendaItem, { returns, part: agendaItemPart }),
   mutation(GiveProxy, { returns, part: meetingPart }),
-  mutation(CastBallot, { returns, part: agendaItemPart, handle: byTheBooks(CastBallot) }),
-  mutation(ReportVotes, { returns, part: agendaItemPart, handle: byTheBooks(ReportVotes) }),
+  mutation(CastBallot, { returns, part: agendaItemPart, handle: afterNotingNetAssets(CastBallot) }),
+  mutation(ReportVotes, { returns, part: agendaItemPart, handle: afterNotingNetAssets(ReportVotes) }),
   mutation(RecordMinutes, { returns, part: meetingPart }),
 ];

@@ -1,5 +1,5 @@
 import { enterpriseIdSchema, RegisterConsortium, type RegisteredEnterprise } from '@jointly/domain';
-import { ifSet, optional, type JsonObject } from '@jointly/kernel';
+import { ifSet, optional, orThrow, type JsonObject } from '@jointly/kernel';
 import { allOrNothing, type MutationContext } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
 import type { PayloadField } from '../../core/commands/payload';
@@ -7,20 +7,21 @@ import { defineQuery } from '../../core/queries/query';
 import { loadConsortium } from '../../core/queries/states';
 import { enterEnterprise } from '../parties/enter-enterprise';
 
-const stateOf = defineQuery({
+const consortiumState = defineQuery({
   waitsFor: [],
   answer: (_viewer, id: string, models) => loadConsortium(id, models),
 });
 
 /** Enters the consortium as an enterprise and returns the enterprise's id. */
 async function enterAsEnterprise(work: MutationContext, { consortiumId, registrationNumber }: JsonObject) {
-  const state = await work.ask(stateOf, consortiumId as string);
+  const state = await work.ask(consortiumState, consortiumId as string);
   // Without such a consortium, the command is refused, whatever the enterprise's id.
   if (state.status === 'ABSENT') return 'unknown';
   const record = { name: state.title, clusterId: state.clusterId, ...ifSet({ registrationNumber }) };
   // `MICRO` assumes that fewer than 10 people work for a new consortium.
   const registered = await enterEnterprise(work, { ...record, kind: 'CONSORTIUM', size: 'MICRO' });
-  return (registered!.state as RegisteredEnterprise).enterpriseId;
+  const enterprise = orThrow(registered, 'the consortium’s new enterprise').state as RegisteredEnterprise;
+  return enterprise.enterpriseId;
 }
 
 /** Registers a consortium, which also becomes an enterprise. If it is one already, the input names this enterprise. */

@@ -12,7 +12,7 @@ import { balancesBetween, buildSections } from '../financial-years/annual-statem
 import { readBook, waitsFor, type Book } from '../financial-years/book-years';
 import { consortiumVisibility } from './consortium.fields';
 
-const ofMembers = (sentence: string) =>
+const describeMembersTotal = (sentence: string) =>
   nullable(
     moneySchema,
     `${sentence} Those who don’t keep the book get null until the year has ended, and if a joint action had only one or two members.`,
@@ -24,35 +24,40 @@ const yearShape = defineDocument('ConsortiumYear', 'The results of a consortium 
   income: described(moneySchema, 'The total of its income, as in the annual statement.'),
   costs: described(moneySchema, 'The total of its expenses, as in the annual statement.'),
   profit: described(moneySchema, 'The income less the costs. Below zero for a loss.'),
-  bought: ofMembers('What members were billed in its purchases and order rounds.'),
-  sold: ofMembers('What members earned in its joint sales.'),
-  membersSaved: ofMembers('What members saved or gained in its joint actions, as in `results`.'),
+  bought: describeMembersTotal('What members were billed in its purchases and order rounds.'),
+  sold: describeMembersTotal('What members earned in its joint sales.'),
+  membersSaved: describeMembersTotal('What members saved or gained in its joint actions, as in `results`.'),
 });
 
 function addUpForMembers(lines: readonly ResultLine[], currency: Currency) {
-  const accountIn = (...kinds: string[]) =>
+  const addUpAccount = (...kinds: string[]) =>
     addUpResults(
       lines.filter(({ action }) => kinds.includes(action.kind)),
       currency,
     ).account;
   return {
-    bought: accountIn('bulkPurchase', 'orderRound')?.billed ?? money(0, currency),
-    sold: accountIn('jointSale')?.earned ?? money(0, currency),
+    bought: addUpAccount('bulkPurchase', 'orderRound')?.billed ?? money(0, currency),
+    sold: addUpAccount('jointSale')?.earned ?? money(0, currency),
     membersSaved: addUpResults(lines, currency).membersSaved,
   };
 }
 
-/** A total of two members tells each of them the other's part. */
-const hidesParts = (lines: readonly ResultLine[]): boolean =>
-  [...groupBy(lines, ({ action }) => action.id).values()].every(
-    (ofAction) => new Set(ofAction.flatMap(({ enterprise }) => enterprise ?? [])).size > 2,
-  );
+/** Whether each joint action had more than two members. A total of two members tells each of them the other's part. */
+function totalsHideMembersParts(lines: readonly ResultLine[]): boolean {
+  const linesByAction = groupBy(lines, ({ action }) => action.id);
+  return [...linesByAction.values()].every((actionLines) => {
+    const members = new Set(actionLines.flatMap(({ enterprise }) => enterprise ?? []));
+    return members.size > 2;
+  });
+}
 
 async function readYear(book: Book, year: FinancialYear, isKeeper: boolean, { results }: ReadModels) {
-  const { income, expenses, surplus } = buildSections(book, await balancesBetween(book, cutsOfYear(year, book.years)));
-  const action = idsOf(await results.actions()).filter((id) => id !== book.id && bookOf(id) === book.id);
-  const lines = await results.lines({ action }, { period: { from: year.startsAt, until: year.endsAt } });
-  const isShown = isKeeper || (year.endsAt <= book.now && hidesParts(lines));
+  const balances = await balancesBetween(book, cutsOfYear(year, book.years));
+  const { income, expenses, surplus } = buildSections(book, balances);
+  // The consortium is a joint action too, and has the id of its book.
+  const actionIds = idsOf(await results.actions()).filter((id) => id !== book.id && bookOf(id) === book.id);
+  const lines = await results.lines({ action: actionIds }, { period: { from: year.startsAt, until: year.endsAt } });
+  const isShown = isKeeper || (year.endsAt <= book.now && totalsHideMembersParts(lines));
   const forMembers = isShown ? addUpForMembers(lines, book.currency) : { bought: null, sold: null, membersSaved: null };
   const { startsAt, endsAt } = year;
   return { startsAt, endsAt, income: income.total, costs: expenses.total, profit: surplus, ...forMembers };
@@ -70,9 +75,10 @@ export const consortiumYears = defineField(consortiumShape, 'years', {
     if (!(await consortiumVisibility(viewer, id, models)).all) return [];
     const book = await readBook(id, models);
     const isKeeper = await keepsBook(viewer, id);
-    const present = book.yearAt(book.now);
-    const before =
-      book.firstDate && book.firstDate < present.startsAt ? [book.yearAt(momentBefore(present.startsAt))] : [];
-    return mapAsync([present, ...before], (year) => readYear(book, year, isKeeper, models));
+    const presentYear = book.yearAt(book.now);
+    const years = [presentYear];
+    const hasEarlierEntries = book.firstDate && book.firstDate < presentYear.startsAt;
+    if (hasEarlierEntries) years.push(book.yearAt(momentBefore(presentYear.startsAt)));
+    return mapAsync(years, (year) => readYear(book, year, isKeeper, models));
   },
 });

@@ -41,11 +41,16 @@ const spendingShape = defineDocument('ConsortiumSpending', 'The limits within wh
   waitingExcess: nullable(moneySchema, 'The total that goes onto the next agenda. Null if there is none.'),
 });
 
+const maxExcessesShown = 100;
+
+/** Stands for an expense that is not recorded yet. */
+const newExpenseId = 'item_new';
+
 async function readExcesses(consortium: Consortium, models: ReadModels) {
-  const all = listExcesses(consortium);
-  const latest = all.slice(-100).toReversed();
+  const excesses = listExcesses(consortium);
+  const latest = excesses.slice(-maxExcessesShown).toReversed();
   const items = indexBy(await models.accounts.itemsById(latest.map(({ itemId }) => itemId)), 'id');
-  const waiting = all.flatMap(({ status, amount }) => (status === 'WAITING' ? amount : []));
+  const waiting = excesses.filter(({ status }) => status === 'WAITING').map(({ amount }) => amount);
   return {
     excesses: latest.map(({ itemId, spentAt, amount, status }) => ({
       spentAt,
@@ -69,7 +74,7 @@ export const consortiumSpending = defineField(consortiumShape, 'spending', {
     return {
       budget: state.budget ? { ...state.budget, spent: spentOfBudget(state), left: leftOfBudget(state) } : null,
       officersLimit: mostToSpend(state),
-      mostForExpense: mostToSpend(state, 'item_new'),
+      mostForExpense: mostToSpend(state, newExpenseId),
       ...(await readExcesses(state, models)),
     };
   },

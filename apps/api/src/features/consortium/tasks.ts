@@ -1,7 +1,7 @@
 // What officers and members have to do in consortia and their meetings.
 import { CastBallot, consortium, GiveProxy, RecordMinutes, ReportVotes, SignStatutes } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { wholeList } from '@jointly/read-models';
+import { wholeList, type MeetingDocument } from '@jointly/read-models';
 import { days, later } from '@jointly/kernel';
 import { flatMapAsync } from 'es-toolkit';
 import type { CommandTarget, Listed, Steps } from '../joint-actions/kind';
@@ -30,19 +30,23 @@ export const findInvitations: FindTasks = async ({ own, models }) => {
     );
 };
 
+/** Whether the enterprise may vote on the item, and has neither voted nor named a proxy. */
+const awaitsVote = ({ ballots }: MeetingDocument['items'][number], enterpriseId: string): boolean =>
+  ballots.some((ballot) => ballot.enterpriseId === enterpriseId && ballot.choice === null && !ballot.proxyId);
+
 /** Meetings with an item on which an enterprise has not voted. Votes that tellers count are not cast here. */
 export const findVotesToCast: FindTasks = async ({ own, models }) => {
   const meetings = await models.consortia.meetingsUntil(models.clock.now());
-  return meetings.flatMap(({ id: subjectId, consortiumId, endsAt: dueAt, byTellers, items }) =>
-    (byTellers ? [] : own).flatMap((enterpriseId) => {
-      const item = items.find(({ ballots }) =>
-        ballots.some((ballot) => ballot.enterpriseId === enterpriseId && ballot.choice === null && !ballot.proxyId),
-      );
-      if (!item) return [];
-      const input = { consortiumId, itemId: item.id, enterpriseId };
-      return { definition: CastBallot, input, subjectId, dueAt, enterpriseId };
-    }),
-  );
+  return meetings
+    .filter(({ byTellers }) => !byTellers)
+    .flatMap(({ id: subjectId, consortiumId, endsAt: dueAt, items }) =>
+      own.flatMap((enterpriseId) => {
+        const item = items.find((candidate) => awaitsVote(candidate, enterpriseId));
+        if (!item) return [];
+        const input = { consortiumId, itemId: item.id, enterpriseId };
+        return { definition: CastBallot, input, subjectId, dueAt, enterpriseId };
+      }),
+    );
 };
 
 /** How long after a meeting its papers are requested. */
@@ -63,14 +67,14 @@ export const findMeetingsToRecord: FindTasks = async ({ models }) => {
 
 /** The founders sign and pay. After the registration, a meeting elects the officers, who then pay what is decided. */
 export async function listConsortiumSteps(id: string, models: ReadModels, { phase }: Listed): Promise<Steps> {
-  const open = await models.accounts.items({ first: 1 }, { actionId: id, open: true });
+  const openItems = await models.accounts.items({ first: 1 }, { actionId: id, open: true });
   const [meeting] = (await models.consortia.meetings(id, { first: 1 })).entries;
-  const isCalled = meeting && !meeting.isCancelled && meeting.items.some(({ result }) => !result);
+  const hasPendingMeeting = meeting && !meeting.isCancelled && meeting.items.some(({ result }) => !result);
   return [
     isSigning(phase) && 'foundConsortium',
-    open.entries.length > 0 && 'enterPayments',
+    openItems.entries.length > 0 && 'enterPayments',
     // The last meeting of a consortium that is wound up approves its accounts.
-    (phase === 'REGISTERED' || phase === 'DISSOLVING') && (isCalled ? 'castBallot' : 'callMeeting'),
+    (phase === 'REGISTERED' || phase === 'DISSOLVING') && (hasPendingMeeting ? 'castBallot' : 'callMeeting'),
   ];
 }
 
@@ -84,13 +88,13 @@ export const findConsortiumTasks: FindTasks = async (search) => {
     entries,
     async ({ id, phase, signatures, registrationDueAt: dueAt }): Promise<FoundTask[]> => {
       const task = { subjectId: id, dueAt };
-      const counting = signatures.filter(({ isOutdated }) => !isOutdated);
+      const validSignatures = signatures.filter(({ isOutdated }) => !isOutdated);
       if (isSigning(phase))
-        return askToAnswer(own, counting, { ...task, definition: SignStatutes, input: { consortiumId: id } });
+        return askToAnswer(own, validSignatures, { ...task, definition: SignStatutes, input: { consortiumId: id } });
+      if (phase !== 'FOUNDED') return [];
       // The command can't be checked in advance, since it names an enterprise that does not exist yet.
-      return phase === 'FOUNDED' && (await viewer.within(id)).holds('COORDINATOR')
-        ? [{ ...task, command: 'registerConsortium' }]
-        : [];
+      const isCoordinator = (await viewer.within(id)).holds('COORDINATOR');
+      return isCoordinator ? [{ ...task, command: 'registerConsortium' }] : [];
     },
   );
   return [...founding, ...(await findNextSteps(entries, search))];

@@ -1,4 +1,5 @@
 // Finds the joint actions in which somebody acted as development agent.
+import { orThrow } from '@jointly/kernel';
 import { uniq } from 'es-toolkit';
 import { covers, placeOf, titledStream } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -12,8 +13,11 @@ import { filterAsync } from '../../core/queries/filter-async';
  */
 async function hasActed(actionId: string, term: AgentTerm, models: ReadModels): Promise<boolean> {
   const sequences = await models.history.eventsAboutBoth(actionId, term.personId);
-  const stream = sequences.length > 0 && titledStream({ association: models.association, data: { id: actionId } });
-  if (!stream || !covers(term, placeOf((await models.load(stream)).state, {}))) return false;
+  if (sequences.length === 0) return false;
+  const stream = titledStream({ association: models.association, data: { id: actionId } });
+  if (!stream) return false;
+  const { state } = await models.load(stream);
+  if (!covers(term, placeOf(state, {}))) return false;
   return sequences.some((sequence) => {
     const { recordedAt, metadata } = eventAt(sequence, models).event;
     const isInTerm = recordedAt >= term.start && [term.endedAt, term.end].every((end) => !end || recordedAt < end);
@@ -21,11 +25,12 @@ async function hasActed(actionId: string, term: AgentTerm, models: ReadModels): 
   });
 }
 
-/** The ties from joint actions in which no development agent acted. */
+/** Keeps the ties from joint actions in which no development agent acted. A tie links members that acted together. */
 export async function withoutAgents(ties: readonly Tie[], models: ReadModels): Promise<Tie[]> {
-  const { agents } = (await models.directory.association())!;
+  const { agents } = orThrow(await models.directory.association(), 'the association');
   const hadAgent = async (actionId: string) =>
     (await filterAsync(agents, (term) => hasActed(actionId, term, models))).length > 0;
-  const withAgent = new Set(await filterAsync(uniq(ties.map(({ actionId }) => actionId)), hadAgent));
+  const actionIds = uniq(ties.map(({ actionId }) => actionId));
+  const withAgent = new Set(await filterAsync(actionIds, hadAgent));
   return ties.filter(({ actionId }) => !withAgent.has(actionId));
 }

@@ -2,9 +2,11 @@
 import type { ClusterDocument, Scope } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { idsOf } from '@jointly/kernel';
+import type { Connection } from '../../core/graphql/types/connection';
 import { notFound } from '../../core/http/fault';
 import { jointActions } from '../joint-actions/joint-action.fields';
 import type { Viewer } from '../../core/rights/viewer';
+import type { Listed } from '../joint-actions/kind';
 
 /** @throws Fault NOT_FOUND */
 export async function requireCluster(id: string, models: ReadModels): Promise<ClusterDocument> {
@@ -22,8 +24,13 @@ export async function findClusterScope(viewer: Viewer, clusterId: string, models
 /** The ids of a cluster’s joint actions, the newest first. */
 export async function listClusterActions(viewer: Viewer, clusterId: string, models: ReadModels): Promise<string[]> {
   const ids: string[] = [];
-  for (let after: string | null = null; ;) {
-    const { nodes, pageInfo } = await jointActions.answer(viewer, { first: 100, after, clusterId }, models);
+  let after: string | null = null;
+  for (;;) {
+    const { nodes, pageInfo }: Connection<Listed> = await jointActions.answer(
+      viewer,
+      { first: 100, after, clusterId },
+      models,
+    );
     ids.push(...idsOf(nodes));
     if (!pageInfo.hasNextPage) return ids;
     after = pageInfo.endCursor;

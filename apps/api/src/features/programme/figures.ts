@@ -3,7 +3,7 @@ import { isNil, sortBy } from 'es-toolkit';
 import { localTime, practiceSchema, type ClusterIndicator } from '@jointly/domain';
 import { targetsByObligations, targetsByResults } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
-import { Decimal, moneyToDecimal, type Instant } from '@jointly/kernel';
+import { Decimal, moneyToDecimal, orThrow, type Currency, type Instant } from '@jointly/kernel';
 import type { ClusterDocument, Scope } from '@jointly/read-models';
 import { requireAssociation } from '../../core/queries/states';
 import { sumFirmReports, type FirmTotals } from './firm-totals';
@@ -40,7 +40,10 @@ function findFirmFigure(totals: FirmTotals, indicator: ClusterIndicator): Figure
 
 export type FindFigure = (target: { readonly indicator?: ClusterIndicator; readonly name: string }) => Figure;
 
-/** The two ways of counting that `TargetResult` describes. */
+/**
+ * The two ways of counting. `reached` counts what had been recorded by then. `achieved` takes savings, participation
+ * and kept obligations from the results of the joint actions, and is otherwise the same.
+ */
 export type ClusterFigures = Record<'reached' | 'achieved', FindFigure>;
 
 /** The figures of a cluster at the end of a period, or now if it has none. */
@@ -51,8 +54,9 @@ export async function figuresAt(
   period: ReportPeriod,
 ): Promise<ClusterFigures> {
   const { currency } = await requireAssociation(models);
-  const reached = await recordedFigures(cluster, scope, models, period.end);
-  const results = new Map(Object.entries(targetsByResults(await readLinesUntil(scope, period, models), currency)));
+  const reached = await loadRecordedFigures(cluster, scope, models, period.end);
+  const lines = await readLinesUntil(scope, period, models);
+  const results = new Map(Object.entries(targetsByResults(lines, currency)));
   const achieved: FindFigure = (target) => {
     const figure = results.get(target.indicator ?? '');
     return figure === undefined ? reached(target) : { value: figure?.toFixed() ?? null };
@@ -60,28 +64,50 @@ export async function figuresAt(
   return { reached, achieved };
 }
 
-async function recordedFigures(
+/** Whether something had happened by `asOf`. Without `asOf`, it only has to have happened. */
+const hasHappened = (at: Instant | undefined, asOf: Instant | undefined): boolean =>
+  at !== undefined && (!asOf || at <= asOf);
+
+/** A figure is reported by firms, calculated from the log or, if its target has no indicator, entered by hand. */
+async function loadRecordedFigures(
   cluster: ClusterDocument,
   scope: Scope,
   models: ReadModels,
   asOf?: Instant,
 ): Promise<FindFigure> {
-  const { directory, indicators, ties } = models;
-  const { currency, timeZone } = (await directory.association())!;
+  const { currency, timeZone } = orThrow(await models.directory.association(), 'the association');
   // Firms' reports count once their totals are published and their year is over.
-  const year = Math.max(
-    0,
-    ...cluster.publishedYears.filter((publishedYear) => !asOf || publishedYear < localTime(asOf, timeZone).year),
-  );
-  const totals = await sumFirmReports(cluster.id, year, models);
-  const isKnown = (at: Instant | undefined) => at !== undefined && (!asOf || at <= asOf);
+  const finishedYears = cluster.publishedYears.filter((year) => !asOf || year < localTime(asOf, timeZone).year);
+  const totals = await sumFirmReports(cluster.id, Math.max(0, ...finishedYears), models);
+  const calculated = await calculateFigures(cluster, scope, currency, models, asOf);
+  const counted = cluster.figures.filter(({ countedAt }) => hasHappened(countedAt, asOf));
+  const enteredByHand = sortBy(counted, ['countedAt']);
+  return ({ indicator, name }) => {
+    if (indicator && isReportedByFirms(indicator)) return findFirmFigure(totals, indicator);
+    const value = indicator ? calculated[indicator] : enteredByHand.findLast((figure) => figure.name === name)?.value;
+    return { value: isNil(value) ? null : new Decimal(value).toFixed() };
+  };
+}
+
+/** The figures that follow from the log. */
+async function calculateFigures(
+  cluster: ClusterDocument,
+  scope: Scope,
+  currency: Currency,
+  models: ReadModels,
+  asOf?: Instant,
+): Promise<Readonly<Partial<Record<ClusterIndicator, Decimal | number | null>>>> {
+  const { directory, indicators, ties } = models;
+  const isKnown = (at: Instant | undefined) => hasHappened(at, asOf);
   const trainings = await directory.trainings(cluster.id);
   const hires = (await ties.all()).filter(
     ({ actionId, recordedAt, isHire }) =>
       isHire && isKnown(recordedAt) && (!scope.action || scope.action.includes(actionId)),
   );
-  const twinned = cluster.twins.flatMap(({ results }) => results).filter(({ happenedAt }) => isKnown(happenedAt));
-  const computed: Readonly<Partial<Record<ClusterIndicator, Decimal | number | null>>> = {
+  const twinningResults = cluster.twins
+    .flatMap(({ results }) => results)
+    .filter(({ happenedAt }) => isKnown(happenedAt));
+  return {
     ...targetsByObligations((await indicators.participation(scope, asOf)).figure),
     SAVED: targetsByResults(await models.results.linesByAction(scope.action, { asOf }), currency).SAVED,
     // `TRAINED` counts member enterprises, and `PEOPLE_TRAINED` the guests, such as workers.
@@ -89,15 +115,8 @@ async function recordedFigures(
     PEOPLE_TRAINED: trainedUntil(trainings, asOf, 'guestIds'),
     // Members that hired a machine from each other.
     TRADED: new Set(hires.flatMap(({ parties }) => parties)).size,
-    JOINT_VENTURES: twinned.filter(({ kind }) => kind === 'JOINT_VENTURE').length,
-    DIAGNOSTICS: Number(isKnown(cluster.firstStudiedAt)),
-    PLANS: Number(isKnown(cluster.plans[0]?.adoptedAt)),
-  };
-  const known = cluster.figures.filter(({ countedAt }) => isKnown(countedAt));
-  const reported = sortBy(known, ['countedAt']);
-  return ({ indicator, name }) => {
-    if (isReportedByFirms(indicator)) return findFirmFigure(totals, indicator!);
-    const figure = indicator ? computed[indicator] : reported.findLast((one) => one.name === name)?.value;
-    return { value: isNil(figure) ? null : new Decimal(figure).toFixed() };
+    JOINT_VENTURES: twinningResults.filter(({ kind }) => kind === 'JOINT_VENTURE').length,
+    DIAGNOSTICS: isKnown(cluster.firstStudiedAt) ? 1 : 0,
+    PLANS: isKnown(cluster.plans[0]?.adoptedAt) ? 1 : 0,
   };
 }

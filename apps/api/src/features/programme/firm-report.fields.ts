@@ -20,9 +20,10 @@ export const reports = defineField(clusterShape, 'firmReports', {
   cost: 300,
   waitsFor: [directory],
   async answer(viewer, { id, year }, models) {
-    const all = await models.directory.firmReports(id, year);
-    const own = viewer.seesMembers ? undefined : await viewer.ownEnterprises();
-    return all.filter(({ enterpriseId }) => !own || own.includes(enterpriseId));
+    const firmReports = await models.directory.firmReports(id, year);
+    if (viewer.seesMembers) return [...firmReports];
+    const ownEnterprises = await viewer.ownEnterprises();
+    return firmReports.filter(({ enterpriseId }) => ownEnterprises.includes(enterpriseId));
   },
 });
 
@@ -33,7 +34,7 @@ export const totals = defineField(clusterShape, 'firmTotals', {
   cost: 500,
   waitsFor: [directory],
   async answer(_viewer, { id }, models) {
-    const years = (await requireCluster(id, models)).publishedYears.toSorted((one, other) => other - one);
+    const years = (await requireCluster(id, models)).publishedYears.toSorted((left, right) => right - left);
     return mapAsync(years, (year) => sumFirmReports(id, year, models));
   },
 });

@@ -11,12 +11,12 @@ import { smallestGroup } from './training.fields';
 
 const returns = [changedEntity(clusterShape, ({ data }) => data['clusterId'] as string)];
 
-type OfYear = YearArgs & Identified;
+type ClusterYear = YearArgs & Identified;
 
 const hasEnoughReports = defineQuery({
   waitsFor: [directory],
   latest: true,
-  answer: async (_viewer, { id, year }: OfYear, models) =>
+  answer: async (_viewer, { id, year }: ClusterYear, models) =>
     (await models.directory.firmReports(id, year)).length >= smallestGroup,
 });
 
@@ -24,7 +24,8 @@ const hasEnoughReports = defineQuery({
 const publish: MutationHandler = async (work, data) => {
   // The command is tried first, so that only people who may publish learn that there are too few reports.
   await work.rehearsed().send(PublishFirmTotals, data);
-  if (!(await work.ask(hasEnoughReports, { id: data['clusterId'] as string, year: data['year'] as number })))
+  const clusterYear = { id: data['clusterId'] as string, year: data['year'] as number };
+  if (!(await work.ask(hasEnoughReports, clusterYear)))
     throw new MalformedCommand([programmeRefusal('TOO_FEW_REPORTS')]);
   return work.send(PublishFirmTotals, data);
 };

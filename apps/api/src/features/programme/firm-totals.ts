@@ -2,7 +2,7 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { practiceSchema, reportYearSchema } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { described, money, moneySchema, nullable } from '@jointly/kernel';
+import { described, money, moneySchema, nullable, orThrow } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { countBy, mapValues, orderBy, sum } from 'es-toolkit';
 import { smallestGroup } from './training.fields';
@@ -54,43 +54,43 @@ export const firmTotalsShape = defineDocument(
 );
 export type FirmTotals = Static<typeof firmTotalsShape>;
 
-/** A sum in which only one or two firms have a part would be their own figure. */
+/** Returns null if only one or two firms have a part in the sum, since it would reveal their own figures. */
 function sumUnlessFew(values: readonly (number | undefined)[]): number | null {
-  const given = values.filter((value) => value !== undefined);
-  const parts = given.filter((value) => value > 0);
+  const reportedValues = values.filter((value) => value !== undefined);
+  const positiveValues = reportedValues.filter((value) => value > 0);
   // Firms that report zero hide nothing, so they count only if all report zero.
-  const isShown = (parts.length === 0 ? given : parts).length >= smallestGroup;
-  return isShown ? sum(parts) : null;
+  const isShown = (positiveValues.length === 0 ? reportedValues : positiveValues).length >= smallestGroup;
+  return isShown ? sum(positiveValues) : null;
 }
 
 export async function sumFirmReports(clusterId: string, year: number, { directory }: ReadModels): Promise<FirmTotals> {
-  const { currency } = (await directory.association())!;
+  const { currency } = orThrow(await directory.association(), 'the association');
   const reports = await directory.firmReports(clusterId, year);
   const { total } = await directory.enterprises({ first: 1 }, { clusterId, membership: 'MEMBER' });
-  const people = (name: 'jobs' | 'women' | 'young') => sumUnlessFew(reports.map((report) => report[name]));
-  const amount = (name: 'sales' | 'exports') => {
+  const sumPeopleField = (name: 'jobs' | 'women' | 'young') => sumUnlessFew(reports.map((report) => report[name]));
+  const sumMoneyField = (name: 'sales' | 'exports') => {
     const minor = sumUnlessFew(reports.map((report) => report[name]?.minor));
     return minor === null ? null : money(minor, currency);
   };
-  const adopted = countBy(
+  const firmsByPractice = countBy(
     reports.flatMap(({ practices }) => practices),
     (practice) => practice,
   );
-  const common = Object.entries(adopted)
-    .map(([practice, firms]) => ({ practice: practice as keyof typeof adopted, firms }))
+  const commonPractices = Object.entries(firmsByPractice)
+    .map(([practice, firms]) => ({ practice: practice as keyof typeof firmsByPractice, firms }))
     .filter(({ firms }) => firms >= smallestGroup);
-  const practices = orderBy(common, ['firms'], ['desc']);
+  const practices = orderBy(commonPractices, ['firms'], ['desc']);
   const answers = mapValues(figures, (_, name) => reports.filter((report) => report[name] !== undefined).length);
   return {
     year,
     firms: reports.length,
     members: Math.max(total ?? 0, reports.length),
     answers,
-    jobs: people('jobs'),
-    women: people('women'),
-    young: people('young'),
-    sales: amount('sales'),
-    exports: amount('exports'),
+    jobs: sumPeopleField('jobs'),
+    women: sumPeopleField('women'),
+    young: sumPeopleField('young'),
+    sales: sumMoneyField('sales'),
+    exports: sumMoneyField('exports'),
     practices,
   };
 }

@@ -4,7 +4,7 @@ import { Type, type Static } from '@sinclair/typebox';
 import { targetsByObligations, targetsByResults, targetsByResultsBefore } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { instantSchema } from '@jointly/domain';
-import { nullable, quantityValueSchema, described, type Instant } from '@jointly/kernel';
+import { described, nullable, orThrow, quantityValueSchema, type Instant } from '@jointly/kernel';
 import { clusterShape, defineDocument, type ClusterDocument, type Scope } from '@jointly/read-models';
 import { sumBy, zip } from 'es-toolkit';
 import { defineField } from '../../core/fields/define-field';
@@ -53,16 +53,27 @@ const monthShape = defineDocument('ClusterMonth', 'What a cluster had reached by
 
 const maxDays = 3 * 366;
 
-function meetingsUntil(minutes: ClusterDocument['minutes'], asOf: Instant) {
+function summarizeMeetings(minutes: ClusterDocument['minutes'], asOf: Instant) {
   const held = minutes.filter(({ heldAt }) => heldAt < asOf);
-  const counted = held.filter(({ present, invited }) => present !== undefined && invited !== undefined);
-  const sum = (name: 'present' | 'invited') => sumBy(counted, (one) => one[name]!);
-  const attendance = counted.length > 0 ? String(Math.round((100 * sum('present')) / sum('invited'))) : null;
+  const headcounts = held.flatMap(({ present, invited }) =>
+    present === undefined || invited === undefined ? [] : [{ present, invited }],
+  );
+  const totalPresent = sumBy(headcounts, ({ present }) => present);
+  const totalInvited = sumBy(headcounts, ({ invited }) => invited);
+  const attendance = headcounts.length > 0 ? String(Math.round((100 * totalPresent) / totalInvited)) : null;
   return { meetings: held.length, attendance };
 }
 
-/** Each moment has lines of its own if they count as recorded. Other requests are then answered before each. */
-async function targetsAt(ends: readonly Instant[], scope: Scope, { isAsRecorded }: ReportPeriod, models: ReadModels) {
+/**
+ * The figures from the joint actions' results at each of these moments. If things count by when they were recorded,
+ * each moment needs a query of its own, and other requests are answered in between.
+ */
+async function loadResultsAt(
+  ends: readonly Instant[],
+  scope: Scope,
+  { isAsRecorded }: ReportPeriod,
+  models: ReadModels,
+) {
   const { currency } = await requireAssociation(models);
   if (!isAsRecorded) return targetsByResultsBefore(ends, await models.results.lines(scope), currency);
   const targets: ReturnType<typeof targetsByResults>[] = [];
@@ -80,9 +91,9 @@ export const months = defineField(clusterShape, 'months', {
   args: ReportPeriodArgs,
   cost: 2_000,
   waitsFor: [...targetResults.waitsFor, ...ties.waitsFor],
-  async answer(viewer, { id, ...asked }, models): Promise<Static<typeof monthShape>[] | null> {
+  async answer(viewer, { id, ...periodArgs }, models): Promise<Static<typeof monthShape>[] | null> {
     if (!viewer.seesTotals) return null;
-    const period = chooseReportPeriod(asked);
+    const period = chooseReportPeriod(periodArgs);
     const { from, until } = requirePeriod(period, maxDays);
     const { timeZone } = await requireAssociation(models);
     const ends = [...listMonthEnds(from, until, timeZone)];
@@ -91,21 +102,21 @@ export const months = defineField(clusterShape, 'months', {
     const memberCounts = await membersOverTime(id, ends, models);
     const scope = await findClusterScope(viewer, id, models);
     const figures = await models.indicators.overTime(scope, ends);
-    const targets = await targetsAt(ends, scope, period, models);
+    const targets = await loadResultsAt(ends, scope, period, models);
     return zip(ends, targets).map(([asOf, { TAKING_PART, SAVED, KEPT }], month) => {
-      const together = targetsByObligations(figures[month]!.participation);
+      const byObligations = targetsByObligations(orThrow(figures[month], 'the figures of a month').participation);
       return {
         asOf,
-        ...memberCounts[month]!,
-        ...meetingsUntil(minutes, asOf),
+        ...orThrow(memberCounts[month], 'the members of a month'),
+        ...summarizeMeetings(minutes, asOf),
         plans: plans.filter(({ adoptedAt }) => adoptedAt <= asOf).length,
         trained: trainedUntil(trainings, asOf),
-        actions: together.JOINT_ACTIONS.toNumber(),
-        takingPart: together.TAKING_PART.toNumber(),
+        actions: byObligations.JOINT_ACTIONS.toNumber(),
+        takingPart: byObligations.TAKING_PART.toNumber(),
         participants: TAKING_PART.toNumber(),
         saved: SAVED.toFixed(),
         keptOnTime: KEPT?.toFixed() ?? null,
-        kept: together.KEPT?.toFixed() ?? null,
+        kept: byObligations.KEPT?.toFixed() ?? null,
       };
     });
   },

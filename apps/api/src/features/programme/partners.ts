@@ -38,8 +38,14 @@ export async function findPartners(
   const ids = new Set([...dealings.map(({ party }) => party), ...withDuty]);
   return (await directory.suppliersById([...ids])).map(({ id: supplierId, institution }) => {
     const itsDealings = dealings.filter(({ party }) => party === supplierId);
-    const hasBought = itsDealings.some(({ actionId, isCharged }) => isCharged && actionId.startsWith('sale_'));
-    const role = institution || itsDealings.length === 0 ? 'INSTITUTION' : hasBought ? 'BUYER' : 'SUPPLIER';
+    const role = institution ? 'INSTITUTION' : findRole(itsDealings);
     return { supplierId, role, actionIds: itsDealings.map(({ actionId }) => actionId) };
   });
+}
+
+/** A partner without a part in any joint action has only taken on a duty, and counts as an institution. */
+function findRole(dealings: readonly { readonly actionId: string; readonly isCharged: number }[]) {
+  if (dealings.length === 0) return 'INSTITUTION';
+  const hasBought = dealings.some(({ actionId, isCharged }) => isCharged && actionId.startsWith('sale_'));
+  return hasBought ? 'BUYER' : 'SUPPLIER';
 }

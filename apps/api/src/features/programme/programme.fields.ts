@@ -2,7 +2,7 @@
 import { Int } from '@nestjs/graphql';
 import { Type, type Static } from '@sinclair/typebox';
 import { IsInt, Min } from 'class-validator';
-import { mapValues, orderBy } from 'es-toolkit';
+import { orderBy } from 'es-toolkit';
 import { declineCountShape, type Participation } from '@jointly/indicators';
 import { targetSchema } from '@jointly/domain';
 import { Decimal, nullable, optional, quantityValueSchema } from '@jointly/kernel';
@@ -12,7 +12,7 @@ import { defineField } from '../../core/fields/define-field';
 import { jointActions } from '../joint-actions/joint-action.fields';
 import { stuck } from '../joint-actions/stuck.queries';
 import { toDoShape } from '../joint-actions/to-do.queries';
-import { figuresAt, type FindFigure } from './figures';
+import { figuresAt, type ClusterFigures, type FindFigure } from './figures';
 import { smallestGroup } from './training.fields';
 import { nullIfHidden, ReportPeriodArgs } from './period.args';
 import { chooseReportPeriod } from './report-period';
@@ -57,7 +57,11 @@ class TargetsArgs extends ReportPeriodArgs {
  * The figure as members see it. Savings and obligations kept could tell of one rival, so they need three members that
  * met an obligation, and are rounded down: to a tenth of the target, and to five percent.
  */
-function coarsened(value: string | null, target: Static<typeof targetSchema>, findFigure: FindFigure): string | null {
+function coarsenForMembers(
+  value: string | null,
+  target: Static<typeof targetSchema>,
+  findFigure: FindFigure,
+): string | null {
   if (!value || (target.indicator !== 'SAVED' && target.indicator !== 'KEPT')) return value;
   if (Number(findFigure({ indicator: 'TAKING_PART', name: '' }).value) < smallestGroup) return null;
   const step = target.indicator === 'SAVED' ? new Decimal(target.value).div(10) : 5;
@@ -79,8 +83,8 @@ export const targetResults = defineField(clusterShape, 'targets', {
     const { start, end, isAsRecorded } = chooseReportPeriod(seesTotals ? period : {});
     const cluster = await requireCluster(id, models);
     // The requested version of the plan, or the latest one that was adopted before the end of the period.
-    const planIndex = cluster.plans.findLastIndex((one) =>
-      version ? one.version === version : !end || one.adoptedAt < end,
+    const planIndex = cluster.plans.findLastIndex((candidate) =>
+      version ? candidate.version === version : !end || candidate.adoptedAt < end,
     );
     const plan = cluster.plans[planIndex];
     if (!plan) return [];
@@ -89,13 +93,19 @@ export const targetResults = defineField(clusterShape, 'targets', {
     const before = await figuresAt(cluster, scope, models, { end: start ?? plan.startsAt, isAsRecorded });
     const after = await figuresAt(cluster, scope, models, { end: until, isAsRecorded });
     return plan.targets.map((target) => {
-      const shown = (figures: typeof after) =>
-        mapValues(figures, (find) =>
-          seesTotals ? find(target).value : coarsened(find(target).value, target, figures.reached),
-        );
-      const { reached: first, achieved: atStart } = shown(before);
+      const show = (figures: ClusterFigures, counting: keyof ClusterFigures) => {
+        const { value } = figures[counting](target);
+        return seesTotals ? value : coarsenForMembers(value, target, figures.reached);
+      };
       const { value: _, ...basis } = after.reached(target);
-      return { ...target, ...basis, first, atStart, ...shown(after) };
+      return {
+        ...target,
+        ...basis,
+        first: show(before, 'reached'),
+        atStart: show(before, 'achieved'),
+        reached: show(after, 'reached'),
+        achieved: show(after, 'achieved'),
+      };
     });
   },
 });

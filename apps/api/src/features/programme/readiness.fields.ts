@@ -1,7 +1,7 @@
 // Who would take part in what a cluster plans.
 import { Type, type Static } from '@sinclair/typebox';
 import { enterpriseIdSchema, nameSchema } from '@jointly/domain';
-import { groupBy, nullable, described } from '@jointly/kernel';
+import { described, groupBy, idsOf, nullable } from '@jointly/kernel';
 import { clusterShape, defineDocument, directory } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { requireCluster } from './cluster-actions';
@@ -25,21 +25,22 @@ export const readiness = defineField(clusterShape, 'readiness', {
   cost: 100,
   waitsFor: [directory],
   async answer(viewer, { id }, models): Promise<Static<typeof readinessShape>[]> {
-    const { ready: all, plans } = await requireCluster(id, models);
-    const planned = new Set(plans.at(-1)?.activities.map(({ name }) => name));
-    const ready = all.filter(({ activity }) => planned.has(activity));
-    const own = await viewer.ownEnterprises();
-    const found = await models.directory.enterprisesById(ready.map(({ enterpriseId }) => enterpriseId));
-    const members = new Set(found.flatMap(({ id, membership }) => (membership === 'MEMBER' ? id : [])));
-    const visibleMembers = ready.filter(
-      ({ enterpriseId: one }) => members.has(one) && (viewer.seesTotals || own.includes(one)),
-    );
-    return [...groupBy(visibleMembers, ({ activity }) => activity)].map(([activity, entries]) => {
+    const cluster = await requireCluster(id, models);
+    const plannedActivities = new Set(cluster.plans.at(-1)?.activities.map(({ name }) => name));
+    const answers = cluster.ready.filter(({ activity }) => plannedActivities.has(activity));
+    const ownEnterprises = await viewer.ownEnterprises();
+    const enterprises = await models.directory.enterprisesById(answers.map(({ enterpriseId }) => enterpriseId));
+    const memberIds = new Set(idsOf(enterprises.filter(({ membership }) => membership === 'MEMBER')));
+    const visibleAnswers = answers
+      .filter(({ enterpriseId }) => memberIds.has(enterpriseId))
+      .filter(({ enterpriseId }) => viewer.seesTotals || ownEnterprises.includes(enterpriseId));
+    const answersByActivity = groupBy(visibleAnswers, ({ activity }) => activity);
+    return [...answersByActivity].map(([activity, entries]) => {
       const ids = entries.map(({ enterpriseId }) => enterpriseId);
       return {
         activity,
         members: viewer.seesTotals ? ids.length : null,
-        enterpriseIds: viewer.seesMembers ? ids : ids.filter((one) => own.includes(one)),
+        enterpriseIds: viewer.seesMembers ? ids : ids.filter((enterpriseId) => ownEnterprises.includes(enterpriseId)),
       };
     });
   },

@@ -30,6 +30,7 @@ export async function readLinesUntil(
 ): Promise<(readonly ResultLine[])[]> {
   if (isAsRecorded || !end) return results.linesByAction(action, { asOf: end });
   const isBefore = ({ at }: ResultLine): boolean => at < end;
-  // A list that stays the same is not added up again.
-  return (await results.linesByAction(action)).map((lines) => (lines.every(isBefore) ? lines : lines.filter(isBefore)));
+  const linesByAction = await results.linesByAction(action);
+  // A list from which nothing is removed is returned itself, so that its cached total is found again.
+  return linesByAction.map((lines) => (lines.every(isBefore) ? lines : lines.filter(isBefore)));
 }

@@ -28,25 +28,26 @@ async function readResult(action: string, period: ReportPeriod, models: ReadMode
   const before = start ? await readLinesUntil({ action }, { ...period, end: start }, models) : [];
   const after = await readLinesUntil({ action }, period, models);
   const { participants, saved } = addUpLists(after, currency);
+  // `participants` is a ratio, `k` of `n` members, and covers the time before the period too.
   return {
     participants: start ? participantsOf(after.flat().filter(({ at }) => at >= start)).size : participants.k,
     saved: subtractMoney(saved, addUpLists(before, currency).saved),
   };
 }
 
-/** Whether members got further in a joint action within the period. */
+/** Whether members got further in a joint action within the period. The funnel counts the members at each step. */
 async function hasFunnelChanged(action: string, { start, end }: ReportPeriod, { indicators }: ReadModels) {
   const before = start && (await indicators.participation({ action }, start)).figure;
   const after = (await indicators.participation({ action }, end)).figure;
   return after.actions > 0 && !isEqual(before?.funnel, after.funnel);
 }
 
-/** Members that took their goods count before they have paid for them. */
+/** Counts the members that met an obligation or have a tie. So those that took goods count before they have paid. */
 async function countMembers(action: string, { end }: ReportPeriod, ties: readonly Tie[], { indicators }: ReadModels) {
   const { members } = (await indicators.participation({ action }, end)).figure;
   const tied = ties.filter(({ actionId, recordedAt }) => actionId === action && (!end || recordedAt < end));
   return new Set([
-    ...members.flatMap(({ enterpriseId, tookPart }) => (tookPart > 0 ? enterpriseId : [])),
+    ...members.filter(({ tookPart }) => tookPart > 0).map(({ enterpriseId }) => enterpriseId),
     ...tied.flatMap(({ parties }) => parties),
   ]).size;
 }
@@ -64,9 +65,9 @@ export const results = defineField(clusterShape, 'results', {
   args: ReportPeriodArgs,
   cost: 2_000,
   waitsFor: targetResults.waitsFor,
-  async answer(viewer, { id, ...asked }, models) {
+  async answer(viewer, { id, ...periodArgs }, models) {
     if (!viewer.seesTotals) return null;
-    const period = chooseReportPeriod(asked);
+    const period = chooseReportPeriod(periodArgs);
     const ties = once(() => models.ties.all());
     const notEnded = new Set(idsOf(await models.results.actions(undefined, period.start)));
     const actionIds = (await listClusterActions(viewer, id, models)).filter((actionId) => notEnded.has(actionId));
@@ -75,6 +76,7 @@ export const results = defineField(clusterShape, 'results', {
       // Joint actions in which nothing happened in the period are left out.
       const hasResult = result.saved.minor !== 0 || result.participants > 0;
       if (!hasResult && !(await hasFunnelChanged(actionId, period, models))) return [];
+      // The field `members` calls `countMembers`, so they are only counted if a client asks for them.
       return [{ actionId, ...result, countMembers: async () => countMembers(actionId, period, await ties(), models) }];
     });
   },

@@ -15,10 +15,10 @@ import {
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { sumBy } from 'es-toolkit';
-import { Decimal, described, ifSet, nullable, optional, quantityValueSchema } from '@jointly/kernel';
+import { Decimal, described, nullable, optional, quantityValueSchema } from '@jointly/kernel';
 import { defineDocument, evidence, sealedText, withSealPlaces } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
-import { figuresAt, type ClusterFigures } from './figures';
+import { figuresAt, type ClusterFigures, type FindFigure } from './figures';
 import { basisFields, targetResults } from './programme.fields';
 import { findClusterScope } from './cluster-actions';
 
@@ -97,6 +97,20 @@ function sumFigures(figures: readonly { readonly value: string | null }[]): stri
   return values.length > 0 ? Decimal.sum(...values).toFixed() : null;
 }
 
+/** Adds up the clusters' figures for one target. `firms` and `members` are left out if they are zero. */
+function sumOverClusters(target: Parameters<FindFigure>[0], clusters: readonly ClusterFigures[]) {
+  const reached = clusters.map((cluster) => cluster.reached(target));
+  const achieved = clusters.map((cluster) => cluster.achieved(target));
+  const firms = sumBy(reached, (figure) => figure.firms ?? 0);
+  const members = sumBy(reached, (figure) => figure.members ?? 0);
+  return {
+    achieved: sumFigures(achieved),
+    reached: sumFigures(reached),
+    ...(firms !== 0 && { firms }),
+    ...(members !== 0 && { members }),
+  };
+}
+
 export const strategy = defineField('Query', 'programmeStrategy', {
   description:
     'The strategy for several clusters. Null if there is none, or if the viewer may not see totals of all clusters.',
@@ -110,19 +124,11 @@ export const strategy = defineField('Query', 'programmeStrategy', {
     const covered = adopted.clusterIds.length > 0 ? await models.directory.clustersById(adopted.clusterIds) : entries;
     const end = adopted.endsAt < models.clock.now() ? adopted.endsAt : undefined;
     const figures: ClusterFigures[] = [];
-    for (const cluster of covered)
-      figures.push(await figuresAt(cluster, await findClusterScope(viewer, cluster.id, models), models, { end }));
-    const targets = adopted.targets.map((target) => {
-      const known = figures.map(({ reached }) => reached(target));
-      const achieved = sumFigures(figures.map((ofCluster) => ofCluster.achieved(target)));
-      const total = (count: 'firms' | 'members') => sumBy(known, (one) => one[count] ?? 0) || undefined;
-      return {
-        ...target,
-        achieved,
-        reached: sumFigures(known),
-        ...ifSet({ firms: total('firms'), members: total('members') }),
-      };
-    });
+    for (const cluster of covered) {
+      const scope = await findClusterScope(viewer, cluster.id, models);
+      figures.push(await figuresAt(cluster, scope, models, { end }));
+    }
+    const targets = adopted.targets.map((target) => ({ ...target, ...sumOverClusters(target, figures) }));
     return { ...adopted, targets };
   },
 });

@@ -1,6 +1,6 @@
 // The tasks of a programme: diagnostics of chosen clusters, and reports that are due.
 import { calendarLater, localTime, maxClusters, RecordClusterStudy, ReportFirmFigures } from '@jointly/domain';
-import { daysAfter, earliest, later, latest, type Instant } from '@jointly/kernel';
+import { daysAfter, earliest, later, latest, orThrow, type Instant } from '@jointly/kernel';
 import type { ClusterDocument } from '@jointly/read-models';
 import { flatMapAsync } from 'es-toolkit';
 import type { Viewer } from '../../core/rights/viewer';
@@ -8,8 +8,10 @@ import { askToAnswer, type FindTasks, type PossibleTask, type TaskSearch, type T
 import { isReportedByFirms } from './figures';
 import { loadProgramme } from './selection.fields';
 
-const monthsIn = { MONTH: 1, QUARTER: 3, HALF_YEAR: 6, YEAR: 12 } as const;
+const monthsPerPeriod = { MONTH: 1, QUARTER: 3, HALF_YEAR: 6, YEAR: 12 } as const;
 const daysToReport = 30;
+
+type Plan = ClusterDocument['plans'][number];
 
 interface Now {
   readonly at: Instant;
@@ -17,7 +19,7 @@ interface Now {
 }
 
 /** The last finished period of so many months, counted from the start of the plan. */
-function lastPeriod({ startsAt, endsAt }: ClusterDocument['plans'][number], months: number, { at, timeZone }: Now) {
+function findLastPeriod({ startsAt, endsAt }: Plan, months: number, { at, timeZone }: Now) {
   const end = earliest(endsAt, at);
   const first = localTime(startsAt, timeZone);
   const last = localTime(end, timeZone);
@@ -28,20 +30,32 @@ function lastPeriod({ startsAt, endsAt }: ClusterDocument['plans'][number], mont
   return finished > 0 ? { from: endOfPeriod(finished - 1), until: endOfPeriod(finished) } : undefined;
 }
 
+/** When the plan was adopted since which this target has had the same reporter and the same interval. */
+function findAssignmentDate(plans: readonly Plan[], { name, reporterId, every }: Plan['targets'][number]): Instant {
+  const hasAssignment = ({ targets }: Plan) =>
+    targets.some((target) => target.name === name && target.reporterId === reporterId && target.every === every);
+  const lastPlanWithout = plans.findLastIndex((plan) => !hasAssignment(plan));
+  return orThrow(plans[lastPlanWithout + 1], 'the plan that assigns a report').adoptedAt;
+}
+
 /** The task to report figures by hand. A figure is due unless it was counted since the last finished period began. */
 function findReportsDue(viewer: Viewer, { id: subjectId, plans, figures }: ClusterDocument, now: Now): ToDo[] {
   const plan = plans.at(-1);
-  const due = (plan?.targets ?? []).flatMap(({ name, indicator, reporterId, every }) => {
-    const isTheirs = reporterId ? reporterId === viewer.person : viewer.holds('COORDINATOR', 'CDA');
-    const period = isTheirs && !indicator && every ? lastPeriod(plan!, monthsIn[every], now) : undefined;
-    if (!period || figures.some((figure) => figure.name === name && figure.countedAt > period.from)) return [];
-    // Somebody who was named after the period ended has the whole time too.
-    const lastWithout = plans.findLastIndex(({ targets }) =>
-      targets.every((target) => target.name !== name || target.reporterId !== reporterId || target.every !== every),
-    );
-    return daysAfter(latest(period.until, plans[lastWithout + 1]!.adoptedAt), daysToReport);
-  });
-  return due.length > 0 ? [{ command: 'reportClusterFigure', dueAt: due.reduce(earliest), subjectId }] : [];
+  if (!plan) return [];
+  const deadlines: Instant[] = [];
+  for (const target of plan.targets) {
+    const { name, indicator, reporterId, every } = target;
+    const isReporter = reporterId ? reporterId === viewer.person : viewer.holds('COORDINATOR', 'CDA');
+    // A target with an indicator is not reported by hand.
+    if (!isReporter || indicator || !every) continue;
+    const period = findLastPeriod(plan, monthsPerPeriod[every], now);
+    if (!period) continue;
+    const isReported = figures.some((figure) => figure.name === name && figure.countedAt > period.from);
+    if (isReported) continue;
+    // A reporter who was named after the period ended gets the full number of days too.
+    deadlines.push(daysAfter(latest(period.until, findAssignmentDate(plans, target)), daysToReport));
+  }
+  return deadlines.length > 0 ? [{ command: 'reportClusterFigure', dueAt: deadlines.reduce(earliest), subjectId }] : [];
 }
 
 /** Members are asked for last year's figures if the plan has a target that needs them. */
@@ -52,10 +66,10 @@ async function findFirmReportsDue(
 ): Promise<PossibleTask[]> {
   const plan = cluster.plans.at(-1);
   const year = localTime(now.at, now.timeZone).year - 1;
-  const isAsked =
-    plan?.targets.some(({ indicator }) => isReportedByFirms(indicator)) &&
-    localTime(later(plan.endsAt, -1), now.timeZone).year >= year;
-  if (!isAsked || own.length === 0 || cluster.publishedYears.includes(year)) return [];
+  if (!plan?.targets.some(({ indicator }) => isReportedByFirms(indicator))) return [];
+  // `endsAt` is the first moment after the plan.
+  const lastYearOfPlan = localTime(later(plan.endsAt, -1), now.timeZone).year;
+  if (lastYearOfPlan < year || own.length === 0 || cluster.publishedYears.includes(year)) return [];
   const reports = await models.directory.firmReports(cluster.id, year);
   const input = { clusterId: cluster.id, year };
   return askToAnswer(own, reports, { definition: ReportFirmFigures, input, subjectId: cluster.id });
@@ -65,7 +79,9 @@ async function findDiagnosticsDue(
   clusters: readonly ClusterDocument[],
   { viewer, models }: TaskSearch,
 ): Promise<PossibleTask[]> {
-  const chosen = viewer.hasOfficeAnywhere ? ((await loadProgramme(models)).decision?.data.clusterIds ?? []) : [];
+  if (!viewer.hasOfficeAnywhere) return [];
+  const { decision } = await loadProgramme(models);
+  const chosen = decision?.data.clusterIds ?? [];
   return clusters
     .filter(({ id, study }) => !study && chosen.includes(id))
     .map(({ id }) => ({ definition: RecordClusterStudy, input: { clusterId: id }, subjectId: id }));
@@ -75,12 +91,14 @@ export const findProgrammeTasks: FindTasks = async (search) => {
   const { viewer, models } = search;
   const { entries } = await models.directory.clusters({ first: maxClusters });
   const diagnostics = await findDiagnosticsDue(entries, search);
-  const planned = entries.filter(({ plans }) =>
+  const clustersWithReports = entries.filter(({ plans }) =>
     plans.at(-1)?.targets.some(({ every, indicator }) => every ?? isReportedByFirms(indicator)),
   );
-  if (planned.length === 0) return diagnostics;
-  const now = { at: models.clock.now(), timeZone: (await models.directory.association())!.timeZone };
-  const reports = await flatMapAsync(planned, async (cluster) => [
+  if (clustersWithReports.length === 0) return diagnostics;
+  const at = models.clock.now();
+  const { timeZone } = orThrow(await models.directory.association(), 'the association');
+  const now = { at, timeZone };
+  const reports = await flatMapAsync(clustersWithReports, async (cluster) => [
     ...findReportsDue(await viewer.within(cluster.id), cluster, now),
     ...(await findFirmReportsDue(cluster, now, search)),
   ]);

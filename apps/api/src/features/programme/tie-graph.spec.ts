@@ -35,7 +35,7 @@ describe('The graph of members that acted together', () => {
     expect(new TieGraph(members).countLinkedWithoutFirst()).toBe(0);
   });
 
-  it('lists the places of the members in each joint action', () => {
+  it('lists each joint action with the indexes of its members', () => {
     expect(graph.actions().map(({ places }) => places)).toEqual([[0, 1, 2], [2, 3], [4]]);
   });
 });

@@ -1,8 +1,17 @@
 // Who acted together with whom. A set of members is a number with one bit for each of them, at the member's place.
-import { maxBy, sumBy } from 'es-toolkit';
+// With the members A, B and C, the set of A and C is 0b101. So `&` intersects two sets, and `|` unites them.
+import { maxBy, partition, sumBy } from 'es-toolkit';
 import type { Tie } from '@jointly/read-models';
 
 type MemberSet = bigint;
+
+const unite = (sets: readonly MemberSet[]): MemberSet => sets.reduce((union, set) => union | set, 0n);
+
+/** The places of the bits that are set, such as [0, 2] for 0b101. */
+function listPlaces(set: MemberSet): number[] {
+  const digits = [...set.toString(2)].toReversed();
+  return [...digits.keys()].filter((place) => digits[place] === '1');
+}
 
 const countMembers = (set: MemberSet): number => set.toString(2).replaceAll('0', '').length;
 
@@ -12,8 +21,9 @@ function countLinked(sets: Iterable<MemberSet>, among: MemberSet): number {
   for (const whole of sets) {
     const set = whole & among;
     if (set === 0n) continue;
-    const merged = groups.reduce((union, group) => (group & set ? union | group : union), set);
-    groups = [...groups.filter((group) => !(group & set)), merged];
+    // The set joins all groups with which it shares a member.
+    const [overlapping, separate] = partition(groups, (group) => (group & set) !== 0n);
+    groups = [...separate, unite([set, ...overlapping])];
   }
   const largest = Math.max(0, ...groups.map(countMembers));
   return largest > 1 ? largest : 0;
@@ -41,13 +51,10 @@ export class TieGraph {
 
   /** The joint actions in the order of their first tie, each with the places of its members. */
   actions(): { actionId: string; places: number[] }[] {
-    return [...this.byAction].map(([actionId, set]) => ({
-      actionId,
-      places: [...set.toString(2)].toReversed().flatMap((digit, place) => (digit === '1' ? place : [])),
-    }));
+    return [...this.byAction].map(([actionId, set]) => ({ actionId, places: listPlaces(set) }));
   }
 
-  /** The joint actions in which one of these members took part. */
+  /** Counts the joint actions in which one of these members took part. */
   countActions(among: readonly string[]): number {
     const wanted = this.setOf(among);
     return [...this.byAction.values()].filter((set) => set & wanted).length;
@@ -67,8 +74,10 @@ export class TieGraph {
   /** How many pairs of members acted together. */
   countPairs(): number {
     const sets = [...this.byAction.values()];
-    const countOthers = (bit: MemberSet): number =>
-      countMembers(sets.reduce((together, set) => (set & bit ? together | set : together), bit)) - 1;
+    const countOthers = (member: MemberSet): number => {
+      const ownActions = sets.filter((set) => set & member);
+      return countMembers(unite([member, ...ownActions])) - 1;
+    };
     // Each pair is counted for both of its members.
     return sumBy([...this.bits.values()], countOthers) / 2;
   }

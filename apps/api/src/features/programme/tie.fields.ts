@@ -61,18 +61,19 @@ export const ties = defineField(clusterShape, 'ties', {
     const { entries } = await models.directory.enterprises(wholeList, { clusterId: id, membership: 'MEMBER' });
     const ids = idsOf(entries);
     const seesNames = viewer.seesMembers || (viewer.rules.networkNames === 'AGENTS_TOO' && viewer.holds('CDA'));
-    const enterpriseIds = seesNames ? ids : shuffled(ids);
-    const all = (await models.ties.all()).filter(
+    const enterpriseIds = seesNames ? ids : shuffleSecurely(ids);
+    const tiesInPeriod = (await models.ties.all()).filter(
       ({ recordedAt }) => (!start || recordedAt >= start) && (!end || recordedAt < end),
     );
-    const graph = new TieGraph(enterpriseIds, all);
-    const pairs = (ids.length * (ids.length - 1)) / 2;
+    const graph = new TieGraph(enterpriseIds, tiesInPeriod);
+    const possiblePairs = (ids.length * (ids.length - 1)) / 2;
+    const density = possiblePairs > 0 ? graph.countPairs() / possiblePairs : 0;
     const actions = graph.actions();
     return {
       members: ids.length,
       linked: graph.countLinked(),
-      density: String(Number((graph.countPairs() / (pairs || 1)).toFixed(6))),
-      withoutAgent: new TieGraph(enterpriseIds, await withoutAgents(all, models)).countLinked(),
+      density: String(Number(density.toFixed(6))),
+      withoutAgent: new TieGraph(enterpriseIds, await withoutAgents(tiesInPeriod, models)).countLinked(),
       withoutFirst: graph.countLinkedWithoutFirst(),
       enterpriseIds: seesNames ? enterpriseIds : [],
       partners: await findPartners(
@@ -85,10 +86,10 @@ export const ties = defineField(clusterShape, 'ties', {
   },
 });
 
-/** In a random order. Everybody can list the members, so a place in the usual order would reveal a member's name. */
-const shuffled = (ids: readonly EnterpriseId[]): EnterpriseId[] => {
-  const drawn = ids.map((id) => ({ id, at: randomUUID() }));
-  return idsOf(sortBy(drawn, ['at']));
+/** Puts ids in a random order. Everybody can list the members, so a place in the usual order would reveal a name. */
+const shuffleSecurely = (ids: readonly EnterpriseId[]): EnterpriseId[] => {
+  const drawn = ids.map((id) => ({ id, sortKey: randomUUID() }));
+  return idsOf(sortBy(drawn, ['sortKey']));
 };
 
 const wasMember = ({ memberships }: EnterpriseDocument, at: Instant): boolean =>
@@ -100,21 +101,23 @@ const wasMember = ({ memberships }: EnterpriseDocument, at: Instant): boolean =>
  */
 export async function membersOverTime(clusterId: string, moments: readonly Instant[], models: ReadModels) {
   const { entries } = await models.directory.enterprises(wholeList, { clusterId });
-  const all = await models.ties.all();
+  const allTies = await models.ties.all();
   const ids = new Set<string>(idsOf(entries));
-  const ofCluster = all.filter(({ parties }) => parties.some((party) => ids.has(party)));
-  const unaided = await withoutAgents(ofCluster, models);
+  const clusterTies = allTies.filter(({ parties }) => parties.some((party) => ids.has(party)));
+  const tiesWithoutAgent = await withoutAgents(clusterTies, models);
   const graph = new TieGraph([...ids]);
-  const unaidedGraph = new TieGraph([...ids]);
+  const graphWithoutAgent = new TieGraph([...ids]);
   return moments.map((at, index) => {
-    const isNew = ({ recordedAt }: Tie) => recordedAt > (moments[index - 1] ?? '') && recordedAt <= at;
-    graph.add(ofCluster.filter(isNew));
-    unaidedGraph.add(unaided.filter(isNew));
+    // The graphs grow from moment to moment, by the ties that were recorded in between.
+    const previousMoment = moments[index - 1] ?? '';
+    const isNew = ({ recordedAt }: Tie) => recordedAt > previousMoment && recordedAt <= at;
+    graph.add(clusterTies.filter(isNew));
+    graphWithoutAgent.add(tiesWithoutAgent.filter(isNew));
     const members = idsOf(entries.filter((enterprise) => wasMember(enterprise, at)));
     return {
       members: members.length,
       linked: graph.countLinked(members),
-      withoutAgent: unaidedGraph.countActions(members),
+      withoutAgent: graphWithoutAgent.countActions(members),
     };
   });
 }

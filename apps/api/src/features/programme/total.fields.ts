@@ -59,10 +59,12 @@ export const quarterTotals = defineField('Query', 'quarterTotals', {
   async answer(viewer, { at }, models): Promise<Static<typeof totalsShape> | null> {
     const { timeZone, currency } = await requireAssociation(models);
     const local = localTime(at, timeZone);
-    const first = local.with({ month: local.month - ((local.month - 1) % 3), day: 1 }).startOfDay();
-    const start = instant(first.epochMilliseconds);
-    const end = instant(first.add({ months: 3 }).epochMilliseconds);
-    if (!(viewer.holds('PROGRAMME') || viewer.seesTotals) || end > models.clock.now()) return null;
+    const firstMonthOfQuarter = local.month - ((local.month - 1) % 3);
+    const quarterStart = local.with({ month: firstMonthOfQuarter, day: 1 }).startOfDay();
+    const start = instant(quarterStart.epochMilliseconds);
+    const end = instant(quarterStart.add({ months: 3 }).epochMilliseconds);
+    const maySee = viewer.holds('PROGRAMME') || viewer.seesTotals;
+    if (!maySee || end > models.clock.now()) return null;
     const period = { from: start, until: end };
     const { k: takingPart, n: members } = (await models.indicators.participationRate(period)).figure;
     const membersAtEnd = listMembersBefore((await models.directory.enterprises(wholeList)).entries, end);
@@ -70,25 +72,27 @@ export const quarterTotals = defineField('Query', 'quarterTotals', {
     if (Math.max(takingPart, participants.k) < smallestGroup) return null;
     const savings = {
       achieved: viewer.seesTotals ? saved : null,
-      saved: await recordedSaving(period, currency, models),
+      saved: await calculateRecordedSaving(period, currency, models),
     };
     return { start, end, members, takingPart, participants, ...savings };
   },
 });
 
-/** Null if too few members’ savings changed. An estimate or a soft saving adds nothing, and so hides nobody. */
-async function recordedSaving({ from, until }: Period, currency: Currency, { results }: ReadModels) {
+/**
+ * The savings as recorded by the period's end, less those as recorded by its start. Null if too few members’ savings
+ * changed. An estimate or a soft saving adds nothing, and so hides nobody.
+ */
+async function calculateRecordedSaving({ from, until }: Period, currency: Currency, { results }: ReadModels) {
   const changes = new Map<string, number>();
   const action = idsOf(await results.actions(undefined, from));
-  const add = async (asOf: Instant, sign: number) => {
-    for (const [member, lines] of groupBy(
-      await results.lines({ action }, { asOf }),
-      ({ enterprise }) => enterprise ?? '',
-    ))
+  const addSavings = async (asOf: Instant, sign: number) => {
+    const allLines = await results.lines({ action }, { asOf });
+    // Lines without a member are grouped under ''.
+    for (const [member, lines] of groupBy(allLines, ({ enterprise }) => enterprise ?? ''))
       addTo(changes, member, sign * addUpResults(lines, currency).saved.minor);
   };
-  await add(until, 1);
-  await add(from, -1);
+  await addSavings(until, 1);
+  await addSavings(from, -1);
   const savers = [...changes].filter(([member, minor]) => member !== '' && minor !== 0);
   return savers.length < smallestGroup ? null : money(sum([...changes.values()]), currency);
 }

@@ -1,6 +1,6 @@
 // The trainings and visits of a cluster, and how many came.
 import { Type, type Static } from '@sinclair/typebox';
-import { nullable, described, type Instant, type PersonId } from '@jointly/kernel';
+import { described, idsOf, nullable, orThrow, type Instant, type PersonId } from '@jointly/kernel';
 import {
   clusterShape,
   defineDocument,
@@ -35,20 +35,23 @@ const attendanceShape = defineDocument('Attendance', 'How many came to trainings
 });
 type Attendance = Static<typeof attendanceShape>;
 
-const attendedShape = defineDocument('Training', trainingShape.description!, {
+const attendedShape = defineDocument('Training', orThrow(trainingShape.description, 'the description of a training'), {
   ...trainingShape.properties,
   attendance: nullable(attendanceShape, 'How many came. Null if the viewer may not see totals of all members.'),
 });
 
 /** How many members, or guests, had come to a training or a visit before then, or until now. */
-export const trainedUntil = (
+export function trainedUntil(
   held: readonly TrainingDocument[],
-  at?: Instant,
-  who: 'enterpriseIds' | 'guestIds' = 'enterpriseIds',
-): number =>
-  new Set(held.filter(({ heldAt }) => !at || heldAt < at).flatMap((one): readonly string[] => one[who] ?? [])).size;
+  until?: Instant,
+  attendeeField: 'enterpriseIds' | 'guestIds' = 'enterpriseIds',
+): number {
+  const heldBefore = held.filter(({ heldAt }) => !until || heldAt < until);
+  const attendeeIds = heldBefore.flatMap((training): readonly string[] => training[attendeeField] ?? []);
+  return new Set(attendeeIds).size;
+}
 
-const withoutWhoCame = (training: TrainingDocument) => ({
+const withoutAttendees = (training: TrainingDocument) => ({
   ...training,
   enterpriseIds: [],
   guestIds: [],
@@ -63,9 +66,9 @@ export const trainings = defineField(clusterShape, 'trainings', {
   waitsFor: [directory],
   async answer(viewer, { id }, models) {
     const held = await models.directory.trainings(id);
-    if (!viewer.seesTotals) return held.map(withoutWhoCame);
-    const count = await attendanceCounter(viewer, held, models);
-    return held.map((one) => ({ ...one, attendance: count([one]) }));
+    if (!viewer.seesTotals) return held.map(withoutAttendees);
+    const count = await loadAttendanceCounter(viewer, held, models);
+    return held.map((training) => ({ ...training, attendance: count([training]) }));
   },
 });
 
@@ -79,52 +82,71 @@ export const attendance = defineField(clusterShape, 'attendance', {
   async answer(viewer, { id, start, end }, models): Promise<Attendance | null> {
     if (!viewer.seesTotals) return null;
     const held = await models.directory.trainings(id);
-    const count = await attendanceCounter(viewer, held, models);
+    const count = await loadAttendanceCounter(viewer, held, models);
     return count(held.filter(({ heldAt }) => (!start || heldAt >= start) && (!end || heldAt < end)));
   },
 });
 
 /**
- * Counts who came by the sex and age of the people who speak for the members. The difference of two counts can reveal
- * the sex or age of one person. So only coordinators, treasurers and development agents get these counts, and others
- * who may see totals get the number of members.
+ * Returns a function that counts who came to some of these trainings. A member counts with the sex and age of its
+ * delegate. The difference of two counts can reveal the sex or age of one person. So only coordinators, treasurers and
+ * development agents get these counts, and others who may see totals get the number of members.
  */
-async function attendanceCounter(viewer: Viewer, all: readonly TrainingDocument[], models: ReadModels) {
-  const { seesMembers } = viewer;
+async function loadAttendanceCounter(viewer: Viewer, allTrainings: readonly TrainingDocument[], models: ReadModels) {
   const isAgent = viewer.holds('CDA');
-  const mandates = await models.directory.mandates();
-  const ledIds = mandates.flatMap(({ given, enterpriseId }) => (given === 'ELECTED' ? [enterpriseId] : []));
-  const ledEnterprises = await models.directory.enterprisesById(uniq(ledIds));
-  const consortia = new Set(ledEnterprises.flatMap(({ id, kind }) => (kind === 'CONSORTIUM' ? [id] : [])));
-  const delegates = delegatesAt(models.clock.now(), mandates, consortia);
-  const people = await models.directory.personsById(
-    uniq([...delegates.values(), ...all.flatMap(({ guestIds = [] }) => guestIds)]),
-  );
-  // `models.name` decrypts any personal field.
-  const known = new Map(
-    people.map(({ id, sex, yearOfBirth }) => [id, { sex: models.name(sex), born: Number(models.name(yearOfBirth)) }]),
-  );
+  const delegates = await loadDelegates(models);
+  const allGuestIds = allTrainings.flatMap(({ guestIds = [] }) => guestIds);
+  const detailsByPerson = await loadDetails(uniq([...delegates.values(), ...allGuestIds]), models);
+
+  const countIfVisible = (group: readonly PersonDetails[], isCounted: (person: PersonDetails) => boolean) => {
+    const isVisible = (viewer.seesMembers && group.length > 0) || (isAgent && group.length >= smallestGroup);
+    return isVisible ? group.filter(isCounted).length : null;
+  };
+  // A member without a delegate has no person's id.
+  const findDetails = (personId: PersonId | undefined) => personId && detailsByPerson.get(personId);
+
   return (held: readonly TrainingDocument[]): Attendance => {
     const members = new Set(held.flatMap(({ enterpriseIds }) => enterpriseIds));
     const guests = new Set(held.flatMap(({ guestIds = [] }) => guestIds));
-    const speakers = [...members].map((id) => delegates.get(id));
-    const came = uniq([...speakers, ...guests]).flatMap((id) => known.get(id!) ?? []);
-    const year = Number(held.at(-1)?.heldAt.slice(0, 4));
-    const withKnownSex = came.filter(({ sex }) => sex !== null);
-    const withKnownAge = came.filter(({ born }) => born > 0);
-    const countIfVisible = (group: typeof came, isCounted: (one: (typeof came)[number]) => boolean) =>
-      (seesMembers && group.length > 0) || (isAgent && group.length >= smallestGroup)
-        ? group.filter(isCounted).length
-        : null;
+    const attendeeIds = [...[...members].map((id) => delegates.get(id)), ...guests];
+    const people = uniq(attendeeIds).flatMap((id) => findDetails(id) ?? []);
+    const withKnownSex = people.filter(({ sex }) => sex !== null);
+    const withKnownAge = people.filter(({ yearOfBirth }) => yearOfBirth > 0);
+    const yearOfLastTraining = Number(held.at(-1)?.heldAt.slice(0, 4));
     return {
       members: members.size,
       guests: guests.size,
-      sexUnknown: [...speakers, ...guests].filter((id) => !known.get(id!)?.sex).length,
+      sexUnknown: attendeeIds.filter((id) => !findDetails(id)?.sex).length,
       women: countIfVisible(withKnownSex, ({ sex }) => sex === 'FEMALE'),
       men: countIfVisible(withKnownSex, ({ sex }) => sex === 'MALE'),
-      under35: countIfVisible(withKnownAge, ({ born }) => year - born < 35),
+      under35: countIfVisible(withKnownAge, ({ yearOfBirth }) => yearOfLastTraining - yearOfBirth < 35),
     };
   };
+}
+
+interface PersonDetails {
+  readonly sex: string | null;
+  /** It is 0 if it is not known. */
+  readonly yearOfBirth: number;
+}
+
+async function loadDetails(personIds: readonly string[], models: ReadModels): Promise<Map<string, PersonDetails>> {
+  const people = await models.directory.personsById(personIds);
+  const details = new Map<string, PersonDetails>();
+  // `models.name` decrypts any personal field.
+  for (const { id, sex, yearOfBirth } of people)
+    details.set(id, { sex: models.name(sex), yearOfBirth: Number(models.name(yearOfBirth)) });
+  return details;
+}
+
+async function loadDelegates(models: ReadModels): Promise<Map<string, PersonId>> {
+  const mandates = await models.directory.mandates();
+  const electedMandates = mandates.filter(({ given }) => given === 'ELECTED');
+  const enterprises = await models.directory.enterprisesById(
+    uniq(electedMandates.map(({ enterpriseId }) => enterpriseId)),
+  );
+  const consortia = new Set(idsOf(enterprises.filter(({ kind }) => kind === 'CONSORTIUM')));
+  return delegatesAt(models.clock.now(), mandates, consortia);
 }
 
 /**
@@ -143,6 +165,6 @@ function delegatesAt(
         given === 'DELEGATE' || given === 'CONFIRMED_ON_BEHALF' || (given === 'ELECTED' && consortia.has(enterpriseId)),
     )
     .filter((mandate) => mandate.start <= now && !hasEnded(mandate, now));
-  const current = sortBy(inForce, [(one) => `${one.start} ${one.id}`]);
+  const current = sortBy(inForce, [(mandate) => `${mandate.start} ${mandate.id}`]);
   return new Map(current.map(({ enterpriseId, personId }) => [enterpriseId, personId]));
 }

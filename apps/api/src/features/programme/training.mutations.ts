@@ -19,11 +19,15 @@ const newGuests = optional(
   'Trainers and workers who came and are not entered yet. They are entered as people, and added to `guestIds`.',
 );
 
+/** A mutation that first enters the `newGuests` as people, and then sends the command with their ids. */
 const withGuests = (command: AnyCommandDefinition, options: MutationOptions = {}) => {
   const handle = allOrNothing(async ({ send }, { newGuests: people = [], ...training }) => {
     const guestIds = [...((training['guestIds'] ?? []) as readonly string[])];
-    for (const [place, person] of (people as readonly JsonObject[]).entries())
-      guestIds.push(newPersonId((await send(RegisterGuest, person, String(place))).commandId));
+    for (const [index, person] of (people as readonly JsonObject[]).entries()) {
+      // The index gives each guest's command an idempotency key of its own.
+      const { commandId } = await send(RegisterGuest, person, String(index));
+      guestIds.push(newPersonId(commandId));
+    }
     return send(command, { ...training, ...(guestIds.length > 0 && { guestIds }) });
   });
   return mutation(command, { add: { newGuests }, returns, handle, ...options });
