@@ -22,14 +22,14 @@ export async function assetFeed(
   if (!asset) return undefined;
   const now = models.clock.now();
   const takenTimes = await models.sharedAssets.calendar(id, windowAround(now), now);
-  const own = await viewer.ownEnterprises();
+  const ownEnterprises = await viewer.ownEnterprises();
   const t = await loadTranslator(models);
-  const eventOf = (entry: CalendarEntry): FeedEvent => {
+  const toFeedEvent = (entry: CalendarEntry): FeedEvent => {
     // An entry without an enterprise is not a booking, but a downtime, for example.
     if (!entry.enterpriseId) return blockEntry(entry, now, t);
-    if (own.includes(entry.enterpriseId)) return bookingEntry(entry, t('calendar.ownBooking'));
+    if (ownEnterprises.includes(entry.enterpriseId)) return bookingEntry(entry, t('calendar.ownBooking'));
     // `feedEntry` makes an id that hides the booking's own.
     return takenEntry(secrets.feedEntry(association, entry.id), entry, t);
   };
-  return { association, name: asset.title, events: takenTimes.map(eventOf) };
+  return { association, name: asset.title, events: takenTimes.map(toFeedEvent) };
 }

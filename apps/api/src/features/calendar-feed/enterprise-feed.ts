@@ -14,15 +14,15 @@ export async function enterpriseFeed(id: string, models: ReadModels): Promise<Fe
   const { association } = models;
   const [enterprise] = await models.directory.enterprisesById([id]);
   if (!enterprise) return undefined;
-  const only = { enterprise: id as EnterpriseId, period: windowAround(models.clock.now()) };
-  const { entries } = await models.bookings.bookings({ first: maxEntries }, only);
+  const filter = { enterprise: id as EnterpriseId, period: windowAround(models.clock.now()) };
+  const { entries } = await models.bookings.bookings({ first: maxEntries }, filter);
   const shownBookings = entries.filter(({ status }) => status !== 'WAITLISTED');
   const assetIds = uniq(shownBookings.map(({ assetId }) => assetId));
   const assets = indexBy(await models.sharedAssets.assetsById(assetIds), 'id');
   const events = shownBookings.map((booking) =>
     bookingEntry(booking, assets.get(booking.assetId)?.title ?? booking.assetId),
   );
-  // If the enterprise's name was erased, the calendar is called "Bookings" (`all`).
+  // If the enterprise's name was erased, the calendar is called "Bookings".
   const t = await loadTranslator(models);
   return { association, name: models.name(enterprise.name) ?? t('calendar.defaultName'), events };
 }

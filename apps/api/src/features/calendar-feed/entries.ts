@@ -10,13 +10,20 @@ const tentative: readonly Status[] = ['REQUESTED', 'HELD'];
 const confirmed: readonly Status[] = ['CONFIRMED', 'IN_USE', 'RETURNED', 'BILLED'];
 
 /** A booking that did not take place is sent as cancelled. Otherwise calendar programs would continue to show it. */
+function toFeedStatus(status: CalendarEntry['status']): FeedEvent['status'] {
+  if (status && tentative.includes(status)) return 'TENTATIVE';
+  if (status && confirmed.includes(status)) return 'CONFIRMED';
+  return 'CANCELLED';
+}
+
+/** The entry for a booking that the reader may see. */
 export const bookingEntry = (
   { id, status, changedAt, start, end }: Omit<CalendarEntry, 'enterpriseName'>,
   summary: string,
 ): FeedEvent => ({
   id,
   summary,
-  status: tentative.includes(status!) ? 'TENTATIVE' : confirmed.includes(status!) ? 'CONFIRMED' : 'CANCELLED',
+  status: toFeedStatus(status),
   changedAt,
   start,
   end,
@@ -38,13 +45,13 @@ const hour = 3_600_000;
  * The entry for a downtime or maintenance. A downtime that should be over ends at the next full hour, so that the entry
  * changes once an hour and not with every look.
  */
-export function blockEntry({ id, of, title, ...entry }: CalendarEntry, now: Instant, t: Translate): FeedEvent {
+export function blockEntry({ id, of: kind, title, ...entry }: CalendarEntry, now: Instant, t: Translate): FeedEvent {
   const lastHour = instant(Math.floor(Date.parse(now) / hour) * hour);
   // The calendar lets an overdue downtime end at the present moment.
-  const isOverdue = of === 'DOWNTIME' && entry.end === now;
+  const isOverdue = kind === 'DOWNTIME' && entry.end === now;
   return {
     id,
-    summary: title ?? t(of === 'DOWNTIME' ? 'calendar.outOfService' : 'calendar.maintenance'),
+    summary: title ?? t(kind === 'DOWNTIME' ? 'calendar.outOfService' : 'calendar.maintenance'),
     status: 'CONFIRMED',
     start: entry.start,
     end: isOverdue ? later(lastHour, hour) : entry.end,

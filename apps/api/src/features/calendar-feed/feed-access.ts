@@ -6,11 +6,11 @@ import type { ReadModels } from '@jointly/installation';
 import { loadEnterprise, loadPerson } from '../../core/queries/states';
 import { Viewer } from '../../core/rights/viewer';
 
-/** Long enough for a season, and short enough that a forgotten address soon stops working. */
+/** How long an address works: long enough for a season, and short enough that a forgotten one soon expires. */
 export const lifetime = days(180);
 
 /** The mandate under which a feed's address was given. */
-type Under = NonNullable<FeedGrant['under']>;
+type GrantingMandate = NonNullable<FeedGrant['under']>;
 
 /**
  * A feed works as long as the right that it was created under: the same mandate, a role in the association, or the
@@ -21,21 +21,24 @@ export async function loadFeedViewer(grant: FeedGrant, models: ReadModels): Prom
   if (models.clock.now() >= expiresAt) return undefined;
   const state = await loadPerson(person, models);
   if (state.status !== 'REGISTERED') return undefined;
-  // A lost phone has the addresses that were made before the person was signed out.
-  if (state.signedOutAt && state.signedOutAt > later(expiresAt, -lifetime)) return undefined;
+  // Signing a person out ends the addresses that were made before, since a lost phone may have them.
+  const createdAt = later(expiresAt, -lifetime);
+  if (state.signedOutAt && state.signedOutAt > createdAt) return undefined;
   const viewer = await Viewer.of(person, models);
-  const isRightInForce = under ? await mandateLasts(under, models) : await officeLasts(viewer, grant, models);
+  const isRightInForce = under
+    ? await isMandateStillInForce(under, models)
+    : await isOfficeStillHeld(viewer, grant, models);
   return isRightInForce ? viewer : undefined;
 }
 
-async function mandateLasts({ enterpriseId, mandateId }: Under, models: ReadModels) {
+async function isMandateStillInForce({ enterpriseId, mandateId }: GrantingMandate, models: ReadModels) {
   const state = await loadEnterprise(enterpriseId, models);
   const mandate = state.status === 'REGISTERED' ? state.mandates.get(mandateId) : undefined;
   return mandate !== undefined && isMandateInForce(mandate, models.clock.now());
 }
 
 /** Whether the person still has a role, or the custody of the asset, that lets them see what the feed shows. */
-async function officeLasts(viewer: Viewer, { of: shown }: FeedGrant, models: ReadModels): Promise<boolean> {
+async function isOfficeStillHeld(viewer: Viewer, { of: shown }: FeedGrant, models: ReadModels): Promise<boolean> {
   if (shown.kind === 'ENTERPRISE') return viewer.seesMembers;
   if (viewer.seesTotals) return true;
   const asset = await models.sharedAssets.asset(shown.id);
@@ -47,11 +50,13 @@ export async function findMandate(
   { person }: Viewer,
   enterprises: readonly EnterpriseId[],
   models: ReadModels,
-): Promise<Under | undefined> {
+): Promise<GrantingMandate | undefined> {
   for (const enterpriseId of enterprises) {
     const state = await loadEnterprise(enterpriseId, models);
     if (state.status !== 'REGISTERED') continue;
-    const mandate = state.mandates.find((one) => one.personId === person && isMandateInForce(one, models.clock.now()));
+    const mandate = state.mandates.find(
+      (candidate) => candidate.personId === person && isMandateInForce(candidate, models.clock.now()),
+    );
     if (mandate) return { enterpriseId, mandateId: mandate.mandateId };
   }
   return undefined;

@@ -4,6 +4,7 @@ import { Fault } from '../../core/http/fault';
 import { sendFault } from '../../core/http/respond';
 import { CalendarFeeds, feedPath } from './feeds.service';
 
+/** Matches "<token>.ics", and captures the token. */
 const feedFile = /^([A-Za-z0-9_-]{1,2000})\.ics$/;
 
 const feedHeaders = {
@@ -22,14 +23,14 @@ export class CalendarFeedController {
   @Get(`${feedPath}/:file`)
   async read(@Param('file') file: string, @Req() request: FastifyRequest, @Res() reply: FastifyReply): Promise<void> {
     try {
-      const text = await this.textOf(file);
+      const text = await this.readCalendar(file);
       await reply.headers(feedHeaders).type('text/calendar; charset=utf-8').send(text);
     } catch (error) {
       sendFault(request, reply.header('cache-control', 'no-store'), error);
     }
   }
 
-  private async textOf(file: string): Promise<string> {
+  private async readCalendar(file: string): Promise<string> {
     const token = feedFile.exec(file)?.[1];
     const text = token && (await this.feeds.read(token));
     if (!text)

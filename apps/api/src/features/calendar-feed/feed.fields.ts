@@ -25,14 +25,14 @@ const feedGrant = defineQuery({
   waitsFor: [sharedAssets, directory],
   async answer(viewer, { assetId, enterpriseId }: CalendarFeedArgs, models): Promise<FeedGrant> {
     if (assetId && enterpriseId) throw badInput('Name an asset or an enterprise, not both.', { field: 'assetId' });
-    if (assetId) return grantOfAsset(viewer, assetId, models);
-    if (enterpriseId) return grantOfEnterprise(viewer, enterpriseId as EnterpriseId, models);
+    if (assetId) return createAssetGrant(viewer, assetId, models);
+    if (enterpriseId) return createEnterpriseGrant(viewer, enterpriseId as EnterpriseId, models);
     throw badInput('Name an asset or an enterprise.', { field: 'assetId' });
   },
 });
 
 /** Officers and custodians get access by their role. For others, the access ends with their mandate (`under`). */
-async function grantOfAsset(viewer: Viewer, id: string, models: ReadModels): Promise<FeedGrant> {
+async function createAssetGrant(viewer: Viewer, id: string, models: ReadModels): Promise<FeedGrant> {
   const asset = await models.sharedAssets.asset(id);
   if (!asset) throw notFound('shared asset');
   const grant = newGrant(viewer, { kind: 'ASSET', id }, models);
@@ -45,7 +45,7 @@ async function grantOfAsset(viewer: Viewer, id: string, models: ReadModels): Pro
   return { ...grant, under };
 }
 
-async function grantOfEnterprise(viewer: Viewer, id: EnterpriseId, models: ReadModels): Promise<FeedGrant> {
+async function createEnterpriseGrant(viewer: Viewer, id: EnterpriseId, models: ReadModels): Promise<FeedGrant> {
   const grant = newGrant(viewer, { kind: 'ENTERPRISE', id }, models);
   const under = await findMandate(viewer, [id], models);
   if (under) return { ...grant, under };
@@ -53,10 +53,10 @@ async function grantOfEnterprise(viewer: Viewer, id: EnterpriseId, models: ReadM
   return grant;
 }
 
-const newGrant = ({ association, person }: Viewer, of: FeedGrant['of'], { clock }: ReadModels): FeedGrant => ({
+const newGrant = ({ association, person }: Viewer, subject: FeedGrant['of'], { clock }: ReadModels): FeedGrant => ({
   association,
   person,
-  of,
+  of: subject,
   expiresAt: later(clock.now(), lifetime),
 });
 

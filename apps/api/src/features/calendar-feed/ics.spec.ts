@@ -78,13 +78,13 @@ describe('an iCalendar feed', () => {
   ])('is parsed to the same events by two iCalendar libraries: %s', (_, events) => {
     const ics = writeCalendar({ association: associationId('reop'), name: 'Press; old, and\nslow', events });
     const read = new ICAL.Component(ICAL.parse(ics) as unknown[]);
-    const components = read.getAllSubcomponents('vevent').map((one) => new ICAL.Event(one));
+    const components = read.getAllSubcomponents('vevent').map((component) => new ICAL.Event(component));
     const shown = components.map(({ summary, endDate, sequence }) => [summary, endDate.toJSDate(), sequence]);
-    const other = Object.values(parseICS(ics)).flatMap((one) =>
-      one?.type === 'VEVENT' ? [[one.summary, new Date(one.end!), Number(one.sequence)]] : [],
+    const eventsOfSecondParser = Object.values(parseICS(ics)).flatMap((component) =>
+      component?.type === 'VEVENT' ? [[component.summary, new Date(component.end!), Number(component.sequence)]] : [],
     );
     expect(shown).toEqual(events.map(({ summary, end }) => [summary, new Date(end), expect.any(Number) as number]));
-    expect(other).toEqual(shown);
+    expect(eventsOfSecondParser).toEqual(shown);
     expect((parseICS(ics) as Partial<Record<string, { name?: string }>>)['vcalendar']?.name).toBe(
       'Press; old, and slow',
     );

@@ -27,9 +27,16 @@ const refreshSeconds = 900;
 const firstSequence = '2020-01-01T00:00:00Z';
 
 /** A calendar without any component is not valid, so an empty one contains this. */
-const anyComponent = [
-  ...['BEGIN:VTIMEZONE', 'TZID:UTC', 'BEGIN:STANDARD', 'DTSTART:19700101T000000', 'TZOFFSETFROM:+0000'],
-  ...['TZOFFSETTO:+0000', 'END:STANDARD', 'END:VTIMEZONE', ''],
+const placeholderComponent = [
+  'BEGIN:VTIMEZONE',
+  'TZID:UTC',
+  'BEGIN:STANDARD',
+  'DTSTART:19700101T000000',
+  'TZOFFSETFROM:+0000',
+  'TZOFFSETTO:+0000',
+  'END:STANDARD',
+  'END:VTIMEZONE',
+  '',
 ].join('\r\n');
 
 /** Writes the calendar by RFC 5545, in UTC. The same entries give the same bytes. */
@@ -53,5 +60,5 @@ export function writeCalendar({ association, name, events }: Feed): string {
       lastModified: new Date(changedAt),
     });
   const text = `${calendar.toString()}\r\n`;
-  return events.length > 0 ? text : text.replace('END:VCALENDAR', `${anyComponent}END:VCALENDAR`);
+  return events.length > 0 ? text : text.replace('END:VCALENDAR', `${placeholderComponent}END:VCALENDAR`);
 }

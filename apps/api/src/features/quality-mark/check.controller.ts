@@ -25,18 +25,18 @@ export class MarkCheckController {
     @Req() request: FastifyRequest,
     @Res() reply: FastifyReply,
   ): Promise<void> {
-    const found = await this.find(code, at, request).catch((error: unknown) => toFault(error, request));
-    const isFault = found instanceof Fault;
+    const result = await this.find(code, at, request).catch((error: unknown) => toFault(error, request));
+    const isFault = result instanceof Fault;
     const caching = isFault ? 'no-store' : 'public, max-age=300';
     void reply.headers({ vary: 'accept, accept-language', 'cache-control': caching });
     if (request.headers.accept?.includes('text/html')) {
-      if (isFault) faultHeaders(found, reply);
-      const page = openConsole().markPage(asRequest(request, `${request.protocol}://${request.host}`), found);
+      if (isFault) faultHeaders(result, reply);
+      const page = openConsole().markPage(asRequest(request, `${request.protocol}://${request.host}`), result);
       // Whoever has just edited or suspended a licence expects its page to say so.
       page.headers.set('cache-control', isFault ? caching : 'no-cache');
       await sendPage(reply, page);
-    } else if (isFault) sendFault(request, reply, found);
-    else void reply.send(found);
+    } else if (isFault) sendFault(request, reply, result);
+    else void reply.send(result);
   }
 
   private async find(code: string, at: unknown, { ip }: FastifyRequest) {

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { licenceAt } from '@jointly/domain';
-import { clockTolerance, earliest, instant, later, type Instant } from '@jointly/kernel';
+import { clockTolerance, earliest, instant, later, orThrow, type Instant } from '@jointly/kernel';
 import type { AllReadModels } from '@jointly/installation';
 import { Fault } from '../../core/http/fault';
 import { READ_MODELS } from '../../core/installation/tokens';
@@ -16,8 +16,10 @@ export class MarkChecks {
   async read(code: string, at?: unknown) {
     const { models } = this;
     const now = models.clock.now();
-    const time = at === undefined ? now : pastTime(at, now);
-    const holder = await models.acrossAssociations.markHolderByCode(code.replaceAll(/[\s-]/g, '').toUpperCase());
+    const time = at === undefined ? now : parsePastTime(at, now);
+    // People may type the code with blanks, hyphens or small letters.
+    const plainCode = code.replaceAll(/[\s-]/g, '').toUpperCase();
+    const holder = await models.acrossAssociations.markHolderByCode(plainCode);
     const licence = holder && licenceAt(holder.licences, time);
     if (!licence)
       throw new Fault(
@@ -27,19 +29,20 @@ export class MarkChecks {
       );
     const { association, markId, enterpriseId } = holder;
     const { directory, qualityMarks } = models.of(association);
-    const { name: givenBy } = (await directory.association())!;
+    const { name: givenBy } = orThrow(await directory.association(), 'the association');
     const [mark] = await qualityMarks.marksById([markId]);
     const [enterprise] = await directory.enterprisesById([enterpriseId]);
     const { standing, products, decidedAt, endsAt, criteriaVersion } = licence;
-    const { requirements } = mark!.criteria[criteriaVersion - 1]!;
+    const { title, criteria } = orThrow(mark, 'the mark of a licence');
+    const { requirements } = orThrow(criteria[criteriaVersion - 1], 'the criteria of a licence');
     // A member that got the licence by mistake is not named in public.
     const name = enterprise && standing !== 'WITHDRAWN' ? models.name(enterprise.name) : null;
-    return { mark: mark!.title, givenBy, requirements, holder: name, standing, products, decidedAt, endsAt, at: time };
+    return { mark: title, givenBy, requirements, holder: name, standing, products, decidedAt, endsAt, at: time };
   }
 }
 
 /** @throws Fault */
-function pastTime(at: unknown, now: Instant): Instant {
+function parsePastTime(at: unknown, now: Instant): Instant {
   try {
     const time = instant(String(at));
     if (time <= later(now, clockTolerance)) return earliest(time, now);

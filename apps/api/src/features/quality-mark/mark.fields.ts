@@ -47,10 +47,10 @@ export const markActions = defineField(qualityMarkShape, 'viewerActions', {
   args: ViewerActionsArgs,
   cost: 100,
   waitsFor: [],
-  answer: async (viewer, { id, enterpriseId }, models): Promise<ViewerAction[]> =>
-    inReleasedOrder(
-      await actionsOn(target, { markId: id, ...(enterpriseId && { enterpriseId }) }, viewer, models, actions),
-    ),
+  async answer(viewer, { id, enterpriseId }, models): Promise<ViewerAction[]> {
+    const ids = { markId: id, ...(enterpriseId && { enterpriseId }) };
+    return inReleasedOrder(await actionsOn(target, ids, viewer, models, actions));
+  },
 });
 
 /** Everything that people do with an existing mark. */
@@ -75,7 +75,7 @@ const target: CommandTarget = {
   },
 };
 
-/** A valid licence that can't be withdrawn would give away a failed check. */
+/** Hides the findings. That includes `isWithdrawable`, which could give away a failed check. */
 const withoutFindings = { application: null, audits: null, isWithdrawable: false };
 
 /** Licences are public. Applications and findings are not. */
@@ -85,21 +85,21 @@ export const markHolders = defineField(qualityMarkShape, 'holders', {
   args: PageArgs,
   waitsFor: [qualityMarks, directory],
   async answer(viewer, { id, ...page }, models) {
-    const own = await viewer.ownEnterprises();
+    const ownEnterprises = await viewer.ownEnterprises();
     const now = models.clock.now();
     const list = async (pageArgs: PageArgs) =>
       connectionOf(await models.qualityMarks.holders(id, pageRequest(pageArgs)), (holder) => ({
         ...holder,
         // Whether the licence is valid now or, for example, suspended. Null if the member never had one.
         standing: licenceAt(holder.licences, now)?.standing ?? null,
-        ...(!viewer.seesTotals && !own.includes(holder.enterpriseId) && withoutFindings),
+        ...(!viewer.seesTotals && !ownEnterprises.includes(holder.enterpriseId) && withoutFindings),
       }));
     // Members without a licence are listed only if the viewer may see their applications and audits.
     return matchingPage(list, page, ({ licences, audits }) => wasLicensed(licences) || audits !== null);
   },
 });
 
-export const markHolderId = defineCacheId<MarkHolderDocument>(markHolderShape, 'holder', (one) => [
-  one.markId,
-  one.enterpriseId,
+export const markHolderId = defineCacheId<MarkHolderDocument>(markHolderShape, 'holder', (holder) => [
+  holder.markId,
+  holder.enterpriseId,
 ]);

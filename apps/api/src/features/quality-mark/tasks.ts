@@ -24,19 +24,21 @@ function findNoticeToAnswer({ markId, enterpriseId, audits }: MarkHolderDocument
   const notice = audits?.find(
     ({ passed, decidableAt, reply }) => !passed && !reply && decidableAt && decidableAt > now,
   );
-  if (!notice) return [];
+  if (!notice?.decidableAt) return [];
   const input = { markId, enterpriseId };
-  return { definition: AnswerMarkNotice, input, subjectId: markId, dueAt: notice.decidableAt!, enterpriseId };
+  return { definition: AnswerMarkNotice, input, subjectId: markId, dueAt: notice.decidableAt, enterpriseId };
 }
 
 /** One task for a mark, however many members applied. */
 async function findMarkToAudit(markId: string, { viewer, models }: TaskSearch): Promise<ToDo[]> {
   if (!viewer.hasOfficeAnywhere) return [];
-  for (const { enterpriseId, application } of (await models.qualityMarks.holders(markId, wholeList)).entries) {
+  const { entries: holders } = await models.qualityMarks.holders(markId, wholeList);
+  for (const { enterpriseId, application } of holders) {
+    if (!application || application.isChecked) continue;
     // Whoever found the fault that cost a member its licence can't pass its application, and so gets no task.
     const audit = { markId, enterpriseId, subject: 'APPLICATION', passed: true };
-    if (application && !application.isChecked && !(await refusalNow(RecordMarkAudit, audit, viewer, models)))
-      return [{ command: 'recordMarkAudit', dueAt: null, subjectId: markId }];
+    const refusal = await refusalNow(RecordMarkAudit, audit, viewer, models);
+    if (!refusal) return [{ command: 'recordMarkAudit', dueAt: null, subjectId: markId }];
   }
   return [];
 }

@@ -13,7 +13,10 @@ import { rank, rankTerm, type Term } from './terms';
 
 const maxWaitMs = 2_000;
 
-/** The first search after a start reads all entries. That goes on if it takes too long. @throws Fault PROJECTION_BEHIND */
+/**
+ * The first search after a start reads all entries. If that takes too long, the search fails and the reading goes on.
+ * @throws Fault PROJECTION_BEHIND
+ */
 async function waitForEntries(models: ReadModels, parties: readonly Party[]): Promise<Iterable<MoneyEntry>> {
   const erasedParties = parties.filter(({ isErased }) => isErased).length;
   try {
@@ -31,16 +34,19 @@ type Match = { readonly entry: MoneyEntry; readonly rank: number };
 function findMatches(entries: Iterable<MoneyEntry>, terms: readonly Term[], parties: readonly Party[]): Match[] {
   const idsNamedBy = (term: Term) =>
     new Set(parties.filter(({ name }) => rankTerm(term, name) > 0).map(({ id }) => id));
-  const named = new Map(terms.map((term) => [term, idsNamedBy(term)]));
+  const partyIdsByTerm = new Map(terms.map((term) => [term, idsNamedBy(term)]));
   const matches: Match[] = [];
   for (const entry of entries) {
-    const entryRank = rank(terms, entry, (term) => named.get(term)?.has(entry.partyId) === true);
+    const entryRank = rank(terms, entry, (term) => partyIdsByTerm.get(term)?.has(entry.partyId) === true);
     if (entryRank > 0) matches.push({ entry, rank: entryRank });
   }
   return matches;
 }
 
-/** The period in which the viewer sees all entries of this one's book or joint action. Undefined for none. */
+/**
+ * The period for which the viewer sees everything in the entry's book or joint action. It is `{}` for all time, and
+ * undefined for none.
+ */
 async function findOpenPeriod(viewer: Viewer, { group, placeId }: MoneyEntry) {
   if (group !== 'MEMBER_INVOICES' || placeId === null) return findPeriod(viewer, { book: placeId });
   return (await viewer.withRightsIn(placeId)).seesMembers ? {} : undefined;
@@ -48,13 +54,16 @@ async function findOpenPeriod(viewer: Viewer, { group, placeId }: MoneyEntry) {
 
 export async function findMoney(viewer: Viewer, terms: readonly Term[], parties: readonly Party[], models: ReadModels) {
   const matches = findMatches(await waitForEntries(models, parties), terms, parties);
-  const own = new Set<string>(await viewer.ownEnterprises());
+  const ownEnterprises = new Set<string>(await viewer.ownEnterprises());
+  // A place is a book or a joint action. The viewer's rights are looked up once for each.
   const byPlace = groupBy(matches, ({ entry }) => entry.placeId ?? '');
-  const hits = await mapAsync([...byPlace.values()], async (inPlace) => {
-    const period = inPlace[0] && (await findOpenPeriod(viewer, inPlace[0].entry));
-    return inPlace.flatMap(({ entry: { id, group, partyId, datedAt, since }, rank }): Hit[] => {
+  const hits = await mapAsync([...byPlace.values()], async (matchesInPlace) => {
+    const period = matchesInPlace[0] && (await findOpenPeriod(viewer, matchesInPlace[0].entry));
+    return matchesInPlace.flatMap(({ entry: { id, group, partyId, datedAt, since }, rank }): Hit[] => {
       const isOpen = period !== undefined && isWithin(period, datedAt);
-      return isOpen || own.has(partyId) ? [{ group, subjectId: id, isSeenAsMember: !isOpen, rank, since }] : [];
+      return isOpen || ownEnterprises.has(partyId)
+        ? [{ group, subjectId: id, isSeenAsMember: !isOpen, rank, since }]
+        : [];
     });
   });
   return hits.flat();

@@ -30,7 +30,8 @@ export async function loadParties(models: ReadModels): Promise<Party[]> {
   const { directory } = models;
   const { entries: listed } = await directory.enterprises(wholeList);
   const joined = await directory.enterprisesById(listed.flatMap(({ duplicateIds }) => duplicateIds ?? []));
-  return [...listed, ...joined, ...(await directory.suppliers(wholeList)).entries].map(({ id, name: sealedName }) => {
+  const { entries: allSuppliers } = await directory.suppliers(wholeList);
+  return [...listed, ...joined, ...allSuppliers].map(({ id, name: sealedName }) => {
     const name = models.name(sealedName);
     return { id, name: toFindable({ names: [name] }), isErased: name === null };
   });
@@ -92,8 +93,8 @@ export async function findNamed(viewer: Viewer, terms: readonly Term[], models: 
   const candidates = await flatMapAsync([listMembers, listSuppliers, listJointActions], (list) => list(viewer, models));
   const matches = candidates.filter(({ found }) => rank(terms, found) > 0);
   const { limit } = await findPart(viewer, models);
-  const open = limit ? await filterAsync(matches, ({ document }) => limit.opens(document)) : matches;
-  return open.map(({ group, document: { id, since }, found }) => ({
+  const visibleMatches = limit ? await filterAsync(matches, ({ document }) => limit.opens(document)) : matches;
+  return visibleMatches.map(({ group, document: { id, since }, found }) => ({
     group,
     subjectId: id,
     isSeenAsMember: false,

@@ -29,13 +29,13 @@ export interface MoneyEntry extends Findable {
 
 function fromItem(item: ItemDocument, models: ReadModels): MoneyEntry {
   const { id, partyId, bookId, datedAt, since, reference, reason, purpose, invoiceNumber, inFavourOf } = item;
-  const found = toFindable({
+  const findable = toFindable({
     names: [models.name(reference), models.name(reason), purpose],
     numbers: [invoiceNumber],
     codes: [inFavourOf === 'ASSOCIATION' ? makePaymentReference(id) : null],
     amounts: [item.amount.minor === 0 ? null : item.amount, item.originalAmount, item.foreignAmount],
   });
-  return { id, group: groupOfItem(item), partyId, placeId: bookId, datedAt, since, ...found };
+  return { id, group: groupOfItem(item), partyId, placeId: bookId, datedAt, since, ...findable };
 }
 
 /** These items, and those whose amounts they change by taking something back. */
@@ -48,8 +48,16 @@ async function readItems(ids: readonly string[], models: ReadModels): Promise<Mo
 
 function fromInvoice(invoice: MemberInvoiceDocument): MoneyEntry {
   const { id, enterpriseId, actionId, issuedAt, since, number, paymentReference, total } = invoice;
-  const found = toFindable({ numbers: [number], codes: [paymentReference], amounts: [total] });
-  return { id, group: 'MEMBER_INVOICES', partyId: enterpriseId, placeId: actionId, datedAt: issuedAt, since, ...found };
+  const findable = toFindable({ numbers: [number], codes: [paymentReference], amounts: [total] });
+  return {
+    id,
+    group: 'MEMBER_INVOICES',
+    partyId: enterpriseId,
+    placeId: actionId,
+    datedAt: issuedAt,
+    since,
+    ...findable,
+  };
 }
 
 interface Source {
@@ -112,13 +120,16 @@ const indexes = new LRUCache<ReadModels, MoneyIndex>({
  * no erased text, and after a read model was made again.
  */
 export async function loadMoneyEntries(models: ReadModels, erasedParties: number): Promise<Iterable<MoneyEntry>> {
-  const remade = [accounts, memberInvoices].map(({ name }) => models.status.timesRemade(name));
-  const version = [erasedParties, ...remade].join();
-  const known = indexes.get(models);
-  const index = known?.version === version ? known : new MoneyIndex(models, version);
+  const rebuildCounts = [accounts, memberInvoices].map(({ name }) => models.status.timesRemade(name));
+  const version = [erasedParties, ...rebuildCounts].join();
+  const cachedIndex = indexes.get(models);
+  const index = cachedIndex?.version === version ? cachedIndex : new MoneyIndex(models, version);
   indexes.set(models, index);
   await index.update();
-  // The cache measures an index only when it is added.
-  if (indexes.peek(models) === index && indexes.delete(models)) indexes.set(models, index);
+  // The cache measures an index only when it is added, so the updated one is added again.
+  if (indexes.peek(models) === index) {
+    indexes.delete(models);
+    indexes.set(models, index);
+  }
   return index.entries.values();
 }

@@ -34,8 +34,8 @@ async function findAll(viewer: Viewer, text: string, models: ReadModels): Promis
   return [...(await findNamed(viewer, terms, models)), ...money];
 }
 
-/** The largest key comes first. */
-const keyOf = ({ group, rank }: Hit): number => rank - allGroups.indexOf(group) * ranks.whole;
+/** The largest key comes first. So hits are sorted by their group, and within a group by their rank. */
+const calculateSortKey = ({ group, rank }: Hit): number => rank - allGroups.indexOf(group) * ranks.whole;
 
 /** Hits that the viewer may not see are left out before the list is counted and paged. @throws Fault */
 export const search = defineField('Query', 'search', {
@@ -49,6 +49,6 @@ export const search = defineField('Query', 'search', {
     // A page asks for each group, and they share one search.
     const hits = await viewer.once(SearchArgs, args.text, () => findAll(viewer, args.text, models));
     const wanted = args.group ? hits.filter(({ group }) => group === args.group) : hits;
-    return sortedPage(wanted, { keyOf }, { ...args, descending: true });
+    return sortedPage(wanted, { keyOf: calculateSortKey }, { ...args, descending: true });
   },
 });

@@ -16,7 +16,7 @@ describe('A search', () => {
     (typed) => expect(rankOf(typed)).toBe(ranks.whole),
   );
 
-  it.each(['936', '93.60', '9360.01', '936000', 'USD 9360'])('does not take %s for that amount', (typed) =>
+  it.each(['936', '93.60', '9360.01', '936000', 'USD 9360'])('does not match an amount of 9,360 by %s', (typed) =>
     expect(rankOf(typed)).toBe(ranks.none),
   );
 
@@ -26,11 +26,11 @@ describe('A search', () => {
   });
 
   it.each(['SOCIETE', 'ndiay', "n'diaye", 'fils société', 'diaye 9 360,00', '0001 9,360', '0001'])(
-    'finds a part by %s',
+    'matches %s as a part of a name or number',
     (typed) => expect(rankOf(typed)).toBe(ranks.part),
   );
 
-  it.each(['17', '2026-000017', '45123397', '4512 3397'])('finds a whole number by %s', (typed) =>
+  it.each(['17', '2026-000017', '45123397', '4512 3397'])('matches %s as a whole number or reference', (typed) =>
     expect(rankOf(typed)).toBe(ranks.whole),
   );
 

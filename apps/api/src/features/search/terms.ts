@@ -25,7 +25,7 @@ interface Values {
   readonly names?: Optional<string>;
   /** "M-12" and "2026-000012" are also found by "12". */
   readonly numbers?: Optional<string>;
-  /** Their parts mean nothing. */
+  /** Codes, such as payment references, match only as a whole. */
   readonly codes?: Optional<string>;
   readonly amounts?: Optional<Money>;
 }
@@ -34,24 +34,33 @@ const betweenBreaks = (values: readonly string[]): string => ['', ...values, '']
 
 const toDecimalText = ({ minor, currency }: Money): string => `${Math.abs(minor) / 10 ** currencyDigits(currency)}`;
 
-const lastDigitsOf = (number: string): string[] => /[1-9]\d*$/.exec(number)?.slice(0, 1) ?? [];
+/** The digits at the end of a number without leading zeros: ["12"] for "2026-000012". Empty if there are none. */
+function extractLastDigits(number: string): string[] {
+  const digits = /[1-9]\d*$/.exec(number)?.[0];
+  return digits ? [digits] : [];
+}
 
 export function toFindable({ names = [], numbers = [], codes = [], amounts = [] }: Values): Findable {
   return {
     texts: betweenBreaks(compact([...names, ...numbers]).map(plain)),
     keys: betweenBreaks([
-      ...compact(numbers).flatMap(lastDigitsOf),
+      ...compact(numbers).flatMap(extractLastDigits),
       ...compact(codes).map(plain),
       ...compact(amounts).map(toDecimalText),
     ]),
   };
 }
 
-/** "9,360" can mean 9.36 only in a currency with three decimals. "000017" is a number and no amount. */
+/**
+ * The amounts that a text can mean. "9,360" means 9360, and also 9.36 in a currency with three decimals. "000017" is a
+ * number and no amount.
+ */
 function readAmounts(text: string, currency: Currency): string[] {
   const figure = writtenFigure(text);
-  if (!figure || /^\s*0\d/.test(text) || !namesMeasure(figure.words, { currency })) return [];
-  return figure.values.slice(0, currencyDigits(currency) > 2 ? 2 : 1).map(({ value }) => value);
+  const hasLeadingZero = /^\s*0\d/.test(text);
+  if (!figure || hasLeadingZero || !namesMeasure(figure.words, { currency })) return [];
+  const possibleMeanings = currencyDigits(currency) > 2 ? 2 : 1;
+  return figure.values.slice(0, possibleMeanings).map(({ value }) => value);
 }
 
 /** Blanks, except those between the groups of a figure, as in "9 360" and "4512 3397". */
@@ -77,20 +86,22 @@ export function readTerms(search: string, currency: Currency): Term[] {
 /** How well something matches. Better matches are listed first. */
 export const ranks = { none: 0, part: 1, whole: 2 } as const;
 
-export function rankTerm({ text, keys }: Term, found: Findable): number {
-  if (keys.some((key) => found.keys.includes(key))) return ranks.whole;
-  if (!found.texts.includes(text)) return ranks.none;
-  return found.texts.includes(`\n${text}\n`) ? ranks.whole : ranks.part;
+export function rankTerm({ text, keys }: Term, findable: Findable): number {
+  if (keys.some((key) => findable.keys.includes(key))) return ranks.whole;
+  if (!findable.texts.includes(text)) return ranks.none;
+  return findable.texts.includes(`\n${text}\n`) ? ranks.whole : ranks.part;
 }
 
 /**
  * Every term has to match, and the worst match counts.
  * @param isOtherwiseMet whether a term matches something that belongs to it, such as the name of an invoice's member
  */
-export function rank(terms: readonly Term[], found: Findable, isOtherwiseMet?: (term: Term) => boolean): number {
+export function rank(terms: readonly Term[], findable: Findable, isOtherwiseMet?: (term: Term) => boolean): number {
   let worst: number = ranks.whole;
   for (const term of terms) {
-    worst = Math.min(worst, rankTerm(term, found) || (isOtherwiseMet?.(term) ? ranks.part : ranks.none));
+    let termRank = rankTerm(term, findable);
+    if (termRank === ranks.none && isOtherwiseMet?.(term)) termRank = ranks.part;
+    worst = Math.min(worst, termRank);
     if (worst === ranks.none) break;
   }
   return worst;

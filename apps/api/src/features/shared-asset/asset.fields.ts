@@ -23,7 +23,7 @@ import {
   type RunDocument,
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { ifSet } from '@jointly/kernel';
+import { ifSet, orThrow } from '@jointly/kernel';
 import { filterAsync } from '../../core/queries/filter-async';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { notFound } from '../../core/http/fault';
@@ -61,8 +61,8 @@ export const sharedAssetList = defineField('Query', 'sharedAssets', {
   waitsFor,
   async answer(viewer, args, models): Promise<Connection<AssetDocument>> {
     const { clusterId, kind, phases } = args;
-    const only = { ...(clusterId && { clusterId }), ...ifSet({ kind }), ...(phases?.length && { phases }) };
-    const page = await models.sharedAssets.assets(pageRequest(args), only);
+    const filter = { ...(clusterId && { clusterId }), ...ifSet({ kind }), ...(phases?.length && { phases }) };
+    const page = await models.sharedAssets.assets(pageRequest(args), filter);
     return connectionOf({ ...page, entries: await shownAssets(viewer, page.entries) });
   },
 });
@@ -75,7 +75,7 @@ export const assetFile = defineFields(assetShape, assetFileShape, {
   waitsFor: readsMandates,
   async answer(viewer, { id }, models): Promise<AssetDetails> {
     const [visibility, file] = await Promise.all([assetVisibility(viewer, id, models), models.sharedAssets.file(id)]);
-    return visiblePart(visibility, assetFileShape, file!);
+    return visiblePart(visibility, assetFileShape, orThrow(file, 'the file of an asset'));
   },
 });
 
@@ -90,13 +90,13 @@ export const assetStatement = defineField(assetShape, 'statement', {
   args: SpanArgs,
   cost: 1_500,
   waitsFor: [...readsMandates, facts],
-  async answer(viewer, { id, ...asked }, models): Promise<AssetStatement | null> {
-    const requestedPeriod = requirePeriod(asked, maxDays);
-    const { all, totals } = await assetVisibility(viewer, id, models);
+  async answer(viewer, { id, ...span }, models): Promise<AssetStatement | null> {
+    const requestedPeriod = requirePeriod(span, maxDays);
+    const { all: seesEveryUse, totals } = await assetVisibility(viewer, id, models);
     if (!totals) return null;
     const { timeZone } = await knownAsset(viewer, id, models);
     // Totals of short periods could reveal a single use, so only people who may see each use can ask for them.
-    const period = all ? requestedPeriod : wholeMonths(requestedPeriod, timeZone, models.clock.now());
+    const period = seesEveryUse ? requestedPeriod : wholeMonths(requestedPeriod, timeZone, models.clock.now());
     const timeOfLastEvent = await models.indicators.time();
     return (await models.sharedAssets.statement(id, period, timeOfLastEvent, models.clock.now())) ?? null;
   },
@@ -110,15 +110,15 @@ export const meterReadings = defineField(assetShape, 'readings', {
   args: PageArgs,
   waitsFor: readsMandates,
   async answer(viewer, { id, ...args }, models): Promise<Connection<ReadingDocument> | null> {
-    const { all } = await assetVisibility(viewer, id, models);
-    return all ? connectionOf(await models.sharedAssets.readings(id, pageRequest(args))) : null;
+    const { all: seesEveryUse } = await assetVisibility(viewer, id, models);
+    return seesEveryUse ? connectionOf(await models.sharedAssets.readings(id, pageRequest(args))) : null;
   },
 });
 
 /** The readings with these ids that the viewer may see. */
 export async function readingsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
-  const found = await models.sharedAssets.readingsById(ids);
-  return filterAsync(found, async ({ assetId }) => (await assetVisibility(viewer, assetId, models)).all);
+  const readings = await models.sharedAssets.readingsById(ids);
+  return filterAsync(readings, async ({ assetId }) => (await assetVisibility(viewer, assetId, models)).all);
 }
 
 /** For viewers who may see totals over all members; null for others. */

@@ -55,9 +55,9 @@ export const assetBookings = defineField(assetShape, 'bookings', {
   args: BookingsArgs,
   waitsFor,
   async answer(viewer, { id, ...args }, models): Promise<Connection<BookingDocument>> {
-    const { all, own } = await assetVisibility(viewer, id, models);
-    const filters = all ? [{ asset: id }] : own.map((enterprise) => ({ asset: id, enterprise }));
-    return bookingPage(args, filters, models);
+    const { all: seesEveryBooking, own } = await assetVisibility(viewer, id, models);
+    const filters = seesEveryBooking ? [{ asset: id }] : own.map((enterprise) => ({ asset: id, enterprise }));
+    return readBookingPage(args, filters, models);
   },
 });
 
@@ -70,7 +70,7 @@ export const myBookings = defineField('Query', 'myBookings', {
   async answer(viewer, args, models): Promise<Connection<BookingDocument>> {
     const own = await viewer.ownEnterprises();
     const filters = own.map((enterprise) => ({ enterprise }));
-    return bookingPage(args, filters, models);
+    return readBookingPage(args, filters, models);
   },
 });
 
@@ -84,8 +84,10 @@ export const assetWaitlist = defineField(assetShape, 'waitlist', {
   type: [waitlistPlaceShape],
   waitsFor,
   async answer(viewer, { id }, models) {
-    const { all, own } = await assetVisibility(viewer, id, models);
-    return (await models.bookings.waitlist(id)).filter(({ booking }) => all || own.includes(booking.enterpriseId));
+    const { all: seesEveryBooking, own } = await assetVisibility(viewer, id, models);
+    return (await models.bookings.waitlist(id)).filter(
+      ({ booking }) => seesEveryBooking || own.includes(booking.enterpriseId),
+    );
   },
 });
 
@@ -120,21 +122,26 @@ interface BookingFilter {
 const allTime = { from: '0000-01-01T00:00:00.000Z' as Instant, until: '9999-12-31T23:59:59.999Z' as Instant };
 
 /** Merges the pages of several enterprises. Each begins after the same booking, in the same order. */
-async function bookingPage(
-  { start, end, statuses, ...paged }: BookingsArgs,
+async function readBookingPage(
+  { start, end, statuses, ...pageArgs }: BookingsArgs,
   filters: readonly BookingFilter[],
   models: ReadModels,
 ): Promise<Connection<BookingDocument>> {
-  const only = {
+  const commonFilter = {
     period: { from: start ?? allTime.from, until: end ?? allTime.until },
     ...(statuses?.length && { statuses }),
   };
-  const pages = await mapAsync(filters, (who) => models.bookings.bookings(pageRequest(paged), { ...who, ...only }));
-  return connectionOf(mergePages(pages, paged, byTime));
+  const pages = await mapAsync(filters, (filter) =>
+    models.bookings.bookings(pageRequest(pageArgs), { ...filter, ...commonFilter }),
+  );
+  return connectionOf(mergePages(pages, pageArgs, byTime));
 }
 
-const byTime = (a: BookingDocument, b: BookingDocument): number =>
-  a.start < b.start ? -1 : a.start > b.start ? 1 : a.since - b.since;
+/** Sorts by start, and bookings with the same start in the order in which they were made. */
+function byTime(left: BookingDocument, right: BookingDocument): number {
+  if (left.start === right.start) return left.since - right.since;
+  return left.start < right.start ? -1 : 1;
+}
 
 type OfEnterprise = Pick<BookingDocument, 'assetId' | 'enterpriseId'>;
 

@@ -12,7 +12,7 @@ import {
   type CalendarEntry,
   type CalendarWeek,
 } from '@jointly/read-models';
-import { earliest, latest } from '@jointly/kernel';
+import { earliest, latest, orThrow } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { badInput } from '../../core/http/fault';
 import type { Viewer } from '../../core/rights/viewer';
@@ -36,8 +36,8 @@ export const assetCalendar = defineField(assetShape, 'calendar', {
   args: SpanArgs,
   cost: 300,
   waitsFor,
-  async answer(viewer, { id, ...asked }, models): Promise<Entries> {
-    const period = requirePeriod(asked, maxDays);
+  async answer(viewer, { id, ...span }, models): Promise<Entries> {
+    const period = requirePeriod(span, maxDays);
     return listEntries(viewer, await knownAsset(viewer, id, models), period, models);
   },
 });
@@ -52,7 +52,8 @@ export const assetDay = defineField(assetShape, 'day', {
   async answer(viewer, { id, date }, models): Promise<CalendarDay> {
     const asset = await knownAsset(viewer, id, models);
     const day = localDay(date, asset.timeZone) ?? noSuchDate();
-    return (await toCalendarDays([day], asset, viewer, models))[0]!;
+    const [calendarDay] = await toCalendarDays([day], asset, viewer, models);
+    return orThrow(calendarDay, 'the calendar of a day');
   },
 });
 
@@ -77,8 +78,8 @@ export const assetFreeSlots = defineField(assetShape, 'freeSlots', {
   args: FreeSlotsArgs,
   cost: 300,
   waitsFor,
-  async answer(viewer, { id, minutes, first, ...asked }, models): Promise<Slot[]> {
-    const search = { ...requirePeriod(asked, maxDays), minutes, count: first, now: models.clock.now() };
+  async answer(viewer, { id, minutes, first, ...span }, models): Promise<Slot[]> {
+    const search = { ...requirePeriod(span, maxDays), minutes, count: first, now: models.clock.now() };
     await knownAsset(viewer, id, models);
     return models.sharedAssets.freeSlots(id, search);
   },
@@ -91,8 +92,8 @@ export const assetFreeSpans = defineField(assetShape, 'freeSpans', {
   args: SpanArgs,
   cost: 300,
   waitsFor,
-  async answer(viewer, { id, ...asked }, models): Promise<Slot[]> {
-    const search = { ...requirePeriod(asked, maxDays), now: models.clock.now() };
+  async answer(viewer, { id, ...span }, models): Promise<Slot[]> {
+    const search = { ...requirePeriod(span, maxDays), now: models.clock.now() };
     await knownAsset(viewer, id, models);
     return models.sharedAssets.freeSpans(id, search);
   },
@@ -104,9 +105,9 @@ async function listEntries(viewer: Viewer, asset: AssetDocument, period: Period,
   const { names: seesNames, own } = await assetVisibility(viewer, asset.id, models);
   const isVisible = ({ enterpriseId }: CalendarEntry) => seesNames || !enterpriseId || own.includes(enterpriseId);
   return takenTimes.map((entry) => {
-    const { start, end, of, id: bookingId } = entry;
-    if (!isVisible(entry)) return { start, end, of };
-    return of === 'BOOKING' ? { ...entry, bookingId } : entry;
+    const { start, end, of: kind, id: bookingId } = entry;
+    if (!isVisible(entry)) return { start, end, of: kind };
+    return kind === 'BOOKING' ? { ...entry, bookingId } : entry;
   });
 }
 
@@ -117,7 +118,7 @@ async function toCalendarDays(
   viewer: Viewer,
   models: ReadModels,
 ): Promise<CalendarDay[]> {
-  const period = { from: days[0]!.start, until: days.at(-1)!.end };
+  const period = { from: orThrow(days[0], 'the first day').start, until: orThrow(days.at(-1), 'the last day').end };
   const [entries, free] = await Promise.all([
     listEntries(viewer, asset, period, models),
     models.sharedAssets.freeSpans(asset.id, { ...period, now: models.clock.now() }),

@@ -75,14 +75,15 @@ export const correctionQuote = defineField(bookingShape, 'correctionQuote', {
   cost: 100,
   waitsFor: [sharedAssets, directory],
   async answer(viewer, { id, start, end, enterpriseId, firstReading, lastReading }, models) {
-    const [shown] = await bookingsShownTo(viewer, [id], models);
-    if (!shown || end <= start || !(await assetVisibility(viewer, shown.assetId, models)).all) return null;
-    const asset = await loadAsset(shown.assetId, models);
-    const use = asset.status !== 'ABSENT' && asset.bookings.get(id);
-    if (!use || !use.bill || !use.usage) return null;
+    const [booking] = await bookingsShownTo(viewer, [id], models);
+    if (!booking || end <= start || !(await assetVisibility(viewer, booking.assetId, models)).all) return null;
+    const asset = await loadAsset(booking.assetId, models);
+    if (asset.status === 'ABSENT') return null;
+    const use = asset.bookings.get(id);
+    if (!use?.bill || !use.usage) return null;
     if (!enterpriseId) return quoteCorrectedTimes(asset, use, { start, end }, models.clock.now()) ?? null;
     const [user] = await models.directory.enterprisesById([enterpriseId]);
-    const readings = ifSet({ firstReading: firstReading ?? undefined, lastReading: lastReading ?? undefined });
+    const readings = ifSet({ firstReading, lastReading });
     const entry = { corrects: id, enterpriseId, startsAt: start, endsAt: end, ...readings };
     return quoteEntry(asset, entry, models.clock.now(), user?.membership === 'MEMBER') ?? null;
   },

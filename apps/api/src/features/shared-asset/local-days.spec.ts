@@ -16,7 +16,7 @@ describe('a day in an asset’s time zone', () => {
     ['2026-03-29', 23],
     ['2026-03-30', 24],
     ['2026-10-25', 25],
-  ])('when the clocks change: %s has %i hours', (date, length) => {
+  ])('follows the changes of the clocks: %s has %i hours', (date, length) => {
     expect(hours(localDay(date, 'Europe/Istanbul')!)).toBe(24); // Turkey has kept one time since 2016
     expect(hours(localDay(date, 'Europe/Rome')!)).toBe(length);
   });

@@ -36,15 +36,20 @@ export const releaseQuote = defineField(bookingShape, 'releaseQuote', {
   waitsFor,
   async answer(viewer, { id, start, end }, models) {
     const now = models.clock.now();
-    const [shown] = await bookingsShownTo(viewer, [id], models);
-    const asset = shown?.status === 'CONFIRMED' && shown.cutOffAt <= now && (await loadAsset(shown.assetId, models));
-    const booking = asset && asset.status !== 'ABSENT' && asset.bookings.get(id);
-    if (!booking) return { isLate: false, fee: null };
-    const kept = {
+    const [visibleBooking] = await bookingsShownTo(viewer, [id], models);
+    const freeRelease = { isLate: false, fee: null };
+    // Only a confirmed booking whose cut-off time has passed can cost something.
+    if (visibleBooking?.status !== 'CONFIRMED' || now < visibleBooking.cutOffAt) return freeRelease;
+    const asset = await loadAsset(visibleBooking.assetId, models);
+    if (asset.status === 'ABSENT') return freeRelease;
+    const booking = asset.bookings.get(id);
+    if (!booking) return freeRelease;
+    const keptSlot = {
       start: latest(start ?? booking.start, booking.start),
       end: earliest(end ?? booking.end, booking.end),
     };
-    return quoteRelease(asset, booking, now, (start ?? end) && kept.start < kept.end ? kept : undefined);
+    const isShortening = Boolean(start ?? end) && keptSlot.start < keptSlot.end;
+    return quoteRelease(asset, booking, now, isShortening ? keptSlot : undefined);
   },
 });
 
@@ -88,11 +93,12 @@ export const tariffDifferences = defineField(assetShape, 'tariffDifferences', {
   cost: 1_500,
   waitsFor,
   async answer(viewer, { id, tariffId, basis, ...prices }, models) {
-    const { all } = await assetVisibility(viewer, id, models);
+    const { all: seesEveryUse } = await assetVisibility(viewer, id, models);
     const asset = await loadAsset(id, models);
-    if (!all || asset.status === 'ABSENT') return [];
+    if (!seesEveryUse || asset.status === 'ABSENT') return [];
     const { currency } = asset;
-    const [member, nonMember] = [prices.member, prices.nonMember].map((amount) => ({ amount, currency }));
+    const member = { amount: prices.member, currency };
+    const nonMember = { amount: prices.nonMember, currency };
     const minimumCharge = roundMoney(new Decimal(prices.minimumCharge), currency);
     const terms = { basis, member, nonMember, minimumCharge } as TariffTerms;
     return listBillDifferences(asset, tariffId, terms, models.clock.now());

@@ -14,13 +14,13 @@ export const findAssetTasks: FindTasks = async (search) => {
   const { viewer, models } = search;
   const { entries } = await models.sharedAssets.assets(wholeList);
   const isInReach = await reachOfOffices(viewer, models);
-  const kept = entries.filter(({ id, custodianIds }) => isInReach(id) || custodianIds.includes(viewer.person));
-  return [
-    ...(await findNextSteps(kept, search)),
-    ...(await flatMapAsync(kept, (asset) => findHandOversAndReturns(asset, search))),
-    ...(entries.some(({ id }) => isInReach(id)) ? await findMissingRunCosts(models) : []),
-    ...(await flatMapAsync(kept, (asset) => findDisputedUses(asset, models))),
-  ];
+  const managedAssets = entries.filter(({ id, custodianIds }) => isInReach(id) || custodianIds.includes(viewer.person));
+  const nextSteps = await findNextSteps(managedAssets, search);
+  const handOvers = await flatMapAsync(managedAssets, (asset) => findHandOversAndReturns(asset, search));
+  const isOfficerOfAnAsset = entries.some(({ id }) => isInReach(id));
+  const missingCosts = isOfficerOfAnAsset ? await findMissingRunCosts(models) : [];
+  const disputes = await flatMapAsync(managedAssets, (asset) => findDisputedUses(asset, models));
+  return [...nextSteps, ...handOvers, ...missingCosts, ...disputes];
 };
 
 async function findDisputedUses({ id: assetId }: AssetDocument, models: ReadModels): Promise<PossibleTask[]> {
@@ -36,8 +36,8 @@ async function findMissingRunCosts(models: ReadModels): Promise<PossibleTask[]> 
   const runs = await models.sharedAssets.runsWithoutCost();
   const tasks = await flatMapAsync(runs, async ({ id: runId, assetId, estimatedCost: cost }) => {
     const { entries } = await models.proposals.open(wholeList, assetId);
-    const waits = entries.some(({ data }) => data['runId'] === runId);
-    return waits ? [] : [{ definition: CorrectRunCost, input: { assetId, runId, cost }, subjectId: assetId }];
+    const isCostProposed = entries.some(({ data }) => data['runId'] === runId);
+    return isCostProposed ? [] : [{ definition: CorrectRunCost, input: { assetId, runId, cost }, subjectId: assetId }];
   });
   return uniqBy(tasks, ({ subjectId }) => subjectId);
 }
@@ -64,11 +64,12 @@ async function findHandOversAndReturns(
   { viewer, models }: TaskSearch,
 ): Promise<PossibleTask[]> {
   if (!custodianIds.includes(viewer.person) && !(await viewer.within(assetId)).holds('COORDINATOR')) return [];
-  const only = { asset: assetId, statuses: ['CONFIRMED', 'IN_USE'] } as const;
-  const { entries } = await models.bookings.bookings({ first: searchLimit }, only);
-  const toRecord = entries.filter(
-    ({ isBilledAsBooked, handOver }) => !(handOver ? handOver.isAsBooked : isBilledAsBooked),
-  );
+  const filter = { asset: assetId, statuses: ['CONFIRMED', 'IN_USE'] } as const;
+  const { entries } = await models.bookings.bookings({ first: searchLimit }, filter);
+  const toRecord = entries.filter(({ isBilledAsBooked, handOver }) => {
+    const isUsedAsBooked = handOver ? handOver.isAsBooked : isBilledAsBooked;
+    return !isUsedAsBooked;
+  });
   return toRecord.map(({ id, enterpriseId, status, end, noShowAt }) => ({
     ...(status === 'IN_USE'
       ? { definition: RecordReturn, dueAt: end }

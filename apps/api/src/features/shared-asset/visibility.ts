@@ -27,16 +27,16 @@ type AssetFields = Pick<AssetDocument, 'id' | 'custodianIds' | 'owner' | 'shareC
 type Models = Pick<ReadModels, 'directory' | 'sharedAssets'>;
 
 export async function findVisibility(viewer: Viewer, asset: AssetFields, models: Models): Promise<AssetVisibility> {
-  const all = await managesAsset(viewer, asset);
+  const isManager = await managesAsset(viewer, asset);
   const isOpenToMembers = asset.disclosure === 'OPEN';
   const own = await viewer.ownEnterprises();
   // Roles in the association count here, except those that are limited to other joint actions. For an asset of a
   // consortium, offices in the consortium count as well, such as a seat on its board.
-  const totals = all || isOpenToMembers || (await viewer.within(asset.id)).seesTotals;
+  const seesTotals = isManager || isOpenToMembers || (await viewer.within(asset.id)).seesTotals;
   return {
-    all,
-    names: all || isOpenToMembers,
-    totals: totals || (await ownsAssetOrShare(own, asset, models)),
+    all: isManager,
+    names: isManager || isOpenToMembers,
+    totals: seesTotals || (await ownsAssetOrShare(own, asset, models)),
     own,
   };
 }
