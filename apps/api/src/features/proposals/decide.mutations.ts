@@ -94,11 +94,8 @@ async function decideOnOne(
   if (!proposal) throw unknownId('proposal', 'proposalId');
   const type = await findCommand(work, proposal, verdict);
   const recordedReason = chooseReason(verdict, type, reason);
-  const input = fieldsAcceptedBy(type, {
-    ...proposal.data,
-    identity: hashLogin(work, login),
-    ...(recordedReason !== undefined && { reason: recordedReason }),
-  });
+  const reasonField = recordedReason === undefined ? undefined : { reason: recordedReason };
+  const input = fieldsAcceptedBy(type, { ...proposal.data, identity: hashLogin(work, login), ...reasonField });
   // Whoever confirms a role or a mandate sees the holder's telephone number and e-mail address, and confirms them too.
   const { personId } = proposal;
   const confirmsPerson = personId && (type === ConfirmRole.type || type === ConfirmMandate.type);
