@@ -57,8 +57,8 @@ export const memberStatement = defineField('Query', 'memberStatement', {
   type: connectionType(statementLineShape),
   args: StatementArgs,
   waitsFor: [accounts],
-  async answer(viewer, asked, models): Promise<Connection<StatementLine>> {
-    const args = await withinPermit(viewer, asked);
+  async answer(viewer, requestedArgs, models): Promise<Connection<StatementLine>> {
+    const args = await withinPermit(viewer, requestedArgs);
     const byDate = args.orderBy ? args.orderBy === 'DATE' : args.byDate === true;
     const request = { ...inBook(args), latestFirst: (args.descending ?? args.latestFirst) === true, byDate };
     return connectionOf(await models.accounts.statement(args.partyId, pageRequest(args), request));
@@ -70,8 +70,11 @@ export const trialBalance = defineField('Query', 'trialBalance', {
   type: [ledgerShape],
   args: BookStateArgs,
   waitsFor: [accounts],
-  answer: async (viewer, args, models) =>
-    models.accounts.balances(inBook({ ...(await withinPermit(viewer, args)), periodStartsAt: null })),
+  async answer(viewer, args, models) {
+    const permittedArgs = await withinPermit(viewer, args);
+    // A balance includes all earlier entries, also those from before the period of a permit.
+    return models.accounts.balances(inBook({ ...permittedArgs, periodStartsAt: null }));
+  },
 });
 
 export const balanceSheet = defineField('Query', 'balanceSheet', {
@@ -100,6 +103,8 @@ export const incomeAndCosts = defineField('Query', 'incomeAndCosts', {
   type: [resultShape],
   args: BookPeriodArgs,
   waitsFor: [accounts],
-  answer: async (viewer, args, models) =>
-    sumResultsByAction(await models.accounts.balances(inBook(await withinPermit(viewer, args)))),
+  async answer(viewer, args, models) {
+    const period = inBook(await withinPermit(viewer, args));
+    return sumResultsByAction(await models.accounts.balances(period));
+  },
 });

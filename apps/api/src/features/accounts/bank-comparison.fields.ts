@@ -7,12 +7,12 @@ import { defineField } from '../../core/fields/define-field';
 import { compareList } from './compare-list';
 import { BankRowsArgs } from './bank-list.args';
 
-const day = (says: string) => described(Type.String(), `${says}, such as "2027-01-18".`);
-const amount = described(moneySchema, 'Above zero if money came in, below zero if it went out.');
+const daySchema = (description: string) => described(Type.String(), `${description}, such as "2027-01-18".`);
+const amountSchema = described(moneySchema, 'Above zero if money came in, below zero if it went out.');
 
 const rowShape = defineDocument('UnbookedBankRow', 'A row of a bank statement that the cash book lacks.', {
-  day: day('The day of booking'),
-  amount,
+  day: daySchema('The day of booking'),
+  amount: amountSchema,
   text: described(Type.String(), 'What the statement says about the payer and the purpose.'),
   isWaiting: described(
     Type.Boolean(),
@@ -21,8 +21,8 @@ const rowShape = defineDocument('UnbookedBankRow', 'A row of a bank statement th
 });
 
 const lineShape = defineDocument('UnlistedCashBookLine', 'A line of the cash book that a bank statement lacks.', {
-  day: day('The accounting day'),
-  amount,
+  day: daySchema('The accounting day'),
+  amount: amountSchema,
   itemId: described(idSchema, 'The debt, payment or correction that was posted here.'),
 });
 
@@ -34,8 +34,8 @@ const comparisonShape = defineDocument(
   'A bank statement beside the cash book. `difference` is `onlyInListTotal`, less `onlyInBookTotal`, plus `earlier`.',
   {
     account: described(moneyAccountSchema, 'The account that the statement was compared with.'),
-    firstDay: day('The first day of the statement'),
-    lastDay: day('Its last day'),
+    firstDay: daySchema('The first day of the statement'),
+    lastDay: daySchema('Its last day'),
     listBalance: nullable(moneySchema, 'The closing balance. Null if the statement has none, and none was given.'),
     bookBalance: described(moneySchema, 'The balance of the cash book at the end of the last day.'),
     difference: nullable(moneySchema, '`listBalance` less `bookBalance`. Null without `listBalance`.'),
@@ -61,9 +61,10 @@ export const bankComparison = defineField('Query', 'bankComparison', {
   cost: 2_000,
   waitsFor: [accounts, directory],
   async answer(viewer, args, models) {
-    const compared = await compareList(viewer, args, models);
-    const { list, period, listBalance, bookBalance, difference, recorded, onlyInList, onlyInBook, earlier } = compared;
-    if (!compared.isComparable) return null;
+    const comparison = await compareList(viewer, args, models);
+    const { list, period, listBalance, bookBalance, difference, recorded, onlyInList, onlyInBook, earlier } =
+      comparison;
+    if (!comparison.isComparable) return null;
     const toMoney = (minor: number | undefined) => (minor === undefined ? null : money(minor, list.currency));
 
     return {

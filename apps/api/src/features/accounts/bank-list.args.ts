@@ -20,6 +20,9 @@ const decimalMarkSchema = enumSchema('DecimalMark', 'The decimal mark in a list.
 
 const tooLongMessage = 'must have 20 million characters at most';
 
+/** Base64 makes a file about a third longer. */
+const maxBase64Length = limits.bytes * 1.4;
+
 export class BankListArgs {
   @OptionalArg(
     String,
@@ -29,7 +32,7 @@ export class BankListArgs {
   text?: string | null;
 
   @OptionalArg(String, 'In place of `text`: the bank’s file, which may be a workbook, as Base64.')
-  @MaxLength(limits.bytes * 1.4, { message: 'must be a file of 20 MB at most' })
+  @MaxLength(maxBase64Length, { message: 'must be a file of 20 MB at most' })
   file?: string | null;
 
   @BookArg()

@@ -6,7 +6,7 @@ import { defineField } from '../../core/fields/define-field';
 import { BankListArgs } from './bank-list.args';
 import { readBankList } from './read-bank-list';
 
-const question = defineDocument('BankQuestion', 'A way in which a bank statement can mean several things.', {
+const questionShape = defineDocument('BankQuestion', 'A way in which a bank statement can mean several things.', {
   code: described(Type.String(), 'Its name in `choices.answers`, such as "FEES" or "COLUMN:amount".'),
   options: described(Type.Array(Type.String()), 'The possible answers.'),
   answer: nullable(
@@ -16,14 +16,14 @@ const question = defineDocument('BankQuestion', 'A way in which a bank statement
   example: described(Type.String(), 'What the statement says, such as the text of a row or the headings in question.'),
 });
 
-const shape = defineDocument('BankReading', 'What a person should know before a bank statement is entered.', {
-  questions: described(Type.Array(question), 'Also those that are answered. An answer can lead to a further one.'),
+const readingShape = defineDocument('BankReading', 'What a person should know before a bank statement is entered.', {
+  questions: described(Type.Array(questionShape), 'Also those that are answered. An answer can lead to a further one.'),
   unusedColumns: described(Type.Array(Type.String()), 'The headings of the filled columns that are not read.'),
 });
 
 export const readBankQuestions = defineField('Query', 'bankReading', {
   description: 'The questions about a bank statement, and its columns that are not used. This query enters nothing.',
-  type: shape,
+  type: readingShape,
   args: BankListArgs,
   cost: 1_000,
   waitsFor: [directory],

@@ -1,7 +1,7 @@
 // The API’s query that reads a bank statement and suggests what each payment is for.
 import { Type } from '@sinclair/typebox';
 import { idSchema, paymentDirectionSchema } from '@jointly/domain';
-import { moneySchema, nullable, parseMoney, described, enumSchema } from '@jointly/kernel';
+import { described, enumSchema, moneySchema, nullable, orThrow, parseMoney } from '@jointly/kernel';
 import { accounts, directory, itemShape, defineDocument } from '@jointly/read-models';
 import { textIn, type Reading } from '@jointly/tables';
 import { bank, matchBankRows } from '@jointly/bank-statements';
@@ -14,7 +14,7 @@ import { BankListArgs, BankRowsArgs } from './bank-list.args';
 import { categoryFinder } from './known-for-rows';
 import { itemAt } from './item.queries';
 
-const unreadRow = defineDocument('UnreadBankRow', 'A row of a bank statement that was not read as a payment.', {
+const unreadRowShape = defineDocument('UnreadBankRow', 'A row of a bank statement that was not read as a payment.', {
   row: described(
     Type.Integer(),
     'Where it is in the list, from 1: the row of a table, the line of an MT940 text, or else the number of the message or booking.',
@@ -32,7 +32,7 @@ const unreadRow = defineDocument('UnreadBankRow', 'A row of a bank statement tha
   ),
 });
 
-const bankRow = defineDocument('BankRow', 'A line of a bank statement, and the items that it may pay.', {
+const bankRowShape = defineDocument('BankRow', 'A line of a bank statement, and the items that it may pay.', {
   day: described(Type.String(), 'The booking date, such as "2027-01-18".'),
   amount: described(moneySchema, 'The amount, in the currency of the list or, if there is none, of the association.'),
   direction: described(paymentDirectionSchema, 'The direction of the money.'),
@@ -69,68 +69,89 @@ const bankRow = defineDocument('BankRow', 'A line of a bank statement, and the i
     idSchema,
     'For ENTERED: the entry or the opening balance that records it. Otherwise an entry with the same party, amount and day.',
   ),
-  notRead: described(Type.Array(unreadRow), 'The rows that were not read. They are listed in the first entry only.'),
+  notRead: described(
+    Type.Array(unreadRowShape),
+    'The rows that were not read. They are listed in the first entry only.',
+  ),
 });
 
-/** The rows that are no balances or totals and yet give no payment, and the tables that were not read. */
+/** The reader's remarks that the API has a reason for. All other remarks are reported as NO_AMOUNT. */
+const distinctReasons = ['NO_DAY', 'NOT_COMPLETED', 'UNKNOWN_STATUS'];
+
+/** These notes are about the layout of a list, and cast no doubt on its payments. */
+const harmlessNotes = ['TITLE', 'ROWS_ABOVE', 'UNUSED_COLUMNS'];
+const maxNotes = 20;
+
+/** Lists the rows and tables that could not be read. Balances and totals are no payments, so they are not listed. */
 function listUnread({ rows, notes }: Pick<Reading<unknown>, 'rows' | 'notes'>) {
-  const reasonFor = (code: string) =>
-    ['NO_DAY', 'NOT_COMPLETED', 'UNKNOWN_STATUS'].includes(code) ? code : 'NO_AMOUNT';
-  const unread = rows.flatMap(({ place, value, cells, remarks: [remark] }) => {
+  const unreadRows = rows.flatMap(({ place, value, cells, remarks: [remark] }) => {
     if (value || !remark || remark.code === 'NO_PAYMENT') return [];
-    return { row: Number(place.split('!').at(-1)), text: textIn(cells.join(' ')), reason: reasonFor(remark.code) };
+    // In a workbook, the name of the sheet and a "!" come before the number of the row.
+    const row = Number(place.split('!').at(-1));
+    const reason = distinctReasons.includes(remark.code) ? remark.code : 'NO_AMOUNT';
+    return { row, text: textIn(cells.join(' ')), reason };
   });
-  const tables = notes.filter(({ code }) => code === 'OTHER_TABLE');
-  return [
-    ...unread,
-    ...tables.map(({ values }) => ({ row: values['row'], text: 'A table with other columns', reason: 'NO_AMOUNT' })),
-  ];
+  const unreadTables = notes
+    .filter(({ code }) => code === 'OTHER_TABLE')
+    .map(({ values }) => ({ row: values['row'], text: 'A table with other columns', reason: 'NO_AMOUNT' }));
+  return [...unreadRows, ...unreadTables];
 }
+
+/** A row of the statement, or a line of the book. */
+interface Movement {
+  readonly partyIds: readonly string[];
+  readonly day: string;
+  readonly minor: number;
+}
+
+/** A row and a line look alike if they have the same party, day and amount. */
+const toLookalikeKey = ({ partyIds, day, minor }: Movement): string => `${partyIds[0]} ${day} ${minor}`;
 
 export const readBankRows = defineField('Query', 'bankRows', {
   description: 'Suggests what each payment on a bank statement is for. This query enters nothing.',
-  type: [bankRow],
+  type: [bankRowShape],
   args: BankRowsArgs,
   cost: 1_000,
   waitsFor: [accounts, directory],
   async answer(viewer, args, models): Promise<object[]> {
     const { list, payments, rows, lines, entries, known, items, recorded } = await compareList(viewer, args, models);
     const unread = listUnread(list);
-    const notes = list.notes
-      .filter(({ code }) => !['TITLE', 'ROWS_ABOVE', 'UNUSED_COLUMNS'].includes(code))
-      .slice(0, 20);
-    if (rows.length === 0 && unread.length > 0)
+    const notes = list.notes.filter(({ code }) => !harmlessNotes.includes(code)).slice(0, maxNotes);
+    const [firstUnread] = unread;
+    if (rows.length === 0 && firstUnread)
       throw badInput(
-        `No row of the list can be read. The first one says: ${unread[0]!.text.slice(0, 200)}`,
-        unread[0]!.reason === 'UNKNOWN_STATUS' ? { reason: 'UNKNOWN_STATUS' } : {},
+        `No row of the list can be read. The first one says: ${firstUnread.text.slice(0, 200)}`,
+        firstUnread.reason === 'UNKNOWN_STATUS' ? { reason: 'UNKNOWN_STATUS' } : {},
       );
 
-    const keyOf = ({ partyIds, day, minor }: (typeof rows | typeof lines)[number]) => `${partyIds[0]} ${day} ${minor}`;
-    const alike = new Map(lines.flatMap((line) => (line.partyIds[0] ? [[keyOf(line), line]] : [])));
+    const linesWithParty = lines.filter(({ partyIds }) => partyIds[0]);
+    const lookalikes = new Map(linesWithParty.map((line) => [toLookalikeKey(line), line]));
     const findCategory = categoryFinder(entries, models);
     const itemAsOfNow = itemAt(models.clock.now());
-    return matchBankRows(payments, known, (index) => recorded.has(rows[index]!)).map(
-      ({ certainty, itemIds, partyId = null }, index) => {
-        const row = rows[index]!;
-        const { day, direction, text, reference } = row;
-        return {
-          day,
-          direction,
-          text,
-          isMessage: list.summary?.isOfMessages ?? false,
-          isFee: row.isFee ?? false,
-          doubts: [...row.remarks, ...notes].map(({ code }) => code),
-          certainty,
-          partyId,
-          categoryAccount: findCategory(row),
-          amount: parseMoney(row.amount, row.currency ?? list.currency),
-          reference,
-          repeatsId: (recorded.get(row) ?? alike.get(keyOf(row)))?.itemId ?? null,
-          items: itemIds.map((id) => itemAsOfNow(items.get(id)!)),
-          notRead: index === 0 ? unread : [],
-        };
-      },
-    );
+    // `payments`, `rows` and `matches` have the same order.
+    const requireRow = (index: number) => orThrow(rows[index], 'the row of a payment');
+    const matches = matchBankRows(payments, known, (index) => recorded.has(requireRow(index)));
+    return matches.map(({ certainty, itemIds, partyId = null }, index) => {
+      const row = requireRow(index);
+      const repeatedLine = recorded.get(row) ?? lookalikes.get(toLookalikeKey(row));
+      const { day, direction, text, reference } = row;
+      return {
+        day,
+        direction,
+        text,
+        isMessage: list.summary?.isOfMessages ?? false,
+        isFee: row.isFee ?? false,
+        doubts: [...row.remarks, ...notes].map(({ code }) => code),
+        certainty,
+        partyId,
+        categoryAccount: findCategory(row),
+        amount: parseMoney(row.amount, row.currency ?? list.currency),
+        reference,
+        repeatsId: repeatedLine?.itemId ?? null,
+        items: itemIds.map((id) => itemAsOfNow(orThrow(items.get(id), 'the open item that a row matches'))),
+        notRead: index === 0 ? unread : [],
+      };
+    });
   },
 });
 

@@ -1,6 +1,6 @@
 // The API’s queries for the cash book.
 import { ArgsType, PickType } from '@nestjs/graphql';
-import { described, ifSet, money, moneySchema } from '@jointly/kernel';
+import { described, ifSet, money, moneySchema, orThrow } from '@jointly/kernel';
 import {
   accounts,
   defineDocument,
@@ -65,7 +65,7 @@ export const cashBookTotals = defineField('Query', 'cashBookTotals', {
   cost: 200,
   waitsFor: [accounts, directory],
   async answer(viewer, args, models) {
-    const { currency } = (await models.directory.association())!;
+    const { currency } = orThrow(await models.directory.association(), 'the association');
     const totals = await models.accounts.cashBookTotals(await toRequest(viewer, args));
     return mapValues(totals, (minor) => money(minor, currency));
   },

@@ -3,12 +3,12 @@ import { Temporal } from 'temporal-polyfill';
 import { compare, partyFinderAmong, referenceOf } from '@jointly/bank-statements';
 import { associationBook } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { instant, parseMoney } from '@jointly/kernel';
+import { instant, orThrow, parseMoney, type Instant } from '@jointly/kernel';
 import type { Viewer } from '../../core/rights/viewer';
 import type { BankRowsArgs } from './bank-list.args';
 import { inBook } from './book.args';
 import { readKnownForRows } from './known-for-rows';
-import { readBankList, requirePayments } from './read-bank-list';
+import { readBankList, requirePayments, type BankList } from './read-bank-list';
 import { parseAmount, toEntry, type MovingItem } from './doubts';
 
 /**
@@ -19,67 +19,108 @@ const rememberedDays = 400;
 
 /** Leaves out the entries that were reversed with their own date, and those reversals. No bank ever saw them. */
 function withoutMistakes(items: readonly MovingItem[]): MovingItem[] {
-  const dates = new Map(items.map(({ id, belongsAt, datedAt, undoesId }) => [id, undoesId ?? belongsAt ?? datedAt]));
-  const reversals = items.filter(
-    ({ status, undoesId, belongsAt, datedAt, amount }) =>
-      status === 'POSTED' && amount.minor > 0 && dates.get(undoesId!) === (belongsAt ?? datedAt),
-  );
-  const ids = new Set(reversals.flatMap(({ id, undoesId }) => [id, undoesId]));
-  return items.filter(({ id }) => !ids.has(id));
+  const ownDate = ({ belongsAt, datedAt }: MovingItem) => belongsAt ?? datedAt;
+  // The reversal of a reversal restores an entry, so only original entries can be mistakes.
+  const originals = items.filter(({ undoesId }) => !undoesId);
+  const originalDates = new Map(originals.map((item) => [item.id, ownDate(item)]));
+  const mistakeIds = new Set<string>();
+  for (const item of items) {
+    const { id, undoesId, status, amount } = item;
+    if (!undoesId || status !== 'POSTED' || amount.minor <= 0) continue;
+    if (originalDates.get(undoesId) === ownDate(item)) mistakeIds.add(id).add(undoesId);
+  }
+  return items.filter(({ id }) => !mistakeIds.has(id));
 }
 
-/** @throws Fault FORBIDDEN, BAD_USER_INPUT */
-export async function compareList(viewer: Viewer, args: BankRowsArgs, models: ReadModels) {
-  const list = await readBankList(viewer, args, models);
-  const { currency, timeZone, summary: { closing, isOfMessages } = {} } = list;
-  const payments = requirePayments(list);
-  const where = inBook(args);
-  const startOf = (day: string, days: number) =>
-    instant(Temporal.PlainDate.from(day).add({ days }).toZonedDateTime(timeZone).epochMilliseconds);
+/** The first moment of the day that is `days` after `day`. */
+const startOfDayAfter = (day: string, days: number, timeZone: string): Instant =>
+  instant(Temporal.PlainDate.from(day).add({ days }).toZonedDateTime(timeZone).epochMilliseconds);
+
+type Payment = ReturnType<typeof requirePayments>[number];
+
+/** Finds the account and the days that a list covers, and the closing balance that it states. */
+function findCoverage(list: BankList, payments: readonly Payment[], args: BankRowsArgs, { clock }: ReadModels) {
+  const { closing, isOfMessages } = list.summary ?? {};
   const days = payments.map(({ day }) => day).sort();
-  const [firstDay = models.clock.now().slice(0, 10), lastRowDay = firstDay] = [days[0], days.at(-1)];
+  const firstDay = days[0] ?? clock.now().slice(0, 'YYYY-MM-DD'.length);
+  const lastRowDay = days.at(-1) ?? firstDay;
   // A balance from before the last row is not the closing one.
-  const stated = !args.closingBalance && closing && closing.day >= lastRowDay ? closing : undefined;
+  const statedBalance = !args.closingBalance && closing && closing.day >= lastRowDay ? closing : undefined;
   const period = {
     account: args.account ?? (isOfMessages ? 'MOBILE' : 'BANK'),
     firstDay,
-    lastDay: stated?.day ?? lastRowDay,
+    lastDay: statedBalance?.day ?? lastRowDay,
   };
+  return { period, statedBalance };
+}
+
+/** The amount of a row in minor units, below zero if money went out. */
+function parseSignedAmount(row: Payment, bookCurrency: string): number {
+  // Only a row in another currency names one. No entry has an amount of zero, so such a row is paired with none.
+  if (row.currency) return 0;
+  const { minor } = parseMoney(row.amount, bookCurrency);
+  return row.direction === 'IN' ? minor : -minor;
+}
+
+/** The part of the book that a list is compared with. */
+interface ComparedAccount {
+  /** "bank", "cash" or "mobile". */
+  readonly account: string;
+  /** The end of the list's last day. */
+  readonly datedUntil: Instant;
+}
+
+/** Gives an entry of the book the form in which it is compared with the rows. */
+function toBookLine(item: MovingItem, { account, datedUntil }: ComparedAccount, models: ReadModels) {
+  const { id: itemId, day, moved, status, kind, reference, reason } = item;
+  const isInAccount = account in moved;
+  return {
+    itemId,
+    day,
+    minor: moved[account] ?? orThrow(Object.values(moved)[0], 'the money that an entry moved'),
+    reference: models.name(reference ?? reason) ?? '',
+    isExact: !isInAccount,
+    isCounted: isInAccount && status === 'POSTED' && item.datedAt < datedUntil,
+    isFromList: kind !== 'TRANSFER' && toEntry(item, models).isFromList,
+    isOpening: isInAccount && kind === 'OPENING' && item.amount.minor > 0,
+  };
+}
+
+/**
+ * Pairs the `rows` of the bank's list with the `lines` of the book, and compares their closing balances.
+ * @throws Fault FORBIDDEN, BAD_USER_INPUT
+ */
+export async function compareList(viewer: Viewer, args: BankRowsArgs, models: ReadModels) {
+  const list = await readBankList(viewer, args, models);
+  const payments = requirePayments(list);
+  const bookFilter = inBook(args);
+  const { book } = bookFilter;
+  const { period, statedBalance } = findCoverage(list, payments, args, models);
   const account = period.account.toLowerCase();
-  const datedUntil = startOf(period.lastDay, 1);
-  const entries = withoutMistakes(await models.accounts.movements(startOf(firstDay, -rememberedDays), where.book));
-  const { known, items } = await readKnownForRows(models, payments, entries, where.book);
+  const datedUntil = startOfDayAfter(period.lastDay, 1, list.timeZone);
+  const rememberedSince = startOfDayAfter(period.firstDay, -rememberedDays, list.timeZone);
+
+  const entries = withoutMistakes(await models.accounts.movements(rememberedSince, book));
+  const { known, items } = await readKnownForRows(models, payments, entries, book);
   const findParties = partyFinderAmong(known);
-  const withoutBook = (ids: string[]) => ids.filter((id) => id !== (where.book ?? associationBook));
-  // No entry has an amount of zero, so a row in another currency is paired with none.
+  const withoutBook = (partyIds: string[]) => partyIds.filter((id) => id !== (book ?? associationBook));
   const rows = payments.map((row) => ({
     ...row,
     reference: referenceOf(row),
-    minor: row.currency ? 0 : parseMoney(row.amount, currency).minor * (row.direction === 'IN' ? 1 : -1),
+    minor: parseSignedAmount(row, list.currency),
     partyIds: row.isFee ? [] : withoutBook(findParties(row.text)),
   }));
-  const lines = entries.map((item) => {
-    const { id: itemId, day, moved, status, kind, reference, reason } = item;
-    const isHere = account in moved;
-    return {
-      itemId,
-      day,
-      minor: moved[account] ?? Object.values(moved)[0]!,
-      reference: models.name(reference ?? reason) ?? '',
-      partyIds: withoutBook([item.partyId]),
-      isExact: !isHere,
-      isCounted: isHere && status === 'POSTED' && item.datedAt < datedUntil,
-      isFromList: kind !== 'TRANSFER' && toEntry(item, models).isFromList,
-      isOpening: isHere && kind === 'OPENING' && item.amount.minor > 0,
-    };
-  });
-  const balances = await models.accounts.balances({ ...where, datedUntil });
-  const bookBalance = balances.find((one) => one.account === account)?.balance.minor ?? 0;
+  const lines = entries.map((item) => ({
+    ...toBookLine(item, { account, datedUntil }, models),
+    partyIds: withoutBook([item.partyId]),
+  }));
+
+  const ledgers = await models.accounts.balances({ ...bookFilter, datedUntil });
+  const bookBalance = ledgers.find((ledger) => ledger.account === account)?.balance.minor ?? 0;
   const isComparable = payments.length > 0 && !payments.some((row) => row.currency);
-  const balance = isComparable && (args.closingBalance ?? stated?.amount);
-  const listBalance = balance ? parseAmount(balance, list, 'closingBalance').minor : undefined;
+  const closingBalance = isComparable ? (args.closingBalance ?? statedBalance?.amount) : undefined;
+  const listBalance = closingBalance ? parseAmount(closingBalance, list, 'closingBalance').minor : undefined;
   const difference = listBalance === undefined ? undefined : listBalance - bookBalance;
-  const compared = compare(rows, lines, period, difference);
   return {
     list,
     payments,
@@ -93,6 +134,6 @@ export async function compareList(viewer: Viewer, args: BankRowsArgs, models: Re
     listBalance,
     bookBalance,
     difference,
-    ...compared,
+    ...compare(rows, lines, period, difference),
   };
 }

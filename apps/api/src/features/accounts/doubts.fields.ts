@@ -70,9 +70,10 @@ export const entryDoubts = defineField('Query', 'entryDoubts', {
     await requireBookkeeper(viewer, args.book);
     const amount = parseAmount(args.amount, await requireAssociation(models), 'amount');
     const minor = args.direction === 'IN' ? amount.minor : -amount.minor;
-    const [wrong] = args.replacesId ? await itemsShownTo(viewer, [args.replacesId], models) : [];
-    const replacesId = wrong?.id;
-    const moved = args.isUnpaid ? {} : { [args.through?.toLowerCase() ?? 'bank']: minor };
+    const [replacedItem] = args.replacesId ? await itemsShownTo(viewer, [args.replacesId], models) : [];
+    const replacesId = replacedItem?.id;
+    const moneyAccount = args.through?.toLowerCase() ?? 'bank';
+    const moved = args.isUnpaid ? {} : { [moneyAccount]: minor };
     return findDoubts({ ...args, ...amount, replacesId, bookId: toStoredBook(args.book), minor, moved }, models);
   },
 });

@@ -14,6 +14,7 @@ export interface Entry extends Pick<MovingItem, 'partyId' | 'bookId' | 'moved'> 
   /** Above zero if the money comes in, now or when it is paid. */
   readonly minor: number;
   readonly categoryAccount?: string | null;
+  /** The number of the event that entered it. */
   readonly since?: number;
   /** Only payments, income and expenses have one. */
   readonly day?: string | null;
@@ -36,10 +37,17 @@ export function parseAmount(text: string, { currency }: { readonly currency: str
 
 const isUnpaid = ({ moved }: Pick<Entry, 'moved'>): boolean => isEmptyObject(moved);
 
+/** Money comes in if a party has paid, or if a party still owes something. */
+function toSignedMinor(item: Pick<MovingItem, 'moved' | 'inFavourOf' | 'amount'>): number {
+  const isInFavourOfParty = item.inFavourOf === 'PARTY';
+  const comesIn = isUnpaid(item) ? !isInFavourOfParty : isInFavourOfParty;
+  return comesIn ? item.amount.minor : -item.amount.minor;
+}
+
 export const toEntry = ({ evidence, ...item }: MovingItem, models: ReadModels) => ({
   ...item,
   currency: item.amount.currency,
-  minor: (item.inFavourOf === 'PARTY') === isUnpaid(item) ? -item.amount.minor : item.amount.minor,
+  minor: toSignedMinor(item),
   day: item.paidAt || isUnpaid(item) ? item.day : null,
   reference: models.name(item.reference),
   paper: evidence?.sha256,
@@ -47,36 +55,52 @@ export const toEntry = ({ evidence, ...item }: MovingItem, models: ReadModels) =
 });
 
 /**
- * For entries with the same party and amount. A list is the paper of many payments, and a standing order has the same
- * text each month, so two rows of lists are the same only if both their day and their text are.
+ * Whether two entries with the same party and amount look like the same payment. A bank's list is the paper of many
+ * payments, and a standing order has the same text each month. So two rows of lists need the same day and text.
  */
-export function isRepeat(one: Partial<Entry>, other: Partial<Entry>): boolean {
-  const words = wordsOf(one.reference ?? '');
-  const sameDay = one.day === other.day;
-  const sameWords = words !== '' && words === wordsOf(other.reference ?? '');
-  if (one.isFromList && other.isFromList) return sameDay && sameWords;
-  return sameDay || sameWords || (Boolean(one.paper) && one.paper === other.paper);
+export function isRepeat(entry: Partial<Entry>, earlier: Partial<Entry>): boolean {
+  const words = wordsOf(entry.reference ?? '');
+  const sameDay = entry.day === earlier.day;
+  const sameWords = words !== '' && words === wordsOf(earlier.reference ?? '');
+  if (entry.isFromList && earlier.isFromList) return sameDay && sameWords;
+  const samePaper = Boolean(entry.paper) && entry.paper === earlier.paper;
+  return sameDay || sameWords || samePaper;
 }
 
-/** It counts what is approved, and what was entered earlier and waits. So of two equal entries only one is doubted. */
+/** Whether `entry` may record the same money as `item`. */
+function mayRepeat(entry: Entry, item: MovingItem, models: ReadModels): boolean {
+  // Money with the amount and the category of an unpaid bill may be its payment, whatever its day.
+  if (isUnpaid(item) && !isUnpaid(entry)) return true;
+  return isRepeat(entry, toEntry(item, models));
+}
+
+/** If the replaced entry looked like `item` too, the person was warned about that when they entered it. */
+function wasDoubtedBefore(item: MovingItem, replaced: MovingItem | undefined, models: ReadModels): boolean {
+  if (replaced?.partyId !== item.partyId || replaced.amount.minor !== item.amount.minor) return false;
+  return isRepeat(toEntry(replaced, models), toEntry(item, models));
+}
+
+/** These accounts can't be overdrawn, unlike the one at the bank. */
+const tills = ['cash', 'mobile'];
+
+/**
+ * Compares an entry with those that are approved, and with those that were entered earlier and still wait. So of two
+ * equal entries, only the later one is doubted.
+ */
 export async function findDoubts(entry: Entry, models: ReadModels) {
   const { moved, day, categoryAccount, replacesId, undoesId = null } = entry;
   const { accounts } = models;
   const payments = day ? await accounts.paymentsLike(entry) : [];
   const bills = day && categoryAccount ? await accounts.billsLike(entry, categoryAccount) : [];
-  // Money with the amount and the category of an unpaid bill may be its payment, whatever its day.
-  const isAlike = (item: MovingItem) => (isUnpaid(item) && !isUnpaid(entry)) || isRepeat(entry, toEntry(item, models));
-  const [wrong] = (replacesId ? await accounts.itemsById([replacesId]) : []) as MovingItem[];
-  // What the wrong entry was like was asked about when that was entered.
-  const wasAsked = (item: MovingItem) =>
-    wrong?.partyId === item.partyId &&
-    wrong.amount.minor === item.amount.minor &&
-    isRepeat(toEntry(wrong, models), toEntry(item, models));
-  const repeated = [...payments, ...bills].find((item) => item.id !== replacesId && isAlike(item) && !wasAsked(item));
-  // A bank account can be overdrawn. A correction gives back what it replaces.
-  const changeOf = (name: string) => (moved[name] ?? 0) - (wrong?.moved?.[name] ?? 0);
-  const till = ['cash', 'mobile'].find((name) => changeOf(name) < 0);
-  const left = till ? (await accounts.heldBefore(entry, till)) + changeOf(till) : 0;
-  const missing = left < 0 ? money(-left, entry.currency) : null;
+  const [replaced] = (replacesId ? await accounts.itemsById([replacesId]) : []) as MovingItem[];
+  const repeated = [...payments, ...bills].find(
+    (item) => item.id !== replacesId && mayRepeat(entry, item, models) && !wasDoubtedBefore(item, replaced, models),
+  );
+
+  // A correction gives back the money of the entry that it replaces.
+  const calculateChange = (account: string) => (moved[account] ?? 0) - (replaced?.moved?.[account] ?? 0);
+  const payingTill = tills.find((account) => calculateChange(account) < 0);
+  const balanceAfter = payingTill ? (await accounts.heldBefore(entry, payingTill)) + calculateChange(payingTill) : 0;
+  const missing = balanceAfter < 0 ? money(-balanceAfter, entry.currency) : null;
   return { repeatsId: repeated?.id ?? null, missing, replacesId: replacesId ?? undoesId };
 }

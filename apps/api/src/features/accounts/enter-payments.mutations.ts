@@ -1,3 +1,4 @@
+// The mutation that enters a list of payments, such as the rows of a bank statement. Each row becomes one command.
 import { Type } from '@sinclair/typebox';
 import { Value } from '@sinclair/typebox/value';
 import { omit } from 'es-toolkit';
@@ -20,11 +21,12 @@ import {
   type Evidence,
 } from '@jointly/domain';
 import {
-  ifSet,
-  named,
   described,
+  ifSet,
   inputRefusal,
+  named,
   optional,
+  orThrow,
   type AnyCommandDefinition,
   type JsonObject,
 } from '@jointly/kernel';
@@ -48,7 +50,7 @@ import { partyOfBill } from './party-of-bill.queries';
 /** The server finds the counterpart of a payment, and the party of the one that it corrects. */
 const paymentFields = omit(EnterPayment.input.properties, ['counterpart', 'formerParty']);
 
-const payment = named(
+const paymentSchema = named(
   'Payment',
   'A payment, such as a row of the bank’s statement.',
   objectSchema({
@@ -58,7 +60,7 @@ const payment = named(
       'Enters it in this category as `enterIncomeOrExpense` does, as a refund if it goes the other way. The party must be BOOK.',
     ),
     transferWith: optional(
-      EnterTransfer.input.properties['to']!,
+      orThrow(EnterTransfer.input.properties['to'], 'the field `to` of EnterTransfer'),
       'Enters it as `enterTransfer` does, between `through` and this account, such as CASH for cash paid into the bank.',
     ),
     incomeCategory: optional(
@@ -72,6 +74,10 @@ const payment = named(
   }),
 );
 
+/**
+ * Enters the payment of a party. A payment between two books gets a counterpart in the other book. If the other book
+ * entered it first, its counterpart already waits in this one, and is rejected so that the money counts once.
+ */
 const enterPayment: MutationHandler = async (work, data) => {
   const paid = data as JsonObject & Paid;
   // The command refuses what is no id of a book, and names the field.
@@ -85,21 +91,31 @@ const enterPayment: MutationHandler = async (work, data) => {
   })(work, data);
 };
 
-/** A row with a category is the book's own income or expense. The bank's text says what it was for, also in a transfer. */
+/** Enters a row as a party's payment, as a transfer or, if it has a category, as the book's own income or expense. */
 const enterRow: MutationHandler = (work, { incomeCategory, expenseCategory, transferWith, ...data }) => {
   const { party, direction, ...entry } = data;
-  const { account, reference: reason, paidAt: datedAt, through = 'BANK', ...rest } = entry;
+  const { account, reference, paidAt: datedAt, through = 'BANK', ...transferFields } = entry;
+  const isPaymentOfParty = !(incomeCategory ?? expenseCategory ?? account ?? transferWith);
+  if (isPaymentOfParty) return enterPayment(work, data);
+
   const isIn = direction === 'IN';
-  if (!(incomeCategory ?? expenseCategory ?? account ?? transferWith)) return enterPayment(work, data);
-  if (isIn ? expenseCategory : incomeCategory)
+  const contradictingCategory = isIn ? expenseCategory : incomeCategory;
+  if (contradictingCategory)
     throw new MalformedCommand([inputRefusal('direction', 'must be IN for income, and OUT for an expense')]);
   if ((party as JsonObject)['kind'] !== 'BOOK')
     throw new MalformedCommand([inputRefusal('party', 'must be BOOK for income, an expense or a transfer')]);
-  const send = (command: AnyCommandDefinition, fields: object) => work.send(command, { ...fields, reason: reason! });
-  const [from, to] = isIn ? [transferWith, through] : [through, transferWith];
-  if (transferWith) return send(EnterTransfer, { ...rest, from, to, datedAt });
-  if (account)
-    return send(EnterIncomeOrExpense, { ...entry, isRefund: (account as string).startsWith('expense') === isIn });
+
+  // The bank's text says what the money was for, so it serves as the reason.
+  const send = (command: AnyCommandDefinition, fields: object) =>
+    work.send(command, { ...fields, reason: orThrow(reference, 'the reference of a payment') });
+  if (transferWith) {
+    const route = isIn ? { from: transferWith, to: through } : { from: through, to: transferWith };
+    return send(EnterTransfer, { ...transferFields, ...route, datedAt });
+  }
+  if (account) {
+    const isExpense = (account as string).startsWith('expense');
+    return send(EnterIncomeOrExpense, { ...entry, isRefund: isExpense ? isIn : !isIn });
+  }
   return send(isIn ? EnterIncome : EnterExpense, { ...entry, category: incomeCategory ?? expenseCategory });
 };
 
@@ -124,7 +140,7 @@ const description =
   'A treasurer or coordinator enters payments that were received, such as those of a bank statement, or orders payments. Each counts once another person confirms it. Payments that `userErrors` does not name were entered.';
 
 const input = Type.Object({
-  payments: described(nonEmptyListSchema(payment, 50), 'The payments, 50 at most.'),
+  payments: described(nonEmptyListSchema(paymentSchema, 50), 'The payments, 50 at most.'),
   evidence: optional(
     evidenceSchema,
     'The evidence of all payments that name none, such as the photo of a cash sheet. Members can’t open it.',
@@ -135,7 +151,7 @@ const input = Type.Object({
   ),
   bankFile: optional(Type.String({ minLength: 1 }), 'In place of `bankList`: the bank’s file, as Base64.'),
   choices: optional(listChoicesSchema, 'The choices with which `bankRows` read the list. Corrected cells are ignored.'),
-  leftOutRows: EnterPayment.input.properties['leftOutRows']!,
+  leftOutRows: orThrow(EnterPayment.input.properties['leftOutRows'], 'the field `leftOutRows` of EnterPayment'),
 });
 
 export const enterPayments = defineMutation(
@@ -143,21 +159,19 @@ export const enterPayments = defineMutation(
   {
     cost: 2_000,
     inject: [EvidenceFiles],
-    async resolve({ idempotencyKey, payments, leftOutRows, ...ofAll }: Input, request, papers): Promise<Answer> {
-      const evidence = await storeCommonEvidence(ofAll, request, papers);
-      const { bankFile: file = null, bankList = null, choices } = ofAll;
-      const bankRows = {
-        file,
-        text: file ? null : bankList,
-        book: payments[0]?.book ?? null,
-        choices: { ...choices, cells: [] },
+    async resolve({ idempotencyKey, payments, leftOutRows, ...sources }: Input, request, papers): Promise<Answer> {
+      const evidence = await storeCommonEvidence(sources, request, papers);
+      // A bank's list is evidence only of the payments that it has. The photo of a cash sheet serves all payments.
+      const isBankList = evidence && !sources.evidence;
+      const isListed = isBankList ? await request.ask(areListed, toListQuery(sources, payments)) : undefined;
+      const getsCommonEvidence = (payment: PaymentInput, index: number) => {
+        if (payment.evidence) return false;
+        return !isListed || (isListed[index] && !payment.correctedFrom);
       };
-      // Undefined for the photo of a sheet, which serves all payments.
-      const listed = evidence && !ofAll.evidence ? await request.ask(areListed, { ...bankRows, payments }) : undefined;
-      const items = payments.map((one, at) => ({
-        ...one,
-        ...(evidence && !one.evidence && (!listed || (listed[at] && !one.correctedFrom)) && { evidence }),
-        // Each payment names them, since any one can be refused, or be hidden from the person who approves the others.
+      const items = payments.map((payment, index) => ({
+        ...payment,
+        ...(evidence && getsCommonEvidence(payment, index) && { evidence }),
+        // Each payment names the left-out rows, since any payment can be refused, or be hidden from an approver.
         ...(leftOutRows && { leftOutRows }),
       }));
       // Payments of one party are entered in their order, the others at the same time.
@@ -171,7 +185,7 @@ export const enterPayments = defineMutation(
       };
       // `path` is the payment's place in the input, such as "payments.3", which errors name.
       const enterOne = (item: PaymentInput, itemEnvelope: Envelope, path: string): Promise<Answer> =>
-        request.run(itemEnvelope, domainData(payment, item), enterRow, {
+        request.run(itemEnvelope, domainData(paymentSchema, item), enterRow, {
           created: newItemId,
           within: path,
         });
@@ -182,13 +196,25 @@ export const enterPayments = defineMutation(
   },
 );
 
+type EvidenceSources = Pick<Input, 'evidence' | 'bankList' | 'bankFile' | 'choices'>;
+
+/** Builds the arguments of `areListed`. Corrected cells are left out, because the stored list does not have them. */
+function toListQuery(sources: EvidenceSources, payments: readonly PaymentInput[]) {
+  const { bankFile: file = null, bankList = null, choices } = sources;
+  const book = payments[0]?.book ?? null;
+  return { file, text: file ? null : bankList, book, choices: { ...choices, cells: [] }, payments };
+}
+
 /** A text is shown as UTF-8, whatever encoding it came in. */
 const readableFile = (bytes: Buffer, choices: ListChoices) =>
   isWorkbook(bytes) ? bytes : decodeText(bytes, encodingIn(choices));
 
-/** It shows what many members paid, so it is marked as a list. Whoever may upload a paper may store one. */
+/**
+ * Returns the evidence that all payments share, and stores the bank's list if that is the evidence. It shows what many
+ * members paid, so it is marked as a list, which members can't open. Whoever may upload a paper may store one.
+ */
 async function storeCommonEvidence(
-  { evidence, bankList, bankFile, choices }: Pick<Input, 'evidence' | 'bankList' | 'bankFile' | 'choices'>,
+  { evidence, bankList, bankFile, choices }: EvidenceSources,
   { ask, context }: FieldRequest,
   papers: EvidenceFiles,
 ) {

@@ -17,10 +17,13 @@ const partiesOfReplaced = defineQuery({
   waitsFor: [accounts],
   latest: true,
   async answer(viewer, { replaces }: { readonly replaces: string }, models) {
-    const [wrong] = await models.accounts.itemsById([replaces]);
-    if (!wrong || !(await keepsBook(viewer, wrong.bookId))) return null;
-    const [correction] = wrong.correctionId ? await models.accounts.itemsById([wrong.correctionId]) : [];
-    return { formerId: wrong.partyId, waitingForId: correction?.status === 'ENTERED' ? correction.partyId : undefined };
+    const [replaced] = await models.accounts.itemsById([replaces]);
+    if (!replaced || !(await keepsBook(viewer, replaced.bookId))) return null;
+    const [correction] = replaced.correctionId ? await models.accounts.itemsById([replaced.correctionId]) : [];
+    return {
+      formerId: replaced.partyId,
+      waitingForId: correction?.status === 'ENTERED' ? correction.partyId : undefined,
+    };
   },
 });
 
@@ -30,11 +33,13 @@ const partiesOfReplaced = defineQuery({
  */
 export async function withFormerParty(work: MutationContext, payment: JsonObject, partyId: string) {
   const { replaces } = payment;
-  const found = typeof replaces === 'string' && (await work.ask(partiesOfReplaced, { replaces }));
-  if (!found) return payment;
-  const { formerId, waitingForId } = found;
+  const parties = typeof replaces === 'string' && (await work.ask(partiesOfReplaced, { replaces }));
+  if (!parties) return payment;
+  const { formerId, waitingForId } = parties;
   const completed = { ...payment, ...ifSet({ formerParty: formerId === partyId ? undefined : toParty(formerId) }) };
-  const isContested = waitingForId !== undefined && (waitingForId !== formerId || partyId !== formerId);
+  const staysOnOneAccount = waitingForId === formerId && partyId === formerId;
+  const isContested = waitingForId !== undefined && !staysOnOneAccount;
+  // A retry finds its own correction waiting, and must not be refused for that.
   if (isContested && !(await isRepeat(work, EnterPayment, completed)))
     throw new MalformedCommand([refusal('CORRECTION_WAITS')]);
   return completed;

@@ -91,34 +91,37 @@ export const accountItems = defineField('Query', 'accountItems', {
   type: connectionType(itemShape),
   args: ItemsArgs,
   waitsFor: [accounts],
-  async answer(viewer, asked, models): Promise<Connection<Item>> {
+  async answer(viewer, requestedArgs, models): Promise<Connection<Item>> {
     const message = 'Only people who keep the books can see all accounts. Name an enterprise that you act for.';
-    const args = await withinPermit(viewer, asked, message);
+    const args = await withinPermit(viewer, requestedArgs, message);
     const { orderBy, descending, partyId } = args;
     const now = models.clock.now();
-    const past = (args.asOf ?? args.openAt) && (await loadPastItems(viewer, asked, models));
-    const read = async (page: PageArgs) =>
-      past
-        ? pageAmong(past, page)
-        : mapPage(await models.accounts.items(pageRequest(page), toFilter(args, now)), itemAt(now));
+    const asksForPast = args.asOf ?? args.openAt;
+    const pastItems = asksForPast ? await loadPastItems(viewer, requestedArgs, models) : undefined;
+    const read = async (page: PageArgs) => {
+      if (pastItems) return pageAmong(pastItems, page);
+      return mapPage(await models.accounts.items(pageRequest(page), toFilter(args, now)), itemAt(now));
+    };
+
     if (!orderBy) return connectionOf(await read(args));
     // The read model has the items in the order of recording. Sorting those of one party by its name changes nothing.
     if (orderBy === 'RECORDED' || (orderBy === 'PARTY' && partyId))
       return connectionOf(await read(descending ? reversed(args) : args));
-    if (orderBy === 'DATE' && !past) return pageByDate(args, models);
-    const all = await readToSort(read);
-    return sortedPage<Item>(all, orderBy === 'PARTY' ? await byPartyName(models) : { keyOf: sortKeys[orderBy] }, args);
+    if (orderBy === 'DATE' && !pastItems) return pageByDate(args, models);
+    const items = await readToSort(read);
+    const order = orderBy === 'PARTY' ? await byPartyName(models) : { keyOf: sortKeys[orderBy] };
+    return sortedPage<Item>(items, order, args);
   },
 });
 
-/** @throws Fault FORBIDDEN, BAD_USER_INPUT */
+/** Loads the items that were open at an earlier time, as they were then. @throws Fault FORBIDDEN, BAD_USER_INPUT */
 function loadPastItems(
   viewer: Viewer,
-  { book = null, asOf = null, openAt = null, ...others }: ItemsArgs,
+  { book = null, asOf = null, openAt = null, ...filters }: ItemsArgs,
   models: ReadModels,
 ) {
-  if ((asOf && openAt) || Object.keys(toFilter(others, models.clock.now())).length > 0)
-    throw badInput('Give either asOf or openAt, and no other filter than book.');
+  const hasFilters = Object.keys(toFilter(filters, models.clock.now())).length > 0;
+  if ((asOf && openAt) || hasFilters) throw badInput('Give either asOf or openAt, and no other filter than book.');
   return openItems.answer(viewer, { book, asOf, periodEndsAt: openAt }, models);
 }
 

@@ -36,8 +36,8 @@ export const itemAt =
 
 /** The items with these ids that the viewer may see. */
 export async function itemsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels): Promise<Item[]> {
-  const found = await models.accounts.itemsById(ids);
-  const visible = await filterAsync(found, async ({ partyId, bookId: book, datedAt }) => {
+  const items = await models.accounts.itemsById(ids);
+  const visible = await filterAsync(items, async ({ partyId, bookId: book, datedAt }) => {
     const period = await findPeriod(viewer, { partyId, book });
     return period !== undefined && isWithin(period, datedAt);
   });

@@ -1,4 +1,4 @@
-// Who records payments in which book. The rules of the command decide it.
+// Finds the books in which a person may record payments, by trying the rules of the command `EnterPayment`.
 import { flatMapAsync } from 'es-toolkit';
 import { associationBook, EnterPayment } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -13,7 +13,8 @@ import type { FindTasks, TaskSearch } from '../joint-actions/tasks';
 /** Whether the person may enter a payment on an account. Only a member's account has rules of its own for this. */
 export async function mayEnterOn(id: string, book: string | null, person: Viewer, models: ReadModels) {
   const party = id.startsWith('enterprise_') ? { kind: 'MEMBER', id } : { kind: 'BOOK', id: associationBook };
-  return !(await refusalNow(EnterPayment, { party, ...ifSet({ book }) }, person, models));
+  const refusal = await refusalNow(EnterPayment, { party, ...ifSet({ book }) }, person, models);
+  return !refusal;
 }
 
 /** Only a role or an office lets a person keep a book. Null stands for the association's own. */

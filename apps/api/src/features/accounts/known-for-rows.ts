@@ -19,10 +19,10 @@ export async function readKnownForRows(
   const { entries } = await models.accounts.items(wholeList, { open: true, book: book ?? null });
   const owedItems = entries.filter(({ inFavourOf, kind }) => inFavourOf === 'ASSOCIATION' || owedKinds.includes(kind));
   const known: Known = {
-    items: owedItems.map(({ id, partyId, inFavourOf, open: left }) => ({
+    items: owedItems.map(({ id, partyId, inFavourOf, open: openAmount }) => ({
       id,
       partyId,
-      open: formatMoney(left),
+      open: formatMoney(openAmount),
       direction: inFavourOf === 'ASSOCIATION' ? 'IN' : 'OUT',
     })),
     parties: await loadKnownParties(models),
@@ -45,14 +45,17 @@ export async function loadKnownParties(models: ReadModels): Promise<Known['parti
   ];
 }
 
-/** Returns the category that was used last for a row's text, for money in the same direction. */
+/** Returns a function that finds the category that was used last for a row's text, for money in the same direction. */
 export function categoryFinder(earlier: readonly ItemDocument[], models: ReadModels) {
-  const used = new Map<string, string>();
+  const toKey = (direction: string, words: string) => `${direction} ${words}`;
+  const lastCategories = new Map<string, string>();
   for (const { categoryAccount, undoesId, amount, inFavourOf, reference } of earlier) {
-    const words = categoryAccount && !undoesId && amount.minor > 0 && recurringWords(models.name(reference) ?? '');
-    if (words) used.set(`${inFavourOf === 'PARTY'} ${words}`, categoryAccount);
+    if (!categoryAccount || undoesId || amount.minor <= 0) continue;
+    const words = recurringWords(models.name(reference) ?? '');
+    const direction = inFavourOf === 'PARTY' ? 'IN' : 'OUT';
+    if (words) lastCategories.set(toKey(direction, words), categoryAccount);
   }
-  return ({ direction, text }: BankRow) => used.get(`${direction === 'IN'} ${recurringWords(text)}`) ?? null;
+  return ({ direction, text }: BankRow) => lastCategories.get(toKey(direction, recurringWords(text))) ?? null;
 }
 
 /** The bills whose payment references appear in the rows. */

@@ -1,9 +1,11 @@
-// Finds out which payments a bank's list has. It is the evidence of no others.
+// Finds out which payments a bank's list has. The list is stored as the evidence of only those payments.
 import { partyFinderAmong } from '@jointly/bank-statements';
+import type { ReadModels } from '@jointly/installation';
 import { millisecondsBetween } from '@jointly/kernel';
 import { accounts, directory } from '@jointly/read-models';
 import { Fault } from '../../core/http/fault';
 import { defineQuery } from '../../core/queries/query';
+import type { Viewer } from '../../core/rights/viewer';
 import type { BankRowsArgs } from './bank-list.args';
 import { compareList } from './compare-list';
 
@@ -15,38 +17,48 @@ export interface ListedPayment {
 }
 
 /** Within so many milliseconds of a day's noon in UTC, it is that day somewhere. Programs use different time zones. */
-const sameDay = 26 * 3_600_000;
+const maxDistanceFromNoon = 26 * 3_600_000;
 
-/** For each payment, whether the list has a row for it. A row serves once, and for no member but those that it names. */
+/** Reads the rows of a list, each with the parties that its text names. */
+async function readRows(viewer: Viewer, list: BankRowsArgs, models: ReadModels) {
+  const { rows, known } = await compareList(viewer, list, models);
+  // Payers that are remembered are left out, since they change with each entry. A retry must get the same answer.
+  const findNamedParties = partyFinderAmong({ ...known, payments: [] });
+  return rows.map((row) => ({ ...row, namedPartyIds: findNamedParties(row.text) }));
+}
+
+type Row = Awaited<ReturnType<typeof readRows>>[number];
+
+function isRowOfPayment(row: Row, { party, direction, amount, paidAt }: ListedPayment): boolean {
+  const isSameMoney = !row.currency && row.direction === direction && Number(row.amount) === Number(amount.amount);
+  if (!isSameMoney) return false;
+  const isSameDay = Math.abs(millisecondsBetween(paidAt, `${row.day}T12:00Z`)) <= maxDistanceFromNoon;
+  const { namedPartyIds } = row;
+  const namesOnlyOthers = party.kind === 'MEMBER' && namedPartyIds.length > 0 && !namedPartyIds.includes(party.id);
+  return isSameDay && !namesOnlyOthers;
+}
+
+/** Says for each payment whether the list has a row for it. Each row counts for one payment only. */
 export const areListed = defineQuery({
   waitsFor: [accounts, directory],
   async answer(viewer, { payments, ...list }: BankRowsArgs & { readonly payments: readonly ListedPayment[] }, models) {
-    const read = async (dayOrder: BankRowsArgs['dayOrder'] = null) => {
-      const { rows, known } = await compareList(viewer, { ...list, dayOrder }, models);
-      // Payers that are remembered are left out, since they change with each entry. A retry must get the same answer.
-      const findNamed = partyFinderAmong({ ...known, payments: [] });
-      return rows.map((row) => ({ ...row, named: findNamed(row.text) }));
-    };
-    const rows = await read()
+    const read = (dayOrder: BankRowsArgs['dayOrder'] = null) => readRows(viewer, { ...list, dayOrder }, models);
+    const unusedRows = await read()
       // A program may have told `bankRows` the order of day and month, which this mutation was never sent.
       .catch(async (error: unknown) => {
         if (!(error instanceof Fault) || error.extensions['question'] !== 'DAY_ORDER') throw error;
         return [...(await read('DAY_FIRST')), ...(await read('MONTH_FIRST'))];
       })
-      .catch((error: unknown) => {
+      // A list that can't be read has no row for any payment.
+      .catch((error: unknown): Row[] => {
         if (error instanceof Fault) return [];
         throw error;
       });
-    return payments.map(({ party, direction, amount, paidAt }) => {
-      const place = rows.findIndex(
-        (row) =>
-          !row.currency &&
-          row.direction === direction &&
-          Number(row.amount) === Number(amount.amount) &&
-          Math.abs(millisecondsBetween(paidAt, `${row.day}T12:00Z`)) <= sameDay &&
-          (party.kind !== 'MEMBER' || row.named.length === 0 || row.named.includes(party.id)),
-      );
-      return place >= 0 && rows.splice(place, 1).length > 0;
+    return payments.map((payment) => {
+      const index = unusedRows.findIndex((row) => isRowOfPayment(row, payment));
+      if (index < 0) return false;
+      unusedRows.splice(index, 1);
+      return true;
     });
   },
 });

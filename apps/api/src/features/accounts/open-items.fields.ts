@@ -1,5 +1,5 @@
 // What is still owed: in a whole book, or by single enterprises.
-import { described, money, moneySchema } from '@jointly/kernel';
+import { described, money, moneySchema, orThrow } from '@jointly/kernel';
 import {
   accounts,
   associationShape,
@@ -29,9 +29,12 @@ export const openItems = defineField('Query', 'openItems', {
   async answer(viewer, { asOf, periodEndsAt, book, ...page }: BookStateArgs & ListPage, models): Promise<Item[]> {
     await requireBookkeeper(viewer, book);
     if (asOf && periodEndsAt) throw badInput('Give either asOf or periodEndsAt, not both.');
-    const at = periodEndsAt ?? asOf ?? models.clock.now();
-    const query = periodEndsAt ? 'openBefore' : 'openAt';
-    return (await models.accounts.yearsOfBook(toStoredBook(book))[query](at, upToPage(page).first)).map(itemAt(at));
+    const moment = periodEndsAt ?? asOf ?? models.clock.now();
+    const years = models.accounts.yearsOfBook(toStoredBook(book));
+    const limit = upToPage(page).first;
+    // `periodEndsAt` goes by accounting dates, and `asOf` by the time of recording.
+    const items = await (periodEndsAt ? years.openBefore(moment, limit) : years.openAt(moment, limit));
+    return items.map(itemAt(moment));
   },
 });
 
@@ -82,8 +85,9 @@ export const owedBy = defineField(enterpriseShape, 'owed', {
   waitsFor: [accounts, directory],
   async answer(viewer, { id }, models) {
     if (!(await viewer.sees(id))) return null;
-    const [{ open = 0, overdue = 0 } = {}] = await models.accounts.owed(models.clock.now(), id);
-    const { currency } = (await models.directory.association())!;
+    const [debts] = await models.accounts.owed(models.clock.now(), id);
+    const { open = 0, overdue = 0 } = debts ?? {};
+    const { currency } = orThrow(await models.directory.association(), 'the association');
     return { open: money(open, currency), overdue: money(overdue, currency) };
   },
 });

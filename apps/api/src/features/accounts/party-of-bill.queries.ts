@@ -19,8 +19,8 @@ export const partyOfBill = defineQuery({
     const owner = await loadConsortium(book, models);
     const bookParties = [book, associationBook].map((id) => ({ kind: 'BOOK', id }));
     const isOwner = party.kind === 'MEMBER' && owner.status !== 'ABSENT' && owner.enterpriseId === party.id;
-    if (!isOwner && !bookParties.some((bookParty) => bookParty.kind === party.kind && bookParty.id === party.id))
-      return party;
+    const isBookParty = bookParties.some(({ kind, id }) => kind === party.kind && id === party.id);
+    if (!isOwner && !isBookParty) return party;
     for (const candidate of [party, ...bookParties]) {
       const { state } = await models.load<AccountState>(accountStream(association, candidate.id, book));
       if (state.status !== 'ABSENT' && state.items.has(obligationId)) return candidate;

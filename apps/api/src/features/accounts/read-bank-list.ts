@@ -25,40 +25,64 @@ export async function readBankList(viewer: Viewer, args: BankRowsArgs, models: R
   return { ...list, currency, timeZone, rows: withFeeRows(list.rows) };
 }
 
-type BankList = Awaited<ReturnType<typeof readBankList>>;
+export type BankList = Awaited<ReturnType<typeof readBankList>>;
 
-const columns =
-  'It is not clear which column has the day of booking, the amounts received or those paid out. Say so in `choices`.';
+/** What a client is told about a list that can be read in several ways. */
+interface Clarification {
+  /** The name in the error's `extensions.question`. */
+  readonly question: string;
+  readonly message: string;
+}
 
-/** The questions without whose answers nothing is read: the name in `extensions.question`, and what to do. */
-const questions: Readonly<Record<string, readonly [question: string, message: string]>> = {
-  DAY_ORDER: ['DAY_ORDER', 'The list does not show whether the day or the month comes first. Set `dayOrder`.'],
-  DECIMAL_MARK: ['DECIMAL_MARK', 'The list does not show its decimal mark. Set `decimalMark`.'],
-  MONEY_IN: ['COLUMNS', 'It is not clear which mark stands for money received. Answer MONEY_IN in `choices`.'],
-  NO_COLUMN: ['COLUMNS', columns],
-  NO_DIRECTION: ['COLUMNS', columns],
+const unclearColumns: Clarification = {
+  question: 'COLUMNS',
+  message:
+    'It is not clear which column has the day of booking, the amounts received or those paid out. Say so in `choices`.',
 };
 
-/** Other questions have the same name as in `choices`. */
-function describeQuestion({ code, options = [] }: Remark & { readonly options?: readonly string[] }) {
-  const toAnswer = `Answer ${code} in \`choices.answers\` with one of ${options.join(', ')}.`;
-  const known = questions[code];
-  return known ?? [code.startsWith('COLUMN:') ? 'COLUMNS' : code, `The list can be read in several ways. ${toAnswer}`];
+/** Nothing is read while one of these is unclear. The keys are the codes of the reader's questions and remarks. */
+const clarifications: Readonly<Record<string, Clarification>> = {
+  DAY_ORDER: {
+    question: 'DAY_ORDER',
+    message: 'The list does not show whether the day or the month comes first. Set `dayOrder`.',
+  },
+  DECIMAL_MARK: { question: 'DECIMAL_MARK', message: 'The list does not show its decimal mark. Set `decimalMark`.' },
+  MONEY_IN: {
+    question: 'COLUMNS',
+    message: 'It is not clear which mark stands for money received. Answer MONEY_IN in `choices`.',
+  },
+  NO_COLUMN: unclearColumns,
+  NO_DIRECTION: unclearColumns,
+};
+
+/** A question that is not in the table keeps the name that it has in `choices`, unless it is about a column. */
+function describeQuestion({ code, options = [] }: Remark & { readonly options?: readonly string[] }): Clarification {
+  const clarification = clarifications[code];
+  if (clarification) return clarification;
+  const advice = `Answer ${code} in \`choices.answers\` with one of ${options.join(', ')}.`;
+  return {
+    question: code.startsWith('COLUMN:') ? 'COLUMNS' : code,
+    message: `The list can be read in several ways. ${advice}`,
+  };
 }
+
+const hasClarification = ({ code }: Remark): boolean => code in clarifications;
+
+/** A row with a cell too many or an unknown status is listed as not read, and the other rows are read. */
+const isAboutSingleRows = (code: string): boolean => code.startsWith('EXTRA_CELL') || code.startsWith('STATUS:');
 
 /** The payments of a list, each with its remarks. @throws Fault BAD_USER_INPUT if it can be read in several ways */
 export function requirePayments(list: BankList) {
   const payments = list.rows.flatMap(({ value, remarks }) => (value ? { ...value, remarks } : []));
   const firstRow = list.columns.flatMap(({ examples }) => examples.slice(0, 1)).join(' / ');
-  const isKnown = ({ code }: Remark) => code in questions;
-  const [open] = [
-    ...(firstRow ? list.faults : []).filter(isKnown),
-    // A row with a cell too many or an unknown status is listed as not read, and the others are read.
-    ...list.questions.filter(({ answer, code }) => !answer && !/^(?:EXTRA_CELL|STATUS:)/.test(code)),
-    ...(payments.length === 0 ? list.rows.flatMap(({ remarks }) => remarks) : []).filter(isKnown),
-  ];
-  if (!open) return payments;
-  const [question, message] = describeQuestion(open);
-  const example = open.values['text'] || firstRow;
+
+  const listFaults = firstRow ? list.faults : [];
+  const unanswered = list.questions.filter(({ answer, code }) => !answer && !isAboutSingleRows(code));
+  const rowRemarks = payments.length === 0 ? list.rows.flatMap(({ remarks }) => remarks) : [];
+  const obstacle = listFaults.find(hasClarification) ?? unanswered[0] ?? rowRemarks.find(hasClarification);
+  if (!obstacle) return payments;
+
+  const { question, message } = describeQuestion(obstacle);
+  const example = obstacle.values['text'] || firstRow;
   throw badInput(`${message} The list says: ${example}`, { question, example });
 }

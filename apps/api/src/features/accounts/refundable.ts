@@ -1,6 +1,6 @@
 // Finds the money that the association has to pay back to members.
 import { associationBook, bookOf, type BookingStatus, type BulkPurchasePhase } from '@jointly/domain';
-import { sumAmounts, type EnterpriseId } from '@jointly/kernel';
+import { orThrow, sumAmounts, type EnterpriseId } from '@jointly/kernel';
 import { wholeList, type ItemDocument, type ParticipantDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { filterAsync } from '../../core/queries/filter-async';
@@ -27,13 +27,14 @@ export async function refundable(open: readonly ItemDocument[], models: ReadMode
   );
   if (credits.length === 0) return [];
   const { entries } = await models.bulkPurchases.actions(wholeList, { phases: underway });
-  const phases = new Map(entries.flatMap(({ id, phase }) => (isOfAssociation(id) ? [[id, phase] as const] : [])));
+  const purchases = entries.filter(({ id }) => isOfAssociation(id));
+  const phases = new Map(purchases.map(({ id, phase }) => [id, phase]));
   return filterAsync(credits, async ({ partyId }) => {
     const enterprise = partyId as EnterpriseId;
     if (await hasUnbilledBooking(enterprise, models)) return false;
     if (await paysAheadForRounds(enterprise, models)) return false;
     const parts = await models.bulkPurchases.memberParts(enterprise, [...phases.keys()]);
-    return !parts.some((part) => isStillBilled(part, phases.get(part.purchaseId)!));
+    return !parts.some((part) => isStillBilled(part, orThrow(phases.get(part.purchaseId), 'the phase of a purchase')));
   });
 }
 
@@ -56,8 +57,8 @@ async function paysAheadForRounds(enterprise: EnterpriseId, models: ReadModels) 
 
 /** Whether the member booked something of the association that is not free. A consortium's bills have a book of their own. */
 async function hasUnbilledBooking(enterprise: EnterpriseId, models: ReadModels) {
-  const only = { enterprise, statuses: unbilled };
-  const { entries } = await models.bookings.bookings(wholeList, only);
+  const filter = { enterprise, statuses: unbilled };
+  const { entries } = await models.bookings.bookings(wholeList, filter);
   return entries.some(({ assetId, expectedCharge }) => isOfAssociation(assetId) && expectedCharge?.minor !== 0);
 }
 

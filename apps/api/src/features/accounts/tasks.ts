@@ -1,4 +1,5 @@
 import { isLapsedNotice } from '@jointly/domain';
+import { orThrow } from '@jointly/kernel';
 import { wholeList } from '@jointly/read-models';
 import type { FindTasks } from '../joint-actions/tasks';
 import { inKeptBooks } from './kept-books';
@@ -10,13 +11,13 @@ export const findBillsToPay: FindTasks = async ({ own, models }) =>
     .filter(({ disputeId }) => disputeId === null)
     .map(({ id: subjectId, dueAt, partyId: enterpriseId }) => ({ command: null, dueAt, subjectId, enterpriseId }));
 
-/** The payments that members have reported. Nobody checks that of an enterprise for which they act. */
-export const findPaymentsToCheck = inKeptBooks(async (book, { own, models }) => {
-  const filter = { book, open: true, isReportedPaid: true } as const;
-  return (await models.accounts.items(wholeList, filter)).entries
-    .filter(
-      ({ partyId, paymentNotice }) =>
-        !own.some((id) => id === partyId) && !isLapsedNotice(paymentNotice!, models.clock.now()),
-    )
-    .map(({ id, paymentNotice }) => ({ command: 'enterPayments', dueAt: paymentNotice!.pauseEndsAt, subjectId: id }));
+/** The payments that members have reported. Nobody checks the payment of an enterprise for which they act. */
+export const findPaymentsToCheck = inKeptBooks(async (book, { own: ownEnterprises, models }) => {
+  const { entries: bills } = await models.accounts.items(wholeList, { book, open: true, isReportedPaid: true });
+  const billsOfOthers = bills.filter(({ partyId }) => !ownEnterprises.some((id) => id === partyId));
+  return billsOfOthers.flatMap(({ id, paymentNotice }) => {
+    const notice = orThrow(paymentNotice, 'the notice on a bill that was reported as paid');
+    if (isLapsedNotice(notice, models.clock.now())) return [];
+    return { command: 'enterPayments', dueAt: notice.pauseEndsAt, subjectId: id };
+  });
 });
