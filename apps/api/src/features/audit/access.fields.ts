@@ -25,9 +25,9 @@ export const access = defineField('Query', 'auditAccess', {
     if (!scope) return null;
     const isRecorded = !viewer.isCoordinatorOrTreasurer;
     const expiresAt = isRecorded ? viewer.permit?.end : null;
-    // The fields on it answer with the rights in the association's book.
     return {
       ...scope,
+      // Fields that other features add to this type read `id`, to answer with the rights in the association's book.
       id: associationBook,
       isFull: isFull(scope),
       isRecorded,

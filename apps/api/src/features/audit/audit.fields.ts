@@ -34,8 +34,8 @@ export const historyEntries = defineField('Query', 'history', {
     const visibleScope = await inspect(viewer, { at: 'HISTORY', about: args.id }, models);
     const page = await models.history.about(args.id, pageRequest(args));
     // `since` is the number of an event in the log.
-    const numbers = page.entries.map(({ since }) => since);
-    return connectionOf({ ...page, entries: await entriesAt(numbers, visibleScope, models) });
+    const sequences = page.entries.map(({ since }) => since);
+    return connectionOf({ ...page, entries: await entriesAt(sequences, visibleScope, models) });
   },
 });
 
@@ -66,11 +66,11 @@ export const eventsOfFigure = defineField('Query', 'explanation', {
   async answer(viewer, args, models): Promise<Connection<HistoryEntry>> {
     const { figure, enterpriseId, actionId } = args;
     const visibleScope = await inspect(viewer, { at: 'FIGURES', about: actionId ?? enterpriseId }, models);
-    const only = {
+    const subject = {
       ...(enterpriseId && { enterprise: enterpriseId as EnterpriseId }),
       ...(actionId && { action: actionId }),
     };
-    const page = await models.indicators.sources(factsOfFigure[figure], only, pageRequest(args));
+    const page = await models.indicators.sources(factsOfFigure[figure], subject, pageRequest(args));
     return connectionOf({ ...page, entries: await entriesAt(page.entries, visibleScope, models) });
   },
 });

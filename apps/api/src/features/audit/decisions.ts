@@ -1,4 +1,5 @@
-// Finds who proposed, approved or rejected what an event is about.
+// Finds who proposed, approved or rejected what an event is about. A decision that needs several people has steps: one
+// event OPENS it with a proposal, and later events approve, check, reject or end it. `as` is an event's role in it.
 import { sortBy } from 'es-toolkit';
 import { allProposals, lookUp } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -19,62 +20,76 @@ export interface NumberedEvent {
 export type Step = FoundStep & NumberedEvent;
 
 /** A purchase can end many proposals at once. Only the first are followed. */
-const mostProposals = 5;
+const maxProposals = 5;
 
 /** More than the steps of any decision, which are its proposal and each of its approvals. */
-const mostSteps = 21;
+const maxSteps = 21;
 
 const listOwnSteps = (event: RecordedEvent) =>
   decisionStepsOf(event)
     .filter(({ as }) => as !== 'ENDS')
-    .slice(0, mostProposals);
+    .slice(0, maxProposals);
 
 /**
  * The steps of the decisions that each event is part of, the earliest first, by the event's number. An event that needed
  * no second person has none.
  */
 export async function decisionsAround(events: readonly NumberedEvent[], { history }: ReadModels) {
-  const asked = events.map(({ sequence, event }) => ({ sequence, ownSteps: listOwnSteps(event) }));
-  const stepsAbout = await history.events.decisionSteps(asked.flatMap(({ ownSteps }) => ownSteps.map(({ id }) => id)));
-  return new Map(
-    asked.map(({ sequence, ownSteps }) => {
-      const found = ownSteps.flatMap(({ id, as }) => stepsAround({ as, sequence }, stepsAbout.get(id) ?? []));
-      return [sequence, sortBy([...indexBy(found, 'sequence').values()], ['sequence'])];
-    }),
-  );
+  const eventsWithSteps = events.map(({ sequence, event }) => ({ sequence, ownSteps: listOwnSteps(event) }));
+  const subjectIds = eventsWithSteps.flatMap(({ ownSteps }) => ownSteps.map(({ id }) => id));
+  const stepsBySubject = await history.events.decisionSteps(subjectIds);
+
+  const stepsByEvent = new Map<number, FoundStep[]>();
+  for (const { sequence, ownSteps } of eventsWithSteps) {
+    const steps = ownSteps.flatMap(({ id, as }) => selectStepsAround({ as, sequence }, stepsBySubject.get(id) ?? []));
+    const distinctSteps = [...indexBy(steps, 'sequence').values()];
+    stepsByEvent.set(sequence, sortBy(distinctSteps, ['sequence']));
+  }
+  return stepsByEvent;
 }
 
-/** @param steps those of all decisions about the same thing */
-function stepsAround(own: FoundStep, steps: readonly FoundStep[]): FoundStep[] {
-  const before = steps.filter(({ sequence }) => sequence < own.sequence).slice(-mostSteps);
-  const after = steps.filter(({ sequence }) => sequence > own.sequence).slice(0, mostSteps);
-  const earlier = own.as === 'OPENS' ? [] : stepsSinceProposal(before.reverse());
-  return earlier ? [...earlier, own, ...stepsUntilEnd(after)] : [];
+/** Of the steps of all decisions about one subject, selects those of the decision that `ownStep` belongs to. */
+function selectStepsAround(ownStep: FoundStep, steps: readonly FoundStep[]): FoundStep[] {
+  const before = steps.filter(({ sequence }) => sequence < ownStep.sequence).slice(-maxSteps);
+  const after = steps.filter(({ sequence }) => sequence > ownStep.sequence).slice(0, maxSteps);
+  const earlier = ownStep.as === 'OPENS' ? [] : stepsSinceProposal(before.reverse());
+  return earlier ? [...earlier, ownStep, ...stepsUntilEnd(after)] : [];
 }
 
-/** Voiding what was approved is a decision of its own. It rejects nothing, although it would end a waiting proposal. */
+/**
+ * Leaves out the steps that void something after its approval. Such an event would reject a proposal that still waits,
+ * but here it is a decision of its own. If the event with this `sequence` is one of them, it has no steps.
+ */
 export function withoutLaterUndoing(steps: readonly Step[], sequence: number): Step[] {
-  const isUndoing = ({ as, event }: Step, place: number) =>
-    as === 'REJECTS' && listRejected(event).every((id) => steps.slice(0, place).some((step) => completes(step, id)));
-  const undoing = steps.filter(isUndoing);
-  return undoing.some((one) => one.sequence === sequence) ? [] : steps.filter((step) => !undoing.includes(step));
+  const undoingSteps = steps.filter(({ as, event }, index) => {
+    if (as !== 'REJECTS') return false;
+    const earlierSteps = steps.slice(0, index);
+    return listRejectedIds(event).every((id) => earlierSteps.some((step) => completesApproval(step, id)));
+  });
+  if (undoingSteps.some((step) => step.sequence === sequence)) return [];
+  return steps.filter((step) => !undoingSteps.includes(step));
 }
 
-const listRejected = (event: RecordedEvent): string[] =>
-  decisionStepsOf(event).flatMap(({ id, as }) => (as === 'REJECTS' ? id : []));
+const listRejectedIds = (event: RecordedEvent): string[] =>
+  decisionStepsOf(event)
+    .filter(({ as }) => as === 'REJECTS')
+    .map(({ id }) => id);
 
-const completes = ({ event }: Step, id: string): boolean => [lookUp(allProposals.approved, event)].flat().includes(id);
+function completesApproval({ event }: Step, id: string): boolean {
+  const approvedIds = [lookUp(allProposals.approved, event)].flat();
+  return approvedIds.includes(id);
+}
 
 /** A change is carried out by few events. Those after them are bookkeeping, such as the bill of each member. */
-const mostCarryingOut = 4;
+const maxEventsOfChange = 4;
 
 /** The approval of the change that an event carries out. Both are recorded by the approver's command. */
 export function findApprovedChange({ sequence, event }: NumberedEvent, models: ReadModels): NumberedEvent | undefined {
   if (!event.metadata.command?.startsWith('Approve')) return undefined;
-  for (let earlier = sequence - 1; earlier >= Math.max(1, sequence - mostCarryingOut); earlier--) {
-    const found = eventAt(earlier, models).event;
-    if (found.metadata.commandId !== event.metadata.commandId) return undefined;
-    if (found.type === 'ChangeApproved') return { sequence: earlier, event: found };
+  for (let earlier = sequence - 1; earlier >= Math.max(1, sequence - maxEventsOfChange); earlier--) {
+    const earlierEvent = eventAt(earlier, models).event;
+    if (earlierEvent.metadata.commandId !== event.metadata.commandId) return undefined;
+    if (earlierEvent.type === 'ChangeApproved') return { sequence: earlier, event: earlierEvent };
   }
   return undefined;
 }

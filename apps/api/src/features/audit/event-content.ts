@@ -1,32 +1,38 @@
 // What an event of any type says: its fields, its own date and its amount.
 import { absoluteAmount, listChanges, type FieldChange } from '@jointly/domain';
-import type { Instant, Money, RecordedEvent } from '@jointly/kernel';
+import { orThrow, type Instant, type Money, type RecordedEvent } from '@jointly/kernel';
 import { eventSchemas, topicOf } from '@jointly/read-models';
 
 /** Fields that are not listed: how the event was recorded, its papers, and what follows from its other fields. */
-const aboutRecording = /^(consent|evidence|paper|standing|matches|takings|observed|awaits\w+)$/;
+const recordingFields = /^(consent|evidence|paper|standing|matches|takings|observed|awaits\w+)$/;
 
-/** Nobody is shown how a member voted, also on paper, or how somebody signs in. */
-const isPrivate = /\.evidence\.|identity|legalId|\bchoice$/i;
+/** Matches the fields that show how a member voted, also on paper, or who somebody is. Nobody is shown these. */
+const privateFields = /\.evidence\.|identity|legalId|\bchoice$/i;
 
 export function listEventFields({ type, stream, data }: RecordedEvent): FieldChange[] {
   if (topicOf(stream) === 'ACCESS') return [];
-  const shown = Object.entries(data).filter(([field]) => !aboutRecording.test(field));
-  return listChanges({}, Object.fromEntries(shown), eventSchemas.get(type)!).filter(
-    ({ field }) => !isPrivate.test(field),
-  );
+  const shown = Object.entries(data).filter(([field]) => !recordingFields.test(field));
+  const schemas = orThrow(eventSchemas.get(type), 'the schema of an event');
+  // Compared with nothing, each field is a change.
+  const fields = listChanges({}, Object.fromEntries(shown), schemas);
+  return fields.filter(({ field }) => !privateFields.test(field));
 }
 
 const dateFields = ['paidAt', 'invoicedAt', 'incurredAt', 'weighedAt', 'heldAt', 'countedAt', 'receivedAt', 'datedAt'];
 
 /** The date that the event itself names, such as that of a payment. */
-export const happenedAt = ({ data, occurredAt }: RecordedEvent): Instant =>
-  (dateFields.map((field) => data[field]).find((at) => typeof at === 'string') as Instant | undefined) ?? occurredAt;
+export function happenedAt({ data, occurredAt }: RecordedEvent): Instant {
+  const dateField = dateFields.find((field) => typeof data[field] === 'string');
+  return dateField ? (data[dateField] as Instant) : occurredAt;
+}
+
+const amountFields = ['amount', 'total', 'cost', 'estimatedValue'];
 
 /** An event's main amount. That of an account item loses its sign, since the summary says the direction in words. */
 export function findAmount({ stream, data }: RecordedEvent): Money | null {
-  const found = ['amount', 'total', 'cost', 'estimatedValue']
+  const amount = amountFields
     .map((field) => data[field] as Partial<Money> | undefined)
-    .find((one) => one?.minor !== undefined) as Money | undefined;
-  return found && stream.startsWith('account-') ? absoluteAmount(found) : (found ?? null);
+    .find((value) => value?.minor !== undefined) as Money | undefined;
+  if (!amount) return null;
+  return stream.startsWith('account-') ? absoluteAmount(amount) : amount;
 }

@@ -16,32 +16,29 @@ export async function entriesAt(
   models: ReadModels,
 ): Promise<HistoryEntry[]> {
   const events = sequences.map((sequence) => eventAt(sequence, models));
-  const causes = await loadLinkedEvents(
-    'EVENT',
-    events.map(({ event }) => event.metadata.causationId),
-    models,
-  );
-  const effects = await loadLinkedEvents(
-    'CAUSE',
-    events.map(({ event }) => event.eventId),
-    models,
-  );
-  const all = [...events, ...causes.values(), ...effects.values()].flat();
-  const surroundings = await loadSurroundings(all, { scope: visibleScope, models });
+  const causeIds = events.map(({ event }) => event.metadata.causationId);
+  const causes = await loadLinkedEvents('EVENT', causeIds, models);
+  const eventIds = events.map(({ event }) => event.eventId);
+  const effects = await loadLinkedEvents('CAUSE', eventIds, models);
+
+  const eventsToDescribe = [...events, ...causes.values(), ...effects.values()].flat();
+  const surroundings = await loadSurroundings(eventsToDescribe, { scope: visibleScope, models });
   const describe = ({ sequence, event }: NumberedEvent): string =>
     describeEvent(event, { ...surroundings, next: () => eventNumbered(sequence + 1, models) });
   const describeLinked = (linked: NumberedEvent): string =>
     isCovered(linked.event, visibleScope) ? describe(linked) : 'This is outside your permit.';
+
   return events.map(({ sequence, event }) => {
     const { eventId: id, type, recordedAt, occurredAt, metadata } = event;
     // Pages are sorted by `since`.
-    const place = { id, since: sequence, sequence, recordedAt };
-    if (!isWithin(visibleScope, recordedAt)) return { ...outsidePermit, ...place };
+    const position = { id, since: sequence, sequence, recordedAt };
+    if (!isWithin(visibleScope, recordedAt)) return { ...outsidePermit, ...position };
     const { actor, command = null, causationId } = metadata;
     // An event that follows from a deadline names itself as its cause.
     const cause = causationId === id ? undefined : causes.get(causationId)?.[0];
+    const otherEffects = (effects.get(id) ?? []).filter((effect) => effect.event.eventId !== id);
     return {
-      ...place,
+      ...position,
       type,
       occurredAt,
       command,
@@ -49,12 +46,12 @@ export async function entriesAt(
       actorId: actor === systemActor ? null : actor,
       reliedOn: listAuthority(event),
       cause: cause ? describeLinked(cause) : null,
-      effects: (effects.get(id) ?? []).filter(({ event: { eventId } }) => eventId !== id).map(describeLinked),
+      effects: otherEffects.map(describeLinked),
     };
   });
 }
 
-/** Of events outside the period of an auditor's permit, only the place is shown. */
+/** Of events outside the period of an auditor's permit, only the position in the log is shown. */
 const outsidePermit = {
   type: 'Hidden',
   says: 'This is outside the period of your permit.',

@@ -1,11 +1,12 @@
 // Turns events into entries of a history, as far as a permit covers them.
 import { compact, mapAsync, memoize, uniqBy } from 'es-toolkit';
 import { actionsOf, isOfNamedActions, type VisibleScope } from '@jointly/audit';
-import { allEvents, associationStream, isWithin, type ActiveAssociation } from '@jointly/domain';
+import { allEvents, associationStream, isWithin, type ActiveAssociation, type TypedValue } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import {
   EventRegistry,
   indexBy,
+  orThrow,
   readLeafBody,
   sealedAt,
   systemActor,
@@ -23,7 +24,7 @@ import { loadNames } from './names';
 import { shownFields } from './recorded-fields';
 
 const registry = new EventRegistry(allEvents);
-const mostDetails = 200;
+const maxDetails = 200;
 
 /** One association's log, as far as somebody may read it. */
 export interface VisibleLog {
@@ -36,6 +37,10 @@ export function eventNumbered(sequence: number, { association, log }: ReadModels
   const [row] = log.rows(association, sequence, sequence);
   return row && registry.upcast(readLeafBody(row.body));
 }
+
+/** An event that a read model refers to, so that the log must have it. */
+export const requireEvent = (sequence: number, models: ReadModels): RecordedEvent =>
+  orThrow(eventNumbered(sequence, models), 'an event of the log');
 
 export const isCovered = (event: RecordedEvent, scope: VisibleScope): boolean =>
   isWithin(scope, event.recordedAt) && isOfNamedActions(event, scope);
@@ -73,11 +78,12 @@ export async function logEntriesAt(
     .map((sequence) => ({ sequence, event: loaded.get(sequence) }))
     .filter(({ event }) => isCovered(event, scope));
   // If no event led to a command, the command itself is the cause.
-  const causeIds = events.flatMap(({ event: { metadata } }) =>
-    metadata.causationId === metadata.commandId ? [] : metadata.causationId,
-  );
+  const causeIds = events
+    .map(({ event }) => event.metadata)
+    .filter(({ causationId, commandId }) => causationId !== commandId)
+    .map(({ causationId }) => causationId);
   const causes = await models.history.mentions('EVENT', causeIds);
-  const withSteps = await withDecisions(events, loaded, models);
+  const withSteps = await loadDecisions(events, loaded, models);
   const related = withSteps.flatMap(({ steps, change }) => [...steps, ...change]);
   const surroundings = await loadSurroundings(
     uniqBy([...events, ...related], ({ sequence }) => sequence),
@@ -91,37 +97,40 @@ export async function logEntriesAt(
       proposal: proposals[0],
       next,
     });
+    // An event that follows from a deadline names itself as its cause, so only earlier events count.
+    const cause = causes.find((mention) => mention.id === event.metadata.causationId && mention.sequence < sequence);
+    // A spread would call the getters of the content, which only some queries need.
     return Object.assign(describeContent(event, surroundings), {
       sequence,
       since: sequence,
       summary,
-      values: showValues(
-        values,
-        ({ value }) => ({ text: value === null ? null : String(value as string | number | boolean) }),
-        labelOf,
-      ),
+      values: showValues(values, showAsText, labelOf),
       ...(await findCountedAmounts(event, steps, models)),
       decisions: listShownSteps(sequence, steps, change).map(describeStep),
       papers: listPapers([event, ...proposals]),
-      // An event that follows from a deadline names itself as its cause.
-      causedBy:
-        causes.find((cause) => cause.id === event.metadata.causationId && cause.sequence < sequence)?.sequence ?? null,
+      causedBy: cause?.sequence ?? null,
     });
   });
 }
 
-/** Sentences name only a few hundred fields. */
+function showAsText({ value }: TypedValue) {
+  const plainValue = value as string | number | boolean | null;
+  return { text: plainValue === null ? null : String(plainValue) };
+}
+
+/** Sentences name only a few hundred fields, so all their labels can be cached. */
 const labelOf = memoize(fieldLabel);
 
-/** What the sentences of these events need. Of the sealed texts, only reasons, references and purposes are decrypted. */
+/** These are the only sealed texts that are decrypted for an audit. */
+const decryptedFields = ['reason', 'reference', 'purpose'];
+
+/** Loads what the sentences of these events need: names, the association, and a way to open sealed texts. */
 export async function loadSurroundings(events: readonly NumberedEvent[], { scope, models }: VisibleLog) {
-  const named = events.map(({ event }) => [event.data, event.metadata.actor, actionsOf(event)]);
-  const names = await loadNames(named, scope, models);
+  const dataWithIds = events.map(({ event }) => [event.data, event.metadata.actor, actionsOf(event)]);
+  const names = await loadNames(dataWithIds, scope, models);
   const { state } = await models.load<ActiveAssociation>(associationStream(models.association));
   const open = (field: string, sealed: SealedField, event: RecordedEvent) =>
-    /^(reason|reference|purpose)$/.test(field) && !isConfidential(event)
-      ? models.name(sealedAt(sealed, event))
-      : undefined;
+    decryptedFields.includes(field) && !isConfidential(event) ? models.name(sealedAt(sealed, event)) : undefined;
   return { names, nameOf: (id: string) => names.get(id), open, association: state };
 }
 
@@ -130,15 +139,17 @@ const personWhoActed = ({ metadata: { actor } }: RecordedEvent) => (actor === sy
 /** What people tell a mediator, and what the register knows of a person, is not for an audit. */
 const isConfidential = ({ stream }: RecordedEvent): boolean => ['DISPUTES', 'ACCESS'].includes(topicOf(stream));
 
+const isPartyId = (id: string): boolean => /^(enterprise|person|supplier)_/.test(id);
+
 function describeContent(event: RecordedEvent, surroundings: Awaited<ReturnType<typeof loadSurroundings>>) {
   const { names, open, association } = surroundings;
   // The joint action or cluster that the event belongs to.
-  const id = actionsOf(event).findLast((one) => names.has(one) && !/^(enterprise|person|supplier)_/.test(one));
+  const id = actionsOf(event).findLast((candidateId) => names.has(candidateId) && !isPartyId(candidateId));
   return {
     type: event.type,
     topic: listedTopicOf(event),
     amount: findAmount(event),
-    within: id === undefined ? null : { id, name: names.get(id)! },
+    within: id === undefined ? null : { id, name: names.get(id) ?? null },
     recordedAt: event.recordedAt,
     happenedAt: happenedAt(event),
     recordedById: personWhoActed(event),
@@ -146,11 +157,11 @@ function describeContent(event: RecordedEvent, surroundings: Awaited<ReturnType<
     // Lists don't ask for these two, which are most of the work.
     get details() {
       const currency = findAmount(event)?.currency ?? association.currency;
-      const fields = withAmounts(listEventFields(event).slice(0, mostDetails), currency);
+      const fields = withAmounts(listEventFields(event).slice(0, maxDetails), currency);
       return shownFields(fields, names, (field, sealed) => open(field, sealed, event));
     },
     get detailCount(): number {
-      return this.details.length + Math.max(0, listEventFields(event).length - mostDetails);
+      return this.details.length + Math.max(0, listEventFields(event).length - maxDetails);
     },
   };
 }
@@ -170,35 +181,38 @@ const stepNames = {
  * A decision is shown whole, also if its approval came after the permit's period. `change` has the steps of the change
  * that an event carries out, if one waited for a second person.
  */
-async function withDecisions(events: readonly NumberedEvent[], loaded: LoadedEvents, models: ReadModels) {
+async function loadDecisions(events: readonly NumberedEvent[], loaded: LoadedEvents, models: ReadModels) {
   const approvals = events.map((numbered) => findApprovedChange(numbered, models));
   const decisions = await decisionsAround([...events, ...compact(approvals)], models);
   loaded.load([...decisions.values()].flat().map(({ sequence }) => sequence));
-  const stepsOf = (numbered: NumberedEvent | undefined): Step[] => {
+  const listSteps = (numbered: NumberedEvent | undefined): Step[] => {
     const steps = (numbered && decisions.get(numbered.sequence)) ?? [];
     return steps.map(({ as, sequence }) => ({ as, sequence, event: loaded.get(sequence) }));
   };
   return events.map((numbered, index) => ({
     ...numbered,
-    steps: stepsOf(numbered),
-    change: stepsOf(approvals[index]),
+    steps: listSteps(numbered),
+    change: listSteps(approvals[index]),
   }));
 }
 
 /** An approver's command records a change, but its sentence names the person who entered it. */
-const asEntered = (event: RecordedEvent, [proposal]: readonly Step[]): RecordedEvent =>
-  proposal && !/Approved$/.test(event.type)
-    ? { ...event, metadata: { ...event.metadata, actor: proposal.event.metadata.actor } }
-    : event;
+function asEntered(event: RecordedEvent, changeSteps: readonly Step[]): RecordedEvent {
+  const [proposal] = changeSteps;
+  if (!proposal || event.type.endsWith('Approved')) return event;
+  return { ...event, metadata: { ...event.metadata, actor: proposal.event.metadata.actor } };
+}
 
 function listShownSteps(sequence: number, steps: readonly Step[], change: readonly Step[]): Step[] {
   // The system books an approved cost. That is no second approval.
-  const own = withoutLaterUndoing(steps, sequence).filter(
+  const ownSteps = withoutLaterUndoing(steps, sequence).filter(
     ({ event }) => event.type !== 'ItemPosted' || personWhoActed(event),
   );
+  if (change.length === 0) return ownSteps;
+  // The approved change stands for the event's own steps so far, and for those of the approver's command.
   const approvalId = change.at(-1)?.event.metadata.commandId;
   const isLater = (step: Step) => step.sequence > sequence && step.event.metadata.commandId !== approvalId;
-  return change.length > 0 ? [...change, ...own.filter(isLater)] : own;
+  return [...change, ...ownSteps.filter(isLater)];
 }
 
 const describeStep = ({ as, sequence, event }: Step) => ({
@@ -208,9 +222,9 @@ const describeStep = ({ as, sequence, event }: Step) => ({
   recordedAt: event.recordedAt,
 });
 
-function listPapers(citing: readonly RecordedEvent[]) {
-  const papers = citing
-    .filter((one) => !isConfidential(one))
-    .flatMap((one) => papersIn(one.data).map(({ uri, sha256 }) => ({ uri: sealedAt(uri, one), sha256 })));
+function listPapers(events: readonly RecordedEvent[]) {
+  const papers = events
+    .filter((event) => !isConfidential(event))
+    .flatMap((event) => papersIn(event.data).map(({ uri, sha256 }) => ({ uri: sealedAt(uri, event), sha256 })));
   return [...indexBy(papers, 'sha256').values()];
 }

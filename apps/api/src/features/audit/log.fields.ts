@@ -4,7 +4,7 @@ import { Type } from '@sinclair/typebox';
 import { mapAsync, uniq } from 'es-toolkit';
 import { actionsOf, type VisibleScope } from '@jointly/audit';
 import type { ReadModels } from '@jointly/installation';
-import { described, earliest, latest, type Instant } from '@jointly/kernel';
+import { described, earliest, latest, orThrow, type Instant } from '@jointly/kernel';
 import {
   defineDocument,
   directory,
@@ -108,10 +108,12 @@ export const logEntry = defineField('Query', 'logEntry', {
     const log = { scope: permittedScope(viewer), models };
     const event = eventNumbered(sequence, models);
     if (!event || !isCovered(event, log.scope)) throw notFound('event');
-    const [entry] = await logEntriesAt([sequence], log);
-    const about = log.scope.actions?.find((id) => JSON.stringify([actionsOf(event), event.data]).includes(id));
-    await inspectOnce(viewer, { at: 'HISTORY', about: about ?? entry!.within?.id }, models);
-    return entry!;
+    const entries = await logEntriesAt([sequence], log);
+    const entry = orThrow(entries[0], 'the entry of an event that the viewer may read');
+    // An auditor's look is recorded as one at the permitted joint action that the event names, if there is one.
+    const permittedId = log.scope.actions?.find((id) => JSON.stringify([actionsOf(event), event.data]).includes(id));
+    await inspectOnce(viewer, { at: 'HISTORY', about: permittedId ?? entry.within?.id }, models);
+    return entry;
   },
 });
 
@@ -122,17 +124,17 @@ export function permittedScope(viewer: Viewer): VisibleScope {
   return scope;
 }
 
-const mostSubjects = 200;
+const maxSubjects = 200;
 
-const subjects = (description: string) => described(Type.Array(subjectShape), description);
+const subjectListSchema = (description: string) => described(Type.Array(subjectShape), description);
 
 const subjectsShape = defineDocument(
   'AuditSubjects',
-  `What a history can be filtered by; ${mostSubjects} of each at most.`,
+  `What a history can be filtered by; ${maxSubjects} of each at most.`,
   {
-    actions: subjects('The joint actions that the viewer may audit, the newest first.'),
-    members: subjects('Enterprises by name. Empty under a permit that names joint actions.'),
-    people: subjects('People who recorded something that the viewer may read, by name.'),
+    actions: subjectListSchema('The joint actions that the viewer may audit, the newest first.'),
+    members: subjectListSchema('Enterprises by name. Empty under a permit that names joint actions.'),
+    people: subjectListSchema('People who recorded something that the viewer may read, by name.'),
     isComplete: described(Type.Boolean(), 'False if a list was cut short. Then search for a name.'),
   },
 );
@@ -152,28 +154,46 @@ export const auditSubjects = defineField('Query', 'auditSubjects', {
   args: SubjectsArgs,
   cost: 3_000,
   waitsFor,
-  async answer(viewer, { search, chosenId }, models) {
+  async answer(viewer, args, models) {
     const lists = await listSubjects(permittedScope(viewer), models);
-    const found = lists.map((all) => all.filter(({ name }) => matchesSearch(search, name)));
-    // The chosen subject comes first in its list, even if it does not match the search.
-    const [actions, members, people] = lists.map((all, index) =>
-      uniq([...all.filter(({ id }) => id === chosenId), ...found[index]!.slice(0, mostSubjects)]),
-    );
-    return { actions, members, people, isComplete: found.every(({ length }) => length <= mostSubjects) };
+    const actions = searchSubjects(lists.actions, args);
+    const members = searchSubjects(lists.members, args);
+    const people = searchSubjects(lists.people, args);
+    return {
+      actions: actions.shown,
+      members: members.shown,
+      people: people.shown,
+      isComplete: actions.isComplete && members.isComplete && people.isComplete,
+    };
   },
 });
+
+interface Subject {
+  readonly id: string;
+  readonly name: string | null;
+}
+
+/** The chosen subject comes first in its list, even if it does not match the search. */
+function searchSubjects(list: readonly Subject[], { search, chosenId }: SubjectsArgs) {
+  const chosen = list.filter(({ id }) => id === chosenId);
+  const matches = list.filter(({ name }) => matchesSearch(search, name));
+  return { shown: uniq([...chosen, ...matches.slice(0, maxSubjects)]), isComplete: matches.length <= maxSubjects };
+}
+
+const sortByName = (list: Subject[]): Subject[] =>
+  list.sort((first, second) => (first.name ?? '').localeCompare(second.name ?? ''));
 
 async function listSubjects(scope: VisibleScope, models: ReadModels) {
   const { events } = models.history;
   const actions = await keepPermitted((await events.titled()).filter(isJointAction), scope, models);
   const members = scope.actions ? [] : (await models.directory.enterprises(wholeList)).entries;
   const { start, end } = scope;
+  // If the permit names no joint actions, one query without `about` finds the actors of the whole log.
   const actors = await mapAsync(scope.actions ?? [undefined], (about) => events.actors({ about, start, end }));
-  const byName = (all: { id: string; name: string | null }[]) =>
-    all.sort((one, other) => (one.name ?? '').localeCompare(other.name ?? ''));
-  return [
-    actions.map(({ id, title }) => ({ id, name: title })),
-    byName(members.map(({ id, name }) => ({ id, name: models.name(name) }))),
-    byName([...(await loadNames(actors, scope, models))].map(([id, name]) => ({ id, name }))),
-  ];
+  const actorNames = await loadNames(actors, scope, models);
+  return {
+    actions: actions.map(({ id, title }) => ({ id, name: title })),
+    members: sortByName(members.map(({ id, name }) => ({ id, name: models.name(name) }))),
+    people: sortByName([...actorNames].map(([id, name]) => ({ id, name }))),
+  };
 }

@@ -21,7 +21,7 @@ test('Each large whole number in an event is known as an amount or as a count', 
   expect([...names].filter((name) => !fieldsInMinorUnits.has(name) && !counts.test(name))).toEqual([]);
 });
 
-test('Minor units become an amount, and a share under the same name stays', () => {
+test('A number in minor units is shown as money, while a percentage in a field such as `fee` stays as it is', () => {
   const goods = { field: 'sums.goods', type: 'NUMBER', value: 94_000 } as const;
   const fee = { field: 'fee', type: 'SHARE', value: '0.02' } as const;
   expect(withAmounts([{ field: 'sums', before: [], after: [goods, fee] }], 'ETB')[0]?.after).toEqual([

@@ -14,12 +14,18 @@ export const isJointAction = ({ topic }: TitledDocument): boolean =>
 
 /** Keeps the joint actions that a permit opens. Clusters and networks are open to all. */
 export const keepPermitted = (titled: readonly TitledDocument[], scope: VisibleScope, models: ReadModels) =>
-  filterAsync(titled, async (one) => !isJointAction(one) || isFull(scope) || isOpenedBy(scope, one.id, models));
+  filterAsync(
+    titled,
+    async (subject) => !isJointAction(subject) || isFull(scope) || isOpenedBy(scope, subject.id, models),
+  );
+
+/** Matches anything that looks like an id: a lower-case prefix, "_" and the rest, as in "enterprise_4f2a". */
+const idPattern = /\b[a-z]+_[\w-]+/g;
 
 /** The names of all ids that occur anywhere in `data`. */
 export async function loadNames(data: unknown, scope: VisibleScope, models: ReadModels) {
   const { directory, history } = models;
-  const ids = uniq(JSON.stringify(data).match(/\b[a-z]+_[\w-]+/g) ?? []);
+  const ids = uniq(JSON.stringify(data).match(idPattern) ?? []);
   const startingWith = (prefix: string) => ids.filter((id) => id.startsWith(prefix));
   const parties = await Promise.all([
     directory.enterprisesById(startingWith('enterprise_')),

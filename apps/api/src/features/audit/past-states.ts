@@ -10,7 +10,7 @@ import {
   type BulkPurchaseState,
 } from '@jointly/domain';
 import { addUpResults, factsOfFigure, foldFacts, folds, reliability, reliabilityRules } from '@jointly/indicators';
-import { parseStreamId, type EnterpriseId, type Instant, type StreamId } from '@jointly/kernel';
+import { orThrow, parseStreamId, type EnterpriseId, type Instant, type StreamId } from '@jointly/kernel';
 import {
   buildBalanceSheet,
   PastFigures,
@@ -23,14 +23,21 @@ import {
 import { eventAt } from '../../core/queries/event-at';
 import { eventsUpTo, foldedAtOnce, mostFolded, tooLong } from '../../core/queries/past-models';
 import { requireAssociation } from '../../core/queries/states';
-import { eventNumbered, type VisibleLog } from './log-entries';
+import { requireEvent, type VisibleLog } from './log-entries';
+
+interface StatesAroundEvent {
+  readonly before: object;
+  readonly after: object;
+  /** The state at the requested moment, if time alone changes it. */
+  readonly atMoment?: object;
+}
 
 /** Something whose state follows from some events of the log. */
 export interface Replayed {
   /** The numbers of the events that change it. */
   events(page: PageRequest): Promise<Page<number>>;
   /** Its states before and after one of these events, and at `asOf` if time alone changes it. */
-  around(sequence: number, asOf: Instant): Promise<readonly [before: object, after: object, atMoment?: object]>;
+  around(sequence: number, asOf: Instant): Promise<StatesAroundEvent>;
   /** The part of its state that other events change too, after the event of this number. */
   totals?(upTo: number, asOf: Instant): Promise<object>;
 }
@@ -44,7 +51,7 @@ async function foldStream(stream: StreamId, upTo: number, log: VisibleLog) {
   const history = new History();
   let states: ReturnType<History['add']> = { before: {}, after: {} };
   for (const [index, sequence] of sequences.entries()) {
-    const event = eventNumbered(sequence, log.models)!;
+    const event = requireEvent(sequence, log.models);
     // Other streams, such as that of a joint action's funding, can have the same id.
     states = event.stream === stream ? history.add(event) : { before: states.after, after: states.after };
     if (index % foldedAtOnce === 0) await nextTurn();
@@ -65,7 +72,7 @@ export function jointAction(stream: StreamId, log: VisibleLog): Replayed {
     events: (page) => log.models.history.events.find({ owner: id }, page),
     async around(sequence) {
       const { before, after } = await foldStream(stream, sequence, log);
-      return [shownState(before), shownState(after)];
+      return { before: shownState(before), after: shownState(after) };
     },
   };
 }
@@ -76,30 +83,36 @@ export function books({ models }: VisibleLog): Replayed {
   return {
     events: (page) => models.history.events.find({ type: ['ItemPosted'] }, page),
     async around(sequence) {
-      const both = [await balancesAt(sequence - 1), await balancesAt(sequence)] as const;
-      const { currency } = (await models.directory.association())!;
-      const nonZero = new Set(both.flat().flatMap(({ account, balance }) => (balance.minor === 0 ? [] : account)));
-      const stateOf = async (balances: readonly LedgerDocument[], upTo: number) => ({
-        ...buildBalanceSheet(
-          balances.map(asInStatement),
-          currency,
-          await models.accounts.yearsOfBook().totalDebts({ upTo }),
-        ),
-        accounts: new Map(balances.filter(({ account }) => nonZero.has(account)).map(accountRow)),
-      });
-      return [await stateOf(both[0], sequence - 1), await stateOf(both[1], sequence)];
+      const ledgersBefore = await balancesAt(sequence - 1);
+      const ledgersAfter = await balancesAt(sequence);
+      const { currency } = orThrow(await models.directory.association(), 'the association');
+      // Both states list an account if it has a balance in either of them.
+      const ledgersWithBalance = [...ledgersBefore, ...ledgersAfter].filter(({ balance }) => balance.minor !== 0);
+      const listedAccounts = new Set(ledgersWithBalance.map(({ account }) => account));
+
+      const buildState = async (ledgers: readonly LedgerDocument[], upTo: number) => {
+        const debts = await models.accounts.yearsOfBook().totalDebts({ upTo });
+        const listedLedgers = ledgers.filter(({ account }) => listedAccounts.has(account));
+        return {
+          ...buildBalanceSheet(ledgers.map(asInStatement), currency, debts),
+          accounts: new Map(listedLedgers.map(toAccountRow)),
+        };
+      };
+      return { before: await buildState(ledgersBefore, sequence - 1), after: await buildState(ledgersAfter, sequence) };
     },
   };
 }
 
-/** A campaign's contributions and grants are income. */
-const asInStatement = (one: LedgerDocument): LedgerDocument =>
-  groupOfAccount(one.account) === 'ACTION_INCOME' ? { ...one, account: 'income' } : one;
+/** In the annual statement, a campaign's contributions and grants are income. */
+const asInStatement = (ledger: LedgerDocument): LedgerDocument =>
+  groupOfAccount(ledger.account) === 'ACTION_INCOME' ? { ...ledger, account: 'income' } : ledger;
 
 /** An account of a party or a joint action is named by it, and has its group beside it. Any other is named by its group. */
-function accountRow({ account, balance }: LedgerDocument) {
+function toAccountRow({ account, balance }: LedgerDocument) {
   const group = groupOfAccount(account);
-  const owner = /^(INCOME|EXPENSE)_/.test(group) ? undefined : account.split(':').slice(1).at(-1);
+  const isCategory = group.startsWith('INCOME_') || group.startsWith('EXPENSE_');
+  // The owner's id follows the last colon, as in "party:enterprise_4f2a". An account without a colon has no owner.
+  const owner = isCategory ? undefined : account.split(':').slice(1).at(-1);
   return [account, { account: owner ?? group, group: owner && group, balance }] as const;
 }
 
@@ -113,10 +126,10 @@ export const factKinds = Object.values(factsOfFigure).flat();
 export function indicators(log: VisibleLog, enterpriseId?: string | null): Replayed {
   const { models } = log;
   const { association } = models;
-  const only = enterpriseId ? { enterprise: enterpriseId as EnterpriseId } : {};
+  const subject = enterpriseId ? { enterprise: enterpriseId as EnterpriseId } : {};
   return {
-    events: (page) => models.indicators.sources(factKinds, only, page),
-    totals: (upTo) => sumUpResults(only, upTo, log),
+    events: (page) => models.indicators.sources(factKinds, subject, page),
+    totals: (upTo) => sumUpResults(subject, upTo, log),
     async around(sequence, asOf) {
       const { rules } = (await foldStream(associationStream(association), sequence, log)).after as ActiveAssociation;
       const past = new PastFigures();
@@ -125,13 +138,14 @@ export function indicators(log: VisibleLog, enterpriseId?: string | null): Repla
         past.take(fact);
         if ('obligation' in fact) obligations.push(fact);
       };
-      const stateAt = (moment: Instant) => ({
-        ...sumUpFigures(past.at(moment)),
-        reliability: reliabilityRows(
-          reliability.view(foldFacts(folds.reliability, obligations), moment, reliabilityRules(rules)),
-        ),
-      });
-      const facts = await factsUpTo(sequence, models.indicators.facts(only, asOf));
+      const stateAt = (moment: Instant) => {
+        const figures = sumUpFigures(past.at(moment));
+        const records = reliability.view(foldFacts(folds.reliability, obligations), moment, reliabilityRules(rules));
+        return { ...figures, reliability: toReliabilityRows(records) };
+      };
+
+      // The facts of earlier events give the state before, and the event's own facts then give the state after.
+      const facts = await factsUpTo(sequence, models.indicators.facts(subject, asOf));
       for (const [index, fact] of facts.entries()) {
         if (fact.since < sequence) take(fact);
         if (index % foldedAtOnce === 0) await nextTurn();
@@ -141,7 +155,7 @@ export function indicators(log: VisibleLog, enterpriseId?: string | null): Repla
       facts.filter(({ since }) => since === sequence).forEach(take);
       await nextTurn();
       const after = stateAt(recordedAt);
-      return [before, after, recordedAt === asOf ? after : stateAt(asOf)];
+      return { before, after, atMoment: recordedAt === asOf ? after : stateAt(asOf) };
     },
   };
 }
@@ -181,7 +195,11 @@ function sumUpFigures({ participation, savings }: ReturnType<PastFigures['at']>)
   };
 }
 
-const reliabilityRows = (all: ReturnType<typeof reliability.view>) =>
+/** A ratio is written as `k` of `n`: here, the commitments that were kept, of those that were observed. */
+const toReliabilityRows = (records: ReturnType<typeof reliability.view>) =>
   new Map(
-    all.map(({ enterpriseId, commitments: { k, n }, expected }) => [enterpriseId, { kept: k, observed: n, expected }]),
+    records.map(({ enterpriseId, commitments: { k, n }, expected }) => [
+      enterpriseId,
+      { kept: k, observed: n, expected },
+    ]),
   );

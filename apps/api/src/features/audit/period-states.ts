@@ -21,11 +21,11 @@ export function booksOfPeriod(log: VisibleLog): Replayed {
   return {
     events: (page) => models.history.events.find({ type: ['ItemPosted'], ...ifSet({ start: scope.start }) }, page),
     async around(sequence, asOf) {
-      const [before, after] = await books(log).around(sequence, asOf);
-      return [
-        { ...before, accounts: await listAccounts(sequence - 1, log) },
-        { ...after, accounts: await listAccounts(sequence, log) },
-      ];
+      const { before, after } = await books(log).around(sequence, asOf);
+      return {
+        before: { ...before, accounts: await listAccounts(sequence - 1, log) },
+        after: { ...after, accounts: await listAccounts(sequence, log) },
+      };
     },
   };
 }
@@ -33,10 +33,14 @@ export function booksOfPeriod(log: VisibleLog): Replayed {
 async function listAccounts(upTo: number, log: VisibleLog) {
   const { scope, models } = log;
   const { currency } = await requireAssociation(models);
-  const balancesAt = async (last: number) =>
-    new Map((await models.accounts.balances({ upTo: last })).map(({ account, balance }) => [account, balance.minor]));
-  const opening = await balancesAt(scope.start ? await findLastBefore(scope.start, log) : 0);
-  const balances = Object.entries(groupBalances(balancesOfYear(opening, await balancesAt(upTo))));
+  const balancesAt = async (sequence: number) => {
+    const ledgers = await models.accounts.balances({ upTo: sequence });
+    return new Map(ledgers.map(({ account, balance }) => [account, balance.minor]));
+  };
+  const lastBeforePeriod = scope.start ? await findLastBefore(scope.start, log) : 0;
+  const opening = await balancesAt(lastBeforePeriod);
+  const closing = await balancesAt(upTo);
+  const balances = Object.entries(groupBalances(balancesOfYear(opening, closing)));
   // Members and suppliers are listed one by one, so their sums are left out.
   const listed = balances.filter(([account]) => account !== 'MEMBERS' && account !== 'SUPPLIERS');
   return new Map(
@@ -50,15 +54,16 @@ async function listAccounts(upTo: number, log: VisibleLog) {
 /** The results of the period so far, of all members or of one. */
 export function indicatorsOfPeriod(log: VisibleLog, enterpriseId?: string | null): Replayed {
   const { scope, models } = log;
-  const only = enterpriseId ? { enterprise: enterpriseId as EnterpriseId } : {};
+  const subject = enterpriseId ? { enterprise: enterpriseId as EnterpriseId } : {};
   async function resultsAt(upTo: number, asOf: Instant) {
     const { currency } = await requireAssociation(models);
     const period = { from: scope.start ?? instant(0), until: scope.end ?? later(asOf, 1) };
-    const lines = await models.results.lines(only, { period, upTo, asOf });
+    const lines = await models.results.lines(subject, { period, upTo, asOf });
     const { saved, borneByAssociation, participants, actions } = addUpResults(lines, currency);
     const commitments = lines.filter(({ amounts }) => amounts.due);
-    const byMember = [...groupBy(commitments, ({ enterprise }) => enterprise ?? '')].map(([member, ofMember]) => {
-      const { k: kept, n: observed } = addUpResults(ofMember, currency).kept;
+    const commitmentsByMember = groupBy(commitments, ({ enterprise }) => enterprise ?? '');
+    const reliabilityRows = [...commitmentsByMember].map(([member, memberLines]) => {
+      const { k: kept, n: observed } = addUpResults(memberLines, currency).kept;
       return [member, { kept, observed }] as const;
     });
     return {
@@ -66,14 +71,14 @@ export function indicatorsOfPeriod(log: VisibleLog, enterpriseId?: string | null
       borneByAssociation,
       participants: participants.k,
       jointActions: actions,
-      reliability: new Map(byMember),
+      reliability: new Map(reliabilityRows),
     };
   }
   return {
-    events: (page) => models.indicators.sources(factKinds, { ...only, ...ifSet({ start: scope.start }) }, page),
+    events: (page) => models.indicators.sources(factKinds, { ...subject, ...ifSet({ start: scope.start }) }, page),
     async around(sequence) {
       const recordedAt = recordingTimeOf(sequence, log);
-      return [await resultsAt(sequence - 1, recordedAt), await resultsAt(sequence, recordedAt)];
+      return { before: await resultsAt(sequence - 1, recordedAt), after: await resultsAt(sequence, recordedAt) };
     },
     totals: resultsAt,
   };

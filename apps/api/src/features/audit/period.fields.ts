@@ -76,9 +76,9 @@ class PeriodArgs {
 }
 
 /** @throws Fault BAD_USER_INPUT */
-function movedIntoPermit(asked: PeriodArgs, { scope }: VisibleLog) {
-  const start = asked.start ? latest(asked.start, scope.start ?? asked.start) : scope.start;
-  const end = asked.end ? earliest(asked.end, scope.end ?? asked.end) : scope.end;
+function moveIntoPermit(args: PeriodArgs, { scope }: VisibleLog) {
+  const start = args.start ? latest(args.start, scope.start ?? args.start) : scope.start;
+  const end = args.end ? earliest(args.end, scope.end ?? args.end) : scope.end;
   if (start && end && end <= start)
     throw badInput('end must be after start, and both within the period of a permit.', { field: 'start' });
   return ifSet({ start, end });
@@ -93,26 +93,29 @@ const countNames = {
   due: 'DUE',
 } as const;
 
+/** A figure is about one party, one group of accounts, or the whole association (null). */
+function describeSubject(subject: ComparedFigure['of'], names: Names) {
+  if (subject === null) return { party: null, group: null };
+  if (isOfParty({ of: subject })) return { party: { id: subject, name: names.get(subject) ?? null }, group: null };
+  return { party: null, group: subject as AccountGroup };
+}
+
+/** Splits the figures into amounts of money and counts, each with its name in the API. */
 function showFigures(figures: readonly ComparedFigure[], currency: Currency, names: Names) {
-  const rows = figures.map(({ of, shown, ...one }) => ({
-    ...one,
-    shown: shown ?? 0,
-    party: of !== null && isOfParty({ of }) ? { id: of, name: names.get(of) ?? null } : null,
-    group: isOfParty({ of }) ? null : (of as AccountGroup | null),
-  }));
-  const amounts = rows.flatMap(({ figure, opening, recomputed, shown, ...about }) => {
-    if (!isKeyOf(amountNames, figure)) return [];
-    const sums = mapValues({ recomputed, shown, difference: shown - recomputed }, (minor) => money(minor, currency));
-    return {
-      ...about,
-      ...sums,
-      name: amountNames[figure],
-      opening: opening === null ? null : money(opening, currency),
-    };
-  });
-  const counts = rows.flatMap((row) =>
-    isKeyOf(countNames, row.figure) ? { ...row, name: countNames[row.figure] } : [],
-  );
+  const amounts: object[] = [];
+  const counts: object[] = [];
+  for (const { figure, of: subjectId, opening, recomputed, shown: storedValue } of figures) {
+    const subject = describeSubject(subjectId, names);
+    const shown = storedValue ?? 0;
+    if (isKeyOf(countNames, figure)) counts.push({ ...subject, name: countNames[figure], recomputed, shown });
+    if (isKeyOf(amountNames, figure))
+      amounts.push({
+        ...subject,
+        name: amountNames[figure],
+        opening: opening === null ? null : money(opening, currency),
+        ...mapValues({ recomputed, shown, difference: shown - recomputed }, (minor) => money(minor, currency)),
+      });
+  }
   return { amounts, counts };
 }
 
@@ -126,18 +129,19 @@ export const replayPeriod = defineField('Query', 'replayPeriod', {
   cost: 18_000,
   waitsFor: [...waitsFor, facts, accounts],
   async answer(viewer, args, models) {
-    const log = { scope: await inspectPeriod(viewer, { at: 'FIGURES', view: 'REPLAY' }, models), models };
-    const { period, remarks = [] } = (await recomputeInTurn(movedIntoPermit(args, log), models)) ?? {};
+    const scope = await inspectPeriod(viewer, { at: 'FIGURES', view: 'REPLAY' }, models);
+    const log = { scope, models };
+    const { period, remarks = [] } = (await recomputeInTurn(moveIntoPermit(args, log), models)) ?? {};
     if (!period) return null;
-    const { start: startsAt, asOf, figures, currency, given } = period;
+    const { start: startsAt, asOf, figures, currency, given: openingValues } = period;
     return {
       startsAt,
       asOf,
       agrees: remarks.every(({ harmless }) => harmless),
       ...showFigures(figures, currency, await loadNames(figures, log.scope, models)),
-      givenBalances: given.balances,
-      givenActions: given.actions,
-      givenCommitments: given.commitments,
+      givenBalances: openingValues.balances,
+      givenActions: openingValues.actions,
+      givenCommitments: openingValues.commitments,
     };
   },
 });

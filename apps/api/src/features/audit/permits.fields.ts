@@ -7,7 +7,7 @@ import { described, nullable, sealedAt, type SealedField } from '@jointly/kernel
 import { defineDocument, sealedText } from '@jointly/read-models';
 import { forbidden } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
-import { eventNumbered } from './log-entries';
+import { requireEvent } from './log-entries';
 import { waitsFor } from './log.fields';
 
 const permitShape = defineDocument('AuditPermit', 'What an auditor may read, and until when.', {
@@ -24,10 +24,10 @@ const permitShape = defineDocument('AuditPermit', 'What an auditor may read, and
 async function findSealedPurpose({ personId, scope: { purpose } }: Permit, models: ReadModels) {
   const filter = { about: personId, type: ['RoleGranted'] };
   const { entries } = await models.history.events.find(filter, { first: 100, backward: true });
-  const granted = entries
-    .map((sequence) => eventNumbered(sequence, models)!)
+  const grantingEvent = entries
+    .map((sequence) => requireEvent(sequence, models))
     .find(({ data }) => JSON.stringify(data).includes((purpose as SealedField).ciphertext));
-  return granted && sealedAt(purpose, granted);
+  return grantingEvent && sealedAt(purpose, grantingEvent);
 }
 
 export const permits = defineField('Query', 'auditPermits', {
@@ -39,8 +39,8 @@ export const permits = defineField('Query', 'auditPermits', {
     if (!viewer.isCoordinatorOrTreasurer)
       throw forbidden('Only coordinators and treasurers see the permits of auditors.');
     const { state } = await models.load<ActiveAssociation>(associationStream(models.association));
-    const all = state.grants.filter((grant): grant is Permit => grant.scope !== undefined);
-    return mapAsync(all.toReversed(), async (permit) => {
+    const grants = state.grants.filter((grant): grant is Permit => grant.scope !== undefined);
+    return mapAsync(grants.toReversed(), async (permit) => {
       const { personId, scope, end: expiresAt, awaits } = permit;
       const limits = { start: scope.start, end: scope.end, actionIds: scope.actions ?? [] };
       const purpose = await findSealedPurpose(permit, models);

@@ -8,31 +8,34 @@ import { oncePerState } from '@jointly/kernel';
 import { badInput } from '../../core/http/fault';
 import { findLastBefore } from './period-states';
 
-const mostEvents = 200_000;
+const maxEvents = 200_000;
 
+const cacheMilliseconds = 5 * 60_000;
+
+/** The result is wrapped, because it can be undefined, which the cache does not store. */
 type Answer = { readonly recomputed: Awaited<ReturnType<typeof recomputePeriod>> };
 
 /** A server recomputes one period at a time. It keeps an answer for some minutes, while a reader pages through it. */
-const workOn = oncePerState((_log: ReadModels['log']) => ({
-  turn: new Mutex(),
-  answers: new LRUCache<string, Answer>({ max: 20, ttl: 300_000 }),
+const getWorkspace = oncePerState((_log: ReadModels['log']) => ({
+  lock: new Mutex(),
+  answers: new LRUCache<string, Answer>({ max: 20, ttl: cacheMilliseconds }),
 }));
 
 /** @throws Fault BAD_USER_INPUT if the log is too long */
 export async function recomputeInTurn(period: Pick<VisibleScope, 'start' | 'end'>, models: ReadModels) {
-  const last = await findLastBefore(period.end, { models });
-  if (last > mostEvents) {
+  const lastSequence = await findLastBefore(period.end, { models });
+  if (lastSequence > maxEvents) {
     const advice = 'An auditor can download the log and verify it, which compares the figures of any number of events.';
-    throw badInput(`More than ${mostEvents} events lead to the end of this period. ${advice}`, { field: 'end' });
+    throw badInput(`More than ${maxEvents} events lead to the end of this period. ${advice}`, { field: 'end' });
   }
-  const { turn, answers } = workOn(models.log);
-  const key = [models.association, period.start, period.end, last].join(' ');
-  await turn.acquire();
+  const { lock, answers } = getWorkspace(models.log);
+  const key = [models.association, period.start, period.end, lastSequence].join(' ');
+  await lock.acquire();
   try {
     const answer = answers.get(key) ?? { recomputed: await recomputePeriod(models, period, nextTurn) };
     if (!answers.has(key)) answers.set(key, answer);
     return answer.recomputed;
   } finally {
-    turn.release();
+    lock.release();
   }
 }

@@ -15,25 +15,31 @@ export const recordedFieldShape = defineDocument('RecordedField', 'A field of an
 type RecordedField = Static<typeof recordedFieldShape>;
 
 /** The plain text of a sealed value: null if it was erased, and undefined if it is not shown. */
-type Opens = (field: string, sealed: SealedField) => string | null | undefined;
+type OpenSealed = (field: string, sealed: SealedField) => string | null | undefined;
 
 /** Some fields are named by a code, such as "allocation.FREIGHT". */
-const toLabel = (field: string): string =>
-  inWords(field.replace(/\b[A-Z_]{2,}\b/g, (code) => code.toLowerCase()).replace(/\bminor$/, 'amount'));
+function toLabel(field: string): string {
+  const withLowerCaseCodes = field.replace(/\b[A-Z_]{2,}\b/g, (code) => code.toLowerCase());
+  return inWords(withLowerCaseCodes.replace(/\bminor$/, 'amount'));
+}
 
-/** Ids of events and hashes say nothing to people. */
+/** Matches ids of events, and hashes in hexadecimal or in Base64 (43 characters). They say nothing to people. */
 const isTechnical = (text: string): boolean => /^[0-9a-f-]{32,64}$|^[\w-]{43}$/.test(text);
 
-function toContent({ field, type, value }: TypedValue, names: Names, opens?: Opens): ValueContent | undefined {
+function toContent(
+  { field, type, value }: TypedValue,
+  names: Names,
+  openSealed?: OpenSealed,
+): ValueContent | undefined {
   if (type === 'REFERENCE')
     return names.has(value as string) ? { subjectId: String(value), text: names.get(value as string) } : undefined;
   // A state has no schema, so only the field's name shows that "ETB" is a currency and not a code.
   if (/currency$/i.test(field)) return { type: 'TEXT', text: String(value) };
   if (!isSealed(value)) return isTechnical(String(value)) ? undefined : { text: String(value) };
-  const text = opens?.(field, value);
+  const text = openSealed?.(field, value);
   return text === undefined ? undefined : { text };
 }
 
 /** Leaves out things without a name, and fields of which nothing remains then. */
-export const shownFields = (changes: readonly FieldChange[], names: Names, opens?: Opens): RecordedField[] =>
-  showChanges(changes, (value) => toContent(value, names, opens), toLabel);
+export const shownFields = (changes: readonly FieldChange[], names: Names, openSealed?: OpenSealed): RecordedField[] =>
+  showChanges(changes, (value) => toContent(value, names, openSealed), toLabel);

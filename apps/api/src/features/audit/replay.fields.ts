@@ -65,15 +65,14 @@ const addMilliseconds = (at: Instant, milliseconds: number): Instant => instant(
 /** The moment as a time and as the number of the last event until then, both inside the permit. */
 async function findMoment({ asOf, sequence }: MomentArgs, log: VisibleLog) {
   const { scope, models } = log;
-  const asked = (sequence ? eventNumbered(sequence, models)?.recordedAt : asOf) ?? models.clock.now();
+  const requestedTime = sequence ? eventNumbered(sequence, models)?.recordedAt : asOf;
+  const now = models.clock.now();
   // The moment is not after now, and is before the end of the permit, which is exclusive.
-  const at = [models.clock.now(), scope.end && addMilliseconds(scope.end, -1)].reduce<Instant>(
-    (one, limit) => (limit ? earliest(one, limit) : one),
-    asked,
-  );
+  const limit = scope.end ? earliest(now, addMilliseconds(scope.end, -1)) : now;
+  const moment = earliest(requestedTime ?? now, limit);
   const page = { first: 1, backward: true, ...(sequence && { after: sequence + 1 }) };
-  const [last = 0] = (await models.history.events.find({ end: addMilliseconds(at, 1) }, page)).entries;
-  return { asOf: at, last };
+  const [last = 0] = (await models.history.events.find({ end: addMilliseconds(moment, 1) }, page)).entries;
+  return { asOf: moment, last };
 }
 
 const ifPermitted = (sequence: number | undefined, log: VisibleLog): number | null =>
@@ -81,11 +80,17 @@ const ifPermitted = (sequence: number | undefined, log: VisibleLog): number | nu
 
 async function replay(subject: Replayed, args: MomentArgs, log: VisibleLog) {
   const { asOf, last } = await findMoment(args, log);
+  // These are the subject's last event until the moment, and the one before it.
   const [sequence, previous] = (await subject.events({ first: 2, after: last + 1, backward: true })).entries;
   // From a moment before the period of a permit, the next step is the first one in it.
   const beforePeriod = log.scope.start ? await findLastBefore(log.scope.start, log) : 0;
   const [next] = (await subject.events({ first: 1, after: Math.max(last, beforePeriod) })).entries;
-  const [before, after, atMoment = after] = sequence ? await subject.around(sequence, asOf) : [{}, {}];
+
+  const {
+    before,
+    after,
+    atMoment = after,
+  } = sequence ? await subject.around(sequence, asOf) : { before: {}, after: {} };
   const totals = sequence ? await subject.totals?.(last, asOf) : {};
   const { fields, cut } = listState({ ...atMoment, ...totals });
   const changes = compareStates(before, after);
@@ -118,23 +123,26 @@ export const replayAction = defineField('Query', 'replayAction', {
   },
 });
 
-type SubjectOf = (log: VisibleLog, enterpriseId?: string | null) => Replayed;
+type CreateReplayed = (log: VisibleLog, enterpriseId?: string | null) => Replayed;
 
-/** The query for something that follows from all joint actions. A permit for a period gets that period's. */
-const replayOfAll = (
-  at: 'RECORDS' | 'FIGURES',
-  [ofAllTimes, ofPeriod]: readonly [SubjectOf, SubjectOf],
-  readModel: ReadModel,
-) =>
+interface WholeReplay {
+  /** What an auditor's look is recorded as. */
+  readonly looksAt: 'RECORDS' | 'FIGURES';
+  readonly ofAllTimes: CreateReplayed;
+  /** Serves a viewer whose permit covers only a period. */
+  readonly ofPeriod: CreateReplayed;
+  readonly readModel: ReadModel;
+}
+
+/** Defines the query for something that follows from all joint actions: the books, or the indicators. */
+const defineWholeReplay = ({ looksAt, ofAllTimes, ofPeriod, readModel }: WholeReplay) =>
   defineQuery({
     waitsFor: [...waitsFor, readModel],
     async answer(viewer: Viewer, args: IndicatorArgs, models: ReadModels) {
-      const log = {
-        scope: await inspectPeriod(viewer, { at, view: 'REPLAY', about: args.enterpriseId }, models),
-        models,
-      };
-      const subjectOf = isFull(log.scope) ? ofAllTimes : ofPeriod;
-      return replay(subjectOf(log, args.enterpriseId), args, log);
+      const scope = await inspectPeriod(viewer, { at: looksAt, view: 'REPLAY', about: args.enterpriseId }, models);
+      const log = { scope, models };
+      const createReplayed = isFull(log.scope) ? ofAllTimes : ofPeriod;
+      return replay(createReplayed(log, args.enterpriseId), args, log);
     },
   });
 
@@ -143,7 +151,7 @@ export const replayBooks = defineField('Query', 'replayBooks', {
   type: replayShape,
   args: MomentArgs,
   cost: 5_000,
-  ...replayOfAll('RECORDS', [books, booksOfPeriod], accounts),
+  ...defineWholeReplay({ looksAt: 'RECORDS', ofAllTimes: books, ofPeriod: booksOfPeriod, readModel: accounts }),
 });
 
 export const replayIndicators = defineField('Query', 'replayIndicators', {
@@ -151,5 +159,5 @@ export const replayIndicators = defineField('Query', 'replayIndicators', {
   type: replayShape,
   args: IndicatorArgs,
   cost: 18_000,
-  ...replayOfAll('FIGURES', [indicators, indicatorsOfPeriod], facts),
+  ...defineWholeReplay({ looksAt: 'FIGURES', ofAllTimes: indicators, ofPeriod: indicatorsOfPeriod, readModel: facts }),
 });

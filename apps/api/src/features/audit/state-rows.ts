@@ -1,5 +1,4 @@
 // Lists the state of any aggregate as rows, and compares two states.
-import { uniq } from 'es-toolkit';
 import { isCollection, isKeyed } from 'immutable';
 import { listChanges, type FieldChange, type TypedValue } from '@jointly/domain';
 import { groupBy, isSealed } from '@jointly/kernel';
@@ -12,8 +11,8 @@ interface Row {
   readonly value: unknown;
 }
 
-/** How members voted is never shown. The others are of use only to the program. */
-const leftOut: ReadonlySet<string> = new Set([
+/** `ballots` would show how members voted. The other fields are of use only to the program. */
+const hiddenFields: ReadonlySet<string> = new Set([
   'ballots',
   'sharing',
   'sharedBy',
@@ -26,19 +25,26 @@ const leftOut: ReadonlySet<string> = new Set([
 ]);
 
 /** Whether it is an amount, a unit price or a quantity. These are shown as one value. */
-const isFigure = (value: object): boolean =>
-  ['currency,minor', 'amount,currency', 'unit,value'].includes(Object.keys(value).sort().join());
+function isFigure(value: object): boolean {
+  const fieldNames = Object.keys(value).sort().join();
+  return ['currency,minor', 'amount,currency', 'unit,value'].includes(fieldNames);
+}
 
-const isComposed = (value: unknown): value is object =>
-  typeof value === 'object' && value !== null && !isSealed(value) && (isCollection(value) || !isFigure(value));
+/** Whether the value has parts that are shown one by one. */
+function isComposed(value: unknown): value is object {
+  if (typeof value !== 'object' || value === null || isSealed(value)) return false;
+  return isCollection(value) || !isFigure(value);
+}
 
+/** The entries of a map of any kind. Undefined for other values. */
 const asEntries = (value: object): [string, unknown][] | undefined =>
   isKeyed(value) || value instanceof Map ? ([...(value as Iterable<unknown>)] as [string, unknown][]) : undefined;
 
+/** The items of a list or a set of any kind. Undefined for other values. */
 const asItems = (value: object): unknown[] | undefined =>
   Array.isArray(value) || isCollection(value) || value instanceof Set ? [...(value as Iterable<unknown>)] : undefined;
 
-const shownEntries = (value: object) => Object.entries(value).filter(([name]) => !leftOut.has(name));
+const shownEntries = (value: object) => Object.entries(value).filter(([name]) => !hiddenFields.has(name));
 
 function toRows(state: object, path = ''): Row[] {
   return shownEntries(state).flatMap(([name, value]: [string, unknown]): Row[] => {
@@ -52,64 +58,77 @@ function toRows(state: object, path = ''): Row[] {
   });
 }
 
-const mostValues = 40;
+const maxValues = 40;
 
 /** Converts collections to plain objects and arrays. Each entry of a map becomes `{ name, value }`. */
 function toPlain(value: unknown): unknown {
   if (!isComposed(value)) return value;
   const entries = asEntries(value)?.map(([name, value]) => ({ name, value }));
-  const items = (entries ?? asItems(value))?.slice(0, mostValues).map(toPlain);
-  return items ?? Object.fromEntries(shownEntries(value).map(([name, one]) => [name, toPlain(one)]));
+  const items = (entries ?? asItems(value))?.slice(0, maxValues).map(toPlain);
+  return items ?? Object.fromEntries(shownEntries(value).map(([name, fieldValue]) => [name, toPlain(fieldValue)]));
 }
 
+/** Gives each value its type, such as MONEY. `listChanges` does that when it compares the field with nothing. */
 const toTypedValues = (field: string, value: unknown): TypedValue[] =>
   listChanges({}, { [field]: [toPlain(value)] }, {}).flatMap(({ after }) => after);
 
-/** A row begins with the party that it is listed under. */
+/** Matches the id of a party, and captures its kind. */
+const partyIdPattern = /^(enterprise|person|supplier)_/;
+
+/** Lists the values of a row. If the row's key is the id of a party, they begin with that party. */
 function toValues({ field, key, value }: Row): TypedValue[] {
-  const [, party] = /^(enterprise|person|supplier)_/.exec(key ?? '') ?? [];
-  const name = party && key !== value ? toTypedValues(`${party}Id`, key) : [];
-  // The party's id is in `name` already, so it is left out here.
-  const values = toTypedValues(key === undefined || isComposed(value) ? field : 'value', value).filter(
-    (one) => !party || one.value !== key || key === value,
-  );
-  return [...name, ...values].slice(0, mostValues);
+  const isPlainEntry = key !== undefined && !isComposed(value);
+  const values = toTypedValues(isPlainEntry ? 'value' : field, value);
+  const partyKind = key?.match(partyIdPattern)?.[1];
+  if (!partyKind || key === value) return values.slice(0, maxValues);
+
+  const party = toTypedValues(`${partyKind}Id`, key);
+  const otherValues = values.filter((typed) => typed.value !== key);
+  return [...party, ...otherValues].slice(0, maxValues);
 }
 
 export const mostRows = 200;
 
 /** The fields of a state. `cut` has the lists that were too long, with their whole lengths. */
 export function listState(state: object) {
-  const fields = [...groupBy(toRows(state), ({ field }) => field)];
-  return {
-    fields: fields.flatMap(([field, rows]) =>
-      rows.slice(-mostRows).map((row): FieldChange => ({ field, before: [], after: toValues(row) })),
-    ),
-    cut: fields.flatMap(([field, { length }]) => (length > mostRows ? [{ field, count: length }] : [])),
-  };
+  const fields: FieldChange[] = [];
+  const cut: { field: string; count: number }[] = [];
+  for (const [field, rows] of groupBy(toRows(state), (row) => row.field)) {
+    for (const row of rows.slice(-mostRows)) fields.push({ field, before: [], after: toValues(row) });
+    if (rows.length > mostRows) cut.push({ field, count: rows.length });
+  }
+  return { fields, cut };
 }
 
-const isSame = (one: unknown, other: unknown): boolean =>
-  one === other || JSON.stringify(one) === JSON.stringify(other);
+const isSame = (first: unknown, second: unknown): boolean =>
+  first === second || JSON.stringify(first) === JSON.stringify(second);
+
+/** If the first value of a row has one of these types, it names the row. */
+const namingTypes = ['REFERENCE', 'TEXT', 'CODE'];
+
+/** Keeps the values that the row's other version lacks. The value that names the row is kept in any case. */
+function keepDiffering(values: readonly TypedValue[], otherVersion: readonly TypedValue[]): TypedValue[] {
+  return values.filter((value, index) => {
+    const namesRow = index === 0 && namingTypes.includes(value.type);
+    return namesRow || !otherVersion.some((otherValue) => isSame(otherValue, value));
+  });
+}
+
+const indexRows = (state: object) => new Map(toRows(state).map((row) => [`${row.field} ${row.key}`, row]));
 
 /** The rows that differ. Of a row that changed, only its name and the values that differ are listed. */
 export function compareStates(earlier: object, later: object): FieldChange[] {
-  const byKey = (state: object) => new Map(toRows(state).map((row) => [`${row.field} ${row.key}`, row]));
-  const old = byKey(earlier);
-  const present = byKey(later);
-  return uniq([...present.keys(), ...old.keys()])
-    .map((key) => [old.get(key), present.get(key)])
-    .filter(([was, is]) => !isSame(was?.value, is?.value))
-    .slice(0, mostRows)
-    .flatMap(([was, is]) => {
-      const [before = [], after = []] = [was, is].map((row) => row && toValues(row));
-      if (isSame(before, after)) return [];
-      // A first value that names the row is kept, even if it is unchanged.
-      const differs = (others: TypedValue[]) => (value: TypedValue, index: number) =>
-        (index === 0 && ['REFERENCE', 'TEXT', 'CODE'].includes(value.type)) ||
-        !others.some((one) => isSame(one, value));
-      return [
-        { field: (is ?? was)!.field, before: before.filter(differs(after)), after: after.filter(differs(before)) },
-      ];
-    });
+  const oldRows = indexRows(earlier);
+  const newRows = indexRows(later);
+  const removedRows = [...oldRows].filter(([key]) => !newRows.has(key));
+  const changedRows = [...newRows, ...removedRows]
+    .map(([key, { field }]) => ({ field, oldRow: oldRows.get(key), newRow: newRows.get(key) }))
+    .filter(({ oldRow, newRow }) => !isSame(oldRow?.value, newRow?.value));
+
+  return changedRows.slice(0, mostRows).flatMap(({ field, oldRow, newRow }) => {
+    const before = oldRow ? toValues(oldRow) : [];
+    const after = newRow ? toValues(newRow) : [];
+    if (isSame(before, after)) return [];
+    return { field, before: keepDiffering(before, after), after: keepDiffering(after, before) };
+  });
 }

@@ -14,6 +14,7 @@ import {
   ifSet,
   moneySchema,
   nullable,
+  orThrow,
   type EnterpriseId,
 } from '@jointly/kernel';
 import { defineDocument, facts, type EventFilter, type Scope, type TitledDocument } from '@jointly/read-models';
@@ -22,7 +23,7 @@ import { forbidden, notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { inspectAll, inspectOnce } from '../../core/rights/inspect';
 import type { Viewer } from '../../core/rights/viewer';
-import { eventNumbered, logEntriesAt, type VisibleLog } from './log-entries';
+import { logEntriesAt, requireEvent, type VisibleLog } from './log-entries';
 import { logEntryShape, subjectShape, underPermit } from './log-entry-shapes';
 import { waitsFor } from './log.fields';
 import { isJointAction, loadNames } from './names';
@@ -35,7 +36,9 @@ type Realised = Pick<SavingLine, 'basis' | 'class' | 'baselineCost' | 'jointCost
 async function readRealised(subject: Scope, { indicators }: ReadModels): Promise<Realised[]> {
   if (!subject.action && !subject.enterprise)
     return (await indicators.savingsByAction()).flatMap(({ actionId: id, sums }) =>
-      savingsFigures(sums).flatMap(({ realised, ...against }) => (realised ? { ...against, ...realised, id } : [])),
+      savingsFigures(sums).flatMap(({ realised, ...comparison }) =>
+        realised ? { ...comparison, ...realised, id } : [],
+      ),
     );
   return Object.values(await indicators.state('savings', subject))
     .filter(({ stage }) => stage === 'REALISED')
@@ -60,11 +63,13 @@ async function sumByComparison(lines: readonly Realised[], log: VisibleLog) {
       of: { id, name: names.get(id) ?? null },
       ...sumLines(part),
     }));
+    // All lines of one comparison have the same basis and class.
+    const firstLine = orThrow(compared[0], 'the first line of a comparison');
     return {
-      basis: compared[0]!.basis,
-      isHard: compared[0]!.class === 'HARD',
+      basis: firstLine.basis,
+      isHard: firstLine.class === 'HARD',
       ...sumLines(compared),
-      parts: orderBy(parts, [(one) => one.saving.minor], ['desc']),
+      parts: orderBy(parts, [(part) => part.saving.minor], ['desc']),
     };
   });
 }
@@ -77,7 +82,7 @@ class TraceArgs {
   enterpriseId?: string | null;
 }
 
-const mostSources = 30;
+const maxSources = 30;
 
 const sourceShape = defineDocument('SavingSource', 'The events behind one step of a saving.', {
   step: described(
@@ -91,7 +96,7 @@ const sourceShape = defineDocument('SavingSource', 'The events behind one step o
     }),
     'The part of the calculation that this source supports.',
   ),
-  entries: described(Type.Array(logEntryShape), `Its last ${mostSources} events, also rejected and voided ones.`),
+  entries: described(Type.Array(logEntryShape), `Its last ${maxSources} events, also rejected and voided ones.`),
   hasMore: described(Type.Boolean(), 'Whether there are earlier ones, which `logEntries` lists.'),
 });
 
@@ -136,7 +141,7 @@ export const savingTrace = defineField('Query', 'savingTrace', {
   waitsFor: [...waitsFor, facts],
   async answer(viewer, { actionId, enterpriseId }, models) {
     const look = { at: 'FIGURES', view: 'TRACE', about: actionId } as const;
-    const { actions } = await (actionId ? inspectOnce : inspectAll)(viewer, look, models);
+    const { actions } = await (actionId ? inspectOnce(viewer, look, models) : inspectAll(viewer, look, models));
     // A joint action that touches the permit's period is open from its beginning to its end.
     const log = { scope: ifSet({ actions }), models };
     const action = actionId ? await requireAction(viewer, actionId, models) : undefined;
@@ -172,14 +177,17 @@ const typesOfStep = {
 };
 
 async function findSources(action: TitledDocument, forMember: string | null, log: VisibleLog) {
-  const terms = await termsOfRound(action, log);
-  const named = Object.values(typesOfStep).flat();
-  const others = { type: allEvents.map(({ type }) => type).filter((type) => !named.includes(type)), hasPaper: true };
-  const filters = { ...mapValues(typesOfStep, (type) => ({ type })), OTHER: others };
+  const terms = await findTermsOfRound(action, log);
+  const typesInSteps = Object.values(typesOfStep).flat();
+  const otherPapers = {
+    type: allEvents.map(({ type }) => type).filter((type) => !typesInSteps.includes(type)),
+    hasPaper: true,
+  };
+  const filters = { ...mapValues(typesOfStep, (type) => ({ type })), OTHER: otherPapers };
   const sources = await mapAsync(Object.entries<EventFilter>(filters), async ([step, filter]) => {
     const { entries, hasNextPage: hasMore } = await log.models.history.events.find(
       { owner: action.id, forMember, ...filter },
-      { first: mostSources, backward: true },
+      { first: maxSources, backward: true },
     );
     // The approved terms of a round have both the prices alone and the supplier's prices.
     const agreed = step === 'BASELINE' || step === 'OFFER' ? terms : [];
@@ -189,11 +197,11 @@ async function findSources(action: TitledDocument, forMember: string | null, log
 }
 
 /** The event with the version of the supply agreement that a round orders from. Empty for other joint actions. */
-async function termsOfRound({ since }: TitledDocument, log: VisibleLog): Promise<number[]> {
-  const { agreementId, version } = eventNumbered(since, log.models)!.data;
+async function findTermsOfRound({ since }: TitledDocument, log: VisibleLog): Promise<number[]> {
+  const { agreementId, version } = requireEvent(since, log.models).data;
   if (typeof agreementId !== 'string') return [];
   const filter = { owner: agreementId, type: ['SupplyTermsProposed'] };
-  const page = { first: mostSources, after: since, backward: true };
+  const page = { first: maxSources, after: since, backward: true };
   const { entries } = await log.models.history.events.find(filter, page);
-  return entries.filter((sequence) => eventNumbered(sequence, log.models)!.data['version'] === version).slice(0, 1);
+  return entries.filter((sequence) => requireEvent(sequence, log.models).data['version'] === version).slice(0, 1);
 }

@@ -59,6 +59,6 @@ export async function traceResults(subject: Scope, { scope, models }: VisibleLog
   const parts = sums.map(({ id, sum }) => ({ of: { id, name: names.get(id) ?? null }, ...sum }));
   return {
     total: addUp([...byPart.values()]),
-    parts: orderBy(parts, [({ saved }) => saved.minor, ({ of }) => of.id], ['desc', 'asc']),
+    parts: orderBy(parts, [({ saved }) => saved.minor, ({ of: subject }) => subject.id], ['desc', 'asc']),
   };
 }

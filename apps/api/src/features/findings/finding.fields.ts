@@ -1,8 +1,10 @@
+// The queries for findings. A finding is an unusual pattern that a rule has found in the log, such as several purchases
+// that together pass a limit. Officers and auditors read findings, and people who approve get some as warnings.
 import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { mapAsync } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
-import { described, groupBy } from '@jointly/kernel';
+import { described, groupBy, orThrow } from '@jointly/kernel';
 import { translatorFor } from '@jointly/languages';
 import {
   defineDocument,
@@ -25,12 +27,12 @@ import { logEntriesAt } from '../audit/log-entries';
 import { logEntryShape } from '../audit/log-entry-shapes';
 import { logEntry, permittedScope } from '../audit/log.fields';
 
-const mostInGroup = 200;
+const maxInGroup = 200;
 
 /** The findings within the viewer's permit, after the look is recorded. @throws Fault FORBIDDEN */
-async function visibleTo(viewer: Viewer, models: ReadModels) {
+async function loadVisibleFindings(viewer: Viewer, models: ReadModels) {
   const scope = await inspectOnce(viewer, { at: 'HISTORY', view: 'FINDINGS' }, models);
-  return { isAcrossActions: !scope.actions, all: await models.findings.all(scope) };
+  return { isAcrossActions: !scope.actions, visibleFindings: await models.findings.all(scope) };
 }
 
 const underPermit =
@@ -41,7 +43,7 @@ const groupShape = defineDocument('FindingGroup', 'The findings of one rule.', {
   definition: described(Type.String(), 'What the rule looks for, with its thresholds, in English.'),
   innocentExplanation: described(Type.String(), 'How the pattern can come about without any fault, in English.'),
   count: described(Type.Integer(), 'The number of all its findings.'),
-  findings: described(Type.Array(findingShape), `Its findings, the latest first, ${mostInGroup} at most.`),
+  findings: described(Type.Array(findingShape), `Its findings, the latest first, ${maxInGroup} at most.`),
 });
 
 const findingsShape = defineDocument('Findings', 'The unusual patterns in what the viewer may read of the log.', {
@@ -60,17 +62,17 @@ export const findingsByRule = defineField('Query', 'findings', {
   cost: 5_000,
   waitsFor: [findings],
   async answer(viewer, _args, models) {
-    const { all, isAcrossActions } = await visibleTo(viewer, models);
+    const { visibleFindings, isAcrossActions } = await loadVisibleFindings(viewer, models);
     // Pages have the same texts in the reader's language.
     const t = translatorFor('en');
-    const groups = [...groupBy(all, ({ rule }) => rule)].map(([rule, found]) => ({
+    const groups = [...groupBy(visibleFindings, ({ rule }) => rule)].map(([rule, findingsOfRule]) => ({
       rule,
       definition: t(`findings.rule.${rule}`),
       innocentExplanation: t(`findings.innocent.${rule}`),
-      count: found.length,
-      findings: found.slice(0, mostInGroup),
+      count: findingsOfRule.length,
+      findings: findingsOfRule.slice(0, maxInGroup),
     }));
-    return { isAcrossActions, count: all.length, groups };
+    return { isAcrossActions, count: visibleFindings.length, groups };
   },
 });
 
@@ -86,7 +88,10 @@ export const findingById = defineField('Query', 'finding', {
   args: FindingArgs,
   cost: 2_000,
   waitsFor: [findings],
-  answer: async (viewer, { id }, models) => (await visibleTo(viewer, models)).all.find((one) => hasId(one, id)) ?? null,
+  async answer(viewer, { id }, models) {
+    const { visibleFindings } = await loadVisibleFindings(viewer, models);
+    return visibleFindings.find((finding) => hasId(finding, id)) ?? null;
+  },
 });
 
 /**
@@ -97,7 +102,7 @@ export const isUnknownFinding = defineQuery({
   waitsFor: [findings],
   latest: true,
   answer: async (viewer, id: string, models) =>
-    viewer.isCoordinatorOrTreasurer && !(await models.findings.all()).some((one) => hasId(one, id)),
+    viewer.isCoordinatorOrTreasurer && !(await models.findings.all()).some((finding) => hasId(finding, id)),
 });
 
 /** The look was recorded when the finding was read. */
@@ -107,27 +112,29 @@ const eventsOfFinding = defineQuery({
     logEntriesAt(sequences, { scope: permittedScope(viewer), models }),
 });
 
-type Waiting = Pick<ProposalDocument, 'kind' | 'since'> & { readonly purchaseId: string };
+type WaitingProposal = Pick<ProposalDocument, 'kind' | 'since'> & { readonly purchaseId: string };
 
 /** Whether a finding is a warning for this waiting proposal. */
-function isAbout({ kind, since, purchaseId }: Waiting, { rule, parts, sequences }: Finding): boolean {
+function isAbout({ kind, since, purchaseId }: WaitingProposal, { rule, parts, sequences }: Finding): boolean {
   if (rule === 'SPLIT_PURCHASES') return sequences.includes(since);
   // The first part has the high baseline, and the second the price that it is compared with.
-  return parts[0]!.actionId === purchaseId && (kind === 'AWARD' || sequences.includes(since));
+  const highBaseline = orThrow(parts[0], 'the first part of a finding');
+  return highBaseline.actionId === purchaseId && (kind === 'AWARD' || sequences.includes(since));
 }
 
 /** A warning names other purchases, so it is only for people who see the totals of them all. */
 const warningsOn = defineQuery({
   waitsFor: [findings],
-  async answer(viewer, proposal: Waiting, models) {
+  async answer(viewer, proposal: WaitingProposal, models) {
     if (viewer.permit && !viewer.hasOfficeAnywhere) return [];
     const seesTotals = async (id: string) => (await viewer.withRightsIn(id)).seesTotals;
     if (!(await seesTotals(proposal.purchaseId))) return [];
-    const all = await viewer.once(findings, 'warnings', () => models.findings.beforeApproval());
-    return filterAsync(
-      all.filter((one) => isAbout(proposal, one)),
-      async ({ parts }) => (await mapAsync(parts, ({ actionId }) => seesTotals(actionId))).every(Boolean),
-    );
+    const warnings = await viewer.once(findings, 'warnings', () => models.findings.beforeApproval());
+    const aboutProposal = warnings.filter((warning) => isAbout(proposal, warning));
+    return filterAsync(aboutProposal, async ({ parts }) => {
+      const seesEachPart = await mapAsync(parts, ({ actionId }) => seesTotals(actionId));
+      return seesEachPart.every(Boolean);
+    });
   },
 });
 

@@ -17,7 +17,8 @@ interface Payment {
 }
 
 /** A guarantor may pay for a member. */
-const isOwn = ({ item }: Payment, partyId: string): boolean => partyId === item.partyId || partyId === item.payerId;
+const isExpectedPayer = ({ item }: Payment, partyId: string): boolean =>
+  partyId === item.partyId || partyId === item.payerId;
 
 /** Other requests are answered after this many payments. */
 const paymentsInTurn = 1_000;
@@ -29,37 +30,41 @@ function readText(item: CheckedPayment, models: ReadModels): Payment {
 
 /** The other member that each text names, by the id of its payment. */
 export async function findMisdirected(items: readonly CheckedPayment[], models: ReadModels) {
-  const named = new Map<string, string>();
-  if (items.length === 0) return named;
-  const findOtherMember = nameChecker(await loadKnownParties(models));
-  for (const some of chunk(items, paymentsInTurn)) {
+  const namedMembers = new Map<string, string>();
+  if (items.length === 0) return namedMembers;
+  const findOtherMember = createNameChecker(await loadKnownParties(models));
+  for (const batch of chunk(items, paymentsInTurn)) {
     await nextTurn();
-    const payments = some.map((item) => readText(item, models));
-    const findOwners = await ownerFinder(payments, models);
+    const payments = batch.map((item) => readText(item, models));
+    const findOwners = await loadOwnerFinder(payments, models);
     for (const payment of payments) {
       const owners = findOwners(payment);
       // The number of a bill is surer than a name, since a relative may pay from their own account.
       const namedId = owners[0] ?? findOtherMember(payment);
-      if (namedId && !owners.some((id) => isOwn(payment, id))) named.set(payment.item.id, namedId);
+      if (namedId && !owners.some((id) => isExpectedPayer(payment, id))) namedMembers.set(payment.item.id, namedId);
     }
   }
-  return named;
+  return namedMembers;
 }
 
-/** One word of a longer name is not enough, since "Seed order" does not name "Addis Seed Growers". */
-function nameChecker(parties: readonly KnownParty[]): (payment: Payment) => string | undefined {
+/**
+ * Returns a function that finds the other member that a payment's text names. One word of a longer name is not enough,
+ * since "Seed order" does not name "Addis Seed Growers".
+ */
+function createNameChecker(parties: readonly KnownParty[]): (payment: Payment) => string | undefined {
   const findNamed = partyFinderAmong({ parties, payments: [], items: [], bills: [] });
   const names = groupBy(parties, ({ id }) => id);
   const isNamedClearly = (id: string, text: string) => {
     const textWords = new Set(significantWords(text));
     return (names.get(id) ?? []).some(({ name }) => {
       const words = significantWords(name);
-      return words.length > 0 && words.filter((word) => textWords.has(word)).length >= Math.min(2, words.length);
+      const wordsInText = words.filter((word) => textWords.has(word));
+      return words.length > 0 && wordsInText.length >= Math.min(2, words.length);
     });
   };
   return (payment) => {
     const named = findNamed(payment.text);
-    if (named.some((id) => isOwn(payment, id))) return undefined;
+    if (named.some((id) => isExpectedPayer(payment, id))) return undefined;
     return named.find((id) => id.startsWith('enterprise_') && isNamedClearly(id, payment.text));
   };
 }
@@ -67,15 +72,16 @@ function nameChecker(parties: readonly KnownParty[]): (payment: Payment) => stri
 const paysNamedBill = ({ item, references }: Payment): boolean =>
   references.length > 0 && item.settlesId !== null && references.includes(makePaymentReference(item.settlesId));
 
-/** Finds the parties whose bills a payment names by their payment references. */
-async function ownerFinder(payments: readonly Payment[], { accounts }: ReadModels) {
+/** Returns a function that finds the parties whose bills a payment names by their payment references. */
+async function loadOwnerFinder(payments: readonly Payment[], { accounts }: ReadModels) {
   const doubtful = payments.filter((payment) => payment.references.length > 0 && !paysNamedBill(payment));
   const references = doubtful.flatMap((payment) => payment.references);
   const books = uniq(doubtful.map(({ item }) => item.bookId ?? undefined));
   const bills = await flatMapAsync(books, (book) => accounts.billsReferredTo(references, book));
   const byReference = groupBy(bills, ({ paymentReference }) => paymentReference);
-  return (payment: Payment): string[] =>
-    paysNamedBill(payment)
-      ? [payment.item.partyId]
-      : payment.references.flatMap((reference) => byReference.get(reference)?.map(({ partyId }) => partyId) ?? []);
+  return (payment: Payment): string[] => {
+    if (paysNamedBill(payment)) return [payment.item.partyId];
+    const namedBills = payment.references.flatMap((reference) => byReference.get(reference) ?? []);
+    return namedBills.map(({ partyId }) => partyId);
+  };
 }

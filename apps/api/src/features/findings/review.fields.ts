@@ -1,4 +1,5 @@
-// The review of the money, for officers and for auditors of a period.
+// The review of the money, for officers and for auditors of a period. It lists the entries by which money left the
+// books or a claim was given up. A line has `marks` if something about it deserves a look.
 import { ArgsType, PickType } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { mapValues } from 'es-toolkit';
@@ -73,13 +74,13 @@ class ReviewTotalsArgs extends PickType(ReviewArgs, ['periodStartsAt', 'periodEn
 
 const largestFirst = { keyOf: ({ amount }: ReviewLine) => amount && -amount.minor };
 
-const currencyOf = async ({ directory }: ReadModels) => (await directory.association())?.currency ?? '';
+const loadCurrency = async ({ directory }: ReadModels) => (await directory.association())?.currency ?? '';
 
 async function pageOfLines(lines: readonly ReviewLine[], args: ReviewArgs, models: ReadModels) {
   const chosen = lines.filter(({ marks }) => !args.isMarked || marks.length > 0);
   const page = sortedPage(chosen, largestFirst, args);
   const events = await describeLines(page.nodes, models);
-  const currency = await currencyOf(models);
+  const currency = await loadCurrency(models);
   const edges = page.edges.map(({ cursor, node }) => {
     const figures = { moneyOut: money(node.moneyOut, currency), givenUp: money(node.givenUp, currency) };
     return { cursor, node: { ...node, ...events.get(node.since), ...figures } };
@@ -107,6 +108,13 @@ export const review = defineField(accessShape, 'review', {
   },
 });
 
+function matchesFilters(line: ReviewLine, { group, routine, isRoutine }: FullReviewArgs): boolean {
+  if (group && line.group !== group) return false;
+  if (routine && line.routine !== routine) return false;
+  if (typeof isRoutine !== 'boolean') return true;
+  return isRoutine ? line.routine !== null : line.routine === null;
+}
+
 /** @throws Fault FORBIDDEN */
 export const fullReview = defineField(accessShape, 'fullReview', {
   description:
@@ -116,12 +124,9 @@ export const fullReview = defineField(accessShape, 'fullReview', {
   cost: 1_000,
   waitsFor: reviewWaitsFor,
   async answer(viewer, args, models) {
-    const isAsked = ({ group, routine }: ReviewLine) =>
-      group === (args.group ?? group) &&
-      routine === (args.routine ?? routine) &&
-      (routine !== null) === (args.isRoutine ?? routine !== null);
     const { lines } = await loadReview(viewer, args, models);
-    return pageOfLines(lines.filter(isAsked), args, models);
+    const matching = lines.filter((line) => matchesFilters(line, args));
+    return pageOfLines(matching, args, models);
   },
 });
 
@@ -163,23 +168,23 @@ export const reviewTotals = defineField(accessShape, 'reviewTotals', {
   waitsFor: reviewWaitsFor,
   async answer(viewer, args, models) {
     const { lines, books, isComplete, areAllNamesChecked } = await loadReview(viewer, args, models);
-    const currency = await currencyOf(models);
-    const addUp = (some: readonly ReviewLine[]) =>
-      mapValues(addUpLines(some, currency), (minor) => money(minor, currency));
+    const currency = await loadCurrency(models);
+    const addUp = (summedLines: readonly ReviewLine[]) =>
+      mapValues(addUpLines(summedLines, currency), (minor) => money(minor, currency));
     const names = await loadNames(books, viewer.permit?.scope ?? {}, models);
     // A book that was opened after the permit's period has no name here, and no figure.
-    const known = books.filter(({ book, moneyOut }) => book === null || names.has(book) || moneyOut > 0);
+    const shownBooks = books.filter(({ book, moneyOut }) => book === null || names.has(book) || moneyOut > 0);
     return {
       ...addUp(lines),
       isComplete,
       areAllNamesChecked,
-      parts: splitIntoParts(lines).map(({ lines: ofPart, ...part }) => ({
+      parts: splitIntoParts(lines).map(({ lines: partLines, ...part }) => ({
         ...part,
-        ...addUp(ofPart),
-        count: ofPart.length,
-        markedCount: ofPart.filter(({ marks }) => marks.length > 0).length,
+        ...addUp(partLines),
+        count: partLines.length,
+        markedCount: partLines.filter(({ marks }) => marks.length > 0).length,
       })),
-      books: known.map(({ book, moneyOut }) => ({
+      books: shownBooks.map(({ book, moneyOut }) => ({
         consortium: book && { id: book, name: names.get(book) ?? null },
         inReview: addUp(lines.filter((line) => line.book === book)).moneyOut,
         inCashBook: money(moneyOut, currency),
