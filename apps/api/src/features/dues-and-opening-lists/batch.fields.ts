@@ -1,5 +1,6 @@
-// Runs of dues and opening lists, for people who keep the book.
-import { addTo, money, moneySchema } from '@jointly/kernel';
+// The queries for batches, for people who keep the book. A batch posts many items at once: it is a run of dues or of
+// other charges, or an opening list with the balances at which a book begins.
+import { addTo, money, moneySchema, orThrow } from '@jointly/kernel';
 import {
   accounts,
   batches,
@@ -50,17 +51,17 @@ export const lineOfItem = defineField(itemShape, 'batchLine', {
   },
 });
 
-/** In minor units. A list of runs reads the open items once. */
-async function owedByBatch(book: string | null, models: ReadModels) {
-  const only = {
+/** Adds up what is still owed of each batch of a book, in minor units. */
+async function sumOwedByBatch(book: string | null, models: ReadModels) {
+  const filter = {
     book,
     open: true,
     inFavourOf: 'ASSOCIATION',
     kinds: ['DUES', 'JOINING_FEE', 'CHARGE', 'OPENING'],
   } as const;
   const owed = new Map<string | undefined, number>();
-  for (const { batchId, open } of (await models.accounts.items(wholeList, only)).entries)
-    addTo(owed, batchId, open.minor);
+  const { entries: items } = await models.accounts.items(wholeList, filter);
+  for (const { batchId, open } of items) addTo(owed, batchId, open.minor);
   return owed;
 }
 
@@ -70,8 +71,9 @@ export const openOfBatch = defineField(batchShape, 'open', {
   waitsFor: [batches, accounts],
   async answer(viewer, { id }, models) {
     const [batch] = await models.batches.byIds([id]);
-    const { bookId, total } = batch!;
-    const owed = await viewer.once(batches, `${bookId}`, () => owedByBatch(bookId, models));
+    const { bookId, total } = orThrow(batch, 'the batch');
+    // A list of batches reads the book's open items only once.
+    const owed = await viewer.once(batches, `${bookId}`, () => sumOwedByBatch(bookId, models));
     return money(owed.get(id) ?? 0, total.currency);
   },
 });

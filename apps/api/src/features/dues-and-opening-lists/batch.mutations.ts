@@ -36,17 +36,16 @@ const lineOfUnknownParty = defineQuery({
   latest: true,
   async answer(viewer, list: object, models) {
     const { book, lines } = list as List;
-    if (!(await keepsBook(viewer, book))) return { place: -1 };
+    if (!(await keepsBook(viewer, book))) return { index: -1 };
     const ids = lines.flatMap(({ party }) => party?.id ?? []);
-    const known = {
-      MEMBER: await models.directory.enterprisesById(ids),
-      SUPPLIER: await models.directory.suppliersById(ids),
-    };
-    const named = Object.entries(known).flatMap(([kind, all]) =>
-      all.flatMap(({ id, name }) => (models.name(name) === null ? [] : `${kind} ${id}`)),
-    );
-    const present = new Set(named);
-    return { place: lines.findIndex(({ party }) => party && !present.has(`${party.kind} ${party.id}`)) };
+    const members = await models.directory.enterprisesById(ids);
+    const suppliers = await models.directory.suppliersById(ids);
+    // An erased party has no name.
+    const knownParties = new Set([
+      ...members.filter(({ name }) => models.name(name) !== null).map(({ id }) => `MEMBER ${id}`),
+      ...suppliers.filter(({ name }) => models.name(name) !== null).map(({ id }) => `SUPPLIER ${id}`),
+    ]);
+    return { index: lines.findIndex(({ party }) => party && !knownParties.has(`${party.kind} ${party.id}`)) };
   },
 });
 
@@ -59,7 +58,7 @@ function inBookOfBatch(command: { readonly type: string }) {
   return { omit: ['book'] as const, handle };
 }
 
-/** Another person decides on each of these but a title, with the mutation `decide`. */
+/** Except for the edit of a title, each of these waits for another person, who uses the mutation `decide`. */
 export const batchMutations = [
   mutation(ProposeDues, {
     creates,
@@ -70,9 +69,9 @@ export const batchMutations = [
     handle: async (work, data) => {
       const chosen = new Set(data['memberIds'] as string[]);
       const lines = [...chosen].map((id) => ({ party: { kind: 'MEMBER', id } }));
-      const { place } = await work.ask(lineOfUnknownParty, { ...data, lines });
-      if (place >= 0 && !(await isRepeat(work, ProposeCharges, data)))
-        throw unknownId('member or supplier', `memberIds.${place}`);
+      const { index } = await work.ask(lineOfUnknownParty, { ...data, lines });
+      if (index >= 0 && !(await isRepeat(work, ProposeCharges, data)))
+        throw unknownId('member or supplier', `memberIds.${index}`);
       const members = await work.ask(payersOfDues, data);
       const isForAll = members.length > 0 && members.every(({ id }) => chosen.has(id));
       return work.send(ProposeCharges, { ...data, isForAll });
@@ -81,9 +80,9 @@ export const batchMutations = [
   mutation(ProposeOpeningList, {
     creates,
     handle: async (work, data) => {
-      const { place } = await work.ask(lineOfUnknownParty, data);
-      if (place >= 0 && !(await isRepeat(work, ProposeOpeningList, data)))
-        throw unknownId('member or supplier', `lines.${place}.party`);
+      const { index } = await work.ask(lineOfUnknownParty, data);
+      if (index >= 0 && !(await isRepeat(work, ProposeOpeningList, data)))
+        throw unknownId('member or supplier', `lines.${index}.party`);
       return work.send(ProposeOpeningList, data);
     },
   }),

@@ -18,6 +18,7 @@ import {
   moneySchema,
   named,
   nullable,
+  orThrow,
   sumAmounts,
   type Instant,
 } from '@jointly/kernel';
@@ -58,7 +59,8 @@ async function findPayers(book: string | null, models: ReadModels): Promise<Dues
     ? await models.directory.enterprisesById([...holders.keys()])
     : (await models.directory.enterprises(wholeList, { membership: 'MEMBER' })).entries;
   return sortBy(enterprises, ['since']).map(({ id, size, kind, clusterId, memberships }) => {
-    return { id, size, kind, clusterId, joinedAt: (holders?.get(id) ?? memberships[0]!.start) as Instant };
+    const joinedAt = holders?.get(id) ?? orThrow(memberships[0], 'the first membership of a member').start;
+    return { id, size, kind, clusterId, joinedAt: joinedAt as Instant };
   });
 }
 
@@ -70,9 +72,9 @@ export const payersOfDues = defineQuery({
     (await keepsBook(viewer, book)) ? findPayers(toStoredBook(book), models) : [],
 });
 
-function toPreview(found: ReturnType<typeof computeDues>, currency: string) {
-  const total = sumAmounts(found.flatMap(({ charges }) => charges));
-  const members = found.map(({ memberId: enterpriseId, charges, withoutDues = null }) => {
+function toPreview(duesByMember: ReturnType<typeof computeDues>, currency: string) {
+  const total = sumAmounts(duesByMember.flatMap(({ charges }) => charges));
+  const members = duesByMember.map(({ memberId: enterpriseId, charges, withoutDues = null }) => {
     const findAmount = (wanted: string) => charges.find(({ kind }) => kind === wanted)?.amount ?? null;
     return { enterpriseId, dues: findAmount('DUES'), joiningFee: findAmount('JOINING_FEE'), withoutDues };
   });
@@ -99,7 +101,7 @@ export const duesPreview = defineField('Query', 'duesPreview', {
     await requireBookkeeper(viewer, args.book);
     const book = toStoredBook(args.book) ?? undefined;
     const terms = domainData(termsSchema, args.terms) as unknown as DuesTerms;
-    const { currency } = (await models.directory.association())!;
+    const { currency } = orThrow(await models.directory.association(), 'the association');
     const amounts = [...terms.rates.map(({ amount }) => amount), terms.joiningFee];
     const [malformed] = inputRefusals(termsSchema, terms);
     if (malformed || amounts.some((amount) => amount && amount.currency !== currency))

@@ -1,4 +1,6 @@
-// The annual statement of a book, and the figures by which a second person judges a closing.
+// The annual statement of a book, and the figures by which a second person judges a closing. A year's figures lie
+// between two cuts, `opening` and `closing`. A cut selects the entries with an accounting date before its `until` and,
+// for a closed year, only those that were recorded by the time of the closing.
 import { balancesOfYear, type AccountClass, type Balances } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { money, subtractMoney } from '@jointly/kernel';
@@ -28,29 +30,30 @@ import { AnnualStatementArgs } from './year.args';
 export const balancesBetween = async ({ queries }: Book, { opening, closing }: YearCuts): Promise<Balances> =>
   balancesOfYear(await queries.balances(opening), await queries.balances(closing));
 
-/** The balances as the balance sheet shows them. */
+/** The balance sheet shows what parties owe apart from what they are owed, without setting them off. */
 const withoutSetOff = async ({ queries }: Book, balances: Balances, { closing }: YearCuts) =>
   withDebtsApart(balances, await queries.debtsApart(closing));
 
 export function buildSections({ currency }: Book, balances: Balances, before: Balances = new Map()) {
-  const section = (accountClass: AccountClass) => buildSection(accountClass, balances, before, currency);
-  const income = section('INCOME');
-  const expenses = section('EXPENSE');
+  const buildSectionOfClass = (accountClass: AccountClass) => buildSection(accountClass, balances, before, currency);
+  const income = buildSectionOfClass('INCOME');
+  const expenses = buildSectionOfClass('EXPENSE');
   return {
     income,
     expenses,
     surplus: subtractMoney(income.total, expenses.total),
     previousSurplus: subtractMoney(income.previousTotal, expenses.previousTotal),
-    assets: section('ASSET'),
-    liabilities: section('LIABILITY'),
-    funds: section('EQUITY'),
+    assets: buildSectionOfClass('ASSET'),
+    liabilities: buildSectionOfClass('LIABILITY'),
+    funds: buildSectionOfClass('EQUITY'),
   };
 }
 
 /** The statement of the present year, without the year before. */
 export async function presentSections(book: Book) {
   const cuts = cutsOfYear(book.yearAt(book.now), book.years);
-  return buildSections(book, await withoutSetOff(book, await balancesBetween(book, cuts), cuts));
+  const balances = await balancesBetween(book, cuts);
+  return buildSections(book, await withoutSetOff(book, balances, cuts));
 }
 
 /** Compares a count with the books. Those of a closed year are the books at its closing. */
@@ -63,12 +66,12 @@ export async function compareCashCount(book: Book, closing: ProposedClosing & Pa
 
 /** The year with the closing of this number, or else with the one that holds. @throws Fault FORBIDDEN, NOT_FOUND */
 export async function requireYear(viewer: Viewer, args: AnnualStatementArgs, models: ReadModels) {
-  const [period, book] = await openBook(viewer, args, models);
-  const asked = yearEndingAt(book, args.yearEndsAt);
+  const { permitted: period, book } = await openBook(viewer, args, models);
+  const requestedYear = yearEndingAt(book, args.yearEndsAt);
   const isNumbered = typeof args.number === 'number';
   const closings = isNumbered ? book.years.closings.filter(({ number }) => number === args.number) : book.closed;
-  const closing = closings.find(({ startsAt }) => startsAt === asked.startsAt) ?? null;
-  const year = closing ?? asked;
+  const closing = closings.find(({ startsAt }) => startsAt === requestedYear.startsAt) ?? null;
+  const year = closing ?? requestedYear;
   if (!isYearWithin(period, book, year)) throw forbidden('Your audit permit does not cover all of this year.');
   if (isNumbered && !closing) throw notFound('statement');
   return { period, book, closing, year };
@@ -84,25 +87,31 @@ export const annualStatement = defineField('Query', 'annualStatement', {
   async answer(viewer, args, models): Promise<AnnualStatement> {
     const { period, book, closing, year } = await requireYear(viewer, args, models);
     const cuts = closing ? cutsOfClosing(closing) : cutsOfYear(year, book.years);
-    const { opening, closing: start } = cutsBefore(cuts, book.rule, book.years);
-    // Of a year before the permit's period, only the balances at its end are shown.
-    const isShown = isYearWithin(period, book, { ...year, startsAt: opening.until });
-    const earlier = { opening: isShown ? opening : start, closing: start };
+    const previousYear = cutsBefore(cuts, book.rule, book.years);
+    // Of a year before the permit's period, only the balances at its end are shown, so both its cuts are that end.
+    const isPreviousYearPermitted = isYearWithin(period, book, { ...year, startsAt: previousYear.opening.until });
+    const previousCuts = {
+      opening: isPreviousYearPermitted ? previousYear.opening : previousYear.closing,
+      closing: previousYear.closing,
+    };
+
     const balances = await balancesBetween(book, cuts);
-    const before = await withoutSetOff(book, await balancesBetween(book, earlier), earlier);
-    const counted = closing ?? (book.years.proposed?.endsAt === year.endsAt ? book.years.proposed : null);
-    const sections = buildSections(book, await withoutSetOff(book, balances, cuts), before);
+    const previousBalances = await withoutSetOff(book, await balancesBetween(book, previousCuts), previousCuts);
+    const sections = buildSections(book, await withoutSetOff(book, balances, cuts), previousBalances);
+    // A closing that still waits for approval has a cash count too.
+    const proposedClosing = book.years.proposed?.endsAt === year.endsAt ? book.years.proposed : null;
+    const closingWithCount = closing ?? proposedClosing;
     return {
       year: describeYear(book, year),
       closing,
-      cashCount: counted && (await compareCashCount(book, counted)),
+      cashCount: closingWithCount && (await compareCashCount(book, closingWithCount)),
       ...sections,
       ...(await withNames(sections, book.id, closing, models)),
       ...(await readSigners(closing, models)),
-      ...(await readSavedInYear(book, { ...year, previousStartsAt: earlier.opening.until, closing }, models)),
+      ...(await readSavedInYear(book, { ...year, previousStartsAt: previousCuts.opening.until, closing }, models)),
       reducedByMediators: {
         amount: money(await book.queries.mediated(cuts), book.currency),
-        previous: money(await book.queries.mediated(earlier), book.currency),
+        previous: money(await book.queries.mediated(previousCuts), book.currency),
       },
       lateEntryCount: await book.queries.countLate(cuts),
       accounts: [...balances].map(([account, minor]) => describeAccount(book, account, money(minor, book.currency))),

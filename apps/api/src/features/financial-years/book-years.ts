@@ -10,7 +10,7 @@ import {
   type FinancialYear,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { daysAfter, daysBefore, earliest, type Instant, type Money } from '@jointly/kernel';
+import { daysAfter, daysBefore, earliest, orThrow, type Instant, type Money } from '@jointly/kernel';
 import {
   accounts,
   directory,
@@ -35,18 +35,24 @@ export async function requireBook(viewer: Viewer, { book }: BookArgs, models: Re
   return readBook(book ?? associationBook, models);
 }
 
-/** For a field that answers for a period: its arguments within the viewer's permit, and the book. @throws Fault FORBIDDEN */
-export const openBook = async <Args extends BookPeriod>(viewer: Viewer, args: Args, models: ReadModels) =>
-  [await withinPermit(viewer, args), await readBook(args.book ?? associationBook, models)] as const;
+/** Reads the book, and moves the times in the arguments into the viewer's permit. @throws Fault FORBIDDEN */
+export async function openBook<Args extends BookPeriod>(viewer: Viewer, args: Args, models: ReadModels) {
+  const permitted = await withinPermit(viewer, args);
+  return { permitted, book: await readBook(args.book ?? associationBook, models) };
+}
 
-/** Whether a year is within a period, as far as it has passed. A permit may have the days of another time zone. */
-export const isYearWithin = (
-  { periodStartsAt: start, periodEndsAt: end }: BookPeriod,
-  { now }: Book,
-  { startsAt, endsAt }: FinancialYear,
-): boolean => (!start || start < daysAfter(startsAt, 1)) && (!end || earliest(endsAt, now) < daysAfter(end, 1));
+/**
+ * Whether the part of a year that has passed is within a period. A day more or less does not matter, because a permit
+ * may have the days of another time zone.
+ */
+export function isYearWithin(period: BookPeriod, { now }: Book, year: FinancialYear): boolean {
+  const { periodStartsAt, periodEndsAt } = period;
+  const coversStart = !periodStartsAt || periodStartsAt < daysAfter(year.startsAt, 1);
+  const coversEnd = !periodEndsAt || earliest(year.endsAt, now) < daysAfter(periodEndsAt, 1);
+  return coversStart && coversEnd;
+}
 
-/** Checks no rights. */
+/** Reads a book for the server's own use, without a check of rights. */
 export async function readBook(id: string, models: ReadModels) {
   const queries = models.accounts.yearsOfBook(toStoredBook(id));
   const [years, firstDate, settings] = await Promise.all([
@@ -54,7 +60,7 @@ export async function readBook(id: string, models: ReadModels) {
     queries.firstDate(),
     models.directory.association(),
   ]);
-  const { timeZone, rules, currency } = settings!;
+  const { timeZone, rules, currency } = orThrow(settings, 'the association');
   const rule = { timeZone, rules };
   const closed = standingClosings(years);
   const yearAt = (at: Instant): FinancialYear => findFinancialYear(at, rule, closed);
@@ -72,17 +78,23 @@ export function yearEndingAt({ yearAt, now, years }: Book, endsAt?: Instant | nu
   throw badInput(message, { field: 'yearEndsAt' });
 }
 
+function determineStatus(endsAt: Instant, closedUntil: Instant | undefined, now: Instant) {
+  if (closedUntil && endsAt <= closedUntil) return 'CLOSED';
+  return endsAt <= now ? 'OPEN' : 'RUNNING';
+}
+
 export function describeYear(
   { years, firstDate, closed, now }: Book,
   { startsAt, endsAt }: FinancialYear,
 ): FinancialYearDocument {
   const closedUntil = closed.at(-1)?.endsAt;
-  const status = closedUntil && endsAt <= closedUntil ? 'CLOSED' : endsAt <= now ? 'OPEN' : 'RUNNING';
+  const status = determineStatus(endsAt, closedUntil, now);
+  const followsLastClosing = closedUntil === undefined || closedUntil === startsAt;
   return {
     startsAt,
     endsAt,
     status,
-    isNextToClose: status === 'OPEN' && (closedUntil ?? startsAt) === startsAt,
+    isNextToClose: status === 'OPEN' && followsLastClosing,
     wasKept: (firstDate ?? now) < daysBefore(endsAt, 1),
     isLatestClosed: endsAt === closedUntil,
     proposalId: years.waiting?.endsAt === endsAt ? proposalOn(years.waiting.yearChangeId) : null,
@@ -95,6 +107,7 @@ export const accountNumber = ({ years }: Book, group: AccountGroup): string =>
 
 export function describeAccount(book: Book, account: string, amount: Money): AccountAmount {
   const group = groupOfAccount(account);
+  // The name of an account has up to three parts, such as "bank" or "party:enterprise_4f2a".
   const [name, id = null, actionId = null] = account.split(':');
   const accountClass = group === 'SUPPLIERS' ? 'LIABILITY' : classInStatement(account);
   const partyId = name === 'party' && group !== 'OTHER_PARTIES' ? id : null;

@@ -22,12 +22,14 @@ const closingCheckpointShape = defineDocument(
   },
 );
 
+const leavesInTurn = 500;
+
 /** The log stores only its latest root, so an earlier one is computed from all leaves. Other requests run meanwhile. */
-async function rootAt(size: number, { association, log }: ReadModels): Promise<Uint8Array> {
+async function computeRootAt(size: number, { association, log }: ReadModels): Promise<Uint8Array> {
   let tree = emptyFrontier;
   for (const { leaf, sequence } of log.rows(association, 1, size)) {
     tree = withLeaf(tree, leaf);
-    if (sequence % 500 === 0) await nextTurn();
+    if (sequence % leavesInTurn === 0) await nextTurn();
   }
   return rootOf(tree);
 }
@@ -52,7 +54,7 @@ export const closingCheckpoint = defineField('Query', 'closingCheckpoint', {
     const size = closing.sequence;
     const { logId, restoreEpoch: epoch } = models.log.identity;
     const key = [logId, epoch, association, size].join(' ');
-    const tree = { size, root: await roots.forceFetch(key, { context: () => rootAt(size, models) }) };
+    const tree = { size, root: await roots.forceFetch(key, { context: () => computeRootAt(size, models) }) };
     return {
       note: signCheckpoint({ ...tree, association, logId, epoch }, models.signingKey),
       onPaper: shortCheckpoint(tree),

@@ -1,4 +1,5 @@
-// What closed years add to the changes of a proposal. It follows from other streams, so no event contains it.
+// Figures that are shown to the person who approves an entry or the closing of a year. They follow from other streams,
+// so the proposal's own event does not contain them.
 import { getAccountingDate, bookOfCommand, listChanges, type FieldChange } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { RecordedEvent } from '@jointly/kernel';
@@ -7,7 +8,7 @@ import { toStoredBook } from '../accounts/book.args';
 import { balancesBetween, compareCashCount, buildSections } from './annual-statement.fields';
 import { readBook } from './book-years';
 
-/** @param event one that opened a proposal that still waits */
+/** @param event the event that opened a proposal that still waits */
 export async function closingFigures(event: RecordedEvent, models: ReadModels): Promise<FieldChange[]> {
   if (event.type === 'ItemEntered') return firstOpenDay(event, models);
   return event.type === 'YearClosingProposed' ? totalsOfYear(event, models) : [];
@@ -26,10 +27,8 @@ async function totalsOfYear(event: RecordedEvent, models: ReadModels): Promise<F
   const { proposed } = book.years;
   if (!proposed || proposed.yearChangeId !== event.data['yearChangeId']) return [];
   const { inBooks: cashInBooks, difference: cashDifference } = await compareCashCount(book, proposed);
-  const { income, expenses, surplus } = buildSections(
-    book,
-    await balancesBetween(book, cutsOfYear(proposed, book.years)),
-  );
+  const balances = await balancesBetween(book, cutsOfYear(proposed, book.years));
+  const { income, expenses, surplus } = buildSections(book, balances);
   const totals = { yearIncome: income.total, yearExpenses: expenses.total, yearSurplus: surplus };
   return listChanges({}, { cashInBooks, cashDifference, ...totals }, {});
 }

@@ -16,7 +16,10 @@ interface TwoYears {
   readonly closing: Closing | null;
 }
 
-/** A closed statement keeps the rule and the facts of its closing. */
+/**
+ * A closed statement must not change. So it counts only what was recorded until its closing, and one that an earlier
+ * release closed (without `showsResults`) keeps the formula of that release.
+ */
 export async function readSavedInYear(book: Book, years: TwoYears, models: ReadModels): Promise<SavedInYear> {
   const read = years.closing && !years.closing.showsResults ? readRecordedSavings : readResults;
   const figures = await read(book, years, models);
@@ -27,21 +30,24 @@ export async function readSavedInYear(book: Book, years: TwoYears, models: ReadM
 }
 
 async function readResults(book: Book, years: TwoYears, { results }: ReadModels): Promise<SavedInYear> {
-  const inBook = async () => idsOf(await results.actions()).filter((id) => bookOf(id) === book.id);
-  const scope = book.id === associationBook ? {} : { action: await inBook() };
+  const listActionsInBook = async () => idsOf(await results.actions()).filter((id) => bookOf(id) === book.id);
+  const scope = book.id === associationBook ? {} : { action: await listActionsInBook() };
   const period = { from: years.previousStartsAt, until: years.endsAt };
   const lines = await results.lines(scope, { period, upTo: years.closing?.sequence });
   const [inYear, before] = partition(lines, ({ at }) => at >= years.startsAt);
   const thisYear = addUpResults(inYear, book.currency);
   const previousYear = addUpResults(before, book.currency);
-  const row = (name: keyof SavedInYear | 'softSaved') => ({ amount: thisYear[name], previous: previousYear[name] });
+  const compareYears = (name: keyof SavedInYear | 'softSaved') => ({
+    amount: thisYear[name],
+    previous: previousYear[name],
+  });
   return {
     membersSaved: [
-      { isHard: true, ...row('membersSaved') },
-      { isHard: false, ...row('softSaved') },
+      { isHard: true, ...compareYears('membersSaved') },
+      { isHard: false, ...compareYears('softSaved') },
     ],
-    borneByAssociation: row('borneByAssociation'),
-    saved: row('saved'),
+    borneByAssociation: compareYears('borneByAssociation'),
+    saved: compareYears('saved'),
   };
 }
 
@@ -54,8 +60,8 @@ async function readRecordedSavings(book: Book, years: TwoYears, { periods }: Rea
     ({ basis, baselineCost }) => basis !== campaignSales && baselineCost.currency === book.currency,
   );
   const membersSaved = ['HARD', 'SOFT'].map((savingClass) => {
-    const ofClass = changes.filter((change) => change.class === savingClass);
-    const [inYear, before] = partition(ofClass, ({ recordedAt }) => recordedAt > years.startsAt);
+    const changesOfClass = changes.filter((change) => change.class === savingClass);
+    const [inYear, before] = partition(changesOfClass, ({ recordedAt }) => recordedAt > years.startsAt);
     return {
       isHard: savingClass === 'HARD',
       amount: money(addUpSavings(inYear), book.currency),

@@ -26,8 +26,8 @@ export async function withNames(sections: Sections, book: string, closing: Closi
       categoryName: titles.get(categoryKey(book, row.categoryAccount ?? '')) ?? null,
     })),
   });
-  const named = Object.fromEntries(sectionNames.map((name) => [name, nameRows(sections[name])])) as Sections;
-  return { ...named, bookName: titles.get(ownerId) ?? '' };
+  const namedSections = Object.fromEntries(sectionNames.map((name) => [name, nameRows(sections[name])])) as Sections;
+  return { ...namedSections, bookName: titles.get(ownerId) ?? '' };
 }
 
 const namingEvents = ['PersonRegistered', 'EntryCorrected', 'CorrectionProposed', 'CorrectionConfirmed'];
@@ -35,13 +35,18 @@ const namingEvents = ['PersonRegistered', 'EntryCorrected', 'CorrectionProposed'
 /** A person's name before the event with this number. Null if it was erased since. */
 async function nameBefore(personId: string, sequence: number, models: ReadModels): Promise<string | null> {
   const { entries } = await models.history.events.find({ owner: personId, type: namingEvents }, { first: 100 });
+  const earlierSequences = entries.filter((entry) => entry < sequence);
   let name: SealedAt | null = null;
-  let proposed: SealedAt | null = null;
-  for (const { event } of entries.filter((entry) => entry < sequence).map((entry) => eventAt(entry, models))) {
-    const given = event.data['name'];
-    if (event.type === 'CorrectionConfirmed') name = proposed;
-    else if (isSealed(given) && event.type === 'CorrectionProposed') proposed = sealedAt(given, event);
-    else if (isSealed(given)) name = sealedAt(given, event);
+  let proposedName: SealedAt | null = null;
+  for (const earlierSequence of earlierSequences) {
+    const { event } = eventAt(earlierSequence, models);
+    const nameInEvent = event.data['name'];
+    // A proposed correction counts only once it is confirmed.
+    if (event.type === 'CorrectionConfirmed') name = proposedName;
+    else if (isSealed(nameInEvent)) {
+      if (event.type === 'CorrectionProposed') proposedName = sealedAt(nameInEvent, event);
+      else name = sealedAt(nameInEvent, event);
+    }
   }
   return models.name(name);
 }

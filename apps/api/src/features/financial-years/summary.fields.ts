@@ -49,12 +49,12 @@ const summaryShape = defineDocument(
   },
 );
 
-const mostOpen = 20_000;
+const maxOpenItems = 20_000;
 
 /** The open payments that are kept for a joint action or for a member's next bill, and so are not to be paid back. */
 async function findAdvances({ id }: Book, models: ReadModels): Promise<ItemDocument[]> {
-  const only = { book: toStoredBook(id), open: true, kinds: ['PAYMENT_IN', 'DEPOSIT'] } as const;
-  const { entries } = await models.accounts.items(wholeList, only);
+  const filter = { book: toStoredBook(id), open: true, kinds: ['PAYMENT_IN', 'DEPOSIT'] } as const;
+  const { entries } = await models.accounts.items(wholeList, filter);
   if (id !== associationBook) return entries.filter(({ isReserved }) => isReserved);
   const refunds = new Set(await refundable(entries, models));
   return entries.filter((item) => item.isReserved || (item.partyId.startsWith('enterprise_') && !refunds.has(item)));
@@ -73,22 +73,27 @@ export const bookSummary = defineField('Query', 'bookSummary', {
     const cut = { until: yearEndsAt, sequence: null };
     const balances = [...(await book.queries.posted(cut))];
     if (balances.length === 0 && !book.firstDate) return null;
-    const open = await book.queries.sumOpenItems(yearEndsAt);
+    const openSums = await book.queries.sumOpenItems(yearEndsAt);
     const advances = await findAdvances(book, models);
     const sumGroups = (...groups: AccountGroup[]) =>
       sumBy(balances, ([account, minor]) => (groups.includes(groupOfAccount(account)) ? minor : 0));
-    const sumOpen = (side: string, isLater = 0) =>
-      open.find((one) => one.side === side && one.isLater === isLater)?.minor ?? 0;
-    const debts = sum([...(await book.queries.debtsApart(cut)).values()]);
+    // `side` is the side that is owed the money. `isLater` marks the items that count in a later year.
+    const findOpenSum = (side: string, { inLaterYear = false } = {}) =>
+      openSums.find((row) => row.side === side && row.isLater === (inLaterYear ? 1 : 0))?.minor ?? 0;
+    const receivables = findOpenSum('ASSOCIATION');
+    const owedToParties = findOpenSum('PARTY');
+    // This is what the annual statement shows as owed by parties.
+    const debtsInStatement = sum([...(await book.queries.debtsApart(cut)).values()]);
     const paidInAdvance = sumBy(advances, ({ open }) => open.minor);
     const figures = {
       money: sumGroups('BANK', 'CASH', 'MOBILE'),
-      receivables: sumOpen('ASSOCIATION'),
-      notYetDue: sumOpen('ASSOCIATION', 1),
-      settledNextYear: debts - sumOpen('ASSOCIATION'),
-      payables: sumOpen('PARTY') - paidInAdvance,
+      receivables,
+      notYetDue: findOpenSum('ASSOCIATION', { inLaterYear: true }),
+      settledNextYear: debtsInStatement - receivables,
+      payables: owedToParties - paidInAdvance,
       paidInAdvance,
-      paidForNextYear: debts - sumOpen('PARTY') - sumGroups('MEMBERS', 'SUPPLIERS', 'OTHER_PARTIES'),
+      paidForNextYear: debtsInStatement - owedToParties - sumGroups('MEMBERS', 'SUPPLIERS', 'OTHER_PARTIES'),
+      // Loans and reserves are credit balances, which the ledger has below zero.
       loans: -sumGroups('LOANS'),
       reserves: -sumGroups('RESERVES'),
     };
@@ -113,11 +118,15 @@ class DebtsArgs extends PageArgs {
 
 async function findOpenItems(
   { now, yearAt, queries }: Book,
-  { book, periodEndsAt: at }: DebtsArgs,
+  { book, periodEndsAt }: DebtsArgs,
   { accounts }: ReadModels,
 ) {
-  if (!at) return (await accounts.items({ first: mostOpen + 1 }, { book: toStoredBook(book), open: true })).entries;
-  return queries.openBefore(at > now ? yearAt(momentBefore(at)).endsAt : at, mostOpen + 1);
+  // One item more shows whether there are too many.
+  const limit = maxOpenItems + 1;
+  if (!periodEndsAt) return (await accounts.items({ first: limit }, { book: toStoredBook(book), open: true })).entries;
+  // A time in the future stands for the end of its financial year.
+  const until = periodEndsAt > now ? yearAt(momentBefore(periodEndsAt)).endsAt : periodEndsAt;
+  return queries.openBefore(until, limit);
 }
 
 /** @throws Fault FORBIDDEN, BAD_USER_INPUT */
@@ -128,12 +137,12 @@ export const debtsByAge = defineField('Query', 'debtsByAge', {
   args: DebtsArgs,
   cost: 500,
   waitsFor,
-  async answer(viewer, asked, models) {
-    const [args, book] = await openBook(viewer, asked, models);
+  async answer(viewer, requestedArgs, models) {
+    const { permitted: args, book } = await openBook(viewer, requestedArgs, models);
     const open = await findOpenItems(book, args, models);
-    if (open.length > mostOpen) throw badInput(`More than ${mostOpen} items are open. Use accountItems.`);
+    if (open.length > maxOpenItems) throw badInput(`More than ${maxOpenItems} items are open. Use accountItems.`);
     const debts = open.filter(({ inFavourOf }) => inFavourOf === (args.inFavourOf ?? 'ASSOCIATION'));
-    const all = agedDebts(debts, earliest(args.periodEndsAt ?? book.now, book.now));
-    return connectionOf({ ...pageAmong(all, args), total: all.length });
+    const debtsByParty = agedDebts(debts, earliest(args.periodEndsAt ?? book.now, book.now));
+    return connectionOf({ ...pageAmong(debtsByParty, args), total: debtsByParty.length });
   },
 });

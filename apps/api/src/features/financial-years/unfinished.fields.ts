@@ -16,7 +16,7 @@ import { requireBook, waitsFor, yearEndingAt, type Book } from './book-years';
 import { FinancialYearArgs } from './year.args';
 
 /** The amounts of the invoices that wait for a second person. They may be dated in the year, whenever they came. */
-async function waitingInvoices({ id }: Book, models: ReadModels): Promise<number[]> {
+async function listWaitingInvoiceAmounts({ id }: Book, models: ReadModels): Promise<number[]> {
   const { entries } = await models.proposals.open(wholeList);
   return entries
     .filter(({ kind, subjectId, roundId }) => kind === 'INVOICE' && bookOf(roundId ?? subjectId) === id)
@@ -30,13 +30,13 @@ async function countUnbilled({ id, queries }: Book, endsAt: Instant, models: Rea
   const rounds = await models.orderRounds.rounds(wholeList, { phase: ['ORDERED', 'RECEIVED'] });
   const ordered = [
     ...purchases.entries.filter(({ openedAt }) => openedAt < endsAt),
-    ...rounds.entries.filter(({ orderedAt }) => orderedAt! < endsAt),
+    ...rounds.entries.filter(({ orderedAt }) => orderedAt !== null && orderedAt < endsAt),
   ];
   const invoiced = new Set(await queries.actionIds('INVOICE'));
   return ordered.filter((action) => bookOf(action.id) === id && !invoiced.has(action.id)).length;
 }
 
-const kinds = Object.keys(unfinishedShape.properties.kind.words);
+const orderOfKinds = Object.keys(unfinishedShape.properties.kind.words);
 
 /** @throws Fault FORBIDDEN, BAD_USER_INPUT */
 export const unfinishedWork = defineField('Query', 'unfinishedWork', {
@@ -54,16 +54,19 @@ export const unfinishedWork = defineField('Query', 'unfinishedWork', {
       amount: money(sum(amounts), book.currency),
     });
     const balances = [...(await book.queries.posted(cutsOfYear(year, book.years).closing))];
-    const unshared = balances.flatMap(([account, minor]) => (account.startsWith('action:') ? Math.abs(minor) : []));
-    const overdrawn = balances.flatMap(([account, minor]) => (isMoneyAccount(account) && minor < 0 ? -minor : []));
+    // The account of a joint action has a balance until its costs are shared out.
+    const unshared = balances.filter(([account]) => account.startsWith('action:')).map(([, minor]) => Math.abs(minor));
+    const overdrawn = balances
+      .filter(([account, minor]) => isMoneyAccount(account) && minor < 0)
+      .map(([, minor]) => -minor);
     const items = await book.queries.unfinishedItems(year.endsAt);
-    const all: UnfinishedWork[] = [
+    const unfinished: UnfinishedWork[] = [
       ...items.map(({ kind, count, minor }) => summarize(kind, [minor], count)),
-      summarize('UNAPPROVED_INVOICES', await waitingInvoices(book, models)),
+      summarize('UNAPPROVED_INVOICES', await listWaitingInvoiceAmounts(book, models)),
       summarize('UNSHARED_COSTS', unshared),
       summarize('NEGATIVE_MONEY', overdrawn),
       { kind: 'UNINVOICED_ORDERS', count: await countUnbilled(book, year.endsAt, models), amount: null },
     ];
-    return sortBy(all, [({ kind }) => kinds.indexOf(kind)]).filter(({ count }) => count > 0);
+    return sortBy(unfinished, [({ kind }) => orderOfKinds.indexOf(kind)]).filter(({ count }) => count > 0);
   },
 });

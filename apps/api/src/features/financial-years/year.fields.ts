@@ -40,13 +40,17 @@ export const financialYears = defineField('Query', 'financialYears', {
   cost: 100,
   waitsFor,
   async answer(viewer, args, models): Promise<FinancialYearDocument[]> {
-    const [period, book] = await openBook(viewer, args, models);
+    const { permitted: period, book } = await openBook(viewer, args, models);
     const { closings, waiting } = book.years;
-    const proposed = [...closings, ...(waiting ? [waiting] : [])].map(({ endsAt }) => momentBefore(endsAt));
-    const first = proposed.reduce(earliest, book.firstDate ?? book.now);
-    const years = [book.yearAt(book.now)];
-    while (years.at(-1)!.startsAt > first && years.length < maxYears)
-      years.push(book.yearAt(momentBefore(years.at(-1)!.startsAt)));
+    const closedOrWaiting = waiting ? [...closings, waiting] : closings;
+    const lastMoments = closedOrWaiting.map(({ endsAt }) => momentBefore(endsAt));
+    const firstMoment = lastMoments.reduce(earliest, book.firstDate ?? book.now);
+    let oldestYear = book.yearAt(book.now);
+    const years = [oldestYear];
+    while (oldestYear.startsAt > firstMoment && years.length < maxYears) {
+      oldestYear = book.yearAt(momentBefore(oldestYear.startsAt));
+      years.push(oldestYear);
+    }
     return years.filter((year) => isYearWithin(period, book, year)).map((year) => describeYear(book, year));
   },
 });
@@ -65,7 +69,8 @@ export const journal = defineField('Query', 'journal', {
   cost: 200,
   waitsFor,
   async answer(viewer, args, models) {
-    const [{ periodStartsAt, periodEndsAt }, book] = await openBook(viewer, args, models);
+    const { permitted, book } = await openBook(viewer, args, models);
+    const { periodStartsAt, periodEndsAt } = permitted;
     const page = await book.queries.journal(periodStartsAt, periodEndsAt, pageRequest(args), Boolean(args.byDay));
     // Counting reads the whole period, so only the first page does it.
     const total = args.after ? null : await book.queries.journalLength(periodStartsAt, periodEndsAt);
@@ -92,7 +97,8 @@ export const openingBalances = defineField('Query', 'openingBalances', {
   cost: 500,
   waitsFor,
   async answer(viewer, args, models): Promise<AccountAmount[]> {
-    const [{ periodStartsAt, periodEndsAt }, book] = await openBook(viewer, args, models);
+    const { permitted, book } = await openBook(viewer, args, models);
+    const { periodStartsAt, periodEndsAt } = permitted;
     const until = periodStartsAt ?? earliest(book.yearAt(book.now).startsAt, periodEndsAt ?? book.now);
     const beforeYear = await book.queries.balancesCounting(book.yearAt(until).startsAt);
     const balances = balancesOfYear(beforeYear, await book.queries.balancesCounting(until));
@@ -107,7 +113,7 @@ export const accountNumbers = defineField('Query', 'accountNumbers', {
   args: BookArgs,
   waitsFor,
   async answer(viewer, args, models) {
-    const [, book] = await openBook(viewer, args, models);
+    const { book } = await openBook(viewer, args, models);
     return accountGroups.map((group) => ({ group, number: accountNumber(book, group) }));
   },
 });
@@ -121,7 +127,8 @@ export const categories = defineField('Query', 'categories', {
   async answer(viewer, { book }, models) {
     await withinPermit(viewer, { book: book ?? null });
     const { state } = await models.load<YearsState>(financialYearsStream(viewer.association, book ?? associationBook));
-    const { categories: set = {} } = state;
-    return uniq([...standardCategories.keys(), ...Object.keys(set)]).map((account) => ({ account, ...set[account] }));
+    const { categories: ownCategories = {} } = state;
+    const categoryAccounts = uniq([...standardCategories.keys(), ...Object.keys(ownCategories)]);
+    return categoryAccounts.map((account) => ({ account, ...ownCategories[account] }));
   },
 });

@@ -44,8 +44,9 @@ export const furtherParts = defineField(itemShape, 'furtherParts', {
   waitsFor: [accounts],
   async answer(viewer, { id }, models) {
     const parts: Awaited<ReturnType<typeof itemsShownTo>> = [];
-    for (;;) {
-      const [part] = await itemsShownTo(viewer, [billPartId(id, parts.length + 2)], models);
+    // The item itself is part 1. The others are numbered without gaps.
+    for (let partNumber = 2; ; partNumber++) {
+      const [part] = await itemsShownTo(viewer, [billPartId(id, partNumber)], models);
       if (!part) return parts;
       parts.push(part);
     }
@@ -53,14 +54,14 @@ export const furtherParts = defineField(itemShape, 'furtherParts', {
 });
 
 /** The items of a page are looked up together. */
-const numbersFor = oncePerState(
+const getNumberLoader = oncePerState(
   (_viewer: object, { memberInvoices: invoices }: ReadModels) =>
     new DataLoader((ids: readonly string[]) => invoices.numbersOfItems(ids), { cache: false }),
 );
 
 const numberOfItem = defineQuery({
   waitsFor: [memberInvoices],
-  answer: (viewer, { id }: Identified, models) => numbersFor(viewer, models).load(wholeBillId(id)),
+  answer: (viewer, { id }: Identified, models) => getNumberLoader(viewer, models).load(wholeBillId(id)),
 });
 
 export const invoiceNumber = defineField(itemShape, 'invoiceNumber', {
@@ -68,9 +69,10 @@ export const invoiceNumber = defineField(itemShape, 'invoiceNumber', {
     'The number of the invoice that it is from: the member’s own, or else the supplier’s. Null if there is none, or if it is from several.',
   type: Type.String(),
   nullable: true,
-  async resolve({ id, kind, invoiceNumber: ofSupplier }: ItemDocument, { ask }) {
+  async resolve({ id, kind, invoiceNumber: suppliersNumber }: ItemDocument, { ask }) {
     const mayHaveInvoice = kind === 'CHARGE' || kind === 'CORRECTION' || kind === 'CREDIT';
-    return (mayHaveInvoice && (await ask(numberOfItem, { id }))) || ofSupplier;
+    const membersNumber = mayHaveInvoice ? await ask(numberOfItem, { id }) : undefined;
+    return membersNumber || suppliersNumber;
   },
 });
 
@@ -81,15 +83,18 @@ export const missingSellerDetails = [orderRoundShape, bulkPurchaseShape].map((sh
     type: [Type.String()],
     waitsFor: [memberInvoices],
     async answer(viewer, { id }, { memberInvoices: invoices, load }) {
-      if (!viewer.seesMembers || (await invoices.list({ first: 1 }, { actionId: id })).entries.length > 0) return [];
+      if (!viewer.seesMembers) return [];
+      const { entries: issued } = await invoices.list({ first: 1 }, { actionId: id });
+      if (issued.length > 0) return [];
+
       const { address, taxNumber, paymentAccount } = (await invoices.party(bookOf(id))) ?? {};
       const { salesTax } = getRules(await load<AssociationState>(associationStream(viewer.association)));
       const isOwnBook = bookOf(id) === associationBook;
-      return [
-        ...(address ? [] : ['address']),
-        ...(isOwnBook && Number(salesTax) > 0 && !taxNumber ? ['taxNumber'] : []),
-        ...(isOwnBook && !paymentAccount ? ['paymentAccount'] : []),
-      ];
+      const missing: string[] = [];
+      if (!address) missing.push('address');
+      if (isOwnBook && Number(salesTax) > 0 && !taxNumber) missing.push('taxNumber');
+      if (isOwnBook && !paymentAccount) missing.push('paymentAccount');
+      return missing;
     },
   }),
 );

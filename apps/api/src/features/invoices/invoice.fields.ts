@@ -49,16 +49,18 @@ export const invoiceList = defineField('Query', 'memberInvoices', {
 /** Limits the arguments to what the viewer may see. */
 async function toFilter(viewer: Viewer, { actionId, book, enterpriseId }: InvoicesArgs): Promise<InvoiceFilter> {
   const { seesMembers } = await viewer.withRightsIn(actionId ?? book ?? associationBook);
-  const where = actionId ? { actionId } : ifSet({ book: seesMembers ? (book ?? associationBook) : book });
+  // If no book is named, a bookkeeper gets the association's own book, and a delegate gets all books.
+  const defaultBook = seesMembers ? associationBook : undefined;
+  const where = actionId ? { actionId } : ifSet({ book: book ?? defaultBook });
   if (seesMembers) return { ...where, ...ifSet({ enterpriseId }) };
-  const own = await viewer.ownEnterprises();
-  return { ...where, enterpriseId: enterpriseId ? own.filter((id) => id === enterpriseId) : own };
+  const ownEnterprises = await viewer.ownEnterprises();
+  return { ...where, enterpriseId: enterpriseId ? ownEnterprises.filter((id) => id === enterpriseId) : ownEnterprises };
 }
 
 /** The invoices with these ids that the viewer may see. */
 export async function invoicesShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
-  const found = await models.memberInvoices.byIds(ids);
-  return filterAsync(found, async ({ actionId, enterpriseId }) =>
+  const invoices = await models.memberInvoices.byIds(ids);
+  return filterAsync(invoices, async ({ actionId, enterpriseId }) =>
     (await viewer.withRightsIn(actionId)).sees(enterpriseId),
   );
 }
@@ -68,8 +70,10 @@ export const buyerDetails = defineField(enterpriseShape, 'buyerDetails', {
   type: billingDetailsShape,
   nullable: true,
   waitsFor: [memberInvoices],
-  answer: async (viewer, { id }, models): Promise<BillingDetails | null> =>
-    ((await viewer.sees(id)) && (await models.memberInvoices.details(id))) || null,
+  async answer(viewer, { id }, models): Promise<BillingDetails | null> {
+    if (!(await viewer.sees(id))) return null;
+    return (await models.memberInvoices.details(id)) ?? null;
+  },
 });
 
 /** For people who keep the book. Members find the same on their invoices. @throws Fault FORBIDDEN */

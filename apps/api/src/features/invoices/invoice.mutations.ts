@@ -13,11 +13,12 @@ const findInvoices = defineQuery({
 
 const replaceInvoice: MutationHandler = async (work, data) => {
   const [invoice] = await work.ask(findInvoices, { ids: [data['invoiceId'] as string] });
+  // For an unknown invoice, the placeholders let the command be rehearsed below.
   const { actionKind: kind = 'orderRound', actionId: id = 'none', enterpriseId = 'none' } = invoice ?? {};
   const command = { ...data, action: { kind, id }, enterpriseId };
   // A note that cancels an invoice has no item on the account, and can't be replaced itself.
   if (invoice?.itemId) return work.send(ReplaceMemberInvoice, command);
-  // A person who may replace no invoice is told that first.
+  // The rehearsal records nothing. It tells a person who may replace no invoice that first.
   await work.rehearsed().send(ReplaceMemberInvoice, command);
   throw unknownId('invoice', 'invoiceId');
 };
