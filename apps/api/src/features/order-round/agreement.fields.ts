@@ -1,7 +1,7 @@
 // Finds supply agreements and price lists, for officers.
 import { codeIn, editedRowsSchema, orderedInLastYear, supplyAgreement, articleSchema } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { described, money, moneySchema } from '@jointly/kernel';
+import { described, money, moneySchema, orThrow } from '@jointly/kernel';
 import {
   defineDocument,
   orderRounds,
@@ -50,9 +50,9 @@ export const priceListList = defineField('Query', 'priceLists', {
   args: PriceListsArgs,
   waitsFor,
   async answer(viewer, args, models) {
-    const only = { supplier: args.supplierId ?? undefined, book: args.book ?? undefined };
-    if (!(await seesAgreements(viewer, only.book))) return emptyPage;
-    return connectionOf(await models.orderRounds.priceLists(pageRequest(args), only));
+    const filter = { supplier: args.supplierId ?? undefined, book: args.book ?? undefined };
+    if (!(await seesAgreements(viewer, filter.book))) return emptyPage;
+    return connectionOf(await models.orderRounds.priceLists(pageRequest(args), filter));
   },
 });
 
@@ -111,6 +111,7 @@ export const agreementActions = defineField(supplyAgreementShape, 'viewerActions
     };
     // The list is unknown until the form is filled in. Any complete list of the supplier stands for it.
     const [{ versions }] = (await models.orderRounds.agreementsById([id])) as [SupplyAgreementDocument];
-    return actionsOn(target, { agreementId: id, supplierId, priceListId: versions[0]!.priceListId }, viewer, models);
+    const { priceListId } = orThrow(versions[0], 'the newest version of an agreement');
+    return actionsOn(target, { agreementId: id, supplierId, priceListId }, viewer, models);
   },
 });

@@ -20,7 +20,7 @@ const sectionShape = defineDocument('ArticleSection', 'A heading in a price list
 /** Declares the fields `articles` and `sections`. */
 export const defineArticleList = (
   parent: TObject,
-  articlesOf: (id: string, models: ReadModels) => Promise<Articles>,
+  loadArticles: (id: string, models: ReadModels) => Promise<Articles>,
 ): Provider[] => [
   defineField(parent, 'articles', {
     description: 'Its articles, in the order of the price list.',
@@ -28,7 +28,7 @@ export const defineArticleList = (
     args: ArticlesArgs,
     cost: 500,
     waitsFor: [],
-    answer: async (_viewer, args, models) => articlePage(await articlesOf(args.id, models), args),
+    answer: async (_viewer, args, models) => articlePage(await loadArticles(args.id, models), args),
   }),
   defineField(parent, 'sections', {
     description: 'The headings of its articles.',
@@ -36,8 +36,11 @@ export const defineArticleList = (
     cost: 200,
     waitsFor: [],
     async answer(_viewer, { id }, models) {
-      const sections = groupBy((await articlesOf(id, models)).values(), ({ section = '' }) => section);
-      return [...sections].flatMap(([name, { length }]) => (name ? { name, articleCount: length } : []));
+      const articles = await loadArticles(id, models);
+      const sections = groupBy(articles.values(), ({ section = '' }) => section);
+      return [...sections]
+        .filter(([name]) => name !== '')
+        .map(([name, sectionArticles]) => ({ name, articleCount: sectionArticles.length }));
     },
   }),
 ];

@@ -1,5 +1,7 @@
-// Computes what is shown of a basket from the state of its round.
-import { mapValues, once, sumBy } from 'es-toolkit';
+// Computes what is shown of a basket from the state of its round. Before the order, a basket has the lines that the
+// member wants, at list prices. After the order, it has what the member takes, at the prices that the order reached.
+// basket-shapes.ts describes each field.
+import { mapValues, once, sum } from 'es-toolkit';
 import {
   allottedTo,
   basketLimit,
@@ -18,7 +20,7 @@ import {
 } from '@jointly/domain';
 import { Decimal, indexBy, money, sumAmounts, type Currency, type Money } from '@jointly/kernel';
 import type { BasketStatus } from './basket-shapes';
-import type { LoadedRound } from './reading';
+import { requireListedArticle, type LoadedRound } from './reading';
 
 export const asMoney = (amounts: Readonly<Record<string, number>>, currency: Currency) =>
   mapValues(amounts, (minor) => money(minor, currency));
@@ -32,53 +34,56 @@ export function shownSums({ alone, saving, ...sums }: Sums, currency: Currency) 
 
 export function basketStatus(basket: Basket | undefined): BasketStatus {
   if (!basket) return 'NO_ANSWER';
-  return basket.leftOut ? 'LEFT_OUT' : basket.lines.length > 0 ? 'FILLED' : 'EMPTY';
+  if (basket.leftOut) return 'LEFT_OUT';
+  return basket.lines.length > 0 ? 'FILLED' : 'EMPTY';
 }
 
 const beforeOrder = { allotted: null, planned: null, taken: null, unsigned: null };
 
-function wantedLines({ articles }: LoadedRound, lines: readonly BasketLine[]) {
+function listWantedLines({ articles }: LoadedRound, lines: readonly BasketLine[]) {
   return lines.map(({ article: code, quantity, most = quantity }) => {
-    const article = articles.get(code)!;
+    const article = requireListedArticle(articles, code);
     return { article, quantity, most, ...beforeOrder, unitPrice: listPriceOf(article) };
   });
 }
 
-function orderedLines({ round, articles }: LoadedRound, basket: Basket, priceOf: ReturnType<typeof membersPrices>) {
+function listOrderedLines(
+  { round, articles }: LoadedRound,
+  basket: Basket,
+  findMembersPrice: ReturnType<typeof membersPrices>,
+) {
   const wanted = indexBy(basket.lines, 'article');
-  const unsignedOf = unsignedBy(round, basket.enterpriseId);
+  const calculateUnsigned = unsignedBy(round, basket.enterpriseId);
   return [...takenBy(round, basket)].map(([code, taken]) => {
     const { quantity, most = quantity } = wanted.get(code) ?? { quantity: '0' };
-    const article = articles.get(code)!;
+    const article = requireListedArticle(articles, code);
     const member = basket.enterpriseId;
     // The tier that others reached is shown only to a member that pays it.
-    const unitPrice = taken === '0' ? listPriceOf(article) : priceOf(article).unitPrice;
+    const unitPrice = taken === '0' ? listPriceOf(article) : findMembersPrice(article).unitPrice;
     const allotted = allottedTo(round, member, code);
     const planned = plannedFor(round, member, code);
-    const unsigned = unsignedOf(code, taken).toFixed();
+    const unsigned = calculateUnsigned(code, taken).toFixed();
     return { article, quantity, most, allotted, planned, taken, unsigned, unitPrice };
   });
 }
 
-interface Valued {
+interface ValuedLine {
   readonly article: Article;
   readonly quantity: string;
   readonly amount: Money;
 }
 
 /** What these lines cost less than alone. Null if none has a price alone. */
-export function savingOn(lines: readonly Valued[], currency: Currency): Money | null {
-  const compared = lines.filter(({ article }) => article.priceAlone);
-  const saved = sumBy(
-    compared,
-    ({ article, quantity, amount }) => minorAt(article.priceAlone!, quantity) - amount.minor,
-  );
-  return compared.length > 0 ? money(saved, currency) : null;
+export function savingOn(lines: readonly ValuedLine[], currency: Currency): Money | null {
+  const savings: number[] = [];
+  for (const { article, quantity, amount } of lines)
+    if (article.priceAlone) savings.push(minorAt(article.priceAlone, quantity) - amount.minor);
+  return savings.length > 0 ? money(sum(savings), currency) : null;
 }
 
 /** The same for the lines whose price alone has evidence. Only these count in results. */
 export function provenSavingOn(
-  lines: readonly Valued[],
+  lines: readonly ValuedLine[],
   { basis, unprovenArticles, currency }: LoadedRound['round'],
 ): Money | null {
   if (basis !== 'STANDALONE') return null;
@@ -88,10 +93,14 @@ export function provenSavingOn(
   );
 }
 
-type Priced = ReturnType<typeof wantedLines | typeof orderedLines>[number];
+type PricedLine = ReturnType<typeof listWantedLines | typeof listOrderedLines>[number];
 
 /** Each figure is computed when it is read, since a list of all baskets asks for few of them. */
-function contentWith({ round, articles }: LoadedRound, wanted: readonly BasketLine[], priceLines: () => Priced[]) {
+function createContent(
+  { round, articles }: LoadedRound,
+  wanted: readonly BasketLine[],
+  priceLines: () => PricedLine[],
+) {
   const { currency } = round;
   const lines = once(() =>
     priceLines().map((line) => ({
@@ -99,7 +108,7 @@ function contentWith({ round, articles }: LoadedRound, wanted: readonly BasketLi
       amount: money(minorAt(line.unitPrice, line.taken ?? line.quantity), currency),
     })),
   );
-  const charged = () => lines().map((line) => ({ ...line, quantity: line.taken ?? line.quantity }));
+  const listChargedLines = () => lines().map((line) => ({ ...line, quantity: line.taken ?? line.quantity }));
   return {
     get lines() {
       return lines();
@@ -114,23 +123,25 @@ function contentWith({ round, articles }: LoadedRound, wanted: readonly BasketLi
       return limitWithTax(round, articles, wanted);
     },
     get savingOnGoods() {
-      return savingOn(charged(), currency);
+      return savingOn(listChargedLines(), currency);
     },
     get provenSavingOnGoods() {
-      return provenSavingOn(charged(), round);
+      return provenSavingOn(listChargedLines(), round);
     },
   };
 }
 
 /** The lines and sums of a basket before the order. */
 export const draftBasket = (loaded: LoadedRound, lines: readonly BasketLine[]) =>
-  contentWith(loaded, lines, () => wantedLines(loaded, lines));
+  createContent(loaded, lines, () => listWantedLines(loaded, lines));
 
 /** Makes the function that gives the lines and sums of any basket of the round. */
 export function basketContents(loaded: LoadedRound) {
-  const priceOf = membersPrices(loaded.round);
-  return (basket: Basket | undefined) =>
-    basket && loaded.round.order && (loaded.round.handOuts.has(basket.enterpriseId) || isInOrder(basket))
-      ? contentWith(loaded, basket.lines, () => orderedLines(loaded, basket, priceOf))
-      : draftBasket(loaded, basket?.lines ?? []);
+  const findMembersPrice = membersPrices(loaded.round);
+  const { order, handOuts } = loaded.round;
+  return (basket: Basket | undefined) => {
+    const getsGoods = basket && order && (handOuts.has(basket.enterpriseId) || isInOrder(basket));
+    if (!getsGoods) return draftBasket(loaded, basket?.lines ?? []);
+    return createContent(loaded, basket.lines, () => listOrderedLines(loaded, basket, findMembersPrice));
+  };
 }

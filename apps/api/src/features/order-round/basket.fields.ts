@@ -3,7 +3,7 @@ import { basketLinesSchema, basketRefusal, withCodes, type Basket, type BasketLi
 import type { ReadModels } from '@jointly/installation';
 import { Type, type Static } from '@sinclair/typebox';
 import { compact, mapAsync, sortBy } from 'es-toolkit';
-import { inputRefusals, type EnterpriseId } from '@jointly/kernel';
+import { inputRefusals, orThrow, type EnterpriseId } from '@jointly/kernel';
 import { directory, enterpriseShape, orderRounds, orderRoundShape, wholeList } from '@jointly/read-models';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { domainData } from '../../core/graphql/types/input';
@@ -21,49 +21,55 @@ import { basketContents, basketStatus, draftBasket, shownSums } from './basket-v
 import { loadLineChanges } from './line-changes';
 import { nothingAhead, paidAheadIn } from './paid-ahead';
 import { isAtAskedPlace, loadPlaces, rankOfPlace } from './places';
-import { loadRound, pageOfAll, seesBaskets, type LoadedRound } from './reading';
+import { loadRound, pageOfAll, requireListedArticle, seesBaskets, type LoadedRound } from './reading';
 
 const waitsFor = [orderRounds, directory];
 
 /** The baskets of these members. Credit, bill and the reason for leaving one out need the right to see its account. */
-async function shownBaskets(loaded: LoadedRound, members: readonly EnterpriseId[], viewer: Viewer, models: ReadModels) {
+async function describeBaskets(
+  loaded: LoadedRound,
+  members: readonly EnterpriseId[],
+  viewer: Viewer,
+  models: ReadModels,
+) {
   const { round } = loaded;
-  const contentOf = basketContents(loaded);
-  const own = await viewer.ownEnterprises();
+  const computeContent = basketContents(loaded);
+  const ownEnterprises = await viewer.ownEnterprises();
   const answers = await models.orderRounds.roundAnswers(round.roundId, members);
-  const paidAhead = await paidAheadIn(round, models);
-  const placeOf = await loadPlaces(round, models);
-  const withPaper = new Set(round.words.valueSeq().map(({ enterpriseId }) => enterpriseId));
+  const loadPaidAhead = await paidAheadIn(round, models);
+  const findPlace = await loadPlaces(round, models);
+  // `words` are the baskets on signed paper that wait for a second person.
+  const membersWithPaper = new Set(round.words.valueSeq().map(({ enterpriseId }) => enterpriseId));
   return mapAsync(members, async (enterpriseId) => {
     const basket = round.baskets.get(enterpriseId);
-    const seesAccount = viewer.seesMembers || own.includes(enterpriseId);
-    const content = contentOf(basket);
+    const seesAccount = viewer.seesMembers || ownEnterprises.includes(enterpriseId);
+    const content = computeContent(basket);
     const bill = seesAccount && round.bills.get(enterpriseId);
-    const ahead = seesAccount ? await paidAhead(enterpriseId, content) : nothingAhead;
+    const ahead = seesAccount ? await loadPaidAhead(enterpriseId, content) : nothingAhead;
+    const answer = seesAccount ? answers.find((candidate) => candidate.enterpriseId === enterpriseId) : undefined;
     // Spreading the content would compute all its figures.
     return Object.assign(content, {
       roundId: round.roundId,
       enterpriseId,
       status: basketStatus(basket),
-      ...placeOf(enterpriseId),
+      ...findPlace(enterpriseId),
       priceChanges: await loadLineChanges(loaded, basket, models),
-      paperWaits: withPaper.has(enterpriseId),
+      paperWaits: membersWithPaper.has(enterpriseId),
       ...ahead,
       number: (viewer.seesTotals && basket?.number) || null,
-      leftOutReason:
-        (seesAccount && answers.find((answer) => answer.enterpriseId === enterpriseId)?.leftOutReason) || null,
+      leftOutReason: answer?.leftOutReason ?? null,
       bill: bill ? shownSums(bill.sums, round.currency) : null,
     });
   });
 }
 
-type OfMember = IdArgs & MemberArgs;
+type OneMemberArgs = IdArgs & MemberArgs;
 
 /** The named member if the viewer may see its basket, or else the viewer's own. */
-async function memberAsked({ enterpriseId }: OfMember, seesAll: boolean, viewer: Viewer) {
-  const own = await viewer.ownEnterprises();
-  if (!enterpriseId) return own[0];
-  return seesAll || own.includes(enterpriseId as EnterpriseId) ? (enterpriseId as EnterpriseId) : undefined;
+async function chooseMember({ enterpriseId }: OneMemberArgs, seesAll: boolean, viewer: Viewer) {
+  const ownEnterprises = await viewer.ownEnterprises();
+  if (!enterpriseId) return ownEnterprises[0];
+  return seesAll || ownEnterprises.includes(enterpriseId as EnterpriseId) ? (enterpriseId as EnterpriseId) : undefined;
 }
 
 export const basket = defineField(orderRoundShape, 'basket', {
@@ -75,15 +81,18 @@ export const basket = defineField(orderRoundShape, 'basket', {
   waitsFor,
   async answer(viewer, args, models) {
     const loaded = await loadRound(args.id, models);
-    const member = await memberAsked(args, seesBaskets(viewer, loaded.round), viewer);
-    return member ? (await shownBaskets(loaded, [member], viewer, models))[0]! : null;
+    const member = await chooseMember(args, seesBaskets(viewer, loaded.round), viewer);
+    if (!member) return null;
+    const [membersBasket] = await describeBaskets(loaded, [member], viewer, models);
+    return orThrow(membersBasket, 'the basket of a member');
   },
 });
 
-export const basketId = defineCacheId<Static<typeof basketShape>>(basketShape, 'basket', (one) => [
-  one.roundId,
-  one.enterpriseId,
-]);
+export const basketId = defineCacheId<Static<typeof basketShape>>(
+  basketShape,
+  'basket',
+  ({ roundId, enterpriseId }) => [roundId, enterpriseId],
+);
 
 export const openBaskets = defineField(enterpriseShape, 'baskets', {
   description:
@@ -97,8 +106,8 @@ export const openBaskets = defineField(enterpriseShape, 'baskets', {
     const [enterprise] = await models.directory.enterprisesById([enterpriseId]);
     if (enterprise?.membership !== 'MEMBER') return [];
     const { entries } = await models.orderRounds.rounds(wholeList, { phase: 'OPEN' });
-    const basketIn = async ({ id }: IdArgs) => basket.answer(await viewer.within(id), { id, enterpriseId }, models);
-    return compact(await mapAsync(sortBy(entries, ['closesAt']), basketIn));
+    const loadBasket = async ({ id }: IdArgs) => basket.answer(await viewer.within(id), { id, enterpriseId }, models);
+    return compact(await mapAsync(sortBy(entries, ['closesAt']), loadBasket));
   },
 });
 
@@ -109,23 +118,24 @@ async function listMembers(
   viewer: Viewer,
   models: ReadModels,
 ): Promise<Connection<EnterpriseId>> {
-  const own = await viewer.ownEnterprises();
-  const placeOf = await loadPlaces(round, models);
+  const ownEnterprises = await viewer.ownEnterprises();
+  const findPlace = await loadPlaces(round, models);
   const isSeen = (member: EnterpriseId): boolean =>
-    (seesBaskets(viewer, round) || own.includes(member)) && isAtAskedPlace(args, placeOf(member));
+    (seesBaskets(viewer, round) || ownEnterprises.includes(member)) && isAtAskedPlace(args, findPlace(member));
   if (args.status === 'NO_ANSWER') {
-    const only = { clusterId: round.clusterId, membership: 'MEMBER' } as const;
-    const { entries } = await models.directory.enterprises(wholeList, only);
+    const filter = { clusterId: round.clusterId, membership: 'MEMBER' } as const;
+    const { entries } = await models.directory.enterprises(wholeList, filter);
     const silent = entries.filter(({ id }) => isSeen(id) && !round.baskets.has(id));
     const order = args.orderBy ? await orderByName(silent, models) : undefined;
     return connectionOf(pageAmong(silent, args, order), ({ id }) => id);
   }
-  const fits = (one: Basket): boolean =>
-    isSeen(one.enterpriseId) &&
-    (!args.status || basketStatus(one) === args.status) &&
-    (!args.withHandOut || round.handOuts.has(one.enterpriseId));
+  const fits = (candidate: Basket): boolean =>
+    isSeen(candidate.enterpriseId) &&
+    (!args.status || basketStatus(candidate) === args.status) &&
+    (!args.withHandOut || round.handOuts.has(candidate.enterpriseId));
   const members = sortBy([...round.baskets.values()].filter(fits), [
-    ({ enterpriseId }) => (args.byPlace ? rankOfPlace(round, placeOf(enterpriseId)) : 0),
+    ({ enterpriseId }) => (args.byPlace ? rankOfPlace(round, findPlace(enterpriseId)) : 0),
+    // A basket that never had lines has no number, and comes last.
     ({ number }) => number || Infinity,
     'enterpriseId',
   ]).map(({ enterpriseId }) => enterpriseId);
@@ -143,7 +153,7 @@ export const baskets = defineField(orderRoundShape, 'baskets', {
   async answer(viewer, args, models): Promise<Connection<object>> {
     const loaded = await loadRound(args.id, models);
     const page = await listMembers(loaded, args, viewer, models);
-    return withNodes(page, await shownBaskets(loaded, page.nodes, viewer, models));
+    return withNodes(page, await describeBaskets(loaded, page.nodes, viewer, models));
   },
 });
 
@@ -155,27 +165,30 @@ export const lastBasket = defineField(orderRoundShape, 'lastBasket', {
   cost: 200,
   waitsFor,
   async answer(viewer, args, models) {
-    const member = await memberAsked(args, viewer.seesMembers, viewer);
+    const member = await chooseMember(args, viewer.seesMembers, viewer);
     const [round] = await models.orderRounds.roundsById([args.id]);
     if (!member || !round) return null;
-    const only = { agreement: round.agreementId, status: ['FILLED', 'LEFT_OUT'] };
-    const [last] = (await models.orderRounds.memberAnswers(member, { first: 1, after: round.since }, only)).entries;
+    const filter = { agreement: round.agreementId, status: ['FILLED', 'LEFT_OUT'] };
+    const [last] = (await models.orderRounds.memberAnswers(member, { first: 1, after: round.since }, filter)).entries;
+    if (!last) return null;
     // A role may reach this round and not the earlier one.
-    if (!last || !(await (await viewer.within(last.roundId)).sees(member))) return null;
+    const viewerInLastRound = await viewer.within(last.roundId);
+    if (!(await viewerInLastRound.sees(member))) return null;
     const [current, earlier] = await Promise.all([loadRound(args.id, models), loadRound(last.roundId, models)]);
-    // A line is copied only if its article still has the same unit, and the present round accepts it.
-    const fits = (line: BasketLine): boolean =>
-      current.articles.get(line.article)?.unit === earlier.articles.get(line.article)!.unit &&
-      !basketRefusal(current.round, current.articles, [line]);
-    const { lines } = earlier.round.baskets.get(member)!;
-    const missingArticles = lines.filter((line) => !fits(line)).map(({ article }) => article);
-    const missing = {
-      missingArticles,
-      missingArticleNames: missingArticles.map((code) => earlier.articles.get(code)!.name),
-    };
-    return { roundId: last.roundId, ...draftBasket(current, lines.filter(fits)), ...missing, refusal: null };
+    return { roundId: last.roundId, ...copyBasket(member, { current, earlier }), refusal: null };
   },
 });
+
+/** A line is copied only if its article still has the same unit, and the current round accepts it. */
+function copyBasket(member: EnterpriseId, { current, earlier }: Record<'current' | 'earlier', LoadedRound>) {
+  const canBeCopied = (line: BasketLine): boolean =>
+    current.articles.get(line.article)?.unit === requireListedArticle(earlier.articles, line.article).unit &&
+    !basketRefusal(current.round, current.articles, [line]);
+  const { lines } = orThrow(earlier.round.baskets.get(member), 'the basket of a member that answered');
+  const missingArticles = lines.filter((line) => !canBeCopied(line)).map(({ article }) => article);
+  const missingArticleNames = missingArticles.map((code) => requireListedArticle(earlier.articles, code).name);
+  return { ...draftBasket(current, lines.filter(canBeCopied)), missingArticles, missingArticleNames };
+}
 
 const linesArgument = Type.Object({ lines: basketLinesSchema });
 

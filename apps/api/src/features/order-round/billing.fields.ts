@@ -15,7 +15,7 @@ import {
   billDifferences,
   memberIdSchema,
 } from '@jointly/domain';
-import { oncePerState, described, moneySchema } from '@jointly/kernel';
+import { described, moneySchema, oncePerState, orThrow } from '@jointly/kernel';
 import { defineDocument, orderRoundShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { userError, userErrorShape } from '../../core/graphql/types/mutation-payload';
@@ -47,13 +47,20 @@ const billingShape = defineDocument('RoundBilling', 'What all members of a round
   borne: described(moneySchema, 'What the association bears: rests and overcharges. Negative for a gain.'),
 });
 
+/** The figures that members were billed or, if the round has changed since, those that it would bill. */
+function findTotals(round: Round, articles: Articles) {
+  if (round.isUnbilled) {
+    const { sums } = billsIn(round, articles);
+    return { sums, ...borneIn(round, articles, sums) };
+  }
+  const { sums, borne, supplierTotal } = orThrow(round.billing, 'the billing of a billed round');
+  return { sums, borne: borne.minor, supplierTotal: supplierTotal.minor };
+}
+
 const billingFigures = oncePerState((round: Round, articles: Articles) => {
   const { currency, isUnbilled } = round;
   const invoice = standingInvoice(round, articles);
-  const sums = isUnbilled ? billsIn(round, articles).sums : round.billing!.sums;
-  const totals = isUnbilled
-    ? borneIn(round, articles, sums)
-    : { borne: round.billing!.borne.minor, supplierTotal: round.billing!.supplierTotal.minor };
+  const { sums, ...totals } = findTotals(round, articles);
   const amounts = {
     ...totals,
     agreed: agreedAmount(round, articles),
@@ -118,6 +125,7 @@ export const billingDifferences = defineField(orderRoundShape, 'billDifferences'
   async answer(viewer, { id }, models) {
     const { round, articles } = await loadRound(id, models);
     const isCorrection = round.billing !== undefined && round.isUnbilled;
-    return isCorrection && (viewer.seesMembers || round.disclosure === 'OPEN') ? listDifferences(round, articles) : [];
+    const seesAllBills = viewer.seesMembers || round.disclosure === 'OPEN';
+    return isCorrection && seesAllBills ? listDifferences(round, articles) : [];
   },
 });

@@ -17,7 +17,7 @@ import {
   type Articles,
 } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
-import { described, ifSet, optional } from '@jointly/kernel';
+import { described, ifSet, optional, orThrow } from '@jointly/kernel';
 import { bookIdOf, orderRounds, type SupplyVersionDocument } from '@jointly/read-models';
 import { unknownId, type MutationHandler, type SendCommand } from '../../core/commands/handler';
 import type { Identified } from '../../core/entities/entity-registry';
@@ -50,9 +50,12 @@ const newestVersion = defineQuery({
     const [agreement] = await models.orderRounds.agreementsById([agreementId]);
     if (!agreement) throw unknownId('supply agreement', 'agreementId');
     const versions = agreement.versions.filter(({ status }) => status === 'PROPOSED' || status === 'CURRENT');
-    if (!versions[0]) throw new MalformedCommand([roundRefusal('AGREEMENT_ENDED')]);
-    const { priceListId, terms, evidence, reason = null, pricesAloneAt: quotedAt, pricesAloneEvidence } = versions[0];
-    const opened = ({ uri, sha256 }: SupplyVersionDocument['evidence']) => ({
+    // The newest version comes first.
+    const [newest] = versions;
+    if (!newest) throw new MalformedCommand([roundRefusal('AGREEMENT_ENDED')]);
+    const { priceListId, terms, evidence, reason = null, pricesAloneAt: quotedAt, pricesAloneEvidence } = newest;
+    const oldest = versions.at(-1) ?? newest;
+    const unsealEvidence = ({ uri, sha256 }: SupplyVersionDocument['evidence']) => ({
       uri: models.name(uri) ?? 'urn:erased',
       sha256,
     });
@@ -64,15 +67,15 @@ const newestVersion = defineQuery({
         code,
         priceListId,
         terms,
-        evidence: opened(evidence),
+        evidence: unsealEvidence(evidence),
         ...ifSet({ reason: models.name(reason) ?? undefined }),
       },
-      pricesAlone: quotedAt && pricesAloneEvidence && { quotedAt, evidence: opened(pricesAloneEvidence) },
+      pricesAlone: quotedAt && pricesAloneEvidence && { quotedAt, evidence: unsealEvidence(pricesAloneEvidence) },
       articles,
-      unprovenArticles: versions[0].unprovenArticles ?? [],
+      unprovenArticles: newest.unprovenArticles ?? [],
       // Nobody has approved yet how a list that waits differs from its file.
-      editedRows: versions[0].status === 'PROPOSED' ? editedRows : [],
-      approvedArticles: await loadArticles(versions.at(-1)!.priceListId, models),
+      editedRows: newest.status === 'PROPOSED' ? editedRows : [],
+      approvedArticles: await loadArticles(oldest.priceListId, models),
     };
   },
 });
@@ -87,19 +90,29 @@ const articlesOfList = defineQuery({
   },
 });
 
-type Base = Awaited<ReturnType<typeof newestVersion.answer>>;
+type BaseVersion = Awaited<ReturnType<typeof newestVersion.answer>>;
 
-function withChange(base: Base, { article, withdraws = '' }: Input): Articles {
+/** The articles of the base version, with one of them added, changed or withdrawn. */
+function withChange(base: BaseVersion, { article, withdraws = '' }: Input): Articles {
   // A request that is sent again finds the withdrawn article in the approved list only.
   const isListed = [base.articles, base.approvedArticles].some((list) => list.has(codeIn(list, withdraws)));
   if (!isListed && (withdraws || !article))
     throw new MalformedCommand([roundRefusal('ARTICLE_NOT_LISTED', { code: withdraws, field: 'withdraws' })]);
-  const wrong = article && articleRefusal(article, base.proposal.terms.ceiling.currency, 1, 'article');
-  if (wrong) throw new MalformedCommand([wrong]);
-  const kept = base.articles.delete(codeIn(base.articles, withdraws));
-  if (!article) return kept;
-  const code = codeIn(kept, article.code);
-  return kept.set(code, { ...ifSet({ aliases: kept.get(code)?.aliases }), ...article, code });
+  const refusal = article && articleRefusal(article, base.proposal.terms.ceiling.currency, 1, 'article');
+  if (refusal) throw new MalformedCommand([refusal]);
+  const remaining = base.articles.delete(codeIn(base.articles, withdraws));
+  if (!article) return remaining;
+  const code = codeIn(remaining, article.code);
+  return remaining.set(code, { ...ifSet({ aliases: remaining.get(code)?.aliases }), ...article, code });
+}
+
+/** A price alone is what a member would pay without the association. It counts in results only with evidence. */
+function arePricesAloneProven(articles: Articles, base: BaseVersion): boolean {
+  return articles.every(({ priceAlone }, code) => {
+    if (!priceAlone) return true;
+    const isUnchanged = isEqual(priceAlone, base.articles.get(code)?.priceAlone);
+    return isUnchanged && !base.unprovenArticles.includes(code);
+  });
 }
 
 export const changePrices: MutationHandler = async (work, data) => {
@@ -108,42 +121,45 @@ export const changePrices: MutationHandler = async (work, data) => {
   // No list is imported for terms that would be refused.
   await work.rehearsed().send(ProposeSupplyTerms, base.proposal);
   const { evidence, ...proposal } = base.proposal;
-  const { priceListId: wholeList } = change;
-  if (wholeList && (change.article ?? change.withdraws)) throw new MalformedCommand([roundRefusal('LIST_OR_ARTICLE')]);
-  if (wholeList && bookIdOf(wholeList) !== bookIdOf(change.agreementId)) throw unknownId('price list', 'priceListId');
-  const articles = wholeList ? await work.ask(articlesOfList, { id: wholeList }) : withChange(base, change);
-  const priceListId = wholeList ?? (await importArticles(work.send, base, [...articles.values()]));
-  // The old evidence is sent again only if it covers every price alone. Otherwise the agreement finds those that it covers.
-  const isProven = articles.every(
-    ({ priceAlone }, code) =>
-      !priceAlone ||
-      (isEqual(priceAlone, base.articles.get(code)?.priceAlone) && !base.unprovenArticles.includes(code)),
-  );
+  const { priceListId: wholeListId } = change;
+  if (wholeListId && (change.article ?? change.withdraws))
+    throw new MalformedCommand([roundRefusal('LIST_OR_ARTICLE')]);
+  if (wholeListId && bookIdOf(wholeListId) !== bookIdOf(change.agreementId))
+    throw unknownId('price list', 'priceListId');
+
+  const articles = wholeListId ? await work.ask(articlesOfList, { id: wholeListId }) : withChange(base, change);
+  const priceListId = wholeListId ?? (await importArticles(work.send, base, [...articles.values()]));
+  // The old evidence is sent again only if it covers every price alone. If it does not, the agreement itself finds the
+  // prices that it covers.
+  const isProven = arePricesAloneProven(articles, base);
   const papers = ifSet({
-    evidence: wholeList ? undefined : evidence,
+    evidence: wholeListId ? undefined : evidence,
     pricesAlone: isProven ? base.pricesAlone : undefined,
   });
   return proposeTerms(work, { ...proposal, priceListId, ...papers });
 };
 
 /** Imports a list in parts, and returns its id. */
-async function importArticles(send: SendCommand, base: Base, all: readonly Article[]): Promise<string> {
-  if (all.length === 0) throw new MalformedCommand([roundRefusal('LAST_ARTICLE')]);
-  const edited = chunk(base.editedRows, articleLimits.inRequest);
+async function importArticles(send: SendCommand, base: BaseVersion, allArticles: readonly Article[]): Promise<string> {
+  if (allArticles.length === 0) throw new MalformedCommand([roundRefusal('LAST_ARTICLE')]);
+  const editedParts = chunk(base.editedRows, articleLimits.inRequest);
   // Each part of the edited rows needs a part of the articles to go with it.
-  const parts = chunk(all, clamp(Math.floor(all.length / edited.length), 1, articleLimits.inRequest));
+  // Without edited rows, the quotient is infinite, and the parts are as large as a request allows.
+  const partSize = clamp(Math.floor(allArticles.length / editedParts.length), 1, articleLimits.inRequest);
+  const parts = chunk(allArticles, partSize);
   const { supplierId } = base.proposal;
   const book = bookIdOf(base.proposal.priceListId) ?? undefined;
   let priceListId: string | undefined;
-  for (const [place, articles] of parts.entries()) {
+  for (const [index, articles] of parts.entries()) {
     const part = {
-      ...ifSet({ book, priceListId, editedRows: edited[place] }),
+      ...ifSet({ book, priceListId, editedRows: editedParts[index] }),
       supplierId,
       articles,
-      isLast: place === parts.length - 1,
+      isLast: index === parts.length - 1,
     };
-    const { commandId } = await send(ImportPriceList, part, String(place));
+    const { commandId } = await send(ImportPriceList, part, String(index));
+    // The first part creates the list, and the others name it.
     priceListId ??= newPriceListId(commandId, book);
   }
-  return priceListId!;
+  return orThrow(priceListId, 'the id of the imported list');
 }

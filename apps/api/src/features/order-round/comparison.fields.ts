@@ -13,7 +13,7 @@ import {
   type Articles,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { Decimal, described, money, moneySchema, nullable } from '@jointly/kernel';
+import { Decimal, described, money, moneySchema, nullable, orThrow } from '@jointly/kernel';
 import { defineDocument, orderRounds, type PriceListDocument } from '@jointly/read-models';
 import { badInput, notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
@@ -21,7 +21,7 @@ import type { Viewer } from '../../core/rights/viewer';
 import { priceListsShownTo } from './agreement.fields';
 import { ComparisonArgs } from './round.args';
 import { parseLines } from './basket.fields';
-import { loadArticles, loadRound, seesOrder } from './reading';
+import { loadArticles, loadRound, requireListedArticle, seesOrder } from './reading';
 
 const waitsFor = [orderRounds];
 
@@ -44,14 +44,15 @@ export const listCostShape = defineDocument(
   },
 );
 
-type Wanted = readonly { readonly article: string; readonly quantity: string }[];
+type WantedLines = readonly { readonly article: string; readonly quantity: string }[];
 
 /**
  * The terms that go with a price list, and the version of the agreement that it replaces. If no version names the list
  * yet, it would replace the last approved one.
  */
 export async function versionsFor({ id, supplierId }: PriceListDocument, models: ReadModels) {
-  const [{ versions = [] } = {}] = await models.orderRounds.agreementsById([agreementIdOf(supplierId, bookOf(id))]);
+  const [agreement] = await models.orderRounds.agreementsById([agreementIdOf(supplierId, bookOf(id))]);
+  const versions = agreement?.versions ?? [];
   const namingVersion = versions.find(({ priceListId }) => priceListId === id);
   const replaced = versions.find(({ version, status }) =>
     namingVersion ? version === namingVersion.replaces : status === 'CURRENT' || status === 'REPLACED',
@@ -59,31 +60,44 @@ export async function versionsFor({ id, supplierId }: PriceListDocument, models:
   return { terms: (namingVersion ?? replaced ?? versions[0])?.terms, replaced };
 }
 
-/** Without `wanted`, one of each article of the first list is priced. */
+/** Sums beyond this are too close to the largest whole number that is exact. */
+const maxGoodsInMinorUnits = 1e15;
+
+/** What these lines cost by one list in minor units, each at the tier that its quantity reaches. */
+const priceGoods = (lines: WantedLines, articles: Articles): number =>
+  sumBy(lines, ({ article: code, quantity }) => {
+    const unitPrice = unitPriceAt(requireListedArticle(articles, code).tiers, new Decimal(quantity));
+    return minorAt(orThrow(unitPrice, 'the tier that a quantity reaches'), quantity);
+  });
+
+/** Prices the articles that all lists have. Without `wanted`, one of each article of the first list is priced. */
 export async function priceByLists(
   lists: readonly PriceListDocument[],
-  wanted: Wanted | undefined,
+  wanted: WantedLines | undefined,
   models: ReadModels,
 ) {
-  const all = await mapAsync(lists, ({ id }) => loadArticles(id, models));
-  const lines = wanted ?? [...all[0]!.keys()].map((article) => ({ article, quantity: '1' }));
+  const loadedLists = await mapAsync(lists, async (list) => ({ list, articles: await loadArticles(list.id, models) }));
+  const firstArticles = orThrow(loadedLists[0], 'the first price list').articles;
+  const lines = wanted ?? [...firstArticles.keys()].map((article) => ({ article, quantity: '1' }));
+  // The first list that has an article sets its unit.
+  const findUnit = (code: string) => loadedLists.find(({ articles }) => articles.has(code))?.articles.get(code)?.unit;
   const hasInSameUnit = (articles: Articles, code: string): boolean =>
-    articles.has(code) && articles.get(code)!.unit === all.find((list) => list.has(code))!.get(code)!.unit;
-  const common = lines.filter(({ article }) => all.every((articles) => hasInSameUnit(articles, article)));
-  return mapAsync(lists, async (list, index) => {
-    const articles = all[index]!;
+    articles.has(code) && articles.get(code)?.unit === findUnit(code);
+  const commonLines = lines.filter(({ article }) =>
+    loadedLists.every(({ articles }) => hasInSameUnit(articles, article)),
+  );
+
+  return mapAsync(loadedLists, async ({ list, articles }) => {
     const { terms } = await versionsFor(list, models);
-    const { currency } = listPriceOf(articles.first()!);
-    const goods = sumBy(common, ({ article, quantity }) =>
-      minorAt(unitPriceAt(articles.get(article)!.tiers, new Decimal(quantity))!, quantity),
-    );
-    if (goods > 1e15) throw badInput('The quantities are too large to compare.', { field: 'lines' });
+    const { currency } = listPriceOf(orThrow(articles.first(), 'the first article of a price list'));
+    const goods = priceGoods(commonLines, articles);
+    if (goods > maxGoodsInMinorUnits) throw badInput('The quantities are too large to compare.', { field: 'lines' });
     const freight = terms ? money(freightFor(terms, goods), currency) : null;
-    const missingArticles = lines.flatMap(({ article }) => (hasInSameUnit(articles, article) ? [] : article));
+    const missingArticles = lines.map(({ article }) => article).filter((code) => !hasInSameUnit(articles, code));
     const total = money(goods + (freight?.minor ?? 0), currency);
     return {
       priceListId: list.id,
-      articleCount: common.length,
+      articleCount: commonLines.length,
       goods: money(goods, currency),
       freight,
       total,
@@ -96,7 +110,7 @@ export async function findOrderedLines(
   roundId: string,
   person: Viewer,
   models: ReadModels,
-): Promise<Wanted | undefined> {
+): Promise<WantedLines | undefined> {
   if ((await models.orderRounds.roundsById([roundId])).length === 0) return undefined;
   const { round } = await loadRound(roundId, models);
   return round.order && seesOrder(await person.within(roundId), round) ? [...round.order.lines.values()] : undefined;
@@ -110,8 +124,8 @@ export const comparison = defineField('Query', 'comparePriceLists', {
   cost: 5_000,
   waitsFor,
   async answer(viewer, args, models) {
-    const found = await priceListsShownTo(viewer, args.priceListIds, models);
-    const lists = args.priceListIds.flatMap((id) => found.find((list) => list.id === id) ?? []);
+    const visibleLists = await priceListsShownTo(viewer, args.priceListIds, models);
+    const lists = args.priceListIds.flatMap((id) => visibleLists.find((list) => list.id === id) ?? []);
     if (lists.length < args.priceListIds.length) throw notFound('price list');
     const { lines, malformed } = args.lines ? parseLines(args) : {};
     if (malformed) throw badInput(malformed.message, { field: 'lines' });

@@ -1,4 +1,5 @@
-// The hand-outs and empties that no treasurer can bill, and who can confirm them.
+// A treasurer can't bill the hand-outs and empties that they recorded themselves until another officer confirms them.
+// This field lists the entries that keep every treasurer from billing, and who can confirm them.
 import { Type } from '@sinclair/typebox';
 import { articleSchema, entriesToConfirm, idSchema, memberIdSchema, mostLinesToConfirm } from '@jointly/domain';
 import { described, quantityValueSchema } from '@jointly/kernel';
@@ -23,9 +24,9 @@ export const handOutsToConfirm = defineField(orderRoundShape, 'handOutsToConfirm
   async answer(viewer, { id }, models) {
     const { round, articles } = await loadRound(id, models);
     if (!round.receipt || !round.isUnbilled || !seesBaskets(viewer, round)) return [];
-    const inBook = await viewer.withRightsIn(id);
-    const confirmers = inBook.officersAs(['COORDINATOR', 'INSPECTOR'], [round.clusterId, id]);
-    return entriesToConfirm(round, new Set(inBook.officersAs(['TREASURER'])))
+    const viewerInBook = await viewer.withRightsIn(id);
+    const confirmers = viewerInBook.officersAs(['COORDINATOR', 'INSPECTOR'], [round.clusterId, id]);
+    return entriesToConfirm(round, new Set(viewerInBook.officersAs(['TREASURER'])))
       .slice(0, mostLinesToConfirm)
       .map(({ article, by, ...entry }) => ({
         ...entry,

@@ -1,4 +1,5 @@
-// The articles that a round has besides its list, and those that earlier rounds had.
+// The extras of a round, and those of earlier rounds. An extra is an article at a price of its own, which is not on the
+// round's price list.
 import { Type } from '@sinclair/typebox';
 import { range, uniqBy } from 'es-toolkit';
 import {
@@ -42,7 +43,8 @@ export const extras = defineField(orderRoundShape, 'extras', {
   waitsFor: [],
   async answer(viewer, { id }, models) {
     const { round } = await loadRound(id, models);
-    return [...((seesBaskets(viewer, round) && round.extras?.values()) || [])].map((extra) => ({
+    if (!seesBaskets(viewer, round) || !round.extras) return [];
+    return [...round.extras.values()].map((extra) => ({
       ...extra,
       received: extra.source === 'DELIVERY' ? receivedOf(round, extra.code) : null,
       takers: listTakers(round, extra.code),
@@ -50,11 +52,15 @@ export const extras = defineField(orderRoundShape, 'extras', {
   },
 });
 
-/** The 26 rounds before this one, as far as the viewer sees their baskets. The newest comes first. */
+const roundsLookedBack = 26;
+const maxEarlierExtras = 100;
+
+/** The rounds before this one whose goods arrived, as far as the viewer sees their baskets. The newest comes first. */
 async function loadEarlierRounds({ agreementId, number }: Round, viewer: Viewer, models: ReadModels) {
   const earlier: LoadedRound[] = [];
-  for (const other of range(Math.max(1, number - 26), number).toReversed()) {
-    const id = roundIdOf(agreementId, other);
+  const earlierNumbers = range(Math.max(1, number - roundsLookedBack), number).toReversed();
+  for (const earlierNumber of earlierNumbers) {
+    const id = roundIdOf(agreementId, earlierNumber);
     const loaded = await loadRound(id, models);
     if (loaded.round.receipt && seesBaskets(await viewer.within(id), loaded.round)) earlier.push(loaded);
   }
@@ -70,15 +76,18 @@ export const earlierExtras = defineField(orderRoundShape, 'earlierExtras', {
   async answer(viewer, { id }, models) {
     const { round } = await loadRound(id, models);
     const earlier = await loadEarlierRounds(round, viewer, models);
-    const all = earlier.flatMap((other) => [...(other.round.extras?.values() ?? [])]);
-    return uniqBy(all, ({ name }) => name)
-      .slice(0, 100)
+    const extrasOfEarlierRounds = earlier.flatMap((loaded) => [...(loaded.round.extras?.values() ?? [])]);
+    return uniqBy(extrasOfEarlierRounds, ({ name }) => name)
+      .slice(0, maxEarlierExtras)
       .map((extra) => ({ ...extra, received: null, takers: [] }));
   },
 });
 
-const listTakenArticles = ({ round, articles }: LoadedRound): Article[] =>
-  [...takenInAll(round).keys()].flatMap((code) => articles.get(round.extras?.get(code)?.basedOn ?? code) ?? []);
+/** The articles that members took. An extra that is based on a listed article counts as that article. */
+function listTakenArticles({ round, articles }: LoadedRound): Article[] {
+  const listedCodes = [...takenInAll(round).keys()].map((code) => round.extras?.get(code)?.basedOn ?? code);
+  return listedCodes.flatMap((code) => articles.get(code) ?? []);
+}
 
 export const formerDepositArticles = defineField(orderRoundShape, 'formerDepositArticles', {
   description:
@@ -90,7 +99,7 @@ export const formerDepositArticles = defineField(orderRoundShape, 'formerDeposit
     const { round, articles } = await loadRound(id, models);
     const isFormer = ({ code, deposit }: Article) => deposit !== undefined && !articles.has(code);
     // Adding up what members took is slow, and most rounds have no such article.
-    const earlier = (await loadEarlierRounds(round, viewer, models)).filter((other) => other.articles.some(isFormer));
+    const earlier = (await loadEarlierRounds(round, viewer, models)).filter((loaded) => loaded.articles.some(isFormer));
     return uniqBy(earlier.flatMap(listTakenArticles).filter(isFormer), ({ code }) => code);
   },
 });

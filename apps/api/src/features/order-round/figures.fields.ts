@@ -33,15 +33,23 @@ const figureShape = defineDocument('RoundFigure', 'A price or a difference that 
   ),
 });
 
-/** Nobody has to accept ahead of the billing if one treasurer can accept all with it. */
-function acceptorsOf(all: readonly RoundFigure[], treasurers: readonly PersonId[], officers: readonly PersonId[]) {
-  const isBlocked =
-    all.length > mostFiguresAtOnce ||
-    treasurers.every((treasurer) => all.some((figure) => staysOpen(figure, treasurer)));
-  const isNoObstacle = (figure: RoundFigure) =>
-    all.length <= mostFiguresAtOnce && treasurers.every((treasurer) => !staysOpen(figure, treasurer));
-  return (figure: RoundFigure): PersonId[] =>
-    isBlocked && !isNoObstacle(figure) ? officers.filter((person) => mayAccept(figure, person)) : [];
+/**
+ * Returns a function that lists the officers who are asked to accept a figure before the billing. A treasurer accepts
+ * figures with the billing itself, so officers are asked only for what stands in the way of that.
+ */
+function createAcceptorFinder(
+  figures: readonly RoundFigure[],
+  treasurers: readonly PersonId[],
+  officers: readonly PersonId[],
+) {
+  const areTooMany = figures.length > mostFiguresAtOnce;
+  const canAcceptAll = (treasurer: PersonId) => !figures.some((figure) => staysOpen(figure, treasurer));
+  const isBillingBlocked = areTooMany || !treasurers.some(canAcceptAll);
+  return (figure: RoundFigure): PersonId[] => {
+    if (!isBillingBlocked) return [];
+    const isObstacle = areTooMany || treasurers.some((treasurer) => staysOpen(figure, treasurer));
+    return isObstacle ? officers.filter((person) => mayAccept(figure, person)) : [];
+  };
 }
 
 export const figuresToAccept = defineField(orderRoundShape, 'figuresToAccept', {
@@ -51,12 +59,12 @@ export const figuresToAccept = defineField(orderRoundShape, 'figuresToAccept', {
   waitsFor: [],
   async answer(viewer, { id }, models) {
     const { round, articles } = await loadRound(id, models);
-    const all = seesBaskets(viewer, round) ? findFigures(round, articles) : [];
-    if (all.length === 0) return [];
-    const inBook = await viewer.withRightsIn(id);
-    const officers = inBook.officersAs(['COORDINATOR', 'INSPECTOR', 'TREASURER'], [round.clusterId, id]);
-    const findAcceptors = acceptorsOf(all, inBook.officersAs(['TREASURER']), officers);
-    return all
+    const figures = seesBaskets(viewer, round) ? findFigures(round, articles) : [];
+    if (figures.length === 0) return [];
+    const viewerInBook = await viewer.withRightsIn(id);
+    const officers = viewerInBook.officersAs(['COORDINATOR', 'INSPECTOR', 'TREASURER'], [round.clusterId, id]);
+    const findAcceptors = createAcceptorFinder(figures, viewerInBook.officersAs(['TREASURER']), officers);
+    return figures
       .slice(0, mostFiguresAtOnce)
       .map((figure) => ({ ...figure, recordedByIds: figure.recorders, personIds: findAcceptors(figure) }));
   },

@@ -1,8 +1,10 @@
-// One invoice for several rounds is recorded as a part in each of them.
+// One invoice for several rounds is recorded as a part in each of them. Each other round gets the amount that was
+// agreed for it, and the round that the mutation names gets the rest. If an invoice of 1,000 also covers a round that
+// awaits 400, the named round is invoiced 600.
 import { mapAsync, omit, sumBy, uniq } from 'es-toolkit';
 import { grossAmountOf, idSchema, listSchema, RecordRoundInvoice, roundRefusal, uninvoiced } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
-import { money, optional, type Money } from '@jointly/kernel';
+import { money, optional, orThrow, type Money } from '@jointly/kernel';
 import { orderRounds } from '@jointly/read-models';
 import { allOrNothing, CommandRefused, unknownId, type MutationHandler } from '../../core/commands/handler';
 import { defineQuery } from '../../core/queries/query';
@@ -22,12 +24,15 @@ const findParts = defineQuery({
   waitsFor: [orderRounds],
   async answer(_viewer, { roundId, number, otherRoundIds }: Input, models) {
     const [main] = await models.orderRounds.roundsById([roundId]);
-    const found = await models.orderRounds.roundsById(otherRoundIds);
-    const others = found.filter((one) => one.id !== roundId && one.agreementId === main?.agreementId && one.receivedAt);
-    return mapAsync(others, async ({ id }) => {
+    const namedRounds = await models.orderRounds.roundsById(otherRoundIds);
+    const otherRounds = namedRounds.filter(
+      ({ id, agreementId, receivedAt }) => id !== roundId && agreementId === main?.agreementId && receivedAt,
+    );
+    return mapAsync(otherRounds, async ({ id }) => {
       const { round, articles } = await loadRound(id, models);
-      const before = { ...round, invoices: round.invoices.filter(({ owed }) => owed.number !== number) };
-      return { roundId: id, total: money(grossAmountOf(round, uninvoiced(before, articles)), round.currency) };
+      const withoutThisInvoice = { ...round, invoices: round.invoices.filter(({ owed }) => owed.number !== number) };
+      const awaitedAmount = grossAmountOf(round, uninvoiced(withoutThisInvoice, articles));
+      return { roundId: id, total: money(awaitedAmount, round.currency) };
     });
   },
 });
@@ -38,17 +43,19 @@ const recordParts = allOrNothing(async ({ ask, send }, data) => {
   if (parts.length < uniq(otherRoundIds).length || 'credits' in data || 'supplierId' in data)
     throw unknownId('order round', 'otherRoundIds');
   const paper = omit(data, ['otherRoundIds']);
-  const others = sumBy(parts, (part) => part.total.minor);
+  const totalOfOtherRounds = sumBy(parts, (part) => part.total.minor);
   // The first part is checked as a whole invoice is, so a number that was used before is refused.
-  for (const [at, part] of parts.entries()) {
-    const asAgreed = { ...omit(paper, ['freight', 'freeLines']), ...part, lines: [], isPart: isPart || at > 0 };
+  for (const [index, part] of parts.entries()) {
+    const asAgreed = { ...omit(paper, ['freight', 'freeLines']), ...part, lines: [], isPart: isPart || index > 0 };
     await send(RecordRoundInvoice, asAgreed, part.roundId);
   }
-  const rest = money(Math.max(0, total.minor - others), total.currency);
+  const rest = money(Math.max(0, total.minor - totalOfOtherRounds), total.currency);
   return send(RecordRoundInvoice, { ...paper, total: rest, isPart: true }).catch((error: unknown) => {
-    const refused = error instanceof CommandRefused ? error.outcome.refusal : undefined;
-    if (refused?.code !== 'WRONG_TOTAL') throw error;
-    const sum = money((refused.values!['sum'] as Money).minor + others, total.currency);
+    const refusal = error instanceof CommandRefused ? error.outcome.refusal : undefined;
+    if (refusal?.code !== 'WRONG_TOTAL') throw error;
+    // The refusal names the sum that the rest should have. The person needs that of the whole invoice.
+    const expectedRest = orThrow(refusal.values, 'the values of a refusal')['sum'] as Money;
+    const sum = money(expectedRest.minor + totalOfOtherRounds, total.currency);
     throw new MalformedCommand([roundRefusal('WRONG_TOTAL', { sum })]);
   });
 });

@@ -23,14 +23,18 @@ const stages: Readonly<Record<RoundPhase, ActionStage>> = {
   FAILED: 'FAILED',
 };
 
+function findDeadline(round: OrderRoundDocument) {
+  if (round.phase === 'OPEN') return round.closesAt;
+  return round.phase === 'CLOSED' ? orderDueAt(round) : null;
+}
+
 export const roundKind: Kind = {
   type: 'OrderRound',
   targets: [roundCommands],
   list: roundList,
   stages,
   supplierOf: async ({ supplierId }: OrderRoundDocument) => supplierId,
-  dueAt: (round: OrderRoundDocument) =>
-    ({ OPEN: round.closesAt, CLOSED: orderDueAt(round) })[round.phase as string] ?? null,
+  dueAt: findDeadline,
   tasks: [
     findRoundSteps,
     findNewerPrices,

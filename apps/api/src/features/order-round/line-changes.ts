@@ -4,6 +4,7 @@ import { needsYes, type Basket, type Lists } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { loadArticles, type LoadedRound } from './reading';
 
+/** Loads the articles of several price lists, by the id of each list. */
 export const loadLists = async (ids: readonly string[], models: ReadModels): Promise<Lists> =>
   new Map(await mapAsync(uniq(ids), async (id) => [id, await loadArticles(id, models)] as const));
 
@@ -13,10 +14,9 @@ export async function loadLineChanges(
   models: ReadModels,
 ) {
   const changes = basket?.changes ?? [];
-  const lists = await loadLists(
-    changes.map(({ priceListId }) => priceListId),
-    models,
-  );
+  // Each change names the price list by which the member had accepted the line.
+  const listIds = changes.map(({ priceListId }) => priceListId);
+  const lists = await loadLists(listIds, models);
   const isUnordered = round.status === 'OPEN' || round.status === 'CLOSED';
   return changes.flatMap(({ article, quantity, most = quantity, outcome, priceListId }) => {
     const before = lists.get(priceListId)?.get(article);

@@ -40,8 +40,9 @@ const articleChangeShape = defineDocument('ArticleChange', 'An article that diff
 
 function kindOfChange(before: Article | null, after: Article | null): ChangeKind | undefined {
   if (!before || !after) return after ? 'ADDED' : 'REMOVED';
-  const rise = new Decimal(listPriceOf(after).amount).cmp(listPriceOf(before).amount);
-  if (rise !== 0 && before.unit === after.unit) return rise > 0 ? 'DEARER' : 'CHEAPER';
+  const priceOrder = new Decimal(listPriceOf(after).amount).cmp(listPriceOf(before).amount);
+  // Prices for different units can't be compared.
+  if (priceOrder !== 0 && before.unit === after.unit) return priceOrder > 0 ? 'DEARER' : 'CHEAPER';
   const isSame = canonicalJson(omit(before, ['aliases'])) === canonicalJson(omit(after, ['aliases']));
   return isSame ? undefined : 'CHANGED';
 }
@@ -76,7 +77,7 @@ export async function findListChanges(id: string, models: ReadModels) {
   return {
     list,
     replaced,
-    changes: sortBy(changes, [(one) => changeKinds.indexOf(one.kind)]),
+    changes: sortBy(changes, [(change) => changeKinds.indexOf(change.kind)]),
   };
 }
 
@@ -93,10 +94,8 @@ export const changedArticles = defineField(priceListShape, 'changedArticles', {
   waitsFor: [orderRounds],
   async answer(_viewer, args, models) {
     const { changes } = await findListChanges(args.id, models);
-    return pageOfAll(
-      changes.filter(({ kind }) => kind === (args.kind ?? kind)),
-      args,
-    );
+    const chosen = args.kind ? changes.filter(({ kind }) => kind === args.kind) : changes;
+    return pageOfAll(chosen, args);
   },
 });
 
@@ -121,14 +120,14 @@ export const listChanges = defineField(priceListShape, 'changes', {
   waitsFor: [orderRounds],
   async answer(viewer, { id }, models) {
     const { list, replaced, changes } = await findListChanges(id, models);
-    const only = { agreement: agreementIdOf(list.supplierId, bookOf(id)), phase: ['ORDERED', 'RECEIVED', 'BILLED'] };
-    const [lastRound] = (await models.orderRounds.rounds({ first: 1 }, only)).entries;
+    const filter = { agreement: agreementIdOf(list.supplierId, bookOf(id)), phase: ['ORDERED', 'RECEIVED', 'BILLED'] };
+    const [lastRound] = (await models.orderRounds.rounds({ first: 1 }, filter)).entries;
     const ordered = lastRound && (await findOrderedLines(lastRound.id, viewer, models));
-    const [old] = await models.orderRounds.priceListsById(replaced ? [replaced.priceListId] : []);
+    const [oldList] = await models.orderRounds.priceListsById(replaced ? [replaced.priceListId] : []);
     const [lastOrderBefore = null, lastOrderAfter = null] =
-      ordered && old ? await priceByLists([old, list], ordered, models) : [];
+      ordered && oldList ? await priceByLists([oldList, list], ordered, models) : [];
     return {
-      priceListId: old?.id ?? null,
+      priceListId: oldList?.id ?? null,
       ...countChanges(changes),
       roundId: ordered ? lastRound.id : null,
       lastOrderBefore,

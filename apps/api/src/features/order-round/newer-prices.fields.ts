@@ -15,7 +15,7 @@ import {
   type LineChange,
   type Lists,
 } from '@jointly/domain';
-import { described, groupBy, moneySchema, nullable } from '@jointly/kernel';
+import { described, groupBy, moneySchema, nullable, orThrow } from '@jointly/kernel';
 import { defineDocument, orderRoundShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { userError, userErrorShape } from '../../core/graphql/types/mutation-payload';
@@ -24,7 +24,7 @@ import { loadLists } from './line-changes';
 import { changeCountFields, compareLists, countChanges } from './list-changes.fields';
 import { loadAgreement, loadRound } from './reading';
 
-const mostArticles = 100;
+const maxArticles = 100;
 
 const orderedChangeShape = defineDocument('OrderedArticleChange', 'A change to an article that baskets have.', {
   ...changeFields,
@@ -48,17 +48,19 @@ const newerPricesShape = defineDocument('NewerPrices', 'What `takeNewerPrices` w
   refusal: nullable(userErrorShape, 'What has to be done first, because of the articles of the newer list.'),
 });
 
-function byArticle(changes: readonly LineChange[], lists: Lists, newListId: string) {
+/** Makes one row of the changes that are the same in several baskets. Those that need an answer come first. */
+function summarizeByArticle(changes: readonly LineChange[], lists: Lists, newListId: string) {
   const groups = groupBy(changes, ({ priceListId, outcome, article }) => `${priceListId} ${outcome} ${article}`);
-  const rows = [...groups.values()].flatMap((group) =>
-    group.slice(0, 1).map(({ article, outcome, priceListId }) => ({
+  const rows = [...groups.values()].map((group) => {
+    const { article, outcome, priceListId } = orThrow(group[0], 'the first change of a group');
+    return {
       outcome,
       before: lists.get(priceListId)?.get(article),
       after: lists.get(newListId)?.get(article) ?? null,
       basketCount: group.length,
-    })),
-  );
-  return sortBy(rows, [(row) => (needsYes(row) ? 0 : 1), (row) => -row.basketCount]).slice(0, mostArticles);
+    };
+  });
+  return sortBy(rows, [(row) => (needsYes(row) ? 0 : 1), (row) => -row.basketCount]).slice(0, maxArticles);
 }
 
 export const newerPrices = defineField(orderRoundShape, 'newerPrices', {
@@ -76,16 +78,16 @@ export const newerPrices = defineField(orderRoundShape, 'newerPrices', {
     if (!approved || approved.version <= round.version) return null;
     const lists = await loadLists([...listIdsIn(round), approved.priceListId], models);
     const step = stepTo(round, approved, lists);
-    const changes = [...round.baskets.values()].map((basket) => changesIn(basket, step));
+    const changesByBasket = [...round.baskets.values()].map((basket) => changesIn(basket, step));
     const refusal = takingRefusal(round, approved, lists);
     return {
       version: approved.version,
       ...countChanges(compareLists(articles, lists.get(approved.priceListId) ?? articles)),
       terms: termsAfter(round, approved.terms),
       freightNotPassedOn: keepsFreight(round, approved.terms) ? approved.terms.freight : null,
-      changedBasketCount: changes.filter((lines) => lines.length > 0).length,
-      askedBasketCount: changes.filter((lines) => lines.some(needsYes)).length,
-      orderedArticles: byArticle(changes.flat(), lists, approved.priceListId),
+      changedBasketCount: changesByBasket.filter((lines) => lines.length > 0).length,
+      askedBasketCount: changesByBasket.filter((lines) => lines.some(needsYes)).length,
+      orderedArticles: summarizeByArticle(changesByBasket.flat(), lists, approved.priceListId),
       refusal: refusal ? userError(refusal) : null,
     };
   },

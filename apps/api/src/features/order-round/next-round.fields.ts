@@ -57,12 +57,18 @@ async function datesAsLastTime(last: OrderRoundDocument | undefined, models: Rea
   const deliveryAt = last.firstDeliveryAt ?? last.deliveryAt;
   // A round that closed months early must not put off the next one, so the weeks are counted from before now.
   const weeksAhead = Math.max(0, Math.ceil(millisecondsBetween(now, last.firstClosesAt) / days(7)));
-  const back = (at: Instant) => calendarLater(at, { days: -7 * weeksAhead }, timeZone);
-  const first = { closesAt: back(last.firstClosesAt), ...ifSet({ deliveryAt: deliveryAt && back(deliveryAt) }) };
+  const moveBack = (at: Instant) => calendarLater(at, { days: -7 * weeksAhead }, timeZone);
+  const first = {
+    closesAt: moveBack(last.firstClosesAt),
+    ...ifSet({ deliveryAt: deliveryAt && moveBack(deliveryAt) }),
+  };
   const weekly = { ...first, everyWeeks: 1, timeZone };
-  const coming = datesAfter(weekly, latest(last.closesAt, later(daysAfter(now, 1), -1)));
+  // `datesAfter` leaves out its moment itself, so a deadline in exactly one day needs the millisecond before it.
+  const justUnderOneDayAhead = later(daysAfter(now, 1), -1);
+  const comingDates = datesAfter(weekly, latest(last.closesAt, justUnderOneDayAhead));
+  // The week of the last round is skipped.
   for (;;) {
-    const dates = coming.next().value;
+    const dates = comingDates.next().value;
     if (!standsFor(last, dates, timeZone)) return dates;
   }
 }

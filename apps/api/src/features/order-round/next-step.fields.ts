@@ -15,21 +15,24 @@ const nextStepShape = defineDocument('RoundStep', 'What has to happen next in a 
   isCorrection: described(Type.Boolean(), 'Whether members were billed before.'),
 });
 
-/**
- * The next mutation and its deadline. The command is null while the server is at work. Undefined if the round is over.
- */
-function commandFor({
-  round,
-  articles,
-}: LoadedRound): readonly [command: string | null, dueAt?: Instant | undefined] | undefined {
+interface Step {
+  /** The next mutation. Null while the server is at work. */
+  readonly command: string | null;
+  readonly dueAt?: Instant | undefined;
+}
+
+/** Undefined if the round is over. */
+function findNextStep({ round, articles }: LoadedRound): Step | undefined {
   if (isCalledOff(round)) return undefined;
-  if (isBusy(round)) return [null];
-  if (round.status === 'OPEN') return ['setBasket', round.closesAt];
-  if (round.status === 'CLOSED') return [round.words.isEmpty() ? 'placeRoundOrder' : 'decide', orderDueAt(round)];
-  if (round.status === 'ORDERED') return ['recordRoundReceipt', round.deliveryAt];
-  if (round.invoices.at(-1)?.approval === 'AWAITED') return ['decide'];
-  if (awaitsInvoice(round, articles)) return ['recordRoundInvoice'];
-  return round.isUnbilled ? ['billRound'] : undefined;
+  if (isBusy(round)) return { command: null };
+  if (round.status === 'OPEN') return { command: 'setBasket', dueAt: round.closesAt };
+  // `words` are the entries from signed papers that wait for a second person.
+  if (round.status === 'CLOSED')
+    return { command: round.words.isEmpty() ? 'placeRoundOrder' : 'decide', dueAt: orderDueAt(round) };
+  if (round.status === 'ORDERED') return { command: 'recordRoundReceipt', dueAt: round.deliveryAt };
+  if (round.invoices.at(-1)?.approval === 'AWAITED') return { command: 'decide' };
+  if (awaitsInvoice(round, articles)) return { command: 'recordRoundInvoice' };
+  return round.isUnbilled ? { command: 'billRound' } : undefined;
 }
 
 export const nextStep = defineField(orderRoundShape, 'nextStep', {
@@ -39,7 +42,8 @@ export const nextStep = defineField(orderRoundShape, 'nextStep', {
   waitsFor: [],
   async answer(_viewer, { id }, models) {
     const loaded = await loadRound(id, models);
-    const [command, dueAt = null] = commandFor(loaded) ?? [];
-    return command === undefined ? null : { command, dueAt, isCorrection: loaded.round.billing !== undefined };
+    const step = findNextStep(loaded);
+    if (!step) return null;
+    return { command: step.command, dueAt: step.dueAt ?? null, isCorrection: loaded.round.billing !== undefined };
   },
 });

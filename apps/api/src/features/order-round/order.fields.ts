@@ -18,10 +18,11 @@ import {
   unitPriceSchema,
   withCodes,
   withLeftOut,
+  type Article,
   type ArticleDemand,
   type Articles,
-  type Round,
   type OrderFigures,
+  type Round,
 } from '@jointly/domain';
 import {
   oncePerState,
@@ -115,6 +116,25 @@ const withRestCost = ({ quantity, rest, unitPrice }: Omit<OrderFigures['lines'][
 const withAmount = (line: ReturnType<typeof invoicedIn>['lines'][number] | undefined) =>
   line ? { ...line, amount: money(minorAt(line.unitPrice, line.quantity), line.unitPrice.currency) } : null;
 
+/** How much more members have to accept until one more case is ordered, in whole steps of the article. */
+function calculateToFillCase(article: Article, { wanted, accepted }: ArticleDemand, ordered: string, round: Round) {
+  // A further case is ordered once members accept the share `fillFrom` of it. If 24 are ordered in cases of 12, and
+  // `fillFrom` is 0.75, they have to accept 24 + 9.
+  const missing = wanted.gt(ordered)
+    ? new Decimal(article.caseSize).times(round.terms.fillFrom).plus(ordered).minus(accepted)
+    : 0;
+  return Decimal.max(0, missing).toNearest(article.step, Decimal.ROUND_UP).toFixed();
+}
+
+/** What arrived of an article, and what members take of it. `takenByArticle` is undefined before the receipt. */
+function describeReceipt(round: Round, code: string, takenByArticle: ReturnType<typeof takenInAll> | undefined) {
+  if (!takenByArticle) return { received: null, taken: null, left: null };
+  const received = receivedOf(round, code);
+  const taken = takenByArticle.get(code) ?? new Decimal(0);
+  const left = Decimal.max(0, new Decimal(received).minus(taken));
+  return { received, taken: taken.toFixed(), left: left.toFixed() };
+}
+
 function listOrderLines(
   { round, articles }: LoadedRound,
   demands: ReadonlyMap<string, ArticleDemand>,
@@ -122,8 +142,10 @@ function listOrderLines(
 ) {
   const ordered = indexBy(order.lines, 'article');
   const invoiced = linesByArticle(invoicedIn(round));
-  const fullCases = indexBy(round.order ? [] : orderOf(round, articles, demands, [...demands.keys()]).lines, 'article');
-  const priceOf = round.receipt && membersPrices(round);
+  // Before the order, each line also shows what rounding it up to a full case would order.
+  const roundedUpLines = round.order ? [] : orderOf(round, articles, demands, [...demands.keys()]).lines;
+  const fullCases = indexBy(roundedUpLines, 'article');
+  const findMembersPrice = round.receipt && membersPrices(round);
   const taken = round.receipt && takenInAll(round);
   const isShown = (code: string) =>
     demands.has(code) || invoiced.has(code) || taken?.has(code) || round.receipt?.differences.has(code);
@@ -131,18 +153,14 @@ function listOrderLines(
     .filter(({ code }) => isShown(code) && sharesCharges(round, code))
     .map((article) => {
       const { code, caseSize } = article;
-      const { wanted, accepted } = demands.get(code) ?? noDemand;
+      const demand = demands.get(code) ?? noDemand;
+      const { wanted, accepted } = demand;
       const { quantity, rest, unitPrice } = ordered.get(code) ?? {
         quantity: '0',
         rest: '0',
         unitPrice: listPriceOf(article),
       };
       const fullCase = fullCases.get(code);
-      const received = receivedOf(round, code);
-      // A further case is ordered once members accept the share `fillFrom` of it.
-      const missing = wanted.gt(quantity)
-        ? new Decimal(caseSize).times(round.terms.fillFrom).plus(quantity).minus(accepted)
-        : 0;
       return {
         article,
         ...withRestCost({ quantity, rest, unitPrice }),
@@ -151,12 +169,10 @@ function listOrderLines(
         wanted: wanted.toFixed(),
         accepted: accepted.toFixed(),
         cases: new Decimal(quantity).div(caseSize).toFixed(),
-        toFillCase: Decimal.max(0, missing).toNearest(article.step, Decimal.ROUND_UP).toFixed(),
+        toFillCase: calculateToFillCase(article, demand, quantity, round),
         amount: money(minorAt(unitPrice, quantity), round.currency),
-        received: taken ? received : null,
-        taken: taken ? (taken.get(code)?.toFixed() ?? '0') : null,
-        left: taken ? Decimal.max(0, new Decimal(received).minus(taken.get(code) ?? 0)).toFixed() : null,
-        membersPrice: priceOf?.(article).unitPrice ?? null,
+        ...describeReceipt(round, code, taken),
+        membersPrice: findMembersPrice?.(article).unitPrice ?? null,
         invoiced: withAmount(invoiced.get(code)),
       };
     });
@@ -170,7 +186,7 @@ function computeOrder(round: Round, articles: Articles, roundUp: readonly string
   return { figures, lines: listOrderLines({ round, articles }, demands, figures) };
 }
 
-/** Every page of a round shows its order. */
+/** Every page of a round shows its order, so it is computed only once for each state of the round. */
 const plainOrder = oncePerState((round: Round, articles: Articles) => computeOrder(round, articles, []));
 
 export const order = defineField(orderRoundShape, 'order', {
@@ -184,10 +200,8 @@ export const order = defineField(orderRoundShape, 'order', {
     const { round: withAllBaskets, articles } = await loadRound(id, models);
     if (!seesOrder(viewer, withAllBaskets)) return null;
     // Leaving out one basket would show its lines to a viewer who may see only totals.
-    const round =
-      withAllBaskets.order || !viewer.seesMembers || !without?.length
-        ? withAllBaskets
-        : withLeftOut(withAllBaskets, without as EnterpriseId[]);
+    const leavesOutBaskets = !withAllBaskets.order && viewer.seesMembers && without?.length;
+    const round = leavesOutBaskets ? withLeftOut(withAllBaskets, without as EnterpriseId[]) : withAllBaskets;
     const { figures, lines } = roundUp?.length ? computeOrder(round, articles, roundUp) : plainOrder(round, articles);
     const agreement = await loadAgreement(round.agreementId, models);
     const refusal = round.order ? undefined : orderRefusal(round, figures, agreement, models.clock.now());

@@ -41,13 +41,14 @@ const draftShape = defineDocument('InvoiceDraft', 'What `recordRoundInvoice` ass
   total: described(moneySchema, 'Lines, deposits and freight with tax.'),
 });
 
+/** @param credits for a credit note: the id of the invoice that it reduces */
 function buildDraft(round: Round, articles: Articles, credits?: string) {
   const draft = credits ? standingPapers(round).get(credits) : uninvoiced(round, articles);
   if (!draft) return null;
-  const others = credits
-    ? []
-    : deliveredArticles(round, articles).map((one) => ({ ...agreedLine(round, one), quantity: '0' }));
-  const lines = indexBy([...others, ...draft.lines], 'article');
+  // An invoice lists every delivered article. The draft's own lines replace those with the quantity zero.
+  const delivered = credits ? [] : deliveredArticles(round, articles);
+  const emptyLines = delivered.map((deliveredArticle) => ({ ...agreedLine(round, deliveredArticle), quantity: '0' }));
+  const lines = indexBy([...emptyLines, ...draft.lines], 'article');
   return {
     lines: [...lines].map(([code, line]) => ({
       ...line,
@@ -59,7 +60,7 @@ function buildDraft(round: Round, articles: Articles, credits?: string) {
   };
 }
 
-/** Every page of a round asks for its total. */
+/** Every page of a round asks for the draft's total, so it is built only once for each state of the round. */
 const nextDraft = oncePerState(buildDraft);
 
 export const invoiceDraft = defineField(orderRoundShape, 'invoiceDraft', {
@@ -83,16 +84,13 @@ export const otherUninvoicedRounds = defineField(orderRoundShape, 'otherUninvoic
   waitsFor: [orderRounds],
   async answer(viewer, { id }, models) {
     if (!viewer.seesTotals) return [];
-    const only = { agreement: (await loadRound(id, models)).round.agreementId, work: 'WAITS' };
-    const { entries } = await models.orderRounds.rounds({ first: 30 }, only);
-    const others = entries.filter((one) => one.id !== id && one.receivedAt);
-    const loaded = await Promise.all(others.map((one) => loadRound(one.id, models)));
+    const filter = { agreement: (await loadRound(id, models)).round.agreementId, work: 'WAITS' };
+    const { entries } = await models.orderRounds.rounds({ first: 30 }, filter);
+    const otherRounds = entries.filter((entry) => entry.id !== id && entry.receivedAt);
+    const loaded = await Promise.all(otherRounds.map((entry) => loadRound(entry.id, models)));
     const awaiting = loaded.filter(({ round, articles }) => awaitsInvoice(round, articles));
-    return roundsShownTo(
-      viewer,
-      awaiting.map(({ round }) => round.roundId),
-      models,
-    );
+    const roundIds = awaiting.map(({ round }) => round.roundId);
+    return roundsShownTo(viewer, roundIds, models);
   },
 });
 
@@ -109,7 +107,8 @@ export const empties = defineField(orderRoundShape, 'empties', {
   waitsFor: [],
   async answer(viewer, { id }, models) {
     const { round, articles } = await loadRound(id, models);
-    return [...((seesBaskets(viewer, round) && round.empties) || [])].flatMap(([enterpriseId, lines]) =>
+    if (!seesBaskets(viewer, round) || !round.empties) return [];
+    return [...round.empties].flatMap(([enterpriseId, lines]) =>
       [...lines].map(([code, { quantity }]) => ({ enterpriseId, article: articles.get(code), quantity })),
     );
   },

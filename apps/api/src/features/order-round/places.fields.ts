@@ -42,10 +42,11 @@ export const goodsByPlace = defineField(orderRoundShape, 'goodsByPlace', {
     const { round } = loaded;
     if (!seesBaskets(viewer, round)) return null;
     if (!round.places) return [];
-    const placeOf = await loadPlaces(round, models);
-    const collecting = takersIn(round).filter((one) => round.handOuts.has(one.enterpriseId) || isInOrder(one));
+    const findPlace = await loadPlaces(round, models);
+    const collecting = takersIn(round).filter((basket) => round.handOuts.has(basket.enterpriseId) || isInOrder(basket));
+    // Null stands for the members that have not chosen a place.
     return [...round.places, null].flatMap((place) => {
-      const baskets = collecting.filter(({ enterpriseId }) => placeOf(enterpriseId).place === place);
+      const baskets = collecting.filter(({ enterpriseId }) => findPlace(enterpriseId).place === place);
       if (!place && baskets.length === 0) return [];
       return [{ place, basketCount: baskets.length, lines: addUpGoods(loaded, baskets) }];
     });

@@ -34,5 +34,6 @@ export async function describeOwnPlace(
 ): Promise<string | undefined> {
   if (places.length === 0) return pickUp;
   const place = findPlace(places, (await models.orderRounds.placeChoices(id))[member]?.placeId);
-  return place && (pickUp ? `${describePlace(place)} (${pickUp})` : describePlace(place));
+  if (!place) return undefined;
+  return pickUp ? `${describePlace(place)} (${pickUp})` : describePlace(place);
 }

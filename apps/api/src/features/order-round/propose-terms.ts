@@ -1,5 +1,5 @@
-// Gives each agreement a code of its own, since the code is part of its purchase orders' numbers. Without other
-// evidence, the offer is the file that the list was imported from.
+// Handles the proposal of supply terms. It refuses a code that another supplier's agreement has, since the code is part
+// of the numbers of purchase orders. Without other evidence, the offer is the file that the list was imported from.
 import { bookOf, ProposeSupplyTerms, roundRefusal } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
 import { ifSet } from '@jointly/kernel';
@@ -16,8 +16,8 @@ const isCodeTaken = defineQuery({
   async answer(viewer, { code, supplierId, priceListId }: Proposed, models) {
     // Only coordinators learn that a code is taken. The command itself refuses everybody else.
     if (!(await coordinatesBookOf(viewer, priceListId))) return false;
-    const found = await models.orderRounds.agreementsWithCode(code, bookOf(priceListId));
-    return found.length > 0 && found.every((agreement) => agreement.supplierId !== supplierId);
+    const agreements = await models.orderRounds.agreementsWithCode(code, bookOf(priceListId));
+    return agreements.length > 0 && agreements.every((agreement) => agreement.supplierId !== supplierId);
   },
 });
 
@@ -25,9 +25,8 @@ const fileOfList = defineQuery({
   waitsFor: [orderRounds],
   latest: true,
   async answer(viewer, { priceListId }: Proposed, models) {
-    const [list] = (await coordinatesBookOf(viewer, priceListId))
-      ? await models.orderRounds.priceListsById([priceListId])
-      : [];
+    if (!(await coordinatesBookOf(viewer, priceListId))) return undefined;
+    const [list] = await models.orderRounds.priceListsById([priceListId]);
     return list?.file && { uri: `${paperScheme}${list.file.sha256}`, sha256: list.file.sha256 };
   },
 });

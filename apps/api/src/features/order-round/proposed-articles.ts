@@ -10,8 +10,9 @@ export async function withArticleNames(
   models: ReadModels,
 ): Promise<FieldChange[]> {
   const { articles } = await loadRound(roundId, models);
-  const named = (row: readonly TypedValue[]): readonly TypedValue[] => {
-    const article = articles.get(codeIn(articles, row.find(({ field }) => field === 'article')?.value as string));
+  const withName = (row: readonly TypedValue[]): readonly TypedValue[] => {
+    const code = row.find(({ field }) => field === 'article')?.value as string;
+    const article = articles.get(codeIn(articles, code));
     if (!article) return row;
     return [
       ...row,
@@ -19,5 +20,5 @@ export async function withArticleNames(
       { field: 'unit', type: 'TEXT', value: article.unit },
     ];
   };
-  return changes.map(({ field, before, after }) => ({ field, before: named(before), after: named(after) }));
+  return changes.map(({ field, before, after }) => ({ field, before: withName(before), after: withName(after) }));
 }

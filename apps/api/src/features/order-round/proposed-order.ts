@@ -1,4 +1,5 @@
-// What a corrected basket or an answer to new prices changes. It depends on price lists, which the round's state does not contain.
+// Shows the person who approves it what a corrected basket, or an answer to new prices, changes. That depends on price
+// lists, which the round's state does not contain.
 import {
   AnswerNewPrices,
   CorrectBasket,
@@ -14,6 +15,7 @@ import { parseStreamId, type RecordedEvent } from '@jointly/kernel';
 import { loadLists } from './line-changes';
 import { loadRound } from './reading';
 
+/** The event is a proposal from a signed paper: `command` names what it would do, and `said` is its input. */
 export async function proposedOrder({ data, stream }: RecordedEvent, models: ReadModels): Promise<FieldChange[]> {
   if (data['command'] !== CorrectBasket.type && data['command'] !== AnswerNewPrices.type) return [];
   const { round, articles } = await loadRound(parseStreamId(stream).id, models);

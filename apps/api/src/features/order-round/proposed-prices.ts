@@ -15,7 +15,7 @@ import { findListChanges } from './list-changes.fields';
 import { loadPriceList } from './reading';
 
 /** A list can have 10,000 articles. `PriceList.changedArticles` and `editedRows` have all. */
-const mostArticles = 20;
+const maxRows = 20;
 
 const toRow = (article: Article | null) =>
   article
@@ -29,25 +29,30 @@ const toRow = (article: Article | null) =>
       }
     : {};
 
-const text = Type.String({ format: 'visible' });
+const textSchema = Type.String({ format: 'visible' });
 const schemas = {
   editedRows: editedRowsSchema,
-  changedArticles: Type.Array(Type.Object({ article: text, name: text, unit: text, taxRate: shareSchema })),
+  changedArticles: Type.Array(
+    Type.Object({ article: textSchema, name: textSchema, unit: textSchema, taxRate: shareSchema }),
+  ),
 };
 
-/** The number of articles that differ from the approved list, and the first of them, higher prices first. Then the same for the rows that differ from the file. */
+/**
+ * Lists how many articles differ from the approved list, and the first of them, higher prices first. It then does the
+ * same for the rows that were edited, and so differ from the supplier's file.
+ */
 export async function proposedPrices({ type, data }: RecordedEvent, models: ReadModels): Promise<FieldChange[]> {
   if (type !== 'SupplyTermsProposed') return [];
   const { changes } = await findListChanges(data['priceListId'] as string, models);
   const rows = changes
-    .slice(0, mostArticles)
+    .slice(0, maxRows)
     .flatMap(({ before, after }) =>
       listChanges({ changedArticles: [toRow(before)] }, { changedArticles: [toRow(after)] }, schemas),
     );
   const { editedRows } = await loadPriceList(data['priceListId'] as string, models);
   const edited = editedRows && {
     editedRowCount: editedRows.length,
-    editedRows: editedRowsShown(editedRows.slice(0, mostArticles)),
+    editedRows: editedRowsShown(editedRows.slice(0, maxRows)),
   };
   return [
     ...listChanges({}, { changedArticleCount: changes.length }, {}),

@@ -15,7 +15,7 @@ import {
   type RoundState,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { oncePerState } from '@jointly/kernel';
+import { oncePerState, orThrow } from '@jointly/kernel';
 import type { Connection } from '../../core/graphql/types/connection';
 import type { PageArgs } from '../../core/fields/general.args';
 import { connectionOf } from '../../core/lists/paging';
@@ -37,6 +37,10 @@ export const loadAgreement = async (id: string, { association, load }: ReadModel
 
 export const loadArticles = async (id: string, models: ReadModels): Promise<Articles> =>
   (await loadPriceList(id, models)).articles;
+
+/** An article that a basket or an order names, so that the list must have it. */
+export const requireListedArticle = (articles: Articles, code: string): Article =>
+  orThrow(articles.get(code), 'an article of the price list');
 
 export async function loadRound(id: string, models: ReadModels): Promise<LoadedRound> {
   const round = requireExisting((await models.load<RoundState>(orderRoundStream(models.association, id))).state);
@@ -64,26 +68,28 @@ export const seesBaskets = (viewer: Viewer, { disclosure }: Round): boolean =>
 export const seesOrder = (viewer: Viewer, { disclosure }: Round): boolean => viewer.seesTotals || disclosure === 'OPEN';
 
 /** A page of a list that is in memory. */
-export function pageOfAll<Entry>(all: readonly Entry[], args: PageArgs): Connection<Entry> {
-  const numbered = all.map((entry, index) => ({ entry, since: index + 1 }));
-  return connectionOf({ ...pageAmong(numbered, args), total: all.length }, ({ entry }) => entry);
+export function pageOfAll<Entry>(entries: readonly Entry[], args: PageArgs): Connection<Entry> {
+  const numbered = entries.map((entry, index) => ({ entry, since: index + 1 }));
+  return connectionOf({ ...pageAmong(numbered, args), total: entries.length }, ({ entry }) => entry);
 }
 
 /** A cache, since a list has up to 10,000 articles and is searched again with each letter that is typed. */
-const searchedTextOf = oncePerState(({ code, aliases = [], name, section = '' }: Article) =>
+const getSearchedText = oncePerState(({ code, aliases = [], name, section = '' }: Article) =>
   plain([code, name, section, ...aliases].join(' ')),
 );
+
+const maxSearchWords = 5;
 
 /** Each word of the search has to occur in the article's code, name or section, in any order. */
 export function articlePage(
   articles: Articles,
   { search, section, codes, ...page }: ArticlesArgs,
 ): Connection<Article> {
-  const words = search?.split(/\s+/).slice(0, 5).map(plain) ?? [];
-  const named = codes && new Set(codes);
+  const words = search?.split(/\s+/).slice(0, maxSearchWords).map(plain) ?? [];
+  const wantedCodes = codes && new Set(codes);
   const fits = (article: Article): boolean =>
-    (!named || named.has(article.code)) &&
+    (!wantedCodes || wantedCodes.has(article.code)) &&
     (!section || article.section === section) &&
-    words.every((word) => searchedTextOf(article).includes(word));
+    words.every((word) => getSearchedText(article).includes(word));
   return pageOfAll([...articles.values()].filter(fits), page);
 }

@@ -60,10 +60,12 @@ export async function listNextDates(agreement: Agreement, models: ReadModels) {
   const { entries } = await models.orderRounds.rounds({ first: roundsCompared }, { agreement: agreementId });
   const listed = [];
   for (const dates of datesAfter(rhythm, models.clock.now())) {
-    const ofWeek = entries.filter((round) => standsFor(round, dates, rhythm.timeZone));
-    const round = ofWeek.find(({ phase }) => phase !== 'CANCELLED');
+    const roundsOfWeek = entries.filter((round) => standsFor(round, dates, rhythm.timeZone));
+    const round = roundsOfWeek.find(({ phase }) => phase !== 'CANCELLED');
     const hasFallenDue = rhythm.lastDue && dates.closesAt <= rhythm.lastDue.closesAt;
-    if (hasFallenDue && ofWeek.length > 0 && !round) continue;
+    // A date whose round opened and was called off does not open again.
+    const wasCalledOff = roundsOfWeek.length > 0 && !round;
+    if (hasFallenDue && wasCalledOff) continue;
     const status = round ? ('OPENED' as const) : statusWithoutRound(agreement, rhythm, dates);
     listed.push({ deliveryAt: null, ...dates, opensAt: openingOf(rhythm, dates), status, roundId: round?.id ?? null });
     if (listed.length === datesShown) break;
@@ -96,6 +98,7 @@ export const findRhythmsWithoutPrices: FindTasks = async ({ viewer, models }) =>
     const agreement = await loadAgreement(id, models);
     const unpriced = (await listNextDates(agreement, models)).find(({ status }) => status === 'NO_PRICES');
     if (!unpriced || agreement.proposed || unpriced.opensAt > daysAfter(models.clock.now(), daysOfWarning)) return [];
+    // Whoever may stop the rhythm coordinates this agreement.
     const isCoordinator = !(await refusalNow(StopRepeatingRounds, { agreementId: id }, viewer, models));
     return isCoordinator ? [{ command: 'proposeSupplyTerms', dueAt: unpriced.opensAt, subjectId: id }] : [];
   });

@@ -21,8 +21,8 @@ export const roundList = defineField('Query', 'orderRounds', {
   args: RoundsArgs,
   waitsFor: [orderRounds, directory],
   async answer(viewer, args, models): Promise<Connection<OrderRoundDocument>> {
-    const only = { agreement: args.agreementId ?? undefined, phase: args.phases?.length ? args.phases : undefined };
-    const page = await models.orderRounds.rounds(pageRequest(args), only);
+    const filter = { agreement: args.agreementId ?? undefined, phase: args.phases?.length ? args.phases : undefined };
+    const page = await models.orderRounds.rounds(pageRequest(args), filter);
     return connectionOf({ ...page, entries: await withVisibleTotals(viewer, orderRoundShape, page.entries) });
   },
 });
@@ -33,4 +33,7 @@ export const roundArticles = defineArticleList(orderRoundShape, async (id, model
 });
 
 /** A price list never changes, so articles with equal fields share their id. */
-export const articleId = defineCacheId<Article>(articleSchema, 'article', (one) => [one.code, JSON.stringify(one)]);
+export const articleId = defineCacheId<Article>(articleSchema, 'article', (article) => [
+  article.code,
+  JSON.stringify(article),
+]);

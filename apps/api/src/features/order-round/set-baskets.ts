@@ -12,7 +12,7 @@ import {
   shownVersionField,
 } from '@jointly/domain';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
-import { described, named, optional } from '@jointly/kernel';
+import { described, named, optional, orThrow } from '@jointly/kernel';
 import { allOrNothing, CommandRefused } from '../../core/commands/handler';
 
 const listedBasket = named(
@@ -41,18 +41,23 @@ export const SetBaskets = {
   input,
 };
 
+/** Makes the refusal of one basket name its field in the whole input, such as "baskets.3.lines". */
+function throwForBasket(error: unknown, index: number): never {
+  if (!(error instanceof CommandRefused)) throw error;
+  const { field = 'enterpriseId', ...refusal } = orThrow(error.outcome.refusal, 'the refusal of a refused command');
+  const isCommonField = field in input.properties;
+  throw new MalformedCommand([{ ...refusal, field: isCommonField ? field : `baskets.${index}.${field}` }]);
+}
+
 export const setEachBasket = allOrNothing(async ({ send }, data) => {
   const { baskets, ...common } = data as Static<typeof input>;
+  // This only refuses a member that is listed twice. `SetBasket` checks everything else.
   const repeated = membersRefusal(baskets, 'baskets', () => undefined);
   if (repeated) throw new MalformedCommand([repeated]);
   let outcome: Outcome | undefined;
   for (const [index, basket] of baskets.entries())
-    outcome = await send(SetBasket, { ...common, ...basket }, basket.enterpriseId).catch((error: unknown) => {
-      if (!(error instanceof CommandRefused)) throw error;
-      const { field = 'enterpriseId', ...refusal } = error.outcome.refusal!;
-      throw new MalformedCommand([
-        { ...refusal, field: field in input.properties ? field : `baskets.${index}.${field}` },
-      ]);
-    });
+    outcome = await send(SetBasket, { ...common, ...basket }, basket.enterpriseId).catch((error: unknown) =>
+      throwForBasket(error, index),
+    );
   return outcome;
 });

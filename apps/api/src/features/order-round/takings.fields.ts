@@ -1,4 +1,5 @@
-// The goods that members are asked to confirm in place of a slip.
+// If an officer records that a member took goods, and has no signed slip for them, the member is asked to confirm it.
+// This field lists those goods.
 import { Type } from '@sinclair/typebox';
 import { uniq } from 'es-toolkit';
 import { articleSchema, askedOf, costOfTaking, memberIdSchema, sharesCharges } from '@jointly/domain';
@@ -41,9 +42,9 @@ export const takingsToConfirm = defineField(orderRoundShape, 'takingsToConfirm',
   async answer(viewer, { id }, models) {
     const loaded = await loadRound(id, models);
     const { asked, declined } = loaded.round;
-    const own = await viewer.ownEnterprises();
+    const ownEnterprises = await viewer.ownEnterprises();
     return uniq([...(asked?.keys() ?? []), ...(declined?.keys() ?? [])])
-      .filter((member) => viewer.seesMembers || viewer.holds('INSPECTOR') || own.includes(member))
-      .map((member) => ({ ...describeTaking(loaded, member), isOwn: own.includes(member) }));
+      .filter((member) => viewer.seesMembers || viewer.holds('INSPECTOR') || ownEnterprises.includes(member))
+      .map((member) => ({ ...describeTaking(loaded, member), isOwn: ownEnterprises.includes(member) }));
   },
 });

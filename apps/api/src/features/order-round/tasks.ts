@@ -7,9 +7,11 @@ import {
   SetBasket,
   standingPapers,
 } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
 import { flatMapAsync } from 'es-toolkit';
 import { idsOf } from '@jointly/kernel';
 import { hasRoleOrOfficeAnywhere, reachOfOffices } from '../../core/rights/offices';
+import type { Viewer } from '../../core/rights/viewer';
 import { actionsOn } from '../joint-actions/actions-on';
 import type { CommandTarget } from '../joint-actions/kind';
 import { askToAnswer, searchLimit, type FindTasks } from '../joint-actions/tasks';
@@ -30,6 +32,15 @@ export const roundCommands: CommandTarget = {
   },
 };
 
+/** The mutation with which the viewer has to confirm or accept something before a treasurer can bill the round. */
+async function findStepBeforeBilling(id: string, viewer: Viewer, models: ReadModels): Promise<string | undefined> {
+  const viewerInRound = await viewer.within(id);
+  const handOuts = await handOutsToConfirm.answer(viewerInRound, { id }, models);
+  if (handOuts.some(({ personIds }) => personIds.includes(viewer.person))) return 'confirmRoundHandOuts';
+  const figures = await figuresToAccept.answer(viewerInRound, { id }, models);
+  return figures.some(({ personIds }) => personIds.includes(viewer.person)) ? 'acceptRoundFigures' : undefined;
+}
+
 /** The next steps that are the viewer's. A step is theirs also if they have to correct something before it. */
 export const findRoundSteps: FindTasks = async ({ viewer, models }) => {
   if (!(await hasRoleOrOfficeAnywhere(viewer, models))) return [];
@@ -39,14 +50,8 @@ export const findRoundSteps: FindTasks = async ({ viewer, models }) => {
     if (!isInReach(id)) return [];
     const { command, dueAt = null } = (await nextStep.answer(viewer, { id }, models)) ?? {};
     if (!command) return [];
-    const toConfirm =
-      command === 'billRound' ? await handOutsToConfirm.answer(await viewer.within(id), { id }, models) : [];
-    if (toConfirm.some(({ personIds }) => personIds.includes(viewer.person)))
-      return [{ command: 'confirmRoundHandOuts', dueAt, subjectId: id }];
-    const figures =
-      command === 'billRound' ? await figuresToAccept.answer(await viewer.within(id), { id }, models) : [];
-    if (figures.some(({ personIds }) => personIds.includes(viewer.person)))
-      return [{ command: 'acceptRoundFigures', dueAt, subjectId: id }];
+    const preparation = command === 'billRound' ? await findStepBeforeBilling(id, viewer, models) : undefined;
+    if (preparation) return [{ command: preparation, dueAt, subjectId: id }];
     const [action] = await actionsOn(roundCommands, { roundId: id }, viewer, models, [command]);
     return action && action.refusal?.remedy !== 'ASK_SOMEBODY' ? [{ command, dueAt, subjectId: id }] : [];
   });
@@ -101,8 +106,8 @@ export const findBasketsToFill: FindTasks = async ({ own, models }) => {
   const { entries } = await models.orderRounds.rounds(wholeList, { phase: 'OPEN' });
   const enterprises = entries.length > 0 ? await models.directory.enterprisesById(own) : [];
   return flatMapAsync(entries, async ({ id, clusterId, closesAt: dueAt }) => {
-    const asked = idsOf(enterprises.filter((enterprise) => enterprise.clusterId === clusterId));
-    const answers = await models.orderRounds.roundAnswers(id, asked);
-    return askToAnswer(asked, answers, { definition: SetBasket, input: { roundId: id }, subjectId: id, dueAt });
+    const invitedIds = idsOf(enterprises.filter((enterprise) => enterprise.clusterId === clusterId));
+    const answers = await models.orderRounds.roundAnswers(id, invitedIds);
+    return askToAnswer(invitedIds, answers, { definition: SetBasket, input: { roundId: id }, subjectId: id, dueAt });
   });
 };

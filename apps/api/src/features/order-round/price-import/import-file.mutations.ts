@@ -35,7 +35,7 @@ import { readingFields } from './payload';
 import { mostCharacters } from './price-list-columns.fields';
 import { refusalsOf, toArticle, tooLong } from './refusals';
 
-const mostProblems = 50;
+const maxProblems = 50;
 
 const input = objectSchema({
   supplierId: supplierIdSchema,
@@ -97,35 +97,46 @@ async function readArticles(data: Input, known: PriceListKnown) {
     throw new MalformedCommand([isTooLong ? tooLong(field) : roundRefusal('PRICE_FILE_UNREADABLE', { field })]);
   });
   const refusals = refusalsOf(reading, known.currency, field);
-  if (refusals.length > 0) throw new MalformedCommand(refusals.slice(0, mostProblems));
+  if (refusals.length > 0) throw new MalformedCommand(refusals.slice(0, maxProblems));
   return reading;
 }
 
-async function importList({ ask, send }: MutationContext, data: Input, keep: (file: Buffer) => Promise<Evidence>) {
+/** Returns one of `count` parts of a list that are about equally long. */
+function slicePart<Item>(items: readonly Item[], index: number, count: number): Item[] {
+  return items.slice((items.length * index) / count, (items.length * (index + 1)) / count);
+}
+
+/** Reads the list, and imports it with as many commands as its length needs. */
+async function importList({ ask, send }: MutationContext, data: Input, storeFile: (file: Buffer) => Promise<Evidence>) {
   const ids = { supplierId: data.supplierId, ...ifSet({ book: data.book }) };
-  const wrong = inputRefusals(input, data);
-  if (wrong.length > 0) throw new MalformedCommand(wrong);
+  const malformedFields = inputRefusals(input, data);
+  if (malformedFields.length > 0) throw new MalformedCommand(malformedFields);
   const { currency, refused } = await ask(checkImport, ids);
   if (refused) throw new MalformedCommand([refused]);
   const reading = await readArticles(data, { currency, earlier: await ask(earlierArticles, ids) });
   const articles = reading.rows.flatMap(({ value }) => (value ? toArticle(value, currency) : []));
   const edited = editedRows(reading.rows);
-  const file = data.file && (await keep(Buffer.from(data.file, 'base64')));
+  const file = data.file && (await storeFile(Buffer.from(data.file, 'base64')));
   // A command takes as many edited rows as articles, and needs at least one article.
-  const count = Math.min(
-    articles.length,
-    Math.ceil(Math.max(articles.length, edited.length) / articleLimits.inRequest),
-  );
-  const partOf = (index: number) => {
-    const slice = <Item>(all: readonly Item[]) =>
-      all.slice((all.length * index) / count, (all.length * (index + 1)) / count);
-    const source = { ...(file && index === 0 && { file }), ...(edited.length > 0 && { editedRows: slice(edited) }) };
-    return { ...ids, articles: slice(articles), isLast: index === count - 1, ...source };
-  };
-  let outcome: Outcome = await send(ImportPriceList, partOf(0));
+  const commandsNeeded = Math.ceil(Math.max(articles.length, edited.length) / articleLimits.inRequest);
+  const count = Math.min(articles.length, commandsNeeded);
+  const buildPart = (index: number) => ({
+    ...ids,
+    articles: slicePart(articles, index, count),
+    isLast: index === count - 1,
+    ...(file && index === 0 && { file }),
+    ...(edited.length > 0 && { editedRows: slicePart(edited, index, count) }),
+  });
+
+  // The first part creates the list, and the others name it.
+  let outcome: Outcome = await send(ImportPriceList, buildPart(0));
   const priceListId = newPriceListId(outcome.commandId, data.book);
   for (const index of range(1, count))
-    outcome = await send(ImportPriceList, { priceListId, ...partOf(index) }, String(index * articleLimits.inRequest));
+    outcome = await send(
+      ImportPriceList,
+      { priceListId, ...buildPart(index) },
+      String(index * articleLimits.inRequest),
+    );
   // The payload's fields read this state.
   return { ...outcome, state: reading };
 }
@@ -139,12 +150,10 @@ export const importPriceListFile = defineMutation(
   {
     type: payloadType({ name, returns: [changedEntity(priceListShape), ...readingFields], created: 'priceListId' }),
     inject: [EvidenceFiles],
-    resolve: (given: Envelope, { run }, papers) =>
-      run(
-        given,
-        domainData(input, given),
-        (work, data) => importList(work, data as Input, (file) => papers.keepFile(work.holder, work.association, file)),
-        { created: idOfStream },
-      ),
+    resolve(envelope: Envelope, { run }, papers) {
+      const handle = (work: MutationContext, data: object) =>
+        importList(work, data as Input, (file) => papers.keepFile(work.holder, work.association, file));
+      return run(envelope, domainData(input, envelope), handle, { created: idOfStream });
+    },
   },
 );

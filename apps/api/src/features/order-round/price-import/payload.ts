@@ -6,6 +6,7 @@ import type { PayloadField } from '../../../core/commands/payload';
 import { hiddenShape } from './price-list-columns.fields';
 import type { PriceReading } from './refusals';
 
+/** The import passes its reading of the list as the outcome's `state`. After a refusal, each field is empty. */
 const fromReading =
   (read: (reading: PriceReading) => readonly object[]): PayloadField['read'] =>
   ({ refusal, state }) =>
@@ -56,8 +57,8 @@ const remarks: PayloadField = {
   }),
   listDescription: 'The rows that were skipped, or are doubtful. Empty if the list was refused.',
   read: fromReading(({ rows }) =>
-    rows.flatMap(({ place: row, value, remarks: all }) =>
-      all.map(({ code: reason }) => ({ row, isImported: !!value, reason })),
+    rows.flatMap(({ place: row, value, remarks: rowRemarks }) =>
+      rowRemarks.map(({ code: reason }) => ({ row, isImported: Boolean(value), reason })),
     ),
   ),
 };

@@ -1,7 +1,8 @@
-// Says in the API's refusals why a price list can't be imported.
+// Turns what the reader of a price list found into the API's refusals. The reader reports faults of the whole list,
+// questions that a person has to answer, and remarks on single rows.
 import { uniqBy } from 'es-toolkit';
 import { articleLimits, articleRefusal, roundRefusal as refusal, type Article } from '@jointly/domain';
-import type { Refusal } from '@jointly/kernel';
+import { orThrow, type Refusal } from '@jointly/kernel';
 import type { ListedArticle, Reading, Remark } from '@jointly/tables';
 
 export type PriceReading = Reading<ListedArticle>;
@@ -16,30 +17,44 @@ export const toArticle = ({ tiers, priceAlone, deposit, ...article }: ListedArti
   ...(deposit && { deposit: { amount: deposit, currency } }),
 });
 
-/** All that is wrong, in the order of the list. A question about the whole list is asked once. */
-export function refusalsOf({ faults, questions, rows }: PriceReading, currency: string, field: string): Refusal[] {
-  if (rows.filter(({ value }) => value).length > articleLimits.inList) return [tooLong(field)];
-  const open = questions.filter(({ answer }) => answer === undefined);
-  const isOpen = ({ code }: Remark) => open.some((question) => question.code === code);
-  const rowOf = ({ code, values }: Remark) =>
-    `${values['row'] ?? ''}` || (rows.find(({ remarks }) => remarks[0]?.code === code)?.place ?? '1');
-  const all = [
-    ...uniqBy(faults, ({ code }) => code).map((fault) => refusalFor(fault, '1', field)),
-    ...open.map((question) => refusalFor(question, rowOf(question), field, question.options)),
-    ...rows.flatMap(({ place, status, value, remarks: [remark] }) => {
-      const refused = value && articleRefusal(toArticle(value, currency), currency, place, field);
-      if (refused) return { ...refused, field };
-      return status === 'WRONG' && !isOpen(remark!) ? refusalFor(remark!, place, field) : [];
-    }),
-  ];
-  // No row is dropped in silence, even if its question got its answer from another row.
-  const waiting = all.length === 0 ? rows.find(({ status }) => status === 'WAITING') : undefined;
-  if (waiting?.remarks[0]) return [refusalFor(waiting.remarks[0], waiting.place, field)];
-  return all.length > 0 || rows.some(({ value }) => value) ? all : [refusal('NO_PRICE_TABLE', { field })];
+type Row = PriceReading['rows'][number];
+
+/** The number of the first row that a question is about. */
+function findRowOfQuestion({ code, values }: Remark, rows: readonly Row[]): string {
+  const namedRow = `${values['row'] ?? ''}`;
+  if (namedRow) return namedRow;
+  return rows.find(({ remarks }) => remarks[0]?.code === code)?.place ?? '1';
 }
 
-/** @param options for a question */
-function refusalFor(
+/** All that is wrong, in the order of the list. A question about the whole list is asked once. */
+export function refusalsOf({ faults, questions, rows }: PriceReading, currency: string, field: string): Refusal[] {
+  const articleCount = rows.filter(({ value }) => value).length;
+  if (articleCount > articleLimits.inList) return [tooLong(field)];
+
+  const openQuestions = questions.filter(({ answer }) => answer === undefined);
+  const findRowRefusal = ({ place, status, value, remarks }: Row): Refusal | undefined => {
+    const ofArticle = value && articleRefusal(toArticle(value, currency), currency, place, field);
+    if (ofArticle) return { ...ofArticle, field };
+    if (status !== 'WRONG') return undefined;
+    const remark = orThrow(remarks[0], 'the remark on a wrong row');
+    const isAskedAlready = openQuestions.some(({ code }) => code === remark.code);
+    return isAskedAlready ? undefined : toRefusal(remark, place, field);
+  };
+  const refusals = [
+    ...uniqBy(faults, ({ code }) => code).map((fault) => toRefusal(fault, '1', field)),
+    ...openQuestions.map((question) => toRefusal(question, findRowOfQuestion(question, rows), field, question.options)),
+    ...rows.flatMap((row) => findRowRefusal(row) ?? []),
+  ];
+  if (refusals.length > 0) return refusals;
+
+  // No row is dropped in silence, even if its question got its answer from another row.
+  const waitingRow = rows.find(({ status }) => status === 'WAITING');
+  if (waitingRow?.remarks[0]) return [toRefusal(waitingRow.remarks[0], waitingRow.place, field)];
+  return articleCount > 0 ? [] : [refusal('NO_PRICE_TABLE', { field })];
+}
+
+/** @param options the possible answers, if the remark is a question. A question about a percentage has none. */
+function toRefusal(
   { code: reason, values }: Remark,
   place: string,
   field: string,
