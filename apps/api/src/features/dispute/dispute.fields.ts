@@ -1,3 +1,5 @@
+// The queries for disputes. A member disputes a charge or an obligation, and a mediator proposes an outcome.
+import { orThrow } from '@jointly/kernel';
 import { uniq } from 'es-toolkit';
 import { ApproveDisputeOutcome, disputeIdOf, ProposeDisputeOutcome } from '@jointly/domain';
 import {
@@ -21,24 +23,23 @@ import { refusalNow, type Who } from '../../core/queries/refusal';
 import type { Viewer } from '../../core/rights/viewer';
 
 /**
- * Why somebody can't decide in a dispute: a member for which they act or acted, or something that they recorded about
- * the disputed item.
+ * Finds why somebody can't decide in a dispute: a member for which they act or acted, or something that they recorded
+ * about the disputed item.
  */
 export async function findInvolvement(disputeId: string, { person }: Who, models: ReadModels) {
   const [mandate] = await models.directory.mandatesOfPerson(person);
   if (mandate) return { memberId: mandate.enterpriseId };
-  const [one] = await models.disputes.byIds([disputeId]);
+  const [dispute] = await models.disputes.byIds([disputeId]);
   // Events of the dispute itself do not count, since mediating is no involvement.
-  const recorded = one && (await models.history.hasEventAbout([one.subjectId, person], disputeId));
+  const recorded = dispute && (await models.history.hasEventAbout([dispute.subjectId, person], disputeId));
   return recorded ? { recorded } : {};
 }
 
 /** The fields that a command on the dispute needs. */
-export const toCommandFields = async (
-  { id: disputeId, enterpriseId, action }: DisputeDocument,
-  who: Who,
-  models: ReadModels,
-) => ({ disputeId, enterpriseId, action, ...(await findInvolvement(disputeId, who, models)) });
+export async function toCommandFields(dispute: DisputeDocument, sender: Who, models: ReadModels) {
+  const { id: disputeId, enterpriseId, action } = dispute;
+  return { disputeId, enterpriseId, action, ...(await findInvolvement(disputeId, sender, models)) };
+}
 
 /** The read models from which `findInvolvement` finds out who is involved. */
 export const involvementModels = [directory, disputes, history];
@@ -52,19 +53,25 @@ export const viewersInvolvement = defineQuery({
 });
 
 /** Both sides see a dispute, and so do people who could decide on it. A mediator who acts for a competitor does not. */
-async function maySee(viewer: Viewer, one: DisputeDocument, models: ReadModels): Promise<boolean> {
+async function maySee(viewer: Viewer, dispute: DisputeDocument, models: ReadModels): Promise<boolean> {
   // The joint action may belong to a consortium, whose officers have rights there.
-  if (await (await viewer.withRightsIn(one.actionId)).sees(one.enterpriseId)) return true;
-  const refusal = await refusalNow(ApproveDisputeOutcome, await toCommandFields(one, viewer, models), viewer, models);
+  const viewerInAction = await viewer.withRightsIn(dispute.actionId);
+  if (await viewerInAction.sees(dispute.enterpriseId)) return true;
+  const refusal = await refusalNow(
+    ApproveDisputeOutcome,
+    await toCommandFields(dispute, viewer, models),
+    viewer,
+    models,
+  );
   return refusal?.code !== 'NOT_PERMITTED' && refusal?.code !== 'TAKES_PART';
 }
 
-const seenBy = (viewer: Viewer, found: readonly DisputeDocument[], models: ReadModels) =>
-  filterAsync(found, (one) => maySee(viewer, one, models));
+const keepVisible = (viewer: Viewer, candidates: readonly DisputeDocument[], models: ReadModels) =>
+  filterAsync(candidates, (dispute) => maySee(viewer, dispute, models));
 
 /** The disputes with these ids that the viewer may see. */
 export const disputesShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
-  seenBy(viewer, await models.disputes.byIds(ids), models);
+  keepVisible(viewer, await models.disputes.byIds(ids), models);
 
 /** The disputes about a joint action, the oldest first. */
 export const actionDisputes = defineField(JointAction, 'disputes', {
@@ -73,7 +80,7 @@ export const actionDisputes = defineField(JointAction, 'disputes', {
   cost: 100,
   waitsFor,
   answer: async (viewer, { id: action }, models): Promise<DisputeDocument[]> =>
-    seenBy(viewer, await models.disputes.disputes({ action }), models),
+    keepVisible(viewer, await models.disputes.disputes({ action }), models),
 });
 
 export const disputesOfBatches = defineField('Query', 'batchDisputes', {
@@ -83,11 +90,14 @@ export const disputesOfBatches = defineField('Query', 'batchDisputes', {
   cost: 100,
   waitsFor,
   answer: async (viewer, _args, models): Promise<DisputeDocument[]> =>
-    seenBy(viewer, await models.disputes.ofBatches(), models),
+    keepVisible(viewer, await models.disputes.ofBatches(), models),
 });
 
-export const mayMediate = async (who: Who, one: DisputeDocument, models: ReadModels) =>
-  !(await refusalNow(ProposeDisputeOutcome, await toCommandFields(one, who, models), who, models));
+export async function mayMediate(sender: Who, dispute: DisputeDocument, models: ReadModels): Promise<boolean> {
+  const fields = await toCommandFields(dispute, sender, models);
+  const refusal = await refusalNow(ProposeDisputeOutcome, fields, sender, models);
+  return !refusal;
+}
 
 /** Everybody who could propose an outcome. */
 export const mediators = defineField(disputeShape, 'mediators', {
@@ -98,8 +108,10 @@ export const mediators = defineField(disputeShape, 'mediators', {
   waitsFor,
   async answer(viewer, { id }, models): Promise<PersonDocument[]> {
     const { association, officers } = viewer;
-    const [one] = await models.disputes.byIds([id]);
-    const mayPropose = await filterAsync(uniq(officers), (person) => mayMediate({ association, person }, one!, models));
+    const dispute = orThrow((await models.disputes.byIds([id]))[0], 'the dispute');
+    const mayPropose = await filterAsync(uniq(officers), (person) =>
+      mayMediate({ association, person }, dispute, models),
+    );
     return peopleShownTo(viewer, mayPropose, models);
   },
 });

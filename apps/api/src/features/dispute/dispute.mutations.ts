@@ -15,11 +15,11 @@ const disputePart: Part = { field: 'disputeId', follows: ['enterpriseId', 'actio
 /** Another person decides on a mediator's proposal, with the mutation `decide` that all proposals have in common. */
 export const disputeMutations = [
   mutation(OpenDispute, {
-    // `line` is what the log has about the disputed item.
     returns,
     creates: ['disputeId', idOfStream],
     handle: async ({ send, ask }, data) => {
       const { enterpriseId, lineId } = data as { enterpriseId: EnterpriseId; lineId: string };
+      // `line` is what the log has about the disputed item.
       const line = await ask(disputableLine, { enterpriseId, lineId });
       return send(OpenDispute, { ...data, ...ifSet({ line }) });
     },
@@ -27,10 +27,12 @@ export const disputeMutations = [
   mutation(AddDisputeStatement, { returns, part: disputePart }),
   mutation(WithdrawDispute, { returns, part: disputePart }),
   mutation(ProposeDisputeOutcome, {
-    // These exclude a mediator who acts for a member, or who recorded something about the item.
     returns,
     part: disputePart,
-    handle: async ({ send, ask }, data) =>
-      send(ProposeDisputeOutcome, { ...data, ...(await ask(viewersInvolvement, data['disputeId'] as string)) }),
+    handle: async ({ send, ask }, data) => {
+      // The command refuses a mediator who acts for a member, or who recorded something about the item.
+      const involvement = await ask(viewersInvolvement, data['disputeId'] as string);
+      return send(ProposeDisputeOutcome, { ...data, ...involvement });
+    },
   }),
 ];

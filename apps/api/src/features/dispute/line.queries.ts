@@ -1,6 +1,6 @@
 // Finds what the log says about a disputed charge, booking or sale.
 import { duesKind, openingKind } from '@jointly/domain';
-import { latest, systemActor, type EnterpriseId, type PersonId } from '@jointly/kernel';
+import { latest, orThrow, systemActor, type EnterpriseId, type PersonId } from '@jointly/kernel';
 import { accounts, facts, history, type ItemDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { kindOf } from '../joint-actions/kinds';
@@ -24,47 +24,50 @@ export const disputableLine = defineQuery({
     const [item] = await models.accounts.itemsById([lineId]);
     const charge = item?.partyId === enterpriseId && item.actionId !== null ? item : undefined;
     const obligation = await models.indicators.obligation(enterpriseId, lineId);
-    // An opening item may have been due years ago. The time to dispute it begins when the member learns of it.
-    const dueAt =
-      charge?.kind === 'OPENING'
-        ? latest(charge.recordedAt, charge.dueAt ?? charge.recordedAt)
-        : (charge?.dueAt ?? obligation?.dueAt);
+    const dueAt = (charge && findDueDate(charge)) ?? obligation?.dueAt;
     if (!dueAt) return null;
-    const action = obligation?.action ?? { kind: actionCategory(charge!), id: charge!.actionId! };
+    const action = obligation?.action ?? describeAction(orThrow(charge, 'the disputed charge'));
     // The joint action may belong to a consortium, whose officers have rights there.
-    if (!(await (await viewer.withRightsIn(action.id)).sees(enterpriseId))) return null;
+    const viewerInAction = await viewer.withRightsIn(action.id);
+    if (!(await viewerInAction.sees(enterpriseId))) return null;
     return {
       action: { ...action },
       dueAt,
-      handledBy: await handledBy(lineId, models),
+      handledBy: await findHandlers(lineId, models),
     };
   },
 });
 
-/** The kind of a joint action as events name it, such as "bulkPurchase". */
-function actionCategory({ actionId, batchId, kind }: ItemDocument): string {
-  if (batchId) return kind === 'OPENING' ? openingKind : duesKind;
-  return kindOf(actionId!).targets[0]!.aggregate.category;
+/** An opening item may have been due years ago. The time to dispute it begins when the member learns of it. */
+const findDueDate = ({ kind, dueAt, recordedAt }: ItemDocument) =>
+  kind === 'OPENING' ? latest(recordedAt, dueAt ?? recordedAt) : dueAt;
+
+/** The joint action or the batch that a charge is from, with its kind as events name it, such as "bulkPurchase". */
+function describeAction({ actionId, batchId, kind }: ItemDocument): { kind: string; id: string } {
+  const id = orThrow(actionId, 'the joint action of a disputed charge');
+  if (batchId) return { kind: kind === 'OPENING' ? openingKind : duesKind, id };
+  const { aggregate } = orThrow(kindOf(id).targets[0], 'the main aggregate of a kind');
+  return { kind: aggregate.category, id };
 }
 
-/** The most events that are read at first, steps from an event to its cause, and people that are returned. */
+/** Limits three things: the events that are read at first, the steps back to their causes, and the people returned. */
 const searchLimit = 20;
 
 /**
  * The people who recorded events about the disputed item. For an event that the system recorded, it is the person who
  * recorded its cause.
  */
-async function handledBy(lineId: string, models: ReadModels): Promise<PersonId[]> {
+async function findHandlers(lineId: string, models: ReadModels): Promise<PersonId[]> {
   const people = new Set<PersonId>();
   let mentions = await models.history.mentions('THING', [lineId], 0, searchLimit);
   for (let steps = 0; steps < searchLimit && mentions.length > 0; steps++) {
-    const recorded = mentions.flatMap(({ sequence }) => {
+    const recordings = mentions.flatMap(({ sequence }) => {
       const { data, metadata } = eventAt(sequence, models).event;
       // Only outcomes of disputes have an `outcomeId`. Mediating an earlier dispute does not count as being involved.
       return 'outcomeId' in data ? [] : metadata;
     });
-    for (const { actor } of recorded) if (actor !== systemActor) people.add(actor);
-    const causes = recorded.flatMap(({ actor, causationId }) => (actor === systemActor ? [causationId] : []));
+    for (const { actor } of recordings) if (actor !== systemActor) people.add(actor);
+    const causes = recordings.filter(({ actor }) => actor === systemActor).map(({ causationId }) => causationId);
     mentions = await models.history.mentions('EVENT', causes);
   }
   return [...people].slice(0, searchLimit);

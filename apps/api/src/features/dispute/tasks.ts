@@ -12,7 +12,7 @@ import { mayMediate } from './dispute.fields';
 async function findTasks(
   command: string,
   { disputes }: ReadModels,
-  awaitsViewer: (one: DisputeDocument) => Promise<boolean>,
+  awaitsViewer: (dispute: DisputeDocument) => Promise<boolean>,
 ): Promise<ToDo[]> {
   const waiting = await filterAsync(await disputes.disputes({ status: 'OPENED' }), awaitsViewer);
   return waiting.map(({ id, endsAt }) => ({ command, dueAt: endsAt, subjectId: id }));
@@ -20,16 +20,21 @@ async function findTasks(
 
 /** Disputes in which the viewer could propose an outcome. */
 export const findDisputesToMediate: FindTasks = async ({ viewer, models }) =>
-  viewer.holds('MEDIATOR') ? findTasks('proposeDisputeOutcome', models, (one) => mayMediate(viewer, one, models)) : [];
+  viewer.holds('MEDIATOR')
+    ? findTasks('proposeDisputeOutcome', models, (dispute) => mayMediate(viewer, dispute, models))
+    : [];
 
 /** Disputes in which the viewer could answer for the side that has not said anything yet. */
 export const findDisputesToAnswer: FindTasks = ({ viewer, models }) =>
-  findTasks('addDisputeStatement', models, async (one) => {
-    const { id: disputeId, side, enterpriseId } = one;
-    if (await isAnswered(one, models)) return false;
+  findTasks('addDisputeStatement', models, async (dispute) => {
+    const { id: disputeId, side, enterpriseId } = dispute;
+    if (await isAnswered(dispute, models)) return false;
     // `side` is the side that opened the dispute: the member or the association.
-    const isOnOpeningSide = (await viewer.actsFor(enterpriseId)) === (side === 'MEMBER');
-    return !isOnOpeningSide && !(await refusalNow(AddDisputeStatement, { disputeId, enterpriseId }, viewer, models));
+    const actsForMember = await viewer.actsFor(enterpriseId);
+    const isOnOpeningSide = side === 'MEMBER' ? actsForMember : !actsForMember;
+    if (isOnOpeningSide) return false;
+    const refusal = await refusalNow(AddDisputeStatement, { disputeId, enterpriseId }, viewer, models);
+    return !refusal;
   });
 
 /** Whether the side that did not open the dispute has made a statement. */
@@ -38,9 +43,12 @@ async function isAnswered(
   models: ReadModels,
 ): Promise<boolean> {
   // The first statement opened the dispute. A dispute that was opened again still has its earlier statements.
-  const [, ...later] = statements.filter(({ saidAt }) => saidAt >= openedAt);
-  if (later.length === 0) return false;
+  const [, ...replies] = statements.filter(({ saidAt }) => saidAt >= openedAt);
+  if (replies.length === 0) return false;
   const member = await loadEnterprise(enterpriseId, models);
   // A statement is from the member's side if its author ever had a mandate for the member.
-  return later.some(({ saidById }) => everMandated(member, saidById) !== (side === 'MEMBER'));
+  return replies.some(({ saidById }) => {
+    const isFromMember = everMandated(member, saidById);
+    return side === 'MEMBER' ? !isFromMember : isFromMember;
+  });
 }

@@ -1,7 +1,7 @@
 // What the viewer can do in a dispute, and whether they can open one.
 import { ID } from '@nestjs/graphql';
 import { dispute } from '@jointly/domain';
-import type { EnterpriseId } from '@jointly/kernel';
+import { orThrow, type EnterpriseId } from '@jointly/kernel';
 import { disputeShape } from '@jointly/read-models';
 import { Arg } from '../../core/fields/arg-decorators';
 import { actionsOn } from '../joint-actions/actions-on';
@@ -17,13 +17,9 @@ export const disputeActions = defineField(disputeShape, 'viewerActions', {
   cost: 100,
   waitsFor: involvementModels,
   async answer(viewer, { id }, models) {
-    const [one] = await models.disputes.byIds([id]);
-    return actionsOn(
-      { aggregate: dispute, id: 'disputeId' },
-      await toCommandFields(one!, viewer, models),
-      viewer,
-      models,
-    );
+    const [document] = await models.disputes.byIds([id]);
+    const fields = await toCommandFields(orThrow(document, 'the dispute'), viewer, models);
+    return actionsOn({ aggregate: dispute, id: 'disputeId' }, fields, viewer, models);
   },
 });
 

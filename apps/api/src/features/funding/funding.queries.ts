@@ -1,3 +1,4 @@
+import { orThrow } from '@jointly/kernel';
 import { fundings, fundingShape, type FundingDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import type { Identified } from '../../core/entities/entity-registry';
@@ -10,19 +11,20 @@ import { kindOf, readModelsOfKinds } from '../joint-actions/kinds';
 const waitsFor = [fundings, readModelsOfKinds(fundingCommands)];
 
 /** The fundings as the viewer may see them, by their rights in the joint action. */
-async function visibleTo(viewer: Viewer, { id }: Identified, models: ReadModels): Promise<FundingDocument[]> {
-  const found = await models.fundings.ofAction(id);
-  if (found.length === 0) return [];
-  const visibility = await kindOf(id).visibility!(viewer, id, models);
-  return found.map((funding) => visiblePart(visibility, fundingShape, funding));
+async function loadVisibleFundings(viewer: Viewer, { id }: Identified, models: ReadModels): Promise<FundingDocument[]> {
+  const documents = await models.fundings.ofAction(id);
+  if (documents.length === 0) return [];
+  const loadVisibility = orThrow(kindOf(id).visibility, 'the visibility of a kind that has fundings');
+  const visibility = await loadVisibility(viewer, id, models);
+  return documents.map((funding) => visiblePart(visibility, fundingShape, funding));
 }
 
 /** Returns the latest last. */
-export const actionFundings = defineQuery({ waitsFor, answer: visibleTo });
+export const actionFundings = defineQuery({ waitsFor, answer: loadVisibleFundings });
 
 /** Null if there was never a funding. */
 export const latestFunding = defineQuery({
   waitsFor,
-  answer: async (viewer, of: Identified, models): Promise<FundingDocument | null> =>
-    (await visibleTo(viewer, of, models)).at(-1) ?? null,
+  answer: async (viewer, action: Identified, models): Promise<FundingDocument | null> =>
+    (await loadVisibleFundings(viewer, action, models)).at(-1) ?? null,
 });

@@ -36,28 +36,29 @@ const sumPaidIn = (lines: readonly ResultLine[]): number =>
   );
 
 /** Somebody else's asset is not in the books, and is never depreciated. */
-function bookValue(acquisition: Acquisition): number {
+function calculateBookValue(acquisition: Acquisition): number {
   const { price, acquiredAt, depreciatedUntil } = acquisition;
   return depreciatedUntil ? price.minor - depreciation(acquisition, acquiredAt, depreciatedUntil).minor : 0;
 }
 
-/** Rounds down, so that the parts never add up to more than the amount. */
-const partOf = (minor: number, part: number, whole: number): number =>
+/** Returns `minor` × `part` / `whole`. It rounds down, so that the shares never add up to more than the amount. */
+const calculateShare = (minor: number, part: number, whole: number): number =>
   whole === 0 ? 0 : new Decimal(minor).times(part).divToInt(whole).toNumber();
 
 async function valueInAsset({ enterprise, actionId, lines }: Holder, models: ReadModels): Promise<number> {
   const asset = await loadAsset(actionId, models);
   if (asset.status !== 'SHARED') return 0;
   // What a cancelled funding did not return is lost.
-  const reached = (await models.fundings.ofAction(actionId)).filter(({ outcome }) => outcome === 'REACHED');
-  const paid = sumPaidIn(lines.filter(({ action }) => reached.some(({ id }) => id === action.part)));
+  const reachedFundings = (await models.fundings.ofAction(actionId)).filter(({ outcome }) => outcome === 'REACHED');
+  const paid = sumPaidIn(lines.filter(({ action }) => reachedFundings.some(({ id }) => id === action.part)));
   const { acquisition, shares } = asset;
   if (!acquisition) return paid;
   const issued = sharesIssued(asset);
-  if (issued > 0) return partOf(bookValue(acquisition), shares.get(enterprise, 0), issued);
-  // A part of what all have paid would show when a competitor pays. What was called is the target less the grants.
-  const called = sumBy(reached, ({ pledges }) => sumBy(pledges, (pledge) => pledge.called?.minor ?? 0));
-  return partOf(bookValue(acquisition), paid, Math.max(called, acquisition.price.minor));
+  if (issued > 0) return calculateShare(calculateBookValue(acquisition), shares.get(enterprise, 0), issued);
+  // Without shares, the member's payments are set against what all members were asked to pay, which is the target less
+  // the grants. Setting them against what all have paid would show the member when a competitor pays.
+  const called = sumBy(reachedFundings, ({ pledges }) => sumBy(pledges, (pledge) => pledge.called?.minor ?? 0));
+  return calculateShare(calculateBookValue(acquisition), paid, Math.max(called, acquisition.price.minor));
 }
 
 async function valueInConsortium({ enterprise, actionId }: Holder, models: ReadModels): Promise<number> {
@@ -71,12 +72,12 @@ const valueByKind = { sharedAsset: valueInAsset, consortium: valueInConsortium }
 async function listStakes(enterprise: EnterpriseId, models: ReadModels): Promise<Static<typeof stakeShape>[]> {
   const { currency } = await requireAssociation(models);
   const ownLines = await models.results.lines({ enterprise });
-  const byKind = await mapAsync(Object.entries(valueByKind), ([kind, valueOf]) => {
-    const ofKind = ownLines.filter(({ action }) => action.kind === kind);
-    return mapAsync([...groupBy(ofKind, ({ action }) => action.id)], async ([actionId, lines]) => ({
+  const byKind = await mapAsync(Object.entries(valueByKind), ([kind, calculateValue]) => {
+    const linesOfKind = ownLines.filter(({ action }) => action.kind === kind);
+    return mapAsync([...groupBy(linesOfKind, ({ action }) => action.id)], async ([actionId, lines]) => ({
       actionId,
       paidIn: money(sumPaidIn(lines), currency),
-      value: money(await valueOf({ enterprise, actionId, lines }, models), currency),
+      value: money(await calculateValue({ enterprise, actionId, lines }, models), currency),
     }));
   });
   return byKind.flat().filter(({ paidIn, value }) => paidIn.minor !== 0 || value.minor !== 0);

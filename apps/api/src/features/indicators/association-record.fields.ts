@@ -1,4 +1,5 @@
-// The association's own record, which every member may see.
+// The association's own record, which every member may see: how it kept its word to members and suppliers in each
+// quarter of a year, and how loyal its members were.
 import { Int } from '@nestjs/graphql';
 import { Max, Min } from 'class-validator';
 import { uniq } from 'es-toolkit';
@@ -26,23 +27,38 @@ class YearArgs {
   year?: number | null;
 }
 
-/** So many months from the first of a month on. January is month 0. */
-function monthSpan(timeZone: string, year: number, month: number, months: number): Period {
-  // June is in the same year in every time zone, so the local January is found from it.
-  const january = localTime(instant(Date.UTC(year, 5)), timeZone).with({ month: 1, day: 1 });
-  const beginOf = (after: number): Instant => instant(january.add({ months: after }).startOfDay().epochMilliseconds);
-  return { from: beginOf(month), until: beginOf(month + months) };
+/** A calendar year in the association's time zone. */
+interface LocalYear {
+  readonly year: number;
+  readonly timeZone: string;
 }
 
+/** The period of `count` months that begins with the month `first`. January is 0, and the January before is -12. */
+function monthSpan({ year, timeZone }: LocalYear, { first, count }: { first: number; count: number }): Period {
+  // June is in the same year in every time zone, so the local January is found from it.
+  const january = localTime(instant(Date.UTC(year, 5)), timeZone).with({ month: 1, day: 1 });
+  const startOfMonth = (after: number): Instant =>
+    instant(january.add({ months: after }).startOfDay().epochMilliseconds);
+  return { from: startOfMonth(first), until: startOfMonth(first + count) };
+}
+
+const wholeYear = { first: 0, count: 12 };
+const yearBefore = { first: -12, count: 12 };
+const bothYears = { first: -12, count: 24 };
+const quartersOfYear = [0, 3, 6, 9].map((first) => ({ first, count: 3 }));
+
+/** Finds the cases that the record counts, such as payments, orders and answers, with the members concerned. */
 async function findCases(period: Period, models: ReadModels): Promise<Observed[]> {
   const { associationRecord, promptness } = models;
   const items = await promptness.cases(period);
   const invoices = items.filter(({ of }) => of === 'suppliersPaid');
-  const membersOf = await associationRecord.someCommitted(invoices.flatMap(({ actionId }) => actionId ?? []));
+  const listCommittedMembers = await associationRecord.someCommitted(
+    invoices.flatMap(({ actionId }) => actionId ?? []),
+  );
   const parties = uniq(items.map(({ partyId }) => partyId));
   const members = new Set<string>(idsOf(await models.directory.enterprisesById(parties)));
   return [
-    ...invoices.map((invoice) => ({ ...invoice, members: membersOf(invoice.actionId ?? '') })),
+    ...invoices.map((invoice) => ({ ...invoice, members: listCommittedMembers(invoice.actionId ?? '') })),
     ...items.filter(({ partyId }) => members.has(partyId)).map((item) => ({ ...item, members: [item.partyId] })),
     ...(await associationRecord.orders(period)),
     ...(await associationRecord.betweenMembers(period)),
@@ -50,13 +66,12 @@ async function findCases(period: Period, models: ReadModels): Promise<Observed[]
   ];
 }
 
-async function computeLoyalty(timeZone: string, year: number, models: ReadModels) {
-  const years = [monthSpan(timeZone, year, -12, 12), monthSpan(timeZone, year, 0, 12)] as const;
-  return yearRecord(
-    await models.indicators.participants(years[0]),
-    await models.associationRecord.stakes(years[0]),
-    years,
-  );
+async function computeLoyalty(localYear: LocalYear, models: ReadModels) {
+  const previous = monthSpan(localYear, yearBefore);
+  const present = monthSpan(localYear, wholeYear);
+  const participants = await models.indicators.participants(previous);
+  const stakes = await models.associationRecord.stakes(previous);
+  return yearRecord(participants, stakes, [previous, present]);
 }
 
 export const record = defineField('Query', 'associationRecord', {
@@ -65,19 +80,20 @@ export const record = defineField('Query', 'associationRecord', {
   args: YearArgs,
   cost: 3_000,
   waitsFor: [facts, accounts, directory],
-  async answer(viewer, asked, models): Promise<AssociationRecord> {
+  async answer(viewer, args, models): Promise<AssociationRecord> {
     // An auditor gets the quarters within the permit's period.
     const { start, end } = viewer.isAuditing ? await inspect(viewer, { at: 'FIGURES' }, models) : {};
     const { timeZone } = await requireAssociation(models);
     const now = models.clock.now();
     const isShown = ({ from, until }: Period): boolean =>
-      until <= now && from >= (start ?? from) && until <= (end ?? until);
-    const year = asked.year ?? localTime(now, timeZone).subtract({ months: 3 }).year;
-    const quarters = [0, 3, 6, 9].map((month) => monthSpan(timeZone, year, month, 3)).filter(isShown);
-    const cases = quarters.length > 0 ? await findCases(monthSpan(timeZone, year, 0, 12), models) : [];
+      until <= now && (!start || from >= start) && (!end || until <= end);
+    const year = args.year ?? localTime(now, timeZone).subtract({ months: 3 }).year;
+    const localYear = { year, timeZone };
+    const quarters = quartersOfYear.map((months) => monthSpan(localYear, months)).filter(isShown);
+    const cases = quarters.length > 0 ? await findCases(monthSpan(localYear, wholeYear), models) : [];
     // Loyalty compares the year with the one before, so both must be over and within the permit.
-    const loyalty = isShown(monthSpan(timeZone, year, -12, 24))
-      ? await computeLoyalty(timeZone, year, models)
+    const loyalty = isShown(monthSpan(localYear, bothYears))
+      ? await computeLoyalty(localYear, models)
       : { returning: null, growingStakes: null };
     return { year, quarters: quarters.map((quarter) => quarterRecord(cases, quarter)), ...loyalty };
   },

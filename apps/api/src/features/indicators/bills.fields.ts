@@ -1,4 +1,4 @@
-// What leads from a member's results to its bills.
+// Fields that connect a member's bills with its results: where each item counts, and what changed after the billing.
 import { ID } from '@nestjs/graphql';
 import { sumBy } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';

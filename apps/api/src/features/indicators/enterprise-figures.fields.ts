@@ -9,15 +9,15 @@ import { participation, record, reliability, savings } from './indicators.fields
  * Makes a field of an enterprise from the query for a figure. If the viewer may not see the enterprise's figures, the
  * query answers NOT_FOUND, but the field is null.
  */
-const ofEnterprise = <Figure, Shown>(
+const asEnterpriseField = <Figure, Shown>(
   { waitsFor, answer }: QueryDefinition<{ readonly enterpriseId: string }, Figure>,
-  shown: (figure: Figure) => Shown | undefined,
+  select: (figure: Figure) => Shown | undefined,
 ) =>
   defineQuery({
     waitsFor,
     async answer(viewer, { id: enterpriseId }: Identified, models): Promise<Shown | null> {
       if (!(await viewer.sees(enterpriseId))) return null;
-      return shown(await answer(viewer, { enterpriseId }, models)) ?? null;
+      return select(await answer(viewer, { enterpriseId }, models)) ?? null;
     },
   });
 
@@ -30,26 +30,26 @@ export const enterpriseParticipation = defineField(enterpriseShape, 'participati
   ...commonOptions,
   description: `Its participation in joint actions, step by step. Null before the first. ${ownOnly}`,
   type: memberParticipationShape,
-  ...ofEnterprise(participation, ({ members }) => members[0]),
+  ...asEnterpriseField(participation, ({ members }) => members[0]),
 });
 
 export const enterpriseSavings = defineField(enterpriseShape, 'savings', {
   ...commonOptions,
   description: `What acting together saved it, by basis. ${ownOnly}`,
   type: [savingsShape],
-  ...ofEnterprise(savings, (figure) => figure),
+  ...asEnterpriseField(savings, (figure) => figure),
 });
 
 export const enterpriseReliability = defineField(enterpriseShape, 'reliability', {
   ...commonOptions,
   description: `How well it keeps its commitments. ${ownOnly}`,
   type: reliabilityShape,
-  ...ofEnterprise(reliability, (figure) => figure),
+  ...asEnterpriseField(reliability, (figure) => figure),
 });
 
 export const enterpriseRecord = defineField(enterpriseShape, 'record', {
   ...commonOptions,
   description: `What it kept, what was late or broken, and what would raise its reliability. ${ownOnly}`,
   type: recordShape,
-  ...ofEnterprise(record, (figure) => figure),
+  ...asEnterpriseField(record, (figure) => figure),
 });

@@ -10,7 +10,7 @@ import {
   type Ratio,
   type Reliability,
 } from '@jointly/indicators';
-import { idsOf, latest, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { idsOf, latest, orThrow, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { directory, facts, wholeList, type LogTime } from '@jointly/read-models';
 import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { JointAction } from '../../core/graphql/types/interfaces';
@@ -18,7 +18,7 @@ import { DateTime } from '../../core/graphql/types/scalars';
 import { jointActions } from '../joint-actions/joint-action.fields';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
-import { permittedMoment, requireScope, visibleFigure } from './permitted-scope';
+import { limitToPermit, permittedMoment, requireScope, visibleFigure } from './permitted-scope';
 import { ScopeArgs } from './scope.args';
 
 const waitsFor = [facts, directory, ...jointActions.waitsFor];
@@ -61,7 +61,7 @@ export const participationRate = defineField('Query', 'participationRate', {
     // Auditors get the rate of the part of the period that their permit covers.
     const permitted = await requireScope(viewer, { clusterId: clusterId ?? null }, models);
     const from = permitted.start ? latest(start, permitted.start) : start;
-    const until = permittedMoment(viewer, { asOf: end })!;
+    const until = limitToPermit(viewer, end);
     const members = clusterId && (await models.directory.enterprises(wholeList, { clusterId })).entries;
     const among = members ? idsOf(members) : undefined;
     return (await models.indicators.participationRate({ from, until }, among)).figure;
@@ -79,7 +79,7 @@ export const savings = defineField('Query', 'savings', {
     const scope = await requireScope(viewer, args, models);
     const { figure, ...time } = await models.indicators.savings(scope, permittedMoment(viewer, args));
     const { formulaVersion } = savingsIndicator;
-    return figure.map((one) => ({ ...one, ...time, formulaVersion }));
+    return figure.map((saving) => ({ ...saving, ...time, formulaVersion }));
   },
 });
 
@@ -102,9 +102,9 @@ export const savingsInAction = defineField(JointAction, 'savings', {
   args: SavingsArgs,
   cost: 50,
   waitsFor,
-  async answer(viewer, { id: actionId, ...asked }, models) {
-    if (!asked.enterpriseId && viewer.seesTotals) return savings.answer(viewer, { actionId }, models);
-    const enterpriseId = asked.enterpriseId ?? (await viewer.ownEnterprises())[0];
+  async answer(viewer, { id: actionId, ...args }, models) {
+    if (!args.enterpriseId && viewer.seesTotals) return savings.answer(viewer, { actionId }, models);
+    const enterpriseId = args.enterpriseId ?? (await viewer.ownEnterprises())[0];
     if (!enterpriseId || !(await viewer.sees(enterpriseId))) return null;
     return savings.answer(viewer, { actionId, enterpriseId }, models);
   },
@@ -130,7 +130,10 @@ export const reliability = defineField('Query', 'reliability', {
   waitsFor,
   async answer(viewer, { enterpriseId, asOf }, models): Promise<Reliability & LogTime> {
     await viewer.mustSee(enterpriseId);
-    if (asOf) return (await models.records.overTime(enterpriseId as EnterpriseId, [asOf]))[0]!;
+    if (asOf) {
+      const [pastFigure] = await models.records.overTime(enterpriseId as EnterpriseId, [asOf]);
+      return orThrow(pastFigure, 'the reliability at the requested time');
+    }
     const { figure, ...time } = await models.indicators.reliability(enterpriseId as EnterpriseId);
     return { ...figure, ...time };
   },

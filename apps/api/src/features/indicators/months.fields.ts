@@ -9,7 +9,7 @@ import { defineField } from '../../core/fields/define-field';
 import { listMonthEnds, requirePeriod } from '../../core/lists/period';
 import { requireAssociation } from '../../core/queries/states';
 import { participation } from './indicators.fields';
-import { permittedMoment, requireScope, visibleFigure } from './permitted-scope';
+import { limitToPermit, requireScope, visibleFigure } from './permitted-scope';
 import { SubjectArgs } from './scope.args';
 
 const maxMonths = 36;
@@ -45,18 +45,19 @@ export const figuresByMonth = defineField('Query', 'figuresByMonth', {
   args: MonthsArgs,
   cost: 2_000,
   waitsFor: participation.waitsFor,
-  async answer(viewer, { start, end, ...asked }, models) {
+  async answer(viewer, { start, end, ...subject }, models) {
     const period = requirePeriod({ start, end }, maxMonths * 31);
-    const scope = await requireScope(viewer, asked, models);
+    const scope = await requireScope(viewer, subject, models);
     const { timeZone } = await requireAssociation(models);
-    const ends = [...listMonthEnds(period.from, permittedMoment(viewer, { asOf: end })!, timeZone)];
+    const monthEnds = [...listMonthEnds(period.from, limitToPermit(viewer, end), timeZone)];
     const { formulaVersion } = savingsIndicator;
-    const { enterprise, ...narrower } = scope;
+    const { enterprise, ...otherLimits } = scope;
     // Reliability is shown only for one enterprise over all its joint actions.
     const isWholeRecord =
-      enterprise !== undefined && Object.keys(narrower).length === 0 && (await viewer.sees(enterprise));
-    const trend = isWholeRecord ? await models.records.overTime(enterprise, ends) : [];
-    return (await models.indicators.overTime(scope, ends)).map(({ asOf, sequence, ...figures }, month) => ({
+      enterprise !== undefined && Object.keys(otherLimits).length === 0 && (await viewer.sees(enterprise));
+    const trend = isWholeRecord ? await models.records.overTime(enterprise, monthEnds) : [];
+    const months = await models.indicators.overTime(scope, monthEnds);
+    return months.map(({ asOf, sequence, ...figures }, month) => ({
       asOf,
       reliability: trend[month] ?? null,
       participation: visibleFigure(viewer, scope, { ...figures.participation, asOf, sequence }),

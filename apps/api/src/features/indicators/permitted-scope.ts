@@ -34,11 +34,21 @@ export async function requireScope(person: Viewer, args: ScopeArgs, models: Read
   return scope;
 }
 
-/** The requested moment, or the end of the auditor's permit, which hides everything after it. */
-export function permittedMoment({ permit, seesTotals, isAuditing }: Viewer, { asOf }: ScopeArgs): Instant | undefined {
-  const permitEnd = seesTotals && !isAuditing ? undefined : permit?.scope.end;
-  return asOf && permitEnd ? earliest(asOf, permitEnd) : (asOf ?? permitEnd);
+/** An auditor's permit hides everything after its end. Undefined for a viewer who is not limited by one. */
+function findPermitEnd({ permit, seesTotals, isAuditing }: Viewer): Instant | undefined {
+  const seesTotalsByRole = seesTotals && !isAuditing;
+  return seesTotalsByRole ? undefined : permit?.scope.end;
 }
+
+/** The moment itself, or the end of the viewer's permit if that is earlier. */
+export function limitToPermit(viewer: Viewer, moment: Instant): Instant {
+  const permitEnd = findPermitEnd(viewer);
+  return permitEnd ? earliest(moment, permitEnd) : moment;
+}
+
+/** The moment for which a figure is computed. Undefined stands for now. */
+export const permittedMoment = (viewer: Viewer, { asOf }: ScopeArgs): Instant | undefined =>
+  asOf ? limitToPermit(viewer, asOf) : findPermitEnd(viewer);
 
 /** Removes the figures of single enterprises for viewers who may not see them. */
 export const visibleFigure = <Figure extends Participation>(

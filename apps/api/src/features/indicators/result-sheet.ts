@@ -1,4 +1,5 @@
-// Reads the lines that `results` is asked for, if the viewer may see them.
+// Prepares the query `results`. `permitQuestion` checks the viewer's rights and works out the scope and the period.
+// `readSheet` then reads the lines that all totals and breakdowns are added up from.
 import { memoize, once } from 'es-toolkit';
 import { associationBook, bookOf } from '@jointly/domain';
 import { kindOfAction, type ResultSheet } from '@jointly/indicators';
@@ -20,7 +21,7 @@ const onlyOfficers =
   'Only coordinators and treasurers can see the results of a period. For your own figures, give your enterpriseId.';
 
 /** Every filter narrows the answer, so the rights in the narrowest one are enough. @throws Fault */
-async function permitTimes(person: Viewer, args: ResultsArgs, times: ResultTimes): Promise<ResultTimes> {
+async function limitTimesToPermit(person: Viewer, args: ResultsArgs, times: ResultTimes): Promise<ResultTimes> {
   const { actionId, book, clusterId, enterpriseId } = args;
   // Roles that are limited to other clusters do not count. Without a filter, no limited role counts.
   const viewer = await person.withRightsIn(actionId ?? book ?? clusterId ?? '');
@@ -35,8 +36,8 @@ async function permitTimes(person: Viewer, args: ResultsArgs, times: ResultTimes
 /** @throws Fault NOT_FOUND */
 async function findScope(person: Viewer, args: ResultsArgs, models: ReadModels): Promise<Scope> {
   const { clusterId, book, kind, actionId, enterpriseId } = args;
-  const ofMember = enterpriseId ? { enterprise: enterpriseId as EnterpriseId } : {};
-  if (!(clusterId ?? book ?? kind ?? actionId)) return ofMember;
+  const memberScope = enterpriseId ? { enterprise: enterpriseId as EnterpriseId } : {};
+  if (!(clusterId ?? book ?? kind ?? actionId)) return memberScope;
   if (clusterId) await requireCluster(clusterId, models);
   if (actionId) await requireAction(actionId, models);
   const cluster = clusterId ? await findClusterScope(await person.within(clusterId), clusterId, models) : {};
@@ -45,7 +46,7 @@ async function findScope(person: Viewer, args: ResultsArgs, models: ReadModels):
     (!kind || kindOfAction(action) === kind) &&
     (!book || bookOf(action.id) === book) &&
     (!actionId || action.id === actionId);
-  return { ...ofMember, action: idsOf((await models.results.actions(cluster.action)).filter(fits)) };
+  return { ...memberScope, action: idsOf((await models.results.actions(cluster.action)).filter(fits)) };
 }
 
 async function requireAction(id: string, { association, load }: ReadModels): Promise<void> {
@@ -59,11 +60,11 @@ export async function listEnterprises(args: ResultsArgs, models: ReadModels): Pr
   const book = args.book ?? (actionId && bookOf(actionId));
   const consortium = book && book !== associationBook ? await loadConsortium(book, models) : undefined;
   if (consortium?.status === 'ABSENT') throw notFound('consortium');
-  const found = enterpriseId
+  const enterprises = enterpriseId
     ? await models.directory.enterprisesById([enterpriseId])
     : (await models.directory.enterprises(wholeList, clusterId ? { clusterId } : {})).entries;
-  if (enterpriseId && found.length === 0) throw notFound('enterprise');
-  return consortium ? found.filter(({ id }) => consortium.shares.has(id)) : found;
+  if (enterpriseId && enterprises.length === 0) throw notFound('enterprise');
+  return consortium ? enterprises.filter(({ id }) => consortium.shares.has(id)) : enterprises;
 }
 
 /** What was asked for, as far as the viewer may see it. @throws Fault */
@@ -72,8 +73,9 @@ export async function permitQuestion(viewer: Viewer, args: ResultsArgs, models: 
   const isOwn = args.enterpriseId && (await viewer.actsFor(args.enterpriseId));
   const permitEnd = viewer.isCoordinatorOrTreasurer || isOwn ? undefined : viewer.permit?.scope.end;
   // An auditor's last 12 months are those of the permit.
+  // The end of a permit is exclusive, so its last moment is a millisecond earlier.
   const now = permitEnd ? earliest(later(permitEnd, -1), models.clock.now()) : models.clock.now();
-  const times = await permitTimes(viewer, args, chooseTimes(args, timeZone, now));
+  const times = await limitTimesToPermit(viewer, args, chooseTimes(args, timeZone, now));
   const { periodStartsAt: start, periodEndsAt: end } = times;
   if (viewer.permit && start === end)
     throw badInput('An auditor must ask within the permit’s period.', { field: args.end ? 'end' : 'periodEndsAt' });
@@ -96,6 +98,7 @@ async function readLines({ scope, period, asOf, permitEnd }: ResultsQuestion, { 
   const lines = await results.lines(scope, { period, asOf });
   if (!permitEnd) return lines;
   const atEnd = await results.lines(scope, { period, asOf: earliest(asOf ?? permitEnd, permitEnd) });
+  // Lines without a kind of joint action are those of dues.
   return [
     ...lines.filter(({ action }) => kindOfAction(action)),
     ...atEnd.filter(({ action }) => !kindOfAction(action)),

@@ -44,19 +44,22 @@ const resultsShape = defineDocument(
   },
 );
 
-type AddingUp = (sheet: ResultSheet) => ResultRow | ResultRow[];
+type Grouping = (sheet: ResultSheet) => ResultRow | ResultRow[];
 
-/** Each is computed once, and only if a client asks for one of its fields. */
+/** What `results` passes to its fields. Each figure is computed once, and only if a client asks for it. */
 interface Answer {
-  readonly addUp: (rowsOf: AddingUp) => Promise<ReturnType<AddingUp>>;
+  readonly addUp: (grouping: Grouping) => Promise<ReturnType<Grouping>>;
   readonly details: () => Promise<PeriodResults>;
 }
 
 /** Adds up one grouping after another. Other requests are answered before each. */
 function addUpInTurns(sheet: () => Promise<ResultSheet>): Answer['addUp'] {
   let previous: Promise<unknown> | undefined;
-  return (rowsOf) => {
-    const rows = Promise.all([sheet(), previous]).then(async ([read]) => rowsOf(await nextTurn(read)));
+  return (grouping) => {
+    const rows = Promise.all([sheet(), previous]).then(async ([loadedSheet]) => {
+      await nextTurn();
+      return grouping(loadedSheet);
+    });
     previous = rows;
     return rows;
   };
@@ -74,14 +77,14 @@ export const results = defineField('Query', 'results', {
     const question = await permitQuestion(viewer, args, models);
     const { scope, period, asOf, listMonthEnds, currency, enterprises } = question;
     const members = idsOf(enterprises.filter((enterprise) => wasMemberBefore(enterprise, period.until)));
-    const asked = { currency, members, ...(!args.end && { known: { asOf } }) };
+    const detailOptions = { currency, members, ...(!args.end && { known: { asOf } }) };
     const sheet = once(() => readSheet(question, models));
     return {
       periodStartsAt: period.from,
       periodEndsAt: period.until,
       formulaVersion: resultsFormulaVersion,
       addUp: memoize(addUpInTurns(sheet)),
-      details: once(() => models.periods.results(scope, period, { ...asked, monthEnds: listMonthEnds() })),
+      details: once(() => models.periods.results(scope, period, { ...detailOptions, monthEnds: listMonthEnds() })),
     };
   },
 });
@@ -93,19 +96,19 @@ export const total = defineField(resultsShape, 'total', {
   resolve: (answer: Answer) => answer.addUp(totalRow),
 });
 
-const breakdown = (name: string, rowsOf: AddingUp, description: string) =>
+const defineBreakdown = (name: string, grouping: Grouping, description: string) =>
   defineField(resultsShape, name, {
     description,
     type: Type.Array(resultRowShape),
     cost: 300,
-    resolve: (answer: Answer) => answer.addUp(rowsOf),
+    resolve: (answer: Answer) => answer.addUp(grouping),
   });
 
 export const breakdowns = [
-  breakdown('byMonth', rowsByMonth, 'Each month in the association’s time zone, the earliest first.'),
-  breakdown('byKind', rowsByKind, 'Each kind of joint action in which something happened.'),
-  breakdown('byAction', rowsByAction, 'Each joint action in which something happened, the largest saving first.'),
-  breakdown(
+  defineBreakdown('byMonth', rowsByMonth, 'Each month in the association’s time zone, the earliest first.'),
+  defineBreakdown('byKind', rowsByKind, 'Each kind of joint action in which something happened.'),
+  defineBreakdown('byAction', rowsByAction, 'Each joint action in which something happened, the largest saving first.'),
+  defineBreakdown(
     'byMember',
     rowsByMember,
     'Each member, also one that did nothing, the largest saving first. Their savings add up to `total.membersSaved`.',
@@ -124,7 +127,8 @@ async function readRow(viewer: Viewer, subject: Pick<ResultsArgs, 'actionId' | '
   const { start, ...scope } = await requireScope(viewer, subject, models);
   const end = permittedMoment(viewer, {});
   const { currency } = await requireAssociation(models);
-  const lines = (await models.results.lines(scope)).filter(({ at }) => (!start || at >= start) && (!end || at < end));
+  const isInPeriod = (time: string) => (!start || time >= start) && (!end || time < end);
+  const lines = (await models.results.lines(scope)).filter(({ at }) => isInPeriod(at));
   const members = subject.enterpriseId
     ? [subject.enterpriseId]
     : listMembersBefore(await listEnterprises(subject, models), end ?? later(models.clock.now(), 1));
@@ -145,14 +149,14 @@ export const resultsInAction = defineField(JointAction, 'results', {
   description:
     'The savings, participation and kept commitments of one member or of all. Null if the viewer may not see them.',
   args: SavingsArgs,
-  async answer(viewer, { id: actionId, ...asked }, models): Promise<ResultRow | null> {
-    if (!asked.enterpriseId && viewer.seesTotals) {
+  async answer(viewer, { id: actionId, ...args }, models): Promise<ResultRow | null> {
+    if (!args.enterpriseId && viewer.seesTotals) {
       const row = await readRow(viewer, { actionId }, models);
       if (viewer.seesMembers) return row;
       // The total of a small group would show whose bill was reduced or written off.
       return row.participants.k < smallestGroup ? null : { ...row, account: null };
     }
-    const enterpriseId = asked.enterpriseId ?? (await viewer.ownEnterprises())[0];
+    const enterpriseId = args.enterpriseId ?? (await viewer.ownEnterprises())[0];
     if (!enterpriseId || !(await viewer.sees(enterpriseId))) return null;
     return readRow(viewer, { actionId, enterpriseId }, models);
   },

@@ -32,9 +32,11 @@ export const unpaidBills = defineField(enterpriseShape, 'unpaidBills', {
 });
 
 /** A bill that was issued again can have several items. Those with the same due date are one commitment. */
-const isOneCommitment = (bill: ItemDocument, other: ItemDocument): boolean =>
-  other.id === bill.id ||
-  (bill.actionId !== null && (['actionId', 'bookingId', 'dueAt'] as const).every((name) => other[name] === bill[name]));
+function isOneCommitment(bill: ItemDocument, item: ItemDocument): boolean {
+  if (item.id === bill.id) return true;
+  if (bill.actionId === null) return false;
+  return item.actionId === bill.actionId && item.bookingId === bill.bookingId && item.dueAt === bill.dueAt;
+}
 
 const writtenOffOfBill = defineQuery({
   waitsFor: [accounts],
@@ -43,7 +45,7 @@ const writtenOffOfBill = defineQuery({
     const [bill] = await models.accounts.itemsById([id]);
     if (!bill) return 0;
     const unpaid = await models.accounts.unpaidBills(bill.partyId, models.clock.now());
-    return sumBy(unpaid, (other) => (isOneCommitment(bill, other) ? other.writtenOff.minor : 0));
+    return sumBy(unpaid, (item) => (isOneCommitment(bill, item) ? item.writtenOff.minor : 0));
   },
 });
 

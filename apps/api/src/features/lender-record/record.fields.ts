@@ -13,7 +13,7 @@ import {
   type LenderRecordState,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { canonicalJson, described, nullable, sealedAt, type Instant } from '@jointly/kernel';
+import { canonicalJson, described, nullable, orThrow, sealedAt, type Instant } from '@jointly/kernel';
 import { defineDocument, directory } from '@jointly/read-models';
 import { Arg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
@@ -34,8 +34,8 @@ export interface Identity {
 async function belongsTo(viewer: Viewer, consortiumId: string, models: ReadModels): Promise<boolean> {
   const state = await loadConsortium(consortiumId, models);
   if (state.status === 'ABSENT') return false;
-  const own = await viewer.ownEnterprises();
-  return state.officers.has(viewer.person) || own.some((enterprise) => state.shares.has(enterprise));
+  const ownEnterprises = await viewer.ownEnterprises();
+  return state.officers.has(viewer.person) || ownEnterprises.some((enterprise) => state.shares.has(enterprise));
 }
 
 async function loadLatestRecord(viewer: Viewer, enterpriseId: string, models: ReadModels) {
@@ -43,11 +43,14 @@ async function loadLatestRecord(viewer: Viewer, enterpriseId: string, models: Re
   if (state.status === 'ABSENT') return undefined;
   const maySee =
     (await viewer.sees(enterpriseId)) || (state.shownTo && (await belongsTo(viewer, state.shownTo, models)));
-  const text = maySee && models.name(sealedAt(state.issued.data.identity, state.issued));
+  if (!maySee) return undefined;
+  // The identity can't be decrypted once the enterprise is erased.
+  const text = models.name(sealedAt(state.issued.data.identity, state.issued));
   return text ? { ...state, identity: JSON.parse(text) as Identity } : undefined;
 }
 
-const keyOfLog = ({ log, signingKey }: ReadModels) => formatNoteKey(checkpointKey(log.identity.logId, signingKey));
+const formatPublicKey = ({ log, signingKey }: ReadModels) =>
+  formatNoteKey(checkpointKey(log.identity.logId, signingKey));
 
 const forWhom =
   'For its delegates, people who keep the books, and the consortium that it is shown to. Null for others, and if there is none.';
@@ -96,21 +99,23 @@ export const paymentRecord = defineField('Query', 'paymentRecord', {
       ...identity,
       figures: issued.data.figures,
       sequence,
-      key: keyOfLog(models),
+      key: formatPublicKey(models),
       consortiumId: shownTo ?? null,
     };
   },
 });
 
-/** It reads every leaf of the association's tree. Other requests are answered meanwhile. */
-async function proveRecord(issued: IssuedRecord, { log, signingKey }: ReadModels): Promise<string> {
-  const tree = log.trees().find(({ association }) => association === issued.association)!;
+const leavesInTurn = 1000;
 
-  const sequence = log.sequenceOf(issued)!;
+/** Proves that the log contains the record. This reads every leaf, so other requests are answered meanwhile. */
+async function proveRecord(issued: IssuedRecord, { log, signingKey }: ReadModels): Promise<string> {
+  const associationsTree = log.trees().find(({ association }) => association === issued.association);
+  const tree = orThrow(associationsTree, 'the hash tree of the association');
+  const sequence = orThrow(log.sequenceOf(issued), 'the event of a record in the log');
   const prover = new EventProver(sequence, signedCheckpoint(log, tree, { signingKey }).note);
   for (const row of log.rows(issued.association, 1, tree.size)) {
     prover.add(row);
-    if (row.sequence % 1000 === 0) await nextTurn();
+    if (row.sequence % leavesInTurn === 0) await nextTurn();
   }
   return prover.proof();
 }
@@ -135,8 +140,7 @@ export const paymentRecordFile = defineField('Query', 'paymentRecordFile', {
     const { identity, issued } = record;
     // The keys are in the order in which they were hashed.
     const signed = JSON.parse(canonicalJson({ identity, figures: issued.data.figures })) as object;
-    return {
-      text: JSON.stringify({ ...signed, key: keyOfLog(models), proof: await proveRecord(issued, models) }, null, 2),
-    };
+    const file = { ...signed, key: formatPublicKey(models), proof: await proveRecord(issued, models) };
+    return { text: JSON.stringify(file, null, 2) };
   },
 });

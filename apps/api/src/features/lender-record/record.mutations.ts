@@ -16,7 +16,7 @@ const input = objectSchema({
   ),
 });
 
-/** The command refuses people who don't act for the enterprise, so nothing of this reaches them. */
+/** What the register says of an enterprise. No rights are checked, as the command refuses all who don't act for it. */
 const registerEntry = defineQuery({
   waitsFor: [directory],
   async answer(_viewer, enterpriseId: string, models) {
@@ -30,16 +30,17 @@ const registerEntry = defineQuery({
   },
 });
 
-const issue: MutationHandler = async ({ ask, send, keys, association: id, actor, idempotencyKey }, data) => {
+/** Adds the enterprise's identity to the command. The record states it, and its hash stays in the log. */
+const issue: MutationHandler = async ({ ask, send, keys, association, actor, idempotencyKey }, data) => {
   const { enterpriseId, registrationNumber = null } = data as { enterpriseId: string; registrationNumber?: string };
   // A request that is sent again gets the same salt.
-  const salt = keys.secrets.fingerprint(canonicalJson(['payment record', id, actor, idempotencyKey]));
+  const salt = keys.secrets.fingerprint(canonicalJson(['payment record', association, actor, idempotencyKey]));
   const identity = canonicalJson({
     ...(await ask(registerEntry, enterpriseId)),
     registrationNumber,
     salt,
   } satisfies Identity);
-  const legalIdentity = registrationNumber && keys.secrets.legalIdentityKey(id, registrationNumber);
+  const legalIdentity = registrationNumber && keys.secrets.legalIdentityKey(association, registrationNumber);
   return send(IssuePaymentRecord, {
     enterpriseId,
     identity,

@@ -1,3 +1,4 @@
+import { orThrow } from '@jointly/kernel';
 import { distributions, distributionShape, type DistributionDocument, defineDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import type { Identified } from '../../core/entities/entity-registry';
@@ -12,21 +13,26 @@ import { stateLoader } from '../../core/queries/states';
 const waitsFor = [distributions, readModelsOfKinds(sharingOutCommands)];
 
 /** The distributions as the viewer may see them, by their rights in the joint action. */
-async function visibleTo(viewer: Viewer, { id }: Identified, models: ReadModels): Promise<DistributionDocument[]> {
-  const found = await models.distributions.ofAction(id);
-  if (found.length === 0) return [];
-  const visibility = await kindOf(id).visibility!(viewer, id, models);
-  return found.map((distribution) => visiblePart(visibility, distributionShape, distribution));
+async function loadVisibleDistributions(
+  viewer: Viewer,
+  { id }: Identified,
+  models: ReadModels,
+): Promise<DistributionDocument[]> {
+  const documents = await models.distributions.ofAction(id);
+  if (documents.length === 0) return [];
+  const loadVisibility = orThrow(kindOf(id).visibility, 'the visibility of a kind that shares out');
+  const visibility = await loadVisibility(viewer, id, models);
+  return documents.map((distribution) => visiblePart(visibility, distributionShape, distribution));
 }
 
 /** Returns the latest last. */
-export const actionDistributions = defineQuery({ waitsFor, answer: visibleTo });
+export const actionDistributions = defineQuery({ waitsFor, answer: loadVisibleDistributions });
 
 /** Null if none was ever proposed. */
 export const latestDistribution = defineQuery({
   waitsFor,
-  answer: async (viewer, of: Identified, models): Promise<DistributionDocument | null> =>
-    (await visibleTo(viewer, of, models)).at(-1) ?? null,
+  answer: async (viewer, action: Identified, models): Promise<DistributionDocument | null> =>
+    (await loadVisibleDistributions(viewer, action, models)).at(-1) ?? null,
 });
 
 export const sharingTermsShape = defineDocument('SharingTerms', 'How a surplus is shared.', sharingTerms);
