@@ -7,7 +7,7 @@ interface Answer<Data> {
   readonly errors?: readonly [{ readonly message: string }];
 }
 
-/** That of the last mutation. With it, every answer includes what the member has just done. */
+/** The token of the last mutation. With it, every answer includes what the member has just done. */
 let consistencyToken: string | null = null;
 
 export async function send<Data>(query: string, variables: object = {}): Promise<Data> {
@@ -21,8 +21,9 @@ export async function send<Data>(query: string, variables: object = {}): Promise
     };
     return fetch(`${api}/graphql`, { method: 'POST', headers, body: JSON.stringify({ query, variables }) });
   };
-  const first = await post(false);
-  const answer = (await (first.status === 401 ? await post(true) : first).json()) as Answer<Data>;
+  let response = await post(false);
+  if (response.status === 401) response = await post(true);
+  const answer = (await response.json()) as Answer<Data>;
   if (answer.errors) throw new Error(answer.errors[0].message);
   return answer.data;
 }
@@ -32,14 +33,14 @@ interface Payload {
   readonly userErrors: readonly { readonly message: string }[];
 }
 
-/** Actions without an answer yet. One that is sent again has the same key, so it is carried out once. */
+/** The idempotency keys of unanswered actions. An action that is sent again has the same key, so it is done once. */
 const keys = new Map<string, string>();
 
 /** Sends a mutation, and throws its refusal. */
 export async function mutate(name: string, input: object): Promise<void> {
   const action = JSON.stringify([name, input]);
   if (!keys.has(action)) keys.set(action, crypto.randomUUID());
-  const type = `${name[0]!.toUpperCase()}${name.slice(1)}Input`;
+  const type = `${name.charAt(0).toUpperCase()}${name.slice(1)}Input`;
   const query = `mutation ($input: ${type}!) { done: ${name}(input: $input) { consistencyToken userErrors { message } } }`;
   const { done } = await send<{ done: Payload }>(query, { input: { ...input, idempotencyKey: keys.get(action) } });
   keys.delete(action);

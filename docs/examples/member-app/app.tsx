@@ -13,11 +13,11 @@ function SignIn() {
   return (
     <>
       <h1>Sign in</h1>
-      <Form button="Send me a code" action={({ to }) => sendCode(to!).then(() => setSent(true))}>
+      <Form button="Send me a code" action={({ to = '' }) => sendCode(to).then(() => setSent(true))}>
         <Field label="Phone or e-mail" name="to" />
         {isSent && <p role="status">If we know you, a code is on its way.</p>}
       </Form>
-      <Form button="Sign in" action={({ code }) => signIn(code!).then(() => location.reload())}>
+      <Form button="Sign in" action={({ code = '' }) => signIn(code).then(() => location.reload())}>
         <Field label="Code, or both of its halves" name="code" />
       </Form>
     </>
@@ -78,8 +78,8 @@ function FirstScreen() {
       <h1>{me.person?.name}</h1>
       {error && <p role="alert">{error}</p>}
       <p>{tasks.length === 0 ? 'Nothing to do.' : `To do: ${tasks.join(', ')}.`}</p>
-      {bulkPurchases.nodes.map((one) => (
-        <BulkPurchase key={one.id} purchase={one} currency={association.currency} />
+      {bulkPurchases.nodes.map((purchase) => (
+        <BulkPurchase key={purchase.id} purchase={purchase} currency={association.currency} />
       ))}
       {me.enterprises.map((firm) => (
         <Enterprise key={firm.id} firm={firm} reload={reload} />
@@ -89,4 +89,6 @@ function FirstScreen() {
   );
 }
 
-render(stored() ? <FirstScreen /> : <SignIn />, document.querySelector('main')!);
+const main = document.querySelector('main');
+if (!main) throw new Error('The page has no <main> element.');
+render(stored() ? <FirstScreen /> : <SignIn />, main);

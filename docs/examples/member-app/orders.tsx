@@ -7,7 +7,8 @@ import { day, money, type Article, type Basket, type Money, type Purchase } from
 const priceList = `query ($id: ID!, $search: String) { orderRound(id: $id) { articles(first: 50, search: $search) {
   nodes { code name unit tiers { unitPrice { amount currency } } } pageInfo { hasNextPage } } } }`;
 
-type Articles = { nodes: (Article & { tiers: { unitPrice: Money }[] })[]; pageInfo: { hasNextPage: boolean } };
+type Tier = { unitPrice: Money };
+type Articles = { nodes: (Article & { tiers: [Tier, ...Tier[]] })[]; pageInfo: { hasNextPage: boolean } };
 
 export function Round({ basket, enterpriseId }: { basket: Basket; enterpriseId: string }) {
   const { round, lines, status, isPaidAhead, limitWithTax } = basket;
@@ -23,8 +24,8 @@ export function Round({ basket, enterpriseId }: { basket: Basket; enterpriseId: 
   // The mutation replaces the whole basket, so lines that the search does not show are sent too.
   const save: Action = (entered) => {
     const wanted = Object.entries({ ...ordered, ...entered }).filter(([, quantity]) => Number(quantity) !== 0);
-    const all = wanted.map(([article, quantity]) => ({ article, quantity }));
-    return mutate('setBasket', { roundId: round.id, enterpriseId, lines: all });
+    const newLines = wanted.map(([article, quantity]) => ({ article, quantity }));
+    return mutate('setBasket', { roundId: round.id, enterpriseId, lines: newLines });
   };
   return (
     <section>
@@ -50,7 +51,7 @@ export function Round({ basket, enterpriseId }: { basket: Basket; enterpriseId: 
         <Form button="Save the basket" action={save}>
           {articles.nodes.map(({ code, name, unit, tiers }) => (
             <label key={code}>
-              {name}, {money(tiers[0]!.unitPrice)} per {unit}
+              {name}, {money(tiers[0].unitPrice)} per {unit}
               <input name={code} inputMode="decimal" defaultValue={ordered[code]} />
             </label>
           ))}

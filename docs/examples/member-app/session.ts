@@ -16,6 +16,12 @@ interface OAuthAnswer extends Omit<Tokens, 'expiresAt'> {
 
 export const stored = () => JSON.parse(localStorage.getItem('tokens') ?? 'null') as Tokens | null;
 
+function requireTokens(): Tokens {
+  const tokens = stored();
+  if (!tokens) throw new Error('You are signed out. Reload the page and sign in again.');
+  return tokens;
+}
+
 export function forget(): void {
   localStorage.removeItem('tokens');
   location.reload();
@@ -40,12 +46,12 @@ const idempotency_key = crypto.randomUUID();
 
 export const sendCode = (to: string) => oauth('code', { to });
 export const signIn = (code: string) => getTokens({ grant_type: 'authorization_code', code, idempotency_key });
-export const signOut = () => oauth('revoke', { token: stored()!.refresh_token }).then(forget);
+export const signOut = () => oauth('revoke', { token: requireTokens().refresh_token }).then(forget);
 
 /** The header for a request. Tabs take turns, so that a slow one never stores an older token over a newer one. */
 export const authorization = ({ isRefused = false } = {}) =>
   navigator.locks.request('tokens', async () => {
     const { refresh_token = '', expiresAt = 0 } = stored() ?? {};
     if (isRefused || expiresAt <= Date.now()) await getTokens({ grant_type: 'refresh_token', refresh_token });
-    return `Bearer ${stored()!.access_token}`;
+    return `Bearer ${requireTokens().access_token}`;
   });
