@@ -9,7 +9,10 @@ import { Changes } from './changes';
 import { RecordInBrief } from '../members/record-in-brief';
 import { getAction, getNewValue, givesCredit, getQuestion, type Proposal } from './proposal';
 
-/** The texts `approval.ask.<name>` of a question, with the fields that each one states. The first that fits is used. */
+/**
+ * The possible titles for each kind of question. A title is the text `approval.ask.<name>`, and is listed with the
+ * fields that it states. The first title for whose fields the proposal has values is used.
+ */
 const questions: Partial<Record<ReturnType<typeof getQuestion>, Readonly<Record<string, readonly string[]>>>> = {
   AWARD: { offer: ['supplierId'], buyer: ['buyerId'] },
   BATCH_REVERSAL: { lineCorrection: ['changedBy'], runCorrection: ['correctedRun'], withdrawal: [] },
@@ -40,15 +43,17 @@ const questions: Partial<Record<ReturnType<typeof getQuestion>, Readonly<Record<
   WORD: { memberPaper: ['enterpriseId'], supplierPaper: ['supplierId'] },
 };
 
+/** Whether an invoice is higher than what was agreed. */
 const isDearer = (changes: readonly Change[]): boolean =>
   Number(getNewValue(changes, 'difference')[0]?.money?.amount) > 0;
 
-function getTitle(visit: Visit, proposal: Proposal): { title: string; stated: readonly string[] } {
+function buildTitle(visit: Visit, proposal: Proposal): { title: string; stated: readonly string[] } {
   const question = getQuestion(proposal);
   const changes = proposal.changes ?? [];
   for (const [name, stated] of Object.entries(questions[question] ?? {})) {
     const values = stated.map((field) => [field, valuesInWords(visit, field, getNewValue(changes, field))] as const);
-    if (values.some(([, words]) => !words) || (name === 'dearer' && !isDearer(changes))) continue;
+    if (values.some(([, words]) => !words)) continue;
+    if (name === 'dearer' && !isDearer(changes)) continue;
     const title = visit.t.optional(`approval.ask.${name}`, Object.fromEntries(values));
     if (title) return { title, stated };
   }
@@ -56,8 +61,11 @@ function getTitle(visit: Visit, proposal: Proposal): { title: string; stated: re
 }
 
 /** Whether it is a term of an agreement or a booking rule that stays as it is. A list stays only if all its rows do. */
-const isKeptTerm = ({ field }: Change, _place: number, all: readonly Change[]): boolean =>
-  /^(terms|rules)\./.test(field) && all.every((one) => one.field !== field || isEqual(one.before, one.after));
+function isUnchangedTerm({ field }: Change, changes: readonly Change[]): boolean {
+  if (!field.startsWith('terms.') && !field.startsWith('rules.')) return false;
+  const rows = changes.filter((change) => change.field === field);
+  return rows.every(({ before, after }) => isEqual(before, after));
+}
 
 interface CardProps {
   readonly proposal: Proposal;
@@ -69,10 +77,10 @@ export function ApprovalCard({ proposal, aside }: CardProps) {
   const visit = useVisit();
   const { t, format } = visit;
   const { kind, amount, changes, obstacle, warnings = [] } = proposal;
-  const { title, stated } = getTitle(visit, proposal);
+  const { title, stated } = buildTitle(visit, proposal);
   const number = kind === 'INVOICE' && getNewValue(changes ?? [], 'number')[0]?.text;
   const effect = t.optional(`approval.effect.${getQuestion(proposal)}`);
-  const kept = changes?.filter(isKeptTerm) ?? [];
+  const unchangedTerms = changes?.filter((change) => isUnchangedTerm(change, changes)) ?? [];
   return (
     <Approval
       proposal={proposal}
@@ -90,8 +98,8 @@ export function ApprovalCard({ proposal, aside }: CardProps) {
         </Notice>
       )}
       <Warnings of={{ warnings }} />
-      <Changes of={{ changes: changes && difference(changes, kept) }} stated={stated} />
-      {kept.length > 0 && <small>{t('approval.otherTermsStay')}</small>}
+      <Changes of={{ changes: changes && difference(changes, unchangedTerms) }} stated={stated} />
+      {unchangedTerms.length > 0 && <small>{t('approval.otherTermsStay')}</small>}
       {givesCredit(proposal) && <RecordInBrief of={proposal.enterprise} />}
       {effect && !obstacle && <Checks of={[{ text: effect }]} />}
     </Approval>

@@ -60,12 +60,12 @@ interface ApproveCodesProps {
 }
 
 /** Codes that another person asked for. The viewer checks who will get one, approves, and sends the other halves. */
-export function ApproveCodes({ all, sheets }: ApproveCodesProps) {
+export function ApproveCodes({ all: proposals, sheets }: ApproveCodesProps) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
-  return all.map((proposal) => {
+  return proposals.map((proposal) => {
     if (proposal.kind !== 'SIGN_IN') return null;
-    const sheet = sheets.find((one) => one.proposal?.id === proposal.id);
+    const sheet = sheets.find((candidate) => candidate.proposal?.id === proposal.id);
     const count = (proposal.changes ?? []).filter(({ field }) => field === 'people').length;
     const warning = sheet && warnOfUnchecked(visit, sheet);
     return (

@@ -15,9 +15,9 @@ describe('The joint action of a proposal', () => {
     ['a campaign', proposal('BUDGET', { campaign: { id: 'it' }, subject: { id: 'budget_1' } })],
     ['a quality mark', proposal('MARK', { mark: { id: 'it' }, subject: { id: 'enterprise_1' } })],
     ['a dispute', proposal('DISPUTE', { subject: { id: 'it' } })],
-  ])('is found if the proposal is about %s', (_what, one) => {
-    expect(getAction(one)).toEqual({ id: 'it' });
-    expect(proposalsAbout('it', [one])).toEqual([one]);
+  ])('is found if the proposal is about %s', (_what, waitingProposal) => {
+    expect(getAction(waitingProposal)).toEqual({ id: 'it' });
+    expect(proposalsAbout('it', [waitingProposal])).toEqual([waitingProposal]);
   });
 
   it('is absent if the proposal is about a person', () => {
@@ -35,7 +35,7 @@ const value = (type: Value['type'], content: object, field = '') => ({
 });
 const birr = (amount: string, field?: string) => value('MONEY', { money: { amount, currency: 'ETB' } }, field);
 const change = (field: string, after: object[], before: object[] = []) => {
-  const named = (values: object[]) => values.map((one) => ({ ...one, field: (one as Value).field || field }));
+  const named = (values: object[]) => values.map((part) => ({ ...part, field: (part as Value).field || field }));
   return { field, label: 'A field of tomorrow', after: named(after), before: named(before) };
 };
 const waiting = (kind: Proposal['kind'], changes: object[] | null) =>
@@ -46,9 +46,11 @@ const textOf = (html: string): string =>
     .replaceAll('</div>', '|')
     .replaceAll(/<[^>]*>/g, '');
 
-function page(...all: Proposal[]): string {
+function page(...proposals: Proposal[]): string {
   const visit = visitBy([]);
-  return textOf(renderToString(h(VisitContext.Provider, { value: visit, children: h(ProposalsToDecide, { all }) })));
+  return textOf(
+    renderToString(h(VisitContext.Provider, { value: visit, children: h(ProposalsToDecide, { all: proposals }) })),
+  );
 }
 
 describe('The approver of a proposal', () => {
@@ -84,7 +86,7 @@ describe('The approver of a proposal', () => {
     expect(text).toMatch(/S1 Removed\s*5\.00 ETB/);
   });
 
-  it('of an invoice above the agreed prices sees the excess, and each article’s agreed price', () => {
+  it('sees by how much an invoice exceeds the agreed prices, and each article’s agreed price', () => {
     const line = (price: string) => [
       value('TEXT', { text: 'F1' }, 'article'),
       value('NUMBER', { text: '7' }, 'quantity'),
@@ -148,7 +150,7 @@ describe('The approver of a proposal', () => {
   it.each([
     [2, 2, 'You have 2 approvals'],
     [200, 400, 'You have at least 400 approvals'],
-  ])('who is shown %i of %i waiting proposals sees the heading “%s”', async (length, open, heading) => {
+  ])('is shown %i of %i waiting proposals under the heading “%s”', async (length, open, heading) => {
     const one = { ...waiting('MANDATE', []), samePaper: { total: open, open } };
     const answer = () => ({ proposals: Array.from({ length }, (_, n) => ({ ...one, id: `proposal_${n}` })) });
     const html = await shown(visitBy(['TREASURER'], answer), 'tasks');

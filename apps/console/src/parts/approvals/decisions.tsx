@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { groupBy } from '@jointly/kernel';
+import { groupBy, orThrow } from '@jointly/kernel';
 import { Card, FoldedForm, Input, Meter, PaperLink, Row, Table } from '../../components';
 import type { Check } from '../../forms/define-form';
 import { question } from '../../forms/questions';
@@ -13,11 +13,11 @@ import { getAction, givesCredit, type Proposal } from './proposal';
 export * from './proposal';
 export { termsInWords } from './terms-in-words';
 
-// The API takes an empty list, and the next page would say that the requests are approved.
+/** Stops a form in which nothing is ticked. The API would accept it, and the next page would report an approval. */
 export const requireTickedRequest: Check = (form) =>
   [...form.keys()].some((name) => name.includes('decisions.')) ? form : question('NOTHING_TICKED', '', {});
 
-interface RefuseProps {
+interface RejectProps {
   /** Absent if the viewer chooses the proposal in a field among the children. */
   readonly id?: string;
   readonly title: string;
@@ -26,7 +26,7 @@ interface RefuseProps {
 }
 
 /** A folded form that refuses a proposal and asks for the reason. */
-export function RejectForm({ id, title, button, children }: RefuseProps) {
+export function RejectForm({ id, title, button, children }: RejectProps) {
   const { t } = useVisit();
   return (
     <FoldedForm
@@ -45,12 +45,12 @@ export function RejectForm({ id, title, button, children }: RefuseProps) {
 
 type Listed = Pick<Proposal, 'id' | 'proposedAt' | 'proposedBy' | 'evidence' | 'changes'>;
 
-interface TogetherProps<One> {
-  readonly all: readonly One[];
+interface TogetherProps<Item> {
+  readonly all: readonly Item[];
   readonly title: string;
-  readonly nameOf: (one: One) => string | null | undefined;
+  readonly nameOf: (proposal: Item) => string | null | undefined;
   /** Below a name, such as the member's record. */
-  readonly noteOf?: (one: One) => ComponentChildren;
+  readonly noteOf?: (proposal: Item) => ComponentChildren;
   /** All proposals from the same list. A long one is shown in parts. */
   readonly progress?: ProgressProps['of'] | null | undefined;
   /** Above the table, such as a link to what it is about. */
@@ -58,12 +58,18 @@ interface TogetherProps<One> {
 }
 
 /** Proposals that one person entered from one list. The viewer compares them with it, and approves the ticked ones. */
-export function ApproveTogether<One extends Listed>({ all, title, progress, children, ...props }: TogetherProps<One>) {
+export function ApproveTogether<Item extends Listed>({
+  all: proposals,
+  title,
+  progress,
+  children,
+  ...props
+}: TogetherProps<Item>) {
   const { t, format } = useVisit();
-  const nameOf = (one: One) => format.name(props.nameOf(one));
-  const { proposedBy, proposedAt, evidence } = all[0]!;
+  const formatName = (proposal: Item) => format.name(props.nameOf(proposal));
+  const { proposedBy, proposedAt, evidence } = orThrow(proposals[0], 'the first proposal of the list');
   const from = t('decision.from', { name: format.name(proposedBy), day: format.shortDay(proposedAt) });
-  const names = Object.fromEntries(all.map((one) => [one.id, nameOf(one)]));
+  const names = Object.fromEntries(proposals.map((proposal) => [proposal.id, formatName(proposal)]));
   return (
     <Card
       title={title}
@@ -81,18 +87,18 @@ export function ApproveTogether<One extends Listed>({ all, title, progress, chil
         </RejectForm>
       }
     >
-      {progress && progress.total > all.length && <Progress of={progress} shown={all.length} />}
+      {progress && progress.total > proposals.length && <Progress of={progress} shown={proposals.length} />}
       <Table
         name={title}
-        rows={all}
+        rows={proposals}
         pageSize={Infinity}
         isBare
         select={{ name: 'each.decisions.*.', value: ({ id }) => `proposalId=${id}&verdict=FOR`, isTicked: true }}
         form={{ mutation: 'decide', done: t('approval.approvedSelected') }}
         buttons={<button class="primary">{t('approval.approveSelected')}</button>}
         columns={{
-          name: { label: t('common.name'), value: nameOf, note: (one) => props.noteOf?.(one) },
-          changes: { label: t('common.details'), cell: (one) => <ChangesInBrief of={one} />, place: 'full' },
+          name: { label: t('common.name'), value: formatName, note: (proposal) => props.noteOf?.(proposal) },
+          changes: { label: t('common.details'), cell: (proposal) => <ChangesInBrief of={proposal} />, place: 'full' },
         }}
       />
     </Card>
@@ -115,15 +121,17 @@ function Progress({ of: { total, open }, shown }: ProgressProps) {
   );
 }
 
-/** The proposals that one person entered from one paper about one thing. */
-export const enteredTogether = <One extends Proposal>(all: readonly One[]) => [
-  ...groupBy(all, (one) => [one.kind, one.proposedBy?.name, one.evidence?.path, getAction(one)?.id].join()).values(),
-];
+/** Groups the proposals of one kind that one person entered from one paper about one joint action. */
+export function enteredTogether<Item extends Proposal>(proposals: readonly Item[]) {
+  const buildKey = (proposal: Item) =>
+    [proposal.kind, proposal.proposedBy?.name, proposal.evidence?.path, getAction(proposal)?.id].join();
+  return [...groupBy(proposals, buildKey).values()];
+}
 
-interface DecisionsProps<One> {
-  readonly all: readonly One[];
+interface DecisionsProps<Item> {
+  readonly all: readonly Item[];
   /** Beside a proposal, such as a link to its joint action. */
-  readonly asideOf?: (one: One) => ComponentChildren;
+  readonly asideOf?: (proposal: Item) => ComponentChildren;
 }
 
 /**
@@ -131,11 +139,10 @@ interface DecisionsProps<One> {
  * is a member's answer or a supplier's bid that was recorded from a signed paper. The viewer's own waiting entries
  * about the same joint action follow.
  */
-export function ProposalsToDecide<One extends Proposal>({ all, asideOf }: DecisionsProps<One>) {
+export function ProposalsToDecide<Item extends Proposal>({ all: proposals, asideOf }: DecisionsProps<Item>) {
   const { t } = useVisit();
-  const lists = enteredTogether(all.filter(({ kind, obstacle }) => kind === 'WORD' && !obstacle)).filter(
-    (list) => list.length > 1,
-  );
+  const fromPapers = proposals.filter(({ kind, obstacle }) => kind === 'WORD' && !obstacle);
+  const lists = enteredTogether(fromPapers).filter((list) => list.length > 1);
   const inLists = new Set(lists.flat());
   return (
     <>
@@ -143,13 +150,15 @@ export function ProposalsToDecide<One extends Proposal>({ all, asideOf }: Decisi
         <ApproveTogether
           all={list}
           title={t('approval.question.WORD')}
-          nameOf={(one) => (one.enterprise ?? one.supplier)?.name}
-          noteOf={(one) => givesCredit(one) && <RecordInBrief of={one.enterprise} />}
+          nameOf={(proposal) => (proposal.enterprise ?? proposal.supplier)?.name}
+          noteOf={(proposal) => givesCredit(proposal) && <RecordInBrief of={proposal.enterprise} />}
         >
-          {asideOf?.(list[0]!)}
+          {asideOf?.(orThrow(list[0], 'the first proposal of the list'))}
         </ApproveTogether>
       ))}
-      {all.map((one) => !inLists.has(one) && <ApprovalCard proposal={one} aside={asideOf?.(one)} />)}
+      {proposals.map(
+        (proposal) => !inLists.has(proposal) && <ApprovalCard proposal={proposal} aside={asideOf?.(proposal)} />,
+      )}
       <OwnEntriesHere />
     </>
   );

@@ -78,21 +78,27 @@ function ruleValueInWords({ t, format }: Visit, { rule, subject }: Figures, valu
   return subject === 'invoiceTolerance' ? format.percent(value) : format.number(value);
 }
 
+/** Rounds more than three days to whole days. */
+const roundHours = (hours: number): number => (hours > 72 ? 24 * Math.round(hours / 24) : hours);
+
+/** Each rule has one sentence, which uses only some of these values. */
 export function findingInWords(visit: Visit, finding: Figures): string {
   const { t, format } = visit;
   const { rule, variant, parts, subject, amount, limit, price, usualPrice, hours, supplier, enterprise } = finding;
-  const priceOf = (one: Finding['price'] | undefined) => (one ? `${format.price(one)} ${one.currency}` : '');
+  const formatPrice = (unitPrice: Finding['price'] | undefined) =>
+    unitPrice ? `${format.price(unitPrice)} ${unitPrice.currency}` : '';
+  const changedRuleLabel = rule === 'RULE_PUT_BACK' && t.optional(`change.field.${subject}`);
   const names = compact([supplier, enterprise, ...(finding.persons ?? [])]).map(format.name);
   const values = {
     variant: variant ?? '',
     title: parts[0]?.title ?? '',
-    subject: (rule === 'RULE_PUT_BACK' && t.optional(`change.field.${subject}`)) || (subject ?? ''),
+    subject: changedRuleLabel || (subject ?? ''),
     names: format.list(names),
     amount: amount ? format.money(amount) : '',
     limit: limit ? format.money(limit) : '',
     quantity: finding.quantity ? format.quantity(finding.quantity) : '',
-    price: priceOf(price),
-    usualPrice: priceOf(usualPrice),
+    price: formatPrice(price),
+    usualPrice: formatPrice(usualPrice),
     count: finding.count ?? 0,
     outOf: finding.outOf ?? 0,
     days: finding.days ?? 0,
@@ -100,8 +106,7 @@ export function findingInWords(visit: Visit, finding: Figures): string {
     after: ruleValueInWords(visit, finding, finding.valueAfter),
     entries: format.list((finding.sequences ?? []).map((sequence) => format.number(sequence))),
     hasPrices: price && usualPrice ? 'yes' : 'no',
-    // More than three days are rounded to whole days.
-    time: format.hours((hours ?? 0) > 72 ? 24 * Math.round(hours! / 24) : (hours ?? 0)),
+    time: format.hours(roundHours(hours ?? 0)),
     month: finding.firstAt ? format.month(finding.firstAt) : '',
   };
   const reason = finding.reason ? ` ${t('findings.reasonGiven', { reason: finding.reason })}` : '';

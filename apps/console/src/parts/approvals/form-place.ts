@@ -1,4 +1,4 @@
-// Where the form is with which a proposal was entered.
+// Finds the form with which a proposal was entered, so that its proposer can enter it again with corrections.
 import type { ResultOf } from 'gql.tada';
 import { draftId } from '../../components/draft';
 import type { MemberVisit } from '../../visit';
@@ -11,7 +11,7 @@ type Entry = ResultOf<typeof proposalTaskFields> & {
   readonly isCorrection: boolean;
 };
 
-/** The forms that are on a page of the joint action, by the path below it. */
+/** The path of each mutation's form below the page of its joint action. An empty path means that page itself. */
 const formsOfActions: Readonly<Record<string, readonly string[]>> = {
   awardDirectly: [],
   declareBaseline: [],
@@ -34,7 +34,7 @@ const formsOfActions: Readonly<Record<string, readonly string[]>> = {
   setTariff: ['settings'],
 };
 
-/** The forms that have one place in the association. Those of the books are also in a consortium, and are not listed. */
+/** The paths of the association's own forms. Bookkeeping forms are not listed, since each consortium has them too. */
 const formsOfAssociation: Readonly<Record<string, readonly string[]>> = {
   changeRules: ['people', 'settings'],
   createProgramKey: ['people', 'keys'],
@@ -50,9 +50,12 @@ const formsOfAssociation: Readonly<Record<string, readonly string[]>> = {
 export function linkToForm({ linkTo }: MemberVisit, entry: Entry): string | undefined {
   if (entry.isCorrection) return undefined;
   const mutation = entry.mutation ?? '';
-  const action = getDecisionPath(entry);
-  const below = formsOfActions[mutation];
-  const path = below && action.length > 1 ? [...action, ...below] : formsOfAssociation[mutation];
-  const link = path && linkTo(...path);
-  return link && `${link}${link.includes('?') ? '&' : '?'}again=${entry.id}#${draftId}`;
+  const actionPath = getDecisionPath(entry);
+  const pathBelowAction = formsOfActions[mutation];
+  const isInAction = pathBelowAction && actionPath.length > 1;
+  const path = isInAction ? [...actionPath, ...pathBelowAction] : formsOfAssociation[mutation];
+  if (!path) return undefined;
+  const link = linkTo(...path);
+  const separator = link.includes('?') ? '&' : '?';
+  return `${link}${separator}again=${entry.id}#${draftId}`;
 }

@@ -27,7 +27,7 @@ export type OwnEntry = ResultRow<typeof document, 'proposals'>;
 
 export const entriesPerPage = 20;
 
-/** The newest first, and one more than a page shows if there are more. */
+/** Loads the newest entries first. It asks for one more than a page shows, to find out whether there are older ones. */
 export async function loadOwnEntries(visit: MemberVisit, only: { readonly about?: string; readonly skip?: number }) {
   return (await visit.query(document, { ...only, first: entriesPerPage + 1 })).proposals ?? [];
 }
@@ -60,21 +60,27 @@ const draftDocument = graphql(
 type Entered = Extract<ResultOf<typeof draftDocument>['node'], { __typename: 'Proposal' }>;
 type EnteredValue = NonNullable<Entered['changes']>[number]['after'][number];
 
-const toFigure = ({ type, text, at, money, unitPrice, quantity, subject }: EnteredValue) =>
+const toFormValue = ({ type, text, at, money, unitPrice, quantity, subject }: EnteredValue) =>
   type === 'REFERENCE' ? subject?.id : (money ?? unitPrice ?? quantity ?? at ?? text);
 
 /** The lists whose rows people type freely. The rows of other forms are fixed, and may come in another order. */
 const freeLists = ['declareBaseline.schedule', 'recordOffer.tiers', 'proposeCampaignBudget.lines'];
 
-function listValues(mutation: string, changes: NonNullable<Entered['changes']>) {
-  return [...groupBy(changes, ({ field }) => field)].flatMap(([field, rows]) => {
-    if (freeLists.includes(`${mutation}.${field}`))
-      return rows.flatMap(({ after }, row) =>
-        after.map((value) => [`${field}.${row}.${value.field}`, toFigure(value)] as const),
-      );
-    const [value, ...more] = rows.flatMap(({ after }) => after);
-    return value?.field === field && more.length === 0 ? [[field, toFigure(value)] as const] : [];
-  });
+/** Returns the values of a proposal by the names of the form's fields, such as "amount" or "lines.0.name". */
+function collectFormValues(mutation: string, changes: NonNullable<Entered['changes']>) {
+  const formValues = new Map<string, ReturnType<typeof toFormValue>>();
+  for (const [field, rows] of groupBy(changes, (change) => change.field)) {
+    if (freeLists.includes(`${mutation}.${field}`)) {
+      for (const [index, row] of rows.entries()) {
+        for (const cell of row.after) formValues.set(`${field}.${index}.${cell.field}`, toFormValue(cell));
+      }
+      continue;
+    }
+    // Any other field is filled in only if it has a single value.
+    const [value, ...furtherValues] = rows.flatMap(({ after }) => after);
+    if (value?.field === field && furtherValues.length === 0) formValues.set(field, toFormValue(value));
+  }
+  return formValues;
 }
 
 /** Only the viewer's own entry fills a form, so that no link can put another person's values into it. */
@@ -82,7 +88,7 @@ async function loadDraft(visit: MemberVisit, id: string): Promise<Draft | undefi
   const { node } = await visit.query(draftDocument, { id });
   if (node?.__typename !== 'Proposal' || node.proposedBy?.id !== visit.who.me?.person?.id) return undefined;
   const { mutation, changes } = node;
-  return mutation && changes ? { mutation, values: new Map(listValues(mutation, changes)) } : undefined;
+  return mutation && changes ? { mutation, values: collectFormValues(mutation, changes) } : undefined;
 }
 
 /** The copies of a visit share `who`, so it is the key of the request. */
@@ -91,11 +97,11 @@ const entriesByRequest = new WeakMap<MemberVisit['who'], readonly OwnEntry[]>();
 /** The viewer's waiting entries about what the page shows. */
 export const ownEntriesHere = ({ who }: MemberVisit): readonly OwnEntry[] => entriesByRequest.get(who) ?? [];
 
-const hasProposals = /^(purchase|round|agreement|sale|campaign|asset|consortium|mark|dispute)_\w+$/;
+const idWithProposalsPattern = /^(purchase|round|agreement|sale|campaign|asset|consortium|mark|dispute)_\w+$/;
 
 /** Prepares a page: loads the entries about the thing with this id, and the draft that `?again=` names. */
 export async function withOwnEntries(visit: MemberVisit, id = ''): Promise<MemberVisit> {
-  if (hasProposals.test(id)) entriesByRequest.set(visit.who, await loadOwnEntries(visit, { about: id }));
+  if (idWithProposalsPattern.test(id)) entriesByRequest.set(visit.who, await loadOwnEntries(visit, { about: id }));
   const again = visit.address.searchParams.get('again') ?? '';
   return /^proposal_[\w-]+$/.test(again) ? { ...visit, draft: await loadDraft(visit, again) } : visit;
 }

@@ -9,8 +9,8 @@ import { linkToForm } from './form-place';
 import { entriesPerPage, ownEntriesHere, type OwnEntry } from './own-entries.query';
 import { getQuestion } from './proposal';
 
-/** Correct withdraws the entry too, since many forms are offered only while nothing waits. */
-function Mend({ entry }: { readonly entry: OwnEntry }) {
+/** The button "Correct" withdraws the entry too, since many forms are offered only while nothing waits. */
+function WithdrawOrCorrect({ entry }: { readonly entry: OwnEntry }) {
   const visit = useMemberVisit();
   const { t } = visit;
   const values = { 'decisions.0.proposalId': entry.id, 'decisions.0.verdict': 'WITHDRAW' };
@@ -46,13 +46,13 @@ export function OwnEntries({ entries, namesActions = false, older }: OwnEntriesP
   const { t, format, linkTo } = useMemberVisit();
   if (entries.length === 0) return null;
   const title = t('ownEntries.title');
-  const more = entries.length > entriesPerPage && (
+  const olderButton = entries.length > entriesPerPage && (
     <Row>
       <LinkButton href={older}>{t('ownEntries.older')}</LinkButton>
     </Row>
   );
   return (
-    <Card title={title} isFlush footer={more}>
+    <Card title={title} isFlush footer={olderButton}>
       <Table
         name={title}
         id="entries"
@@ -69,7 +69,7 @@ export function OwnEntries({ entries, namesActions = false, older }: OwnEntriesP
           changes: { label: t('common.details'), cell: (entry) => <Summary entry={entry} />, place: 'full' },
           mend: {
             label: t('ownEntries.mistake'),
-            cell: (entry) => entry.mayWithdraw && <Mend entry={entry} />,
+            cell: (entry) => entry.mayWithdraw && <WithdrawOrCorrect entry={entry} />,
             place: 'full',
           },
         }}
@@ -78,7 +78,7 @@ export function OwnEntries({ entries, namesActions = false, older }: OwnEntriesP
   );
 }
 
-/** A run of dues has a change for each member. */
+/** The summary is cut off, because a run of dues has a change for each member. */
 const mostChanges = 8;
 
 function Summary({ entry: { changes } }: { readonly entry: OwnEntry }) {
@@ -90,10 +90,10 @@ function Summary({ entry: { changes } }: { readonly entry: OwnEntry }) {
   );
 }
 
-/** A list of answers from a meeting would push the rest of the page out of sight. */
+/** More entries are folded. A list of answers from a meeting would push the rest of the page out of sight. */
 const mostUnfolded = 3;
 
-/** Those about the joint action, agreement or dispute of this page. */
+/** Shows the viewer's waiting entries about the joint action, agreement or dispute of this page. */
 export function OwnEntriesHere(): ComponentChildren {
   const visit = useMemberVisit();
   const entries = ownEntriesHere(visit);

@@ -1,4 +1,5 @@
-// What the pages ask about a proposal, and what it is about.
+// A proposal is an entry that waits for a second person's approval. This file has the fields that pages load for it,
+// and functions that tell what it is about.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { warningFields } from './warnings';
@@ -83,10 +84,10 @@ export function getAction(proposal: Proposal) {
   return purchase ?? round ?? sale ?? consortium ?? asset ?? campaign ?? mark ?? (isOwnPage ? subject : null);
 }
 
-type Asked = Pick<Proposal, 'kind'> & Parameters<typeof isSupplyTerms>[0] & { readonly asset: object | null };
+type QuestionFields = Pick<Proposal, 'kind'> & Parameters<typeof isSupplyTerms>[0] & { readonly asset: object | null };
 
 /** The key of the question in the texts. An asset's invoice is asked about as a cost, since it has no agreed price. */
-export function getQuestion(proposal: Asked) {
+export function getQuestion(proposal: QuestionFields) {
   if (proposal.kind === 'AWARD' && isSupplyTerms(proposal)) return 'SUPPLY_TERMS';
   return proposal.kind === 'INVOICE' && proposal.asset ? 'COST' : proposal.kind;
 }
@@ -96,8 +97,8 @@ export const givesCredit = ({ kind, purchase, round }: Pick<Proposal, 'kind' | '
   kind === 'BOOKING' || kind === 'PHONE_ORDER' || (kind === 'WORD' && Boolean(purchase ?? round));
 
 /** The proposals about this joint action or dispute. */
-export const proposalsAbout = (id: string, all: readonly Proposal[] | null): Proposal[] =>
-  (all ?? []).filter((one) => (getAction(one) ?? one.subject)?.id === id);
+export const proposalsAbout = (id: string, proposals: readonly Proposal[] | null): Proposal[] =>
+  (proposals ?? []).filter((proposal) => (getAction(proposal) ?? proposal.subject)?.id === id);
 
 export const getNewValue = (changes: readonly Change[], name: string): readonly Value[] =>
   changes.find(({ field }) => field === name)?.after ?? [];

@@ -28,7 +28,7 @@ interface RejectedPapersProps {
   readonly of: ResultOf<typeof rejectedPaperFields>;
 }
 
-/** What was recorded from signed papers and a second person rejected, with the reason, so that it is recorded again. */
+/** Lists the entries from signed papers that a second person rejected, with the reasons, so that they can be redone. */
 export function RejectedPapers({ of: { rejectedPapers } }: RejectedPapersProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;

@@ -4,21 +4,29 @@ import type { MemberVisit } from '../../visit';
 type Terms = readonly { readonly field: string; readonly value: string }[];
 
 /**
- * One term of a proposal in words. Its `value` is a text, a code or a date. The version of the terms is left out, since
- * its number says nothing to people. So are ids of bookings and members, and `declines`, since the sentence already says that the
- * member withdraws.
+ * Ids and the version of the terms say nothing to people. `declines` is left out because the sentence around the terms
+ * already says that the member withdraws.
  */
-function termInWords({ t, format }: MemberVisit, { field, value }: Terms[number], all: Terms): string {
-  if (['termsVersion', 'bookingId', 'fromEnterpriseId', 'declines'].includes(field)) return '';
+const hiddenFields = ['termsVersion', 'bookingId', 'fromEnterpriseId', 'declines'];
+
+/** Matches the beginning of a timestamp, such as "2026-01-06T". */
+const timestampPattern = /^\d{4}-\d\d-\d\dT/;
+
+const findValue = (terms: Terms, field: string) => terms.find((term) => term.field === field)?.value;
+
+/** Puts one term of a proposal into words. Its `value` is a text, a code or a date. */
+function termInWords({ t, format }: MemberVisit, { field, value }: Terms[number], terms: Terms): string {
+  if (hiddenFields.includes(field)) return '';
   if (field === 'scopes') return joinWithCommas(...value.split(', ').map((scope) => t(`code.${scope as 'BOOK'}`)));
   if (field === 'most') return t('approval.maximumPrice', { price: value });
-  const [start, end] = ['start', 'end'].map((name) => all.find((term) => term.field === name)?.value);
+  const start = findValue(terms, 'start');
+  const end = findValue(terms, 'end');
   // The hours of a booking are one term in words.
   if (start && end && field === 'end') return '';
   if (start && end && field === 'start') return `${format.day(start)}, ${format.span({ start, end })}`;
   if (field === 'maximumLandedUnitPrice') {
     // The unit follows the number, as in "20 kg".
-    const unit = all.find((term) => term.field === 'quantity')?.value.replace(/^\S+ (× )?/, '');
+    const unit = findValue(terms, 'quantity')?.replace(/^\S+ (× )?/, '');
     return t('approval.maximumPrice', { price: unit ? t('common.currencyPerUnit', { currency: value, unit }) : value });
   }
   if (field === 'corrects') return t('sale.replacesEarlier');
@@ -28,7 +36,7 @@ function termInWords({ t, format }: MemberVisit, { field, value }: Terms[number]
   const counted = t.optional(`meeting.counts.${field}`);
   if (counted) return `${value} ${counted}`;
   if (field === 'command' || field === 'outcome' || field === 'decision') return t.optional(`code.${value}`) ?? value;
-  return /^\d{4}-\d\d-\d\dT/.test(value) ? format.day(value) : value;
+  return timestampPattern.test(value) ? format.day(value) : value;
 }
 
 /**

@@ -6,7 +6,7 @@ interface Mandate {
 }
 
 /** The mandates of an enterprise that have not ended. The API also lists those that have. */
-export const currentMandates = <One extends Mandate>(
+export const currentMandates = <LoadedMandate extends Mandate>(
   { format }: MemberVisit,
-  { mandates }: { readonly mandates: readonly One[] },
-): One[] => mandates.filter(({ end, endedAt }) => !endedAt && (!end || end > format.now));
+  { mandates }: { readonly mandates: readonly LoadedMandate[] },
+): LoadedMandate[] => mandates.filter(({ end, endedAt }) => !endedAt && (!end || end > format.now));

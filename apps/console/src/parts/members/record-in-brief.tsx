@@ -50,16 +50,16 @@ export function RecordBadge({ overdueBills, isGood }: BadgeProps) {
 /**
  * A link to the member's record, with its reliability. Viewers who may not see it, such as other members, get nothing.
  */
-export function RecordInBrief({ of }: { readonly of: Member | null }) {
+export function RecordInBrief({ of: member }: { readonly of: Member | null }) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
-  const reliability = unlessWithheld(() => of?.reliability);
-  if (!of || !reliability) return null;
+  const reliability = unlessWithheld(() => member?.reliability);
+  if (!member || !reliability) return null;
   const { commitments, expected, goodRecord } = reliability;
-  const { overdue, writtenOff = 0 } = of.unpaidBills ?? {};
+  const { overdue, writtenOff = 0 } = member.unpaidBills ?? {};
   return (
     <p>
-      <a href={`${linkTo('members', of.id)}#record`}>{t('memberRecord.title', commitments)}</a>
+      <a href={`${linkTo('members', member.id)}#record`}>{t('memberRecord.title', commitments)}</a>
       {expected && ` · ${t('memberRecord.reliabilityIs', { figure: reliabilityInWords(visit, expected) })}`}
       {writtenOff > 0 && ` · ${t('memberRecord.writtenOff', { count: writtenOff })}`}{' '}
       <RecordBadge overdueBills={overdue} isGood={goodRecord} />

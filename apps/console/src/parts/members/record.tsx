@@ -90,10 +90,10 @@ interface RecordProps extends WithChildren {
  * A member's record as a card, with a table of the commitments that it did not keep. The children are the card's
  * footer.
  */
-export function RecordCard({ of, children }: RecordProps) {
+export function RecordCard({ of: record, children }: RecordProps) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const { kept, actions, entries, notKept, reliability, overdueBills } = of;
+  const { kept, actions, entries, notKept, reliability, overdueBills } = record;
   return (
     <>
       <Card
@@ -109,14 +109,14 @@ export function RecordCard({ of, children }: RecordProps) {
             reliability.expected && [t('memberRecord.reliability'), reliabilityInWords(visit, reliability.expected)],
           ]}
         />
-        <Explanation of={of} />
+        <Explanation of={record} />
       </Card>
-      {notKept.length > 0 && <NotKept of={of} />}
+      {notKept.length > 0 && <NotKept of={record} />}
     </>
   );
 }
 
-function Explanation({ of }: RecordProps) {
+function Explanation({ of: record }: RecordProps) {
   const visit = useMemberVisit();
   const { t } = visit;
   return (
@@ -126,8 +126,8 @@ function Explanation({ of }: RecordProps) {
         <small>
           {t('memberRecord.about')} {uses(visit, 'equipment') && t('memberRecord.aboutBookings')}
         </small>
-        <small>{t(of.reliability.expected ? 'memberRecord.formula' : 'memberRecord.tooFewMonths')}</small>
-        <Checks of={adviceFor(visit, of).map((text) => ({ text }))} />
+        <small>{t(record.reliability.expected ? 'memberRecord.formula' : 'memberRecord.tooFewMonths')}</small>
+        <Checks of={listAdvice(visit, record).map((text) => ({ text }))} />
       </Stack>
     </details>
   );
@@ -135,41 +135,41 @@ function Explanation({ of }: RecordProps) {
 
 type Unpaid = Readonly<Record<'unpaid' | 'writtenOff', Money | null | undefined>>;
 
-const stillOwed = ({ unpaid, writtenOff }: Unpaid): Money | undefined =>
+const calculateStillOwed = ({ unpaid, writtenOff }: Unpaid): Money | undefined =>
   unlessZero(unpaid && writtenOff ? subtract(unpaid, writtenOff) : (unpaid ?? undefined));
 
-const isWrittenOff = (entry: Unpaid): boolean => Boolean(entry.writtenOff) && !stillOwed(entry);
+const isWrittenOff = (entry: Unpaid): boolean => Boolean(entry.writtenOff) && !calculateStillOwed(entry);
 
 /** Advice on what would raise the member's reliability. */
-function adviceFor(visit: Visit, { outlook, reliability, kept, notKept }: MemberRecord): string[] {
+function listAdvice(visit: Visit, { outlook, reliability, kept, notKept }: MemberRecord): string[] {
   const { t, format } = visit;
-  const { overdueAmount: toPay, afterNextMonth, monthsToGoodRecord: count } = outlook;
+  const { overdueAmount: toPay, afterNextMonth, monthsToGoodRecord } = outlook;
   const writtenOff = sum(notKept.flatMap((entry) => entry.writtenOff ?? []));
   // Reliability is shown in whole percent, rounded down. A smaller rise is not mentioned.
   const rises =
     afterNextMonth &&
     reliability.expected &&
     Math.floor(Number(afterNextMonth) * 100) > Number(reliability.expected) * 100;
-  return [
-    toPay && t('memberRecord.advice.pay', { amount: format.money(toPay) }),
-    writtenOff && t('memberRecord.advice.writtenOff', { amount: format.money(writtenOff) }),
-    rises &&
-      t(toPay ? 'memberRecord.advice.thenNextMonth' : 'memberRecord.advice.nextMonth', {
-        figure: reliabilityInWords(visit, afterNextMonth),
-      }),
-    Boolean(count && kept.n) && t('memberRecord.advice.months', { count: count! }),
-  ].filter((text) => typeof text === 'string');
+  const advice: string[] = [];
+  if (toPay) advice.push(t('memberRecord.advice.pay', { amount: format.money(toPay) }));
+  if (writtenOff) advice.push(t('memberRecord.advice.writtenOff', { amount: format.money(writtenOff) }));
+  if (rises) {
+    const figure = reliabilityInWords(visit, afterNextMonth);
+    advice.push(t(toPay ? 'memberRecord.advice.thenNextMonth' : 'memberRecord.advice.nextMonth', { figure }));
+  }
+  if (monthsToGoodRecord && kept.n > 0) advice.push(t('memberRecord.advice.months', { count: monthsToGoodRecord }));
+  return advice;
 }
 
-/** Their value is the price of the booked time, which nobody owes. A fee is a bill of its own. */
-const dutiesOfTime = new Set(['BOOKING', 'RETURN', 'CONTRIBUTION']);
+/** The value of these commitments is the price of the booked time, which nobody owes. A fee is a bill of its own. */
+const timeCommitmentKinds = new Set(['BOOKING', 'RETURN', 'CONTRIBUTION']);
 
 function NotKept({ of: { notKept, keptInARow } }: RecordProps) {
   const { t, format, linkTo } = useMemberVisit();
   const describeWriteOff = (entry: Unpaid) =>
-    entry.writtenOff && stillOwed(entry) && `${t('benefits.writtenOff')} ${format.exact(entry.writtenOff)}`;
+    entry.writtenOff && calculateStillOwed(entry) && `${t('benefits.writtenOff')} ${format.exact(entry.writtenOff)}`;
   // The API counts up to the association's last event, which may be days ago.
-  const daysLateOf = ({ result, dueAt, daysLate }: (typeof notKept)[number]) =>
+  const countDaysLate = ({ result, dueAt, daysLate }: (typeof notKept)[number]) =>
     result === 'UNPAID' ? countDaysOverdue(format, dueAt) : (daysLate ?? 0);
   return (
     <Table
@@ -191,14 +191,15 @@ function NotKept({ of: { notKept, keptInARow } }: RecordProps) {
           cell: (entry) =>
             isWrittenOff(entry)
               ? t('benefits.writtenOff')
-              : t(`memberRecord.results.${entry.result}`, { days: daysLateOf(entry), kind: entry.kind }),
+              : t(`memberRecord.results.${entry.result}`, { days: countDaysLate(entry), kind: entry.kind }),
           tone: (entry) => (entry.result === 'LATE' || isWrittenOff(entry) ? undefined : 'bad'),
           note: ({ isDisputed }) => isDisputed && t('memberRecord.disputed'),
           place: 'key',
         },
         amount: {
           label: t('common.amount'),
-          value: (entry) => stillOwed(entry) ?? entry.writtenOff ?? (dutiesOfTime.has(entry.kind) ? null : entry.value),
+          value: (entry) =>
+            calculateStillOwed(entry) ?? entry.writtenOff ?? (timeCommitmentKinds.has(entry.kind) ? null : entry.value),
           note: describeWriteOff,
         },
       }}

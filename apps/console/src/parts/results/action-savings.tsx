@@ -30,16 +30,16 @@ interface Props {
 }
 
 /** What one joint action saved, and what the association bore of it. */
-export function savingFigures({ t }: Visit, { of, ...stat }: Props) {
-  if (!of) return [];
+export function savingFigures({ t }: Visit, { of: saving, ...stat }: Props) {
+  if (!saving) return [];
   return [
-    { ...stat, value: of.membersSaved, isSaved: true },
-    { label: t('results.estimated'), value: of.softSaved, note: t('results.estimatedHelp') },
-    { label: t('results.borne'), value: of.borneByAssociation },
+    { ...stat, value: saving.membersSaved, isSaved: true },
+    { label: t('results.estimated'), value: saving.softSaved, note: t('results.estimatedHelp') },
+    { label: t('results.borne'), value: saving.borneByAssociation },
   ].filter(({ value }) => !isZero(value));
 }
 
-/** The same for `Stats`. */
+/** Shows these figures as children of `Stats`. */
 export const ActionSavings = (props: Props) => (
   <>
     {savingFigures(useVisit(), props).map((figure) => (

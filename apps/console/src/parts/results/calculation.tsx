@@ -1,4 +1,4 @@
-// How a saving follows from the amounts alone and together.
+// Shows how a saving follows from what members would have paid or earned alone, and what they did together.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Facts } from '../../components';
@@ -70,6 +70,7 @@ export function Calculation({ of: row, label }: { readonly of: Saving; readonly 
   );
 }
 
+/** Mentions the estimated savings, for which there is no proven price to compare with. */
 export function Unproven({ of: { softSaved } }: { readonly of: Pick<Saving, 'softSaved'> }) {
   const { t, format } = useVisit();
   return isZero(softSaved) ? null : <small>{t('results.unproven', { amount: format.money(softSaved) })}</small>;

@@ -1,8 +1,9 @@
-// Savings, participation and trust, as the officers' home and the results open with them.
+// The three figures at the top of the officers' home page and of the results: savings, participation and trust.
+// A ratio is `k` out of `n`: the members who took part out of all members, or the kept commitments out of those due.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { BarChart, Facts, LineChart, Stat, Stats } from '../../components';
-import { useVisit } from '../../visit';
+import { useVisit, type Visit } from '../../visit';
 import { isZero, negate } from '../money/amounts';
 
 export const figureFields = graphql(`
@@ -66,15 +67,15 @@ export const Headline = (props: Props) => (
 
 const listMonths = ({ byMonth }: Props['of']) => byMonth.flatMap(({ endsAt }) => (endsAt ? { endsAt } : []));
 
-function Saved({ of, savedLabel, before, isUnfinished, href }: Props) {
+function Saved({ of: results, savedLabel, before, isUnfinished, href }: Props) {
   const { t, format } = useVisit();
-  const { saved, membersSaved, borneByAssociation } = of.total;
+  const { saved, membersSaved, borneByAssociation } = results.total;
   const label = `${t('results.saving')} (${saved.currency})`;
-  const values = of.byMonth.map((month) => Number(month.saved.amount));
+  const values = results.byMonth.map((month) => Number(month.saved.amount));
   const note = before && t('results.before', { figure: format.money(before.saved) });
   return (
     <Stat label={savedLabel} href={href} value={saved} note={note} isSaved>
-      {values.length > 1 && <BarChart {...{ label, values, isUnfinished }} months={listMonths(of)} isSmall />}
+      {values.length > 1 && <BarChart {...{ label, values, isUnfinished }} months={listMonths(results)} isSmall />}
       {isZero(borneByAssociation) ? (
         <small>{t('results.nothingBorne')}</small>
       ) : (
@@ -89,12 +90,15 @@ function Saved({ of, savedLabel, before, isUnfinished, href }: Props) {
   );
 }
 
-function Participants({ of, before, href }: Props) {
-  const { t } = useVisit();
-  const { k, n } = of.total.participants;
-  const values = of.byMonth.map(({ participants }) => participants.k);
-  const note =
-    before && t('results.before', { figure: before.participants.n ? t('results.share', before.participants) : '–' });
+const describeRatio = ({ t }: Visit, ratio: Props['of']['total']['kept']): string =>
+  ratio.n ? t('results.share', ratio) : '–';
+
+function Participants({ of: results, before, href }: Props) {
+  const visit = useVisit();
+  const { t } = visit;
+  const { k, n } = results.total.participants;
+  const values = results.byMonth.map(({ participants }) => participants.k);
+  const note = before && t('results.before', { figure: describeRatio(visit, before.participants) });
   return (
     <Stat
       label={t('home.participation')}
@@ -104,20 +108,21 @@ function Participants({ of, before, href }: Props) {
       note={note}
     >
       {values.length > 1 && (
-        <LineChart label={t('results.takenPart')} values={values} months={listMonths(of)} isSmall />
+        <LineChart label={t('results.takenPart')} values={values} months={listMonths(results)} isSmall />
       )}
       <small>{t('results.tookPartHelp')}</small>
     </Stat>
   );
 }
 
-function Kept({ of, before, href }: Props) {
-  const { t } = useVisit();
-  const { k, n } = of.total.kept;
+function Kept({ of: results, before, href }: Props) {
+  const visit = useVisit();
+  const { t } = visit;
+  const { k, n } = results.total.kept;
   const label = t('results.trust.kept');
-  const values = of.byMonth.map(({ kept }) => (kept.n ? kept.k / kept.n : null));
-  const texts = of.byMonth.map(({ kept }) => (kept.n ? t('results.share', kept) : '–'));
-  const note = before && t('results.before', { figure: before.kept.n ? t('results.share', before.kept) : '–' });
+  const values = results.byMonth.map(({ kept }) => (kept.n ? kept.k / kept.n : null));
+  const texts = results.byMonth.map(({ kept }) => describeRatio(visit, kept));
+  const note = before && t('results.before', { figure: describeRatio(visit, before.kept) });
   return (
     <Stat
       label={label}
@@ -127,7 +132,7 @@ function Kept({ of, before, href }: Props) {
       note={note}
     >
       {n > 0 && values.length > 1 && (
-        <LineChart {...{ label, values, texts }} months={listMonths(of)} isShare isSmall />
+        <LineChart {...{ label, values, texts }} months={listMonths(results)} isShare isSmall />
       )}
       <small>{t('results.trust.help')}</small>
     </Stat>

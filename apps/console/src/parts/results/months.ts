@@ -9,19 +9,25 @@ export interface Period {
 
 export const getStartOfDay = ({ format }: Visit, at: string) =>
   Temporal.Instant.from(at).toZonedDateTimeISO(format.timeZone).startOfDay();
-const moment = (at: Temporal.ZonedDateTime): string => new Date(at.epochMilliseconds).toISOString();
+const toTimestamp = (at: Temporal.ZonedDateTime): string => new Date(at.epochMilliseconds).toISOString();
 
 /** This month and the eleven before it, up to the end of today. */
 export function lastTwelveMonths(visit: Visit): Period {
   const today = getStartOfDay(visit, visit.format.now);
-  return { start: moment(today.with({ day: 1 }).subtract({ months: 11 })), end: moment(today.add({ days: 1 })) };
+  return {
+    start: toTimestamp(today.with({ day: 1 }).subtract({ months: 11 })),
+    end: toTimestamp(today.add({ days: 1 })),
+  };
 }
 
-/** As many days just before a period. If it begins with a month and lasts four weeks or more, as many whole months. */
+/**
+ * Returns the period of the same length just before this one. If a period begins on the first of a month and lasts four
+ * weeks or more, its length is rounded up to whole months. So 1 March to 15 April gives January and February.
+ */
 export function periodBefore(visit: Visit, { start, end }: Period): Period {
   const firstDay = getStartOfDay(visit, start);
-  const length = (unit: 'days' | 'months') =>
+  const measureLength = (unit: 'days' | 'months') =>
     firstDay.until(getStartOfDay(visit, end), { largestUnit: unit, smallestUnit: unit, roundingMode: 'ceil' });
-  const isByMonth = firstDay.day === 1 && length('days').days >= 28;
-  return { start: moment(firstDay.subtract(length(isByMonth ? 'months' : 'days'))), end: start };
+  const isByMonth = firstDay.day === 1 && measureLength('days').days >= 28;
+  return { start: toTimestamp(firstDay.subtract(measureLength(isByMonth ? 'months' : 'days'))), end: start };
 }
