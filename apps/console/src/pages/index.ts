@@ -57,6 +57,7 @@ import { roundSummary } from './order-round/summary';
 import { markSummary } from './quality-mark/summary';
 import { assetSummary } from './shared-asset/summary';
 
+/** The audit pages replay a joint action with the summary of its kind. The keys are the prefixes of their ids. */
 const audit = auditPages({
   purchase: purchaseSummary,
   round: roundSummary,
@@ -67,19 +68,25 @@ const audit = auditPages({
   mark: markSummary,
 });
 
-/** Pages by the first part of their path within an association. Some addresses lead into two folders. */
+/** The books of a consortium, at `/consortia/<id>/money`, are shown by the money pages. */
+const consortia: Page = (visit, ...path) => {
+  const [id, tab] = path;
+  if (tab === 'money' && id !== 'new') return books(visit, id);
+  return withEdit(consortium)(visit, ...path);
+};
+
+/** All pages within an association, by the first part of their path. */
 export const pages: Readonly<Record<string, Page>> = {
   home: (visit) => (isOnlyAuditor(visit) ? audit(visit) : home(visit)),
   actions, // saved links lead from here to the joint actions
   tasks,
-  edit: needsId(edit), // the title and the other texts of anything
+  edit: needsId(edit), // corrects the title and the other texts of anything
   rounds: withEdit(rounds),
   invoices,
   purchases: withEdit(purchase),
   sales: withEdit(sale),
   meetings: withEdit(meeting), // of consortia
-  consortia: (visit, ...path) =>
-    path[1] === 'money' && path[0] !== 'new' ? books(visit, path[0]) : withEdit(consortium)(visit, ...path),
+  consortia,
   campaigns: withEdit(campaign),
   clusters,
   marks: withEdit(marks),
@@ -87,7 +94,8 @@ export const pages: Readonly<Record<string, Page>> = {
   disputes: dispute,
   equipment: withEdit(equipment),
   why, // how a saving was calculated
-  people: route({ networks, suppliers: (visit) => suppliers(visit, 'suppliers') }, people), // saved links to suppliers and networks lead here
+  // Saved links to suppliers and networks begin with `people`.
+  people: route({ networks, suppliers: (visit) => suppliers(visit, 'suppliers') }, people),
   devices, // where the person is signed in
   print: route({
     receipt: needsId(receipt),
@@ -95,6 +103,7 @@ export const pages: Readonly<Record<string, Page>> = {
     statements: needsId(statements),
     minutes: needsId(minutes),
   }),
+  // With an id, this is a member's record for lenders. Without one, it is the association's record.
   records: (visit, id, part) => (id ? lenderRecord(visit, id, part) : associationPage(visit)),
   results,
   benefits, // whether membership was worth it

@@ -30,12 +30,13 @@ const document = graphql(`
 
 type Permit = ResultRow<typeof document, 'auditPermits'>;
 
+/** The list of permits at `/audit/auditors`, and the form that invites an auditor at `/audit/auditors/new`. */
 export const auditors: AuditPage = async (visit, part) => {
   const { t, linkTo } = visit;
   if (!keepsBooks(visit)) return undefined;
   if (part !== undefined) return part === 'new' && isCoordinator(visit) ? invite(visit) : undefined;
   const { auditPermits: permits } = await visit.query(document);
-  const { logEntries: looks } = await visit.query(entriesDocument, { first: 20, topics: ['LOOKS'] });
+  const { logEntries: auditorLooks } = await visit.query(entriesDocument, { first: 20, topics: ['LOOKS'] });
   const actions = isCoordinator(visit) && (
     <LinkButton href={linkTo('audit', 'auditors', 'new')} look="primary" icon="add">
       {t('audit.invite.title')}
@@ -46,38 +47,39 @@ export const auditors: AuditPage = async (visit, part) => {
     { tab: 'auditors', actions },
     <>
       <Permits permits={permits ?? []} />
-      {looks?.nodes[0] && (
+      {auditorLooks?.nodes[0] && (
         <Card
           title={t('audit.auditors.looks')}
           action={<a href={linkWith(visit, ['history'], { kind: 'LOOKS' })}>{t('audit.allEntries')}</a>}
           isFlush
         >
-          <EntryList of={looks.nodes} />
+          <EntryList of={auditorLooks.nodes} />
         </Card>
       )}
     </>,
   );
 };
 
-const scopeInWords = ({ t, format }: Visit, { start, end, actions }: Permit): string =>
-  joinWithDots(
+/** Names the joint actions and the period that a permit covers. A permit without such limits covers everything. */
+function describeScope({ t, format }: Visit, { start, end, actions }: Permit): string {
+  const limits = joinWithDots(
     format.list(actions.map(({ title }) => title)),
     start && t('audit.auditors.from', { day: format.day(start) }),
     end && t('audit.auditors.to', { day: format.lastDay(end) }),
-  ) || t('audit.auditors.everything');
+  );
+  return limits || t('audit.auditors.everything');
+}
+
+function renderStatus({ t, format }: Visit, { awaitsConfirmation, expiresAt }: Permit) {
+  if (expiresAt <= format.now) return <Badge>{t('audit.auditors.expired')}</Badge>;
+  if (awaitsConfirmation) return <Badge tone="wait">{t('common.awaitingApproval')}</Badge>;
+  return <Badge tone="good">{t('audit.auditors.active')}</Badge>;
+}
 
 function Permits({ permits }: { readonly permits: readonly Permit[] }) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
-  const status = ({ awaitsConfirmation, expiresAt }: Permit) =>
-    expiresAt <= format.now ? (
-      <Badge>{t('audit.auditors.expired')}</Badge>
-    ) : (
-      <Badge tone={awaitsConfirmation ? 'wait' : 'good'}>
-        {t(awaitsConfirmation ? 'common.awaitingApproval' : 'audit.auditors.active')}
-      </Badge>
-    );
-  const revoke = ({ person, awaitsConfirmation, expiresAt }: Permit) =>
+  const revokeButton = ({ person, awaitsConfirmation, expiresAt }: Permit) =>
     person &&
     expiresAt > format.now && (
       <Form
@@ -104,10 +106,10 @@ function Permits({ permits }: { readonly permits: readonly Permit[] }) {
           value: ({ person }) => describeActor(visit, person),
           note: ({ purpose }) => purpose,
         },
-        status: { label: t('common.status'), cell: status, place: 'key' },
-        scope: { label: t('audit.auditors.scope'), value: (permit) => scopeInWords(visit, permit), place: 'full' },
+        status: { label: t('common.status'), cell: (permit) => renderStatus(visit, permit), place: 'key' },
+        scope: { label: t('audit.auditors.scope'), value: (permit) => describeScope(visit, permit), place: 'full' },
         until: { label: t('audit.invite.until'), value: ({ expiresAt }) => format.lastDay(expiresAt), place: 'brief' },
-        revoke: isCoordinator(visit) && { label: t('audit.auditors.revoke'), cell: revoke, place: 'end' },
+        revoke: isCoordinator(visit) && { label: t('audit.auditors.revoke'), cell: revokeButton, place: 'end' },
       }}
     />
   );

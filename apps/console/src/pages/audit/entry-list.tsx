@@ -2,7 +2,7 @@ import { useMemberVisit } from '../../visit';
 import { joinWithDots } from '../../texts/join';
 import { describeDecisions, describeWithLink, formatMoment, Papers, type Entry } from './entry-parts';
 
-/** Events with their amounts, people and papers, for a `Card` that `isFlush`. */
+/** Lists events of the log with their amounts, people and papers. It belongs in a `Card` with `isFlush`. */
 export function EntryList({ of: entries }: { readonly of: readonly Entry[] }) {
   const visit = useMemberVisit();
   return (

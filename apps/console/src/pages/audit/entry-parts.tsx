@@ -1,4 +1,5 @@
-// The parts of an event that every page of an audit shows alike: its sentence, its people and its papers.
+// An entry is one event of the log. This file has the parts of an entry that all audit pages show alike: the sentence
+// that describes it, the people who decided it, and its papers.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { PaperLink, Row } from '../../components';
@@ -59,37 +60,40 @@ export type Entry = ResultOf<typeof entryFields>;
 export const linkToEntry = ({ linkTo }: MemberVisit, sequence: number): string =>
   linkTo('audit', 'entries', `${sequence}`);
 
+/** One step in the approval of an entry: somebody proposed, checked, approved or rejected it. */
 type Decision = Omit<Entry['decisions'][number], 'recordedAt'>;
 
-type Described = Pick<Entry, 'type' | 'values' | 'sequence'> & { readonly decisions: readonly Decision[] };
+type DescribableEntry = Pick<Entry, 'type' | 'values' | 'sequence'> & { readonly decisions: readonly Decision[] };
 
 /** Whether the proposer ended the proposal with this step, before anybody had approved it. */
 function isWithdrawal({ step, person }: Decision, decisions: readonly Decision[]): boolean {
   const proposer = decisions.findLast((earlier) => earlier.step === 'PROPOSED')?.person;
-  const isOwn = step === 'REJECTED' && person?.id !== undefined && person.id === proposer?.id;
-  return isOwn && decisions.every((other) => other.step !== 'APPROVED');
+  const isRejectedByProposer = step === 'REJECTED' && person?.id !== undefined && person.id === proposer?.id;
+  return isRejectedByProposer && decisions.every((decision) => decision.step !== 'APPROVED');
 }
 
-/** "Approved by Peter". */
+/** Describes one decision, such as "Approved by Peter". */
 export const describeStep = (visit: Visit, decision: Decision, decisions: readonly Decision[]): string =>
   visit.t(isWithdrawal(decision, decisions) ? 'audit.entry.withdrawnBy' : `audit.entry.steps.${decision.step}`, {
     name: describeActor(visit, decision.person),
   });
 
-/** The sentence of the event in the reader's language. Codes and numbers stay as they are, for the sentence to word. */
-export function describeEntry(visit: Visit, { type, values, sequence, decisions }: Described): string {
-  const own = /(Rejected|TurnedDown)$/.test(type) && decisions.find((decision) => decision.sequence === sequence);
-  if (own && isWithdrawal(own, decisions))
-    return visit.t('audit.entry.withdrawal', { name: describeActor(visit, own.person) });
-  return visit.t.event(type, (name) =>
+/** Describes the event in one sentence in the reader's language. */
+export function describeEntry(visit: Visit, { type, values, sequence, decisions }: DescribableEntry): string {
+  const isRejection = type.endsWith('Rejected') || type.endsWith('TurnedDown');
+  const rejection = isRejection && decisions.find((decision) => decision.sequence === sequence);
+  if (rejection && isWithdrawal(rejection, decisions))
+    return visit.t('audit.entry.withdrawal', { name: describeActor(visit, rejection.person) });
+  // Codes and numbers are passed on as they are, because the sentence puts them into words itself.
+  const fillPlaceholder = (name: string) =>
     values
       .filter(({ field }) => field === name)
-      .map((one) => visit.format.name(one.text ?? valueInWords(visit, one)))
-      .join(', '),
-  );
+      .map((value) => visit.format.name(value.text ?? valueInWords(visit, value)))
+      .join(', ');
+  return visit.t.event(type, fillPlaceholder);
 }
 
-/** That sentence as a link to the event's page. */
+/** Shows the event's sentence as a link to the event's page. */
 export const describeWithLink = (visit: MemberVisit, entry: Entry) => (
   <a href={linkToEntry(visit, entry.sequence)}>{describeEntry(visit, entry)}</a>
 );
@@ -97,14 +101,15 @@ export const describeWithLink = (visit: MemberVisit, entry: Entry) => (
 export const describeActor = ({ t, format }: Visit, person: { readonly name: string | null } | null): string =>
   person ? format.name(person) : t('audit.entry.automatic');
 
+/** Writes the day and the time with non-breaking spaces, so that they stay on one line. */
 export const formatMoment = ({ format }: Visit, at: string): string =>
   format.shortDayAndTime(at).replaceAll(' ', '\u00A0');
 
-/** The day that the event names, if it was recorded on another. */
+/** Returns the day on which the event happened, unless it was recorded on that same day. */
 export const describeOtherDay = ({ format }: Visit, { happenedAt, recordedAt }: Entry): string | undefined =>
   format.field(happenedAt) === format.field(recordedAt) ? undefined : format.dayAndYear(happenedAt);
 
-/** "Entered by Grace · Approved by Peter". */
+/** Names the people behind an entry, such as "Entered by Grace · Approved by Peter". */
 export function describeDecisions(visit: Visit, { decisions, recordedBy }: Entry): string {
   const { t } = visit;
   if (decisions.length === 0)
@@ -114,7 +119,7 @@ export function describeDecisions(visit: Visit, { decisions, recordedBy }: Entry
   return joinWithDots(...steps, isUndecided && t('audit.entry.undecided'));
 }
 
-/** A paper that this server can't show is named by its address, so that the auditor can ask for it. */
+/** Links to an entry's papers. A paper that this server can't show is named by its address. */
 export function Papers({ of: { papers } }: { readonly of: Entry }) {
   const { t } = useVisit();
   if (papers.length === 0) return null;
@@ -124,14 +129,14 @@ export function Papers({ of: { papers } }: { readonly of: Entry }) {
         path ? (
           <PaperLink href={path}>{t('audit.entry.paper', { hash: sha256.slice(0, 6) })}</PaperLink>
         ) : (
-          <small>{reasonForNoPaper(t, uri)}</small>
+          <small>{explainMissingPaper(t, uri)}</small>
         ),
       )}
     </Row>
   );
 }
 
-function reasonForNoPaper(t: Visit['t'], uri: string | null): string {
+function explainMissingPaper(t: Visit['t'], uri: string | null): string {
   if (uri === null) return t('audit.entry.paperErased');
   // An address that ends in a hash is that of a stored paper, which the viewer may not open.
   return /:[0-9a-f]{64}$/.test(uri) ? t('audit.entry.paperWithheld') : t('audit.entry.paperElsewhere', { uri });

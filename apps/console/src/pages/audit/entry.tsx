@@ -30,21 +30,22 @@ const document = graphql(
   [entryFields, recordedFields],
 );
 
-/** One event with all that it says: its people, its dates, its papers and its fields. */
+/** Matches a whole number from 1 to 999,999,999. */
+const sequencePattern = /^[1-9]\d{0,8}$/;
+
+/** The page of one event, with its people, its dates, its papers and its fields. */
 export const entryPage: AuditPage = async (visit, number = '') => {
-  const { t, access } = visit;
-  if (!/^[1-9]\d{0,8}$/.test(number)) return undefined;
+  const { t } = visit;
+  if (!sequencePattern.test(number)) return undefined;
   const { logEntry: entry } = await visit.query(document, { sequence: Number(number) });
-  // The review and approvals name entries that were recorded outside the period of a permit.
-  const outside = <Notice>{t('audit.entry.outside', { number })}</Notice>;
-  if (!entry) return access.isFull ? undefined : { ...inAuditFrame(visit, { tab: 'history' }, outside), status: 404 };
+  if (!entry) return visit.access.isFull ? undefined : outsidePermitPage(visit, number);
   const { sequence, details, detailCount, causedBy } = entry;
   const title = t('audit.entry.number', { sequence });
   return inAuditFrame(
     visit,
     { tab: 'history', title },
     <>
-      <Card title={describeEntry(visit, entry)} note={title} footer={listLinks(visit, entry)}>
+      <Card title={describeEntry(visit, entry)} note={title} footer={renderLinks(visit, entry)}>
         <Facts
           of={[
             [t('audit.history.action'), entry.within?.name],
@@ -60,7 +61,7 @@ export const entryPage: AuditPage = async (visit, number = '') => {
         />
         <Papers of={entry} />
         {entry.papers.map(({ sha256 }) => (
-          <small>{t('audit.entry.hash', { hash: sha256.replace(/.{16}(?!$)/g, '$& ') })}</small>
+          <small>{t('audit.entry.hash', { hash: splitHash(sha256) })}</small>
         ))}
       </Card>
       <Fields title={t('common.details')} of={details} />
@@ -71,6 +72,15 @@ export const entryPage: AuditPage = async (visit, number = '') => {
   );
 };
 
+/** The review and approvals can link to entries that were recorded outside the period of the viewer's permit. */
+function outsidePermitPage(visit: AuditVisit, number: string) {
+  const notice = <Notice>{visit.t('audit.entry.outside', { number })}</Notice>;
+  return { ...inAuditFrame(visit, { tab: 'history' }, notice), status: 404 };
+}
+
+/** Puts a space between blocks of 16 characters. */
+const splitHash = (hash: string): string => hash.replace(/.{16}(?!$)/g, '$& ');
+
 const listDecisions = (visit: AuditVisit, { decisions }: Entry) =>
   decisions.map((decision) => {
     const { sequence, recordedAt } = decision;
@@ -78,18 +88,20 @@ const listDecisions = (visit: AuditVisit, { decisions }: Entry) =>
     return [label, <a href={linkToEntry(visit, sequence)}>{formatMoment(visit, recordedAt)}</a>] as const;
   });
 
-function listLinks(visit: AuditVisit, { within, sequence, type, topic }: Entry) {
+/** Links to the replay at this entry, and to the history of similar entries. */
+function renderLinks(visit: AuditVisit, { within, sequence, type, topic }: Entry) {
   const { t } = visit;
-  const action = ['PLAN', 'PEOPLE', 'RULES'].includes(topic) ? undefined : within?.id;
-  const replayed = topic === 'MONEY' && visit.access.isFull ? 'books' : action;
+  // Entries of these topics belong to no joint action.
+  const actionId = ['PLAN', 'PEOPLE', 'RULES'].includes(topic) ? undefined : within?.id;
+  const replaySubject = topic === 'MONEY' && visit.access.isFull ? 'books' : actionId;
   return (
     <Row>
-      {replayed && (
-        <LinkButton href={linkWith(visit, ['replay'], { of: replayed, entry: `${sequence}` })}>
+      {replaySubject && (
+        <LinkButton href={linkWith(visit, ['replay'], { of: replaySubject, entry: `${sequence}` })}>
           {t('audit.entry.replay')}
         </LinkButton>
       )}
-      <LinkButton href={linkWith(visit, ['history'], { about: action, type })} look="quiet">
+      <LinkButton href={linkWith(visit, ['history'], { about: actionId, type })} look="quiet">
         {t('audit.entry.similar')}
       </LinkButton>
     </Row>

@@ -1,5 +1,7 @@
-// Downloads of the log, a checkpoint, the log's key and the page that checks them.
+// The page from which auditors download the log, a checkpoint, the log's key, and a verifier that works offline.
+// A checkpoint is a signed note with the size and the hash of the log at one moment.
 import { logExportPath } from '@jointly/console-contract';
+import { orThrow } from '@jointly/kernel';
 import type { ResultOf } from 'gql.tada';
 import type { ComponentChildren, JSX } from 'preact';
 import { graphql } from '../../api/graphql';
@@ -42,32 +44,17 @@ const SaveLink = ({ children, ...attributes }: JSX.IntrinsicElements['a']) => (
 );
 
 /** The text is in the link, so that a checkpoint saved after the export is not newer than the export. */
-const linkWithText = (text: string): string => `data:text/plain;charset=utf-8,${encodeURIComponent(text)}`;
+const toDataUrl = (text: string): string => `data:text/plain;charset=utf-8,${encodeURIComponent(text)}`;
 
 export const logExport: AuditPage = async (visit) => {
-  const { t, address, format } = visit;
+  const { t } = visit;
   const { checkpoint, logCheck } = await visit.query(document);
-  const { size, note, onPaper, key } = checkpoint!;
-  const association = address.pathname.split('/')[1]!;
   return inAuditFrame(
     visit,
     { tab: 'export' },
     <Columns hasAside>
       <Stack>
-        <Card title={t('logExport.keep')}>
-          <p>{t('logExport.keepHelp', { size })}</p>
-          <Row>
-            <SaveLink download={`${association}-checkpoint-${format.field(format.now)}.txt`} href={linkWithText(note)}>
-              {t('logExport.saveCheckpoint')}
-            </SaveLink>
-            <SaveLink download={`${association}-key.txt`} href={linkWithText(`${key}\n`)}>
-              {t('logExport.saveKey')}
-            </SaveLink>
-          </Row>
-          <small>
-            {t('logExport.onPaper')} <code>{onPaper}</code>
-          </small>
-        </Card>
+        <SaveCheckpoint checkpoint={orThrow(checkpoint, 'the checkpoint')} />
         {keepsBooks(visit) ? <Notice>{t('logExport.onlyAuditors')}</Notice> : <DownloadLog {...visit.access} />}
         <Card title={t('logExport.check')}>
           <p>{t('logExport.checkHelp')}</p>
@@ -79,14 +66,36 @@ export const logExport: AuditPage = async (visit) => {
       </Stack>
       <Stack>
         <Card title={t('logCheck.title')}>
-          <ServerCheck {...logCheck!} />
+          <ServerCheck {...orThrow(logCheck, 'the check of the log')} />
         </Card>
       </Stack>
     </Columns>,
   );
 };
 
-/** Without its script, the browser itself downloads the file and shows how much has arrived. */
+function SaveCheckpoint({ checkpoint }: { readonly checkpoint: NonNullable<ResultOf<typeof document>['checkpoint']> }) {
+  const { t, address, format } = useMemberVisit();
+  const { size, note, onPaper, key } = checkpoint;
+  const association = orThrow(address.pathname.split('/')[1], 'the association in the address');
+  return (
+    <Card title={t('logExport.keep')}>
+      <p>{t('logExport.keepHelp', { size })}</p>
+      <Row>
+        <SaveLink download={`${association}-checkpoint-${format.field(format.now)}.txt`} href={toDataUrl(note)}>
+          {t('logExport.saveCheckpoint')}
+        </SaveLink>
+        <SaveLink download={`${association}-key.txt`} href={toDataUrl(`${key}\n`)}>
+          {t('logExport.saveKey')}
+        </SaveLink>
+      </Row>
+      <small>
+        {t('logExport.onPaper')} <code>{onPaper}</code>
+      </small>
+    </Card>
+  );
+}
+
+/** A script shows the progress of the download. If it doesn't run, the browser downloads the file as usual. */
 function DownloadLog({ isFull, start, actionCount }: Access) {
   const { t, linkAs } = useMemberVisit();
   return (
@@ -110,33 +119,28 @@ function DownloadLog({ isFull, start, actionCount }: Access) {
 /** What the server found when it checked its own log. */
 export function ServerCheck({ size, checked, faultAt, startedAt }: ResultOf<typeof logCheckFields>) {
   const { t, format, address, linkTo } = useMemberVisit();
-  const goOn = (
+  const continueLink = (
     <a class="no-print" href={address.pathname}>
       {t('logCheck.goOn')}
     </a>
   );
-  const offline = t.rich<ComponentChildren>('logCheck.onServer', {
+  const offlineAdvice = t.rich<ComponentChildren>('logCheck.onServer', {
     a: (text) => <a href={linkTo('audit', 'export')}>{text}</a>,
   });
+  if (faultAt !== null)
+    return <Checks of={[{ tone: 'bad', text: t('logCheck.fault', { faultAt }) }, { text: offlineAdvice }]} />;
+  const intactText = t('logCheck.intact', { checked, day: format.day(startedAt), time: format.time(startedAt) });
+  const uncheckedText = checked < size && (
+    <>
+      {t('logCheck.left', { left: size - checked })} {continueLink}
+    </>
+  );
   return (
     <Checks
       of={[
-        faultAt === null
-          ? {
-              tone: 'good',
-              text: t('logCheck.intact', { checked, day: format.day(startedAt), time: format.time(startedAt) }),
-            }
-          : { tone: 'bad', text: t('logCheck.fault', { faultAt }) },
-        faultAt === null &&
-          checked < size && {
-            tone: 'wait',
-            text: (
-              <>
-                {t('logCheck.left', { left: size - checked })} {goOn}
-              </>
-            ),
-          },
-        { text: offline },
+        { tone: 'good', text: intactText },
+        uncheckedText && { tone: 'wait', text: uncheckedText },
+        { text: offlineAdvice },
       ]}
     />
   );

@@ -1,12 +1,19 @@
-// The fields of an event or of a past state, and what one event changed in them.
+// Shows the fields of an event or of a past state, and what one event changed in them.
+// The API sends a list as several fields of the same name, one for each row. Their values are the cells of that row.
 import type { ResultOf } from 'gql.tada';
 import type { ComponentChildren } from 'preact';
-import { groupBy } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
 import { Card, Facts, Table, type Column } from '../../components';
 import { useVisit, type Visit } from '../../visit';
 import { groupName } from '../../parts/money/group-name';
-import { getLabel, valueFields, valuesInWords, type Value } from '../../parts/approvals/change-words';
+import {
+  getLabel,
+  groupByField,
+  valueFields,
+  valuesInWords,
+  type FieldGroup,
+  type Value,
+} from '../../parts/approvals/change-words';
 import { uniqBy } from 'es-toolkit';
 
 export const recordedFields = graphql(
@@ -27,71 +34,69 @@ export const recordedFields = graphql(
 
 type Field = ResultOf<typeof recordedFields>;
 
-/** Approvals have labels for most fields. Those of states and books are added here. */
-const getHeading = (visit: Visit, one: Pick<Field, 'field' | 'label'>): string =>
-  visit.t.optional(`audit.field.${one.field.replaceAll('.', '_')}`) ?? getLabel(visit, one);
+/** Most fields have the label that approvals use. The fields of states and books have texts of their own. */
+const getHeading = (visit: Visit, labelled: Pick<Field, 'field' | 'label'>): string =>
+  visit.t.optional(`audit.field.${labelled.field.replaceAll('.', '_')}`) ?? getLabel(visit, labelled);
 
-const cellInWords = (visit: Visit, field: string, values: readonly Value[]): string =>
-  valuesInWords(
-    visit,
-    field,
-    values.map((value) => ({ ...value, label: getHeading(visit, value) })),
-  ) || '–';
-
-/** Accounts have the names that they have in the journal. */
-function withAccountNames({ t }: Visit, one: Field): Field {
-  if (one.field !== 'accounts') return one;
-  const named = (value: Field['after'][number]): typeof value =>
-    value.text && value.type !== 'REFERENCE' ? { ...value, type: 'TEXT', text: groupName(t, value.text) } : value;
-  return { ...one, before: one.before.map(named), after: one.after.map(named) };
+function describeCell(visit: Visit, fieldName: string, values: readonly Value[]): string {
+  const labelledValues = values.map((value) => ({ ...value, label: getHeading(visit, value) }));
+  return valuesInWords(visit, fieldName, labelledValues) || '–';
 }
 
-const isList = (rows: readonly Field[]): boolean =>
-  rows.length > 1 || rows[0]!.after.some(({ field }) => field !== rows[0]!.field);
+/** Gives accounts the names that they have in the journal. Other fields stay as they are. */
+function withAccountNames({ t }: Visit, field: Field): Field {
+  if (field.field !== 'accounts') return field;
+  const nameAccount = (value: Field['after'][number]): typeof value =>
+    value.text && value.type !== 'REFERENCE' ? { ...value, type: 'TEXT', text: groupName(t, value.text) } : value;
+  return { ...field, before: field.before.map(nameAccount), after: field.after.map(nameAccount) };
+}
+
+/** A list with only one row is recognised by its cells, whose names differ from the name of the list. */
+function isList(group: FieldGroup<Field>): boolean {
+  const [firstRow] = group;
+  return group.length > 1 || firstRow.after.some((cell) => cell.field !== firstRow.field);
+}
 
 interface FieldsProps {
   readonly title: string;
   readonly of: readonly Field[];
-  /** The lists of which only some rows are given. */
+  /** The lists that were shortened, each with its full number of rows. */
   readonly cut?: readonly { readonly field: string; readonly count: number }[];
   /** What stands between the single values and the lists. */
   readonly children?: ComponentChildren;
 }
 
-/** What was agreed at the beginning is long and rarely changes, so it comes last. */
+/** Whether the field is among the terms, the rules or the law. These are long and rarely change, so they come last. */
 const isTerm = ({ field }: Field): boolean => /^(terms|rules|law)\./.test(field);
 
-/** Single values in a card, and a table for each list. */
-export function Fields({ title, of, cut = [], children }: FieldsProps) {
+/** Turns "Terms payment days" into "Payment days". */
+const dropFirstWord = (label: string): string =>
+  label.replace(/^\w+ (.)/, (_, nextLetter: string) => nextLetter.toUpperCase());
+
+/** Shows single values in a card, and each list in a table. */
+export function Fields({ title, of: fields, cut = [], children }: FieldsProps) {
   const visit = useVisit();
-  const fields = [
-    ...groupBy(
-      of.map((one) => withAccountNames(visit, one)),
-      ({ field }) => field,
-    ).values(),
-  ];
-  const single = fields.flatMap((rows) => (isList(rows) ? [] : rows));
-  const terms = single
-    .filter(isTerm)
-    .map((one) => ({ ...one, label: one.label.replace(/^\w+ (.)/, (_, first: string) => first.toUpperCase()) }));
+  const groups = groupByField(fields.map((field) => withAccountNames(visit, field)));
+  const singleValues = groups.filter((group) => !isList(group)).flat();
+  const terms = singleValues.filter(isTerm).map((term) => ({ ...term, label: dropFirstWord(term.label) }));
   return (
     <>
-      <Values title={title} of={single.filter((one) => !isTerm(one))} />
+      <Values title={title} of={singleValues.filter((field) => !isTerm(field))} />
       {children}
-      {fields.filter(isList).map((rows) => (
-        <Rows rows={rows} total={cut.find(({ field }) => field === rows[0]!.field)?.count} />
+      {groups.filter(isList).map((rows) => (
+        <ListTable rows={rows} total={cut.find(({ field }) => field === rows[0].field)?.count} />
       ))}
       <Values title={visit.t('audit.field.terms')} of={terms} />
     </>
   );
 }
 
-function Values({ title, of }: FieldsProps) {
+function Values({ title, of: fields }: FieldsProps) {
   const visit = useVisit();
-  if (of.length === 0) return null;
+  if (fields.length === 0) return null;
   return (
     <Card title={title}>
-      <Facts of={of.map((one) => [getHeading(visit, one), valuesInWords(visit, one.field, one.after)])} />
+      <Facts of={fields.map((field) => [getHeading(visit, field), valuesInWords(visit, field.field, field.after)])} />
     </Card>
   );
 }
@@ -99,32 +104,46 @@ function Values({ title, of }: FieldsProps) {
 /** With more columns, a table would not fit on a laptop. The other values share the last one. */
 const mostColumns = 6;
 
-function Rows({ rows, total }: { readonly rows: readonly Field[]; readonly total: number | undefined }) {
+/** A column for the cells of one name. An amount is returned as money, so that the table formats it. */
+const buildColumn = (visit: Visit, sample: Value): Column<Field> => ({
+  label: getHeading(visit, sample),
+  value: ({ after }) => {
+    const cells = after.filter(({ field }) => field === sample.field);
+    const onlyAmount = cells.length === 1 ? cells[0]?.money : null;
+    return onlyAmount ?? describeCell(visit, sample.field, cells);
+  },
+});
+
+/** The last column, for all cells that have no column of their own. */
+const buildSharedColumn = (visit: Visit, samples: readonly Value[]): Column<Field> => ({
+  label: visit.t('common.details'),
+  value: ({ after }) => {
+    const cells = after.filter(({ field }) => samples.some((sample) => sample.field === field));
+    return describeCell(visit, '', cells);
+  },
+});
+
+function ListTable({ rows, total }: { readonly rows: FieldGroup<Field>; readonly total: number | undefined }) {
   const visit = useVisit();
   const { t } = visit;
-  const parts = uniqBy(
-    rows.flatMap(({ after }) => after),
-    ({ field }) => field,
-  );
-  const [ownColumns, rest] =
-    parts.length > mostColumns ? [parts.slice(0, mostColumns - 1), parts.slice(mostColumns - 1)] : [parts, []];
-  const columnOf = (label: string, shown: readonly Value[]): Column<Field> => ({
-    label,
-    value: ({ after }) => {
-      const values = after.filter(({ field }) => shown.some((part) => part.field === field));
-      if (values.length === 1 && shown.length === 1 && values[0]!.money) return values[0]!.money;
-      return cellInWords(visit, shown.length === 1 ? shown[0]!.field : '', values);
-    },
-  });
+  const [firstRow] = rows;
+  const cells = rows.flatMap(({ after }) => after);
+  // One cell of each name stands for its column.
+  const samples = uniqBy(cells, ({ field }) => field);
+  const ownColumnCount = samples.length > mostColumns ? mostColumns - 1 : samples.length;
+  const ownColumns = samples
+    .slice(0, ownColumnCount)
+    .map((sample) => [sample.field, buildColumn(visit, sample)] as const);
+  const remainingSamples = samples.slice(ownColumnCount);
   const columns = {
-    ...Object.fromEntries(ownColumns.map((part) => [part.field, columnOf(getHeading(visit, part), [part])])),
-    rest: rest.length > 0 && columnOf(t('common.details'), rest),
+    ...Object.fromEntries(ownColumns),
+    rest: remainingSamples.length > 0 && buildSharedColumn(visit, remainingSamples),
   };
   const note = total && t('audit.replay.lastRows', { count: rows.length, total });
   return (
     <Table
-      id={rows[0]!.field}
-      title={getHeading(visit, rows[0]!)}
+      id={firstRow.field}
+      title={getHeading(visit, firstRow)}
       note={note}
       rows={rows}
       columns={columns}
@@ -138,27 +157,36 @@ function Rows({ rows, total }: { readonly rows: readonly Field[]; readonly total
 const getAccountName = ({ field, before, after }: Field) =>
   field === 'accounts' ? (after[0] ?? before[0])?.text : null;
 
-/** Each field that an event changed, as it was before and after. */
-export function Differences({ of }: { readonly of: readonly Field[] }) {
+function describeChangedField(visit: Visit, field: Field): string {
+  return [getHeading(visit, field), getAccountName(field)].filter(Boolean).join(', ');
+}
+
+/** Describes the value of a field before or after an event. For an account, that is only its balance. */
+function describeSide(visit: Visit, field: Field, side: 'before' | 'after'): string {
+  const values = field[side];
+  const balance = getAccountName(field) && values.find(({ money }) => money)?.money;
+  return balance ? visit.format.money(balance) : describeCell(visit, field.field, values);
+}
+
+/** Shows each field that an event changed, as it was before and after. */
+export function Differences({ of: fields }: { readonly of: readonly Field[] }) {
   const visit = useVisit();
   const { t } = visit;
-  const labelOf = (one: Field) => [getHeading(visit, one), getAccountName(one)].filter(Boolean).join(', ');
-  const side = (name: 'before' | 'after') => (one: Field) => {
-    const balance = getAccountName(one) && one[name].find(({ money }) => money)?.money;
-    if (balance) return visit.format.money(balance);
-    return cellInWords(visit, one.field, one[name]);
-  };
   return (
     <Table
       id="changes"
       name={t('audit.replay.changes')}
-      rows={of.map((one) => withAccountNames(visit, one))}
+      rows={fields.map((field) => withAccountNames(visit, field))}
       pageSize={20}
       isBare
       columns={{
-        field: { label: t('audit.replay.changes'), value: labelOf },
-        before: { label: t('audit.replay.before'), value: side('before'), place: 'full' },
-        after: { label: t('audit.replay.after'), value: side('after'), place: 'full' },
+        field: { label: t('audit.replay.changes'), value: (field) => describeChangedField(visit, field) },
+        before: {
+          label: t('audit.replay.before'),
+          value: (field) => describeSide(visit, field, 'before'),
+          place: 'full',
+        },
+        after: { label: t('audit.replay.after'), value: (field) => describeSide(visit, field, 'after'), place: 'full' },
       }}
     />
   );

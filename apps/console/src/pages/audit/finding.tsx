@@ -1,4 +1,5 @@
-// One finding, with its events and its notes.
+// The page of one finding, with the events behind it and the officers' notes. A finding is a pattern in the log that
+// an auditor should look at.
 import { graphql } from '../../api/graphql';
 import { Card, Columns, Form, Input, Notice, Stack } from '../../components';
 import { keepsBooks, useMemberVisit } from '../../visit';
@@ -9,7 +10,7 @@ import { Notes, Status } from './finding-parts';
 import type { AuditVisit } from './frame';
 import { withHeader } from '../../parts/page-content';
 
-const oneDocument = graphql(
+const document = graphql(
   `
     query Finding($id: ID!) {
       finding(id: $id) {
@@ -32,7 +33,7 @@ const oneDocument = graphql(
 
 export async function oneFinding(visit: AuditVisit, id: string) {
   const { t, linkTo } = visit;
-  const { finding } = await visit.query(oneDocument, { id });
+  const { finding } = await visit.query(document, { id });
   if (!finding) return undefined;
   const { rule, events, linked } = finding;
   return withHeader(
@@ -65,16 +66,18 @@ export async function oneFinding(visit: AuditVisit, id: string) {
   );
 }
 
-function Answers({ of }: { readonly of: Finding }) {
+function Answers({ of: finding }: { readonly of: Finding }) {
   const visit = useMemberVisit();
   const { t } = visit;
+  const hasNotes = finding.notes.length > 0;
+  const hasGrownSinceLastNote = hasNotes && !finding.isAnswered;
   return (
     <Card title={t('findings.notes')}>
-      {of.notes.length === 0 && <p>{t('findings.noNotes')}</p>}
-      <Notes of={of} />
-      {of.notes.length > 0 && !of.isAnswered && <Notice tone="wait">{t('findings.grew')}</Notice>}
+      {!hasNotes && <p>{t('findings.noNotes')}</p>}
+      <Notes of={finding} />
+      {hasGrownSinceLastNote && <Notice tone="wait">{t('findings.grew')}</Notice>}
       {keepsBooks(visit) && (
-        <Form mutation="answerFinding" values={{ findingId: of.id }} submit={t('findings.addNote')}>
+        <Form mutation="answerFinding" values={{ findingId: finding.id }} submit={t('findings.addNote')}>
           <Input name="note" type="textarea" label={t('findings.note')} hint={t('findings.noteHint')} />
         </Form>
       )}

@@ -1,4 +1,6 @@
-// Things to look at: all findings by rule.
+// Lists all findings, grouped by the rule that found them. A finding is a pattern in the log that an auditor should
+// look at.
+import { orThrow } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
 import { Card, EmptyState, Notice } from '../../components';
 import { findingFields, findingInWords, type Finding } from '../../parts/approvals/findings';
@@ -27,27 +29,27 @@ const document = graphql(
 export const findings: AuditPage = async (visit, id) =>
   id === undefined ? inAuditFrame(visit, { tab: 'findings' }, await listFindings(visit)) : oneFinding(visit, id);
 
-/** For this page and for the report, which keeps only those of its period. */
-export async function listFindings(visit: AuditVisit, isKept = (_finding: Finding) => true) {
+/** Loads and shows the findings. The report passes `isShown`, to show only those of its period. */
+export async function listFindings(visit: AuditVisit, isShown = (_finding: Finding) => true) {
   const { t, access } = visit;
   const { findings } = await visit.query(document);
-  const groups = findings!.groups.filter((group) => group.findings.some(isKept));
+  const groups = orThrow(findings, 'the findings').groups.filter((group) => group.findings.some(isShown));
   return (
     <>
       <Notice>
         {t('findings.help')} {!access.isFull && t('findings.limited')}
       </Notice>
-      {groups.map(({ rule, count, findings: all }) => (
+      {groups.map(({ rule, count, findings: latest }) => (
         <Card
           id={rule.toLowerCase()}
           title={t(`findings.title.${rule}`)}
-          count={all.filter(isKept).length}
+          count={latest.filter(isShown).length}
           note={`${t(`findings.rule.${rule}`)} ${t(`findings.innocent.${rule}`)}`}
         >
-          {all.filter(isKept).map((finding) => (
+          {latest.filter(isShown).map((finding) => (
             <Summary of={finding} />
           ))}
-          {count > all.length && <small>{t('findings.onlyLatest', { shown: all.length, count })}</small>}
+          {count > latest.length && <small>{t('findings.onlyLatest', { shown: latest.length, count })}</small>}
         </Card>
       ))}
       {groups.length === 0 && (

@@ -34,7 +34,7 @@ export type AuditPage = (visit: AuditVisit, ...path: string[]) => PageContent | 
 
 type Tab = NameIn<'audit.tabs'>;
 
-/** After the overview, each is also the second part of its path. Only officers have the last. */
+/** The tabs in their order. Except for the overview, each is at `/audit/<tab>`. Only officers see `auditors`. */
 const tabs: readonly Tab[] = [
   'overview',
   'review',
@@ -48,18 +48,18 @@ const tabs: readonly Tab[] = [
   'auditors',
 ];
 
-/** A permit that names joint actions opens no books. */
+/** A permit that is limited to some joint actions doesn't cover the tabs that show the association's books. */
 export const isOpenTo = ({ actionCount }: Access, tab: Tab): boolean =>
   !actionCount || (tab !== 'review' && tab !== 'recompute');
 
 interface Header {
   readonly tab: Tab;
-  /** Without it, the page has the name of its tab. */
+  /** The title of the page. The default is the name of its tab. */
   readonly title?: string;
   readonly actions?: ComponentChildren;
 }
 
-/** A page of the audit, below its header and tabs. */
+/** Puts the content of a page below the audit's header and tabs. */
 export function inAuditFrame(
   visit: AuditVisit,
   { tab, title, actions }: Header,
@@ -69,25 +69,27 @@ export function inAuditFrame(
   const note = access.expiresAt
     ? t('audit.readOnly', { day: format.lastDay(access.expiresAt) })
     : t('audit.forOfficers');
-  const shown = tabs
-    .filter((one) => (one === 'auditors' ? keepsBooks(visit) : isOpenTo(access, one)))
-    .map((one) => ({
-      href: one === 'overview' ? linkTo('audit') : linkTo('audit', one),
-      label: t(`audit.tabs.${one}`),
-      isCurrent: one === tab,
+  const shownTabs = tabs
+    .filter((name) => (name === 'auditors' ? keepsBooks(visit) : isOpenTo(access, name)))
+    .map((name) => ({
+      href: name === 'overview' ? linkTo('audit') : linkTo('audit', name),
+      label: t(`audit.tabs.${name}`),
+      isCurrent: name === tab,
     }));
   return {
     title: title ?? t(`audit.tabs.${tab}`),
     body: (
       <>
         <PageHeader title={t('audit.title')} note={note} actions={actions} />
-        <Tabs label={t('audit.title')} tabs={shown} />
+        <Tabs label={t('audit.title')} tabs={shownTabs} />
         {content}
       </>
     ),
   };
 }
 
-/** A page of the audit with parameters. Those without a value are left out. */
-export const linkWith = ({ linkAs }: MemberVisit, path: string[], values: Record<string, string | undefined>): string =>
-  `${linkAs(undefined, 'audit', ...path)}?${new URLSearchParams(ifSet(values) as Record<string, string>)}`;
+/** Builds the address of an audit page with query parameters. Parameters without a value are left out. */
+export function linkWith({ linkAs }: MemberVisit, path: string[], values: Record<string, string | undefined>): string {
+  const parameters = new URLSearchParams(ifSet(values) as Record<string, string>);
+  return `${linkAs(undefined, 'audit', ...path)}?${parameters}`;
+}

@@ -1,4 +1,4 @@
-// The history as a file, the oldest entry first.
+// Builds the spreadsheet of the log's history, with the oldest entry first.
 import type { VariablesOf } from 'gql.tada';
 import { beginList, mapBatches } from '../../api/all';
 import { graphql, type ResultRow } from '../../api/graphql';
@@ -8,7 +8,7 @@ import { valueFields } from '../../parts/approvals/change-words';
 import type { MemberVisit } from '../../visit';
 import { describeActor, describeEntry } from './entry-parts';
 
-/** It leaves out the addresses of papers, which would have to be decrypted and signed. */
+/** This query leaves out the addresses of papers, which would have to be decrypted and signed. */
 const document = graphql(
   `
     query LogEntriesInFile(
@@ -81,11 +81,13 @@ const document = graphql(
 
 type Entry = ResultRow<typeof document, 'logEntries'>;
 
+/** The cells are in the order of `listHeadings(t, 'history')`. */
 function toRow(visit: MemberVisit, entry: Entry): SheetRow {
   const { t, format } = visit;
-  const namesOf = (...steps: readonly string[]) =>
+  const nameDeciders = (...steps: readonly string[]) =>
     entry.decisions
-      .flatMap(({ step, person }) => (steps.includes(step) ? describeActor(visit, person) : []))
+      .filter(({ step }) => steps.includes(step))
+      .map(({ person }) => describeActor(visit, person))
       .join(', ');
   return [
     entry.sequence,
@@ -97,9 +99,9 @@ function toRow(visit: MemberVisit, entry: Entry): SheetRow {
     entry.countedAmount,
     entry.amount?.currency,
     describeActor(visit, entry.recordedBy),
-    namesOf('PROPOSED'),
-    namesOf('APPROVED', 'CHECKED'),
-    namesOf('REJECTED'),
+    nameDeciders('PROPOSED'),
+    nameDeciders('APPROVED', 'CHECKED'),
+    nameDeciders('REJECTED'),
     entry.papers.map(({ sha256 }) => sha256).join(' '),
     entry.type,
     entry.moneyMoved,
@@ -107,6 +109,7 @@ function toRow(visit: MemberVisit, entry: Entry): SheetRow {
   ];
 }
 
+/** Loads the first rows of the file. `later` loads the others in batches while the file is being sent. */
 export async function beginHistoryFile(visit: MemberVisit, filter: VariablesOf<typeof document>): Promise<Sheet> {
   const { t, query } = visit;
   const { nodes, later } = await beginList(async (after) => (await query(document, { ...filter, after })).logEntries);

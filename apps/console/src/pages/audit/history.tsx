@@ -27,7 +27,7 @@ import {
   describeEntry,
   type Entry,
 } from './entry-parts';
-import { inAuditFrame, type AuditPage, type Access } from './frame';
+import { inAuditFrame, type Access, type AuditPage, type AuditVisit } from './frame';
 import { readDay, readId, NameSearch, loadSubjects, type Subjects } from './subjects';
 import { useMemberVisit, isDownload } from '../../visit';
 import { beginHistoryFile } from './history-file';
@@ -73,7 +73,7 @@ export const entriesDocument = graphql(
 
 type Filter = Omit<VariablesOf<typeof entriesDocument>, 'first' | 'after'>;
 
-/** Sign-ins, messages and auditors' looks would bury these, so they are listed only when asked for. */
+/** The topics that are shown by default. Sign-ins, messages and auditors' looks would bury them, and are left out. */
 const usualTopics = [
   'BUYING',
   'EQUIPMENT',
@@ -89,39 +89,49 @@ const usualTopics = [
 const topics = [...usualTopics, 'LOOKS', 'ACCESS'] as const;
 
 /** A file with more entries would take the server too long. */
-const mostInFile = 20_000;
+const mostEntriesInFile = 20_000;
 
-export const history: AuditPage = async (visit) => {
-  const { t, address, access } = visit;
-  const subjects = await loadSubjects(visit, readId(visit, 'about'));
+/** Reads the filter from the address. `error` says why one of its days can't be read. */
+function readFilter(visit: AuditVisit, subjects: Subjects) {
+  const { address, access } = visit;
   const from = readDay(visit, 'from', 'start');
   const to = readDay(visit, 'to', 'end');
   const type = readId(visit, 'type') ?? null;
-  const topic = topics.find((one) => one === address.searchParams.get('kind'));
+  const chosenTopic = topics.find((topic) => topic === address.searchParams.get('kind'));
+  // A search for one type of event covers all topics.
+  const defaultTopics = type ? null : [...usualTopics];
+  // A permit that is limited to some joint actions does not cover the history of the whole association.
+  const defaultAboutId = access.actionCount ? subjects.actions[0]?.id : null;
   const filter: Filter = {
-    // A permit that names joint actions does not open the history of the whole association.
-    aboutId: readId(visit, 'about') ?? (access.actionCount ? subjects.actions[0]?.id : null) ?? null,
+    aboutId: readId(visit, 'about') ?? defaultAboutId ?? null,
     personId: readId(visit, 'person') ?? null,
-    topics: topic ? [topic] : type ? null : [...usualTopics],
+    topics: chosenTopic ? [chosenTopic] : defaultTopics,
     type,
     start: from.at,
     end: to.at,
     withoutBookkeeping: !type && !address.searchParams.has('bookkeeping'),
   };
+  return { filter, error: from.error ?? to.error };
+}
+
+export const history: AuditPage = async (visit) => {
+  const { t, address, access } = visit;
+  const subjects = await loadSubjects(visit, readId(visit, 'about'));
+  const { filter, error } = readFilter(visit, subjects);
   const page = { first: 50, after: isDownload(visit) ? null : address.searchParams.get('after') };
-  const error = from.error ?? to.error;
   const rows = error ? null : (await visit.query(entriesDocument, { ...filter, ...page })).logEntries;
   const total = rows?.totalCount ?? 0;
-  const isTooLong = isDownload(visit) && total > mostInFile;
-  const sheet = findFormat(address) && rows && !isTooLong && (await beginHistoryFile(visit, filter));
+  const isTooLong = isDownload(visit) && total > mostEntriesInFile;
+  const sendsFile = findFormat(address) && rows && !isTooLong;
+  const sheet = sendsFile && (await beginHistoryFile(visit, filter));
   if (sheet) return inAuditFrame(visit, { tab: 'history' }, <Download sheet={() => sheet} />);
   const body = (
     <>
       <Alert>{error}</Alert>
       <Filters access={access} subjects={subjects} filter={filter} />
       {rows && <Entries rows={rows} />}
-      {total > mostInFile && <Notice>{t('audit.history.tooLong', { total, most: mostInFile })}</Notice>}
-      {rows && total <= mostInFile && (
+      {total > mostEntriesInFile && <Notice>{t('audit.history.tooLong', { total, most: mostEntriesInFile })}</Notice>}
+      {rows && total <= mostEntriesInFile && (
         <div class="toolbar">
           <DownloadMenu />
         </div>
@@ -139,23 +149,28 @@ interface FiltersProps {
 
 function Filters({ access, subjects, filter }: FiltersProps) {
   const { t, format, address, linkTo } = useMemberVisit();
-  const chosen = (name: string) => address.searchParams.get(name) ?? '';
-  const about = {
+  const readParameter = (name: string) => address.searchParams.get(name) ?? '';
+  const aboutOptions = {
     ...(!access.actionCount && { '': t('audit.history.association') }),
     ...format.namesById([...subjects.actions, ...subjects.members]),
   };
-  const people = { '': t('audit.history.anybody'), ...format.namesById(subjects.people) };
-  const kinds = { '': t('audit.history.usual'), ...t.labels('audit.topics', topics) };
+  const personOptions = { '': t('audit.history.anybody'), ...format.namesById(subjects.people) };
+  const topicOptions = { '': t('audit.history.usual'), ...t.labels('audit.topics', topics) };
   return (
     <Card>
       <form class="inline" role="search" aria-label={t('table.filter')}>
         <Hidden values={{ type: filter.type ?? undefined }} />
         <NameSearch of={subjects} />
-        <Field name="about" label={t('audit.history.about')} options={about} value={filter.aboutId ?? ''} />
-        <Field name="person" label={t('audit.history.person')} options={people} value={chosen('person')} />
-        <Field name="kind" label={t('audit.history.kind')} options={kinds} value={chosen('kind')} />
-        <Field type="date" max="9999-12-31" name="from" label={t('common.periodFrom')} value={chosen('from')} />
-        <Field type="date" max="9999-12-31" name="to" label={t('audit.history.to')} value={chosen('to')} />
+        <Field name="about" label={t('audit.history.about')} options={aboutOptions} value={filter.aboutId ?? ''} />
+        <Field
+          name="person"
+          label={t('audit.history.person')}
+          options={personOptions}
+          value={readParameter('person')}
+        />
+        <Field name="kind" label={t('audit.history.kind')} options={topicOptions} value={readParameter('kind')} />
+        <Field type="date" max="9999-12-31" name="from" label={t('common.periodFrom')} value={readParameter('from')} />
+        <Field type="date" max="9999-12-31" name="to" label={t('audit.history.to')} value={readParameter('to')} />
         <Checkbox name="bookkeeping" checked={!filter.withoutBookkeeping}>
           {t('audit.history.bookkeeping')}
         </Checkbox>
@@ -174,7 +189,7 @@ function Filters({ access, subjects, filter }: FiltersProps) {
 function Entries({ rows }: { readonly rows: Connection<Entry> }) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const dated = (entry: Entry) => {
+  const noteOtherDay = (entry: Entry) => {
     const day = describeOtherDay(visit, entry);
     return day && t('audit.entry.datedOn', { day });
   };
@@ -194,7 +209,7 @@ function Entries({ rows }: { readonly rows: Connection<Entry> }) {
         recorded: {
           label: t('audit.entry.recorded'),
           value: ({ recordedAt }) => formatMoment(visit, recordedAt),
-          note: dated,
+          note: noteOtherDay,
           place: 'brief',
         },
       }}

@@ -13,8 +13,8 @@ import { report } from './report';
 import { review } from './review';
 import { savings } from './savings';
 
-/** By the second part of their path. */
-const parts: Readonly<Record<string, AuditPage>> = {
+/** The pages by the part of their path after `/audit`. */
+const pagesByPath: Readonly<Record<string, AuditPage>> = {
   '': overview,
   history,
   entries: entryPage,
@@ -29,9 +29,11 @@ const parts: Readonly<Record<string, AuditPage>> = {
 };
 
 /** The pages for auditors, which coordinators and treasurers can read too. */
-export const auditPages =
-  (summaries: SummaryLoaders): Page =>
-  async (visit, part = '', ...path) => {
+export function auditPages(summaries: SummaryLoaders): Page {
+  return async (visit, part = '', ...path) => {
     const { auditAccess: access } = await visit.query(accessDocument);
-    return access && Object.hasOwn(parts, part) ? parts[part]!({ ...visit, access, summaries }, ...path) : undefined;
+    const page = Object.hasOwn(pagesByPath, part) ? pagesByPath[part] : undefined;
+    if (!access || !page) return undefined;
+    return page({ ...visit, access, summaries }, ...path);
   };
+}

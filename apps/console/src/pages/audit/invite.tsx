@@ -36,7 +36,10 @@ const document = graphql(`
   }
 `);
 
-/** Gives a permit to a new person or, with `?known`, to somebody whom the association knows, such as a former auditor. */
+/**
+ * The form that gives an auditor a permit to read the log. The auditor is a new person or, with `?known`, somebody whom
+ * the association knows, such as a former auditor.
+ */
 export async function invite(visit: AuditVisit): Promise<PageContent> {
   const { t, linkTo, address } = visit;
   const isKnown = address.searchParams.has('known') || address.searchParams.has('q');
@@ -74,23 +77,24 @@ export async function invite(visit: AuditVisit): Promise<PageContent> {
               <Input name="person.phone" type="tel" label={t('people.phone')} size={20} />
             </>
           )}
-          <Scope actions={actions} />
+          <ScopeFields actions={actions} />
         </Form>
       </Card>
     </>,
   );
 }
 
+/** Loads the names of people with a role and of members' delegates, by id. A search finds only delegates. */
 async function loadKnownPeople(visit: AuditVisit): Promise<Record<string, string>> {
   const search = visit.address.searchParams.get('q');
   const { association, enterprises } = await visit.query(document, { search });
-  const delegates = (enterprises?.nodes ?? []).flatMap((one) => currentMandates(visit, one));
-  return visit.format.namesById(
-    [...(search ? [] : (association?.roles ?? [])), ...delegates].flatMap(({ person }) => person ?? []),
-  );
+  const mandates = (enterprises?.nodes ?? []).flatMap((enterprise) => currentMandates(visit, enterprise));
+  const roles = search ? [] : (association?.roles ?? []);
+  const people = [...roles, ...mandates].flatMap(({ person }) => person ?? []);
+  return visit.format.namesById(people);
 }
 
-function Scope({ actions }: { readonly actions: Subjects['actions'] }) {
+function ScopeFields({ actions }: { readonly actions: Subjects['actions'] }) {
   const { t, refused } = useVisit();
   return (
     <>

@@ -34,6 +34,7 @@ export const overview: AuditPage = (visit) => {
   );
 };
 
+/** Shows the period and the number of joint actions that a permit covers. */
 export function Scope({ start, end, actionCount }: Pick<Access, 'start' | 'end' | 'actionCount'>) {
   const { t, format } = useMemberVisit();
   return (

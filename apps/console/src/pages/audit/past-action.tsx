@@ -1,4 +1,5 @@
-// A joint action as it was, in the figures and words of its own page, and what one event changed in them.
+// Shows a joint action as it was at a past moment, with the summary that its own page has. To show what one event
+// changed, it compares the summaries before and after that event.
 import type { ComponentChildren } from 'preact';
 import { uniq } from 'es-toolkit';
 import { Card, Facts, present, Table } from '../../components';
@@ -21,6 +22,7 @@ export interface PastAction {
 
 interface Moment {
   readonly asOf: string;
+  /** The sequence number of the last event that counts. */
   readonly upTo: number;
   readonly lastEntry: { readonly sequence: number; readonly recordedAt: string } | null;
   readonly state: readonly unknown[];
@@ -31,52 +33,68 @@ export async function loadPastAction(
   actionId: string,
   { asOf, upTo, lastEntry, state }: Moment,
 ): Promise<PastAction | undefined> {
-  const loadSummary = visit.summaries[actionId.slice(0, actionId.indexOf('_'))];
+  // The id begins with the kind of the joint action, as in "purchase_…".
+  const kind = actionId.slice(0, actionId.indexOf('_'));
+  const loadSummary = visit.summaries[kind];
   if (!loadSummary || state.length === 0) return undefined;
-  const summaryAfter = (sequence: number, at: string) =>
-    loadSummary({ ...visit, query: visit.queryAt({ actionId, upTo: sequence, asOf: at }) }, actionId, at);
-  const summary = await summaryAfter(upTo, asOf);
-  if (!summary || !lastEntry) return summary && { summary, changes: [] };
+  const loadSummaryAfter = (sequence: number, moment: string) => {
+    const query = visit.queryAt({ actionId, upTo: sequence, asOf: moment });
+    return loadSummary({ ...visit, query }, actionId, moment);
+  };
+  const summary = await loadSummaryAfter(upTo, asOf);
+  if (!summary) return undefined;
+  if (!lastEntry) return { summary, changes: [] };
   // Time and later payments change figures too, so the event is compared at its own moment.
   const { sequence, recordedAt } = lastEntry;
-  const after = sequence === upTo && recordedAt === asOf ? summary : await summaryAfter(sequence, recordedAt);
-  return { summary, changes: compare(visit, await summaryAfter(sequence - 1, recordedAt), after) };
+  const isSameMoment = sequence === upTo && recordedAt === asOf;
+  const after = isSameMoment ? summary : await loadSummaryAfter(sequence, recordedAt);
+  const before = await loadSummaryAfter(sequence - 1, recordedAt);
+  return { summary, changes: listChanges(visit, before, after) };
 }
 
-type Shown = [key: string, shown: { readonly label: string; readonly text: string }];
+/** A figure of a summary, or a cell in one of its lists. */
+interface ShownValue {
+  /** Identifies the same value in the summary of another moment. */
+  readonly key: string;
+  readonly label: string;
+  readonly text: string;
+}
 
-const readersOf = ({ columns }: SummaryList) =>
+/** Lists the columns that are switched on, each with a function that reads its value from a row. */
+const listColumns = ({ columns }: SummaryList) =>
   Object.entries(columns).flatMap(([name, column]) =>
     column ? [{ name, label: column.label, read: getReader(column) }] : [],
   );
 
-/** A row is told from the others by its id, or else by its place. */
-function listCells({ format }: Visit, list: SummaryList): Shown[] {
-  const [naming, ...others] = readersOf(list);
-  return list.rows.flatMap((row, place) => {
-    const { id = place } = row as { readonly id?: string };
-    const rowName = writeValue(naming?.read?.(row), format);
-    return others.map(({ name, label, read }): Shown => [
-      `${list.title} ${id} ${name}`,
-      { label: `${list.title}, ${rowName}: ${label}`, text: writeValue(read?.(row), format) },
-    ]);
+/** The first column names a row. A row is identified by its id, or else by its position. */
+function listCells({ format }: Visit, list: SummaryList): ShownValue[] {
+  const [nameColumn, ...valueColumns] = listColumns(list);
+  return list.rows.flatMap((row, index) => {
+    const { id = index } = row as { readonly id?: string };
+    const rowName = writeValue(nameColumn?.read?.(row), format);
+    return valueColumns.map(({ name, label, read }) => ({
+      key: `${list.title} ${id} ${name}`,
+      label: `${list.title}, ${rowName}: ${label}`,
+      text: writeValue(read?.(row), format),
+    }));
   });
 }
 
-function listShown(visit: Visit, summary: Summary | undefined): Map<string, Shown[1]> {
-  if (!summary) return new Map();
-  const figures = listFigures(visit, summary).map(([label, text]): Shown => [label, { label, text }]);
-  return new Map([...figures, ...summary.lists.flatMap((list) => listCells(visit, list))]);
-}
-
-const listFigures = ({ t, format }: Visit, { stage, figures }: Summary): (readonly [string, string])[] => [
+const listFigures = ({ t, format }: Visit, { stage, figures }: Summary): (readonly [label: string, text: string])[] => [
   [t('common.status'), stage],
   ...present(figures).map(([label, value]) => [label, writeValue(value, format)] as const),
 ];
 
-function compare(visit: Visit, earlier: Summary | undefined, later: Summary | undefined): Change[] {
-  const before = listShown(visit, earlier);
-  const after = listShown(visit, later);
+function indexShownValues(visit: Visit, summary: Summary | undefined): Map<string, ShownValue> {
+  if (!summary) return new Map();
+  const figures = listFigures(visit, summary).map(([label, text]) => ({ key: label, label, text }));
+  const cells = summary.lists.flatMap((list) => listCells(visit, list));
+  return new Map([...figures, ...cells].map((value) => [value.key, value]));
+}
+
+function listChanges(visit: Visit, earlier: Summary | undefined, later: Summary | undefined): Change[] {
+  const before = indexShownValues(visit, earlier);
+  const after = indexShownValues(visit, later);
   return uniq([...after.keys(), ...before.keys()])
     .map((key) => ({
       label: (after.get(key) ?? before.get(key))?.label ?? '',
@@ -86,13 +104,13 @@ function compare(visit: Visit, earlier: Summary | undefined, later: Summary | un
     .filter((change) => change.before !== change.after);
 }
 
-export function ActionChanges({ of }: { readonly of: readonly Change[] }) {
+export function ActionChanges({ of: changes }: { readonly of: readonly Change[] }) {
   const { t } = useVisit();
   return (
     <Table
       id="changes"
       name={t('audit.replay.changes')}
-      rows={of}
+      rows={changes}
       pageSize={20}
       isBare
       columns={{
@@ -108,8 +126,8 @@ export function ActionChanges({ of }: { readonly of: readonly Change[] }) {
 function List({ list, id }: { readonly list: SummaryList; readonly id: string }) {
   const { format } = useVisit();
   const { title, rows } = list;
-  const filled = readersOf(list).filter(({ read }) => rows.some((row) => writeValue(read?.(row), format)));
-  const columns = Object.fromEntries(filled.map(({ name }) => [name, list.columns[name]]));
+  const filledColumns = listColumns(list).filter(({ read }) => rows.some((row) => writeValue(read?.(row), format)));
+  const columns = Object.fromEntries(filledColumns.map(({ name }) => [name, list.columns[name]]));
   return <Table id={id} title={title} rows={rows} columns={columns} empty={false} hasSearch={rows.length > 10} />;
 }
 
@@ -129,7 +147,7 @@ export function ActionSummary({ title, of: summary, children }: SummaryProps) {
         <Facts of={[...listFigures(visit, summary), ...savings.map(({ label, value }) => [label, value] as const)]} />
       </Card>
       {children}
-      {summary.lists.map((list, place) => list.rows.length > 0 && <List list={list} id={`list${place}`} />)}
+      {summary.lists.map((list, index) => list.rows.length > 0 && <List list={list} id={`list${index}`} />)}
     </>
   );
 }

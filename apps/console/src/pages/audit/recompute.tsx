@@ -32,47 +32,52 @@ type Reported = ResultField<typeof reportDocument, 'results'>['total'];
 
 export const recompute: AuditPage = async (visit) => {
   if (!isOpenTo(visit.access, 'recompute')) return undefined;
-  const usual = getUsualDays(visit);
-  const { start, end } = readPeriod(visit, usual);
-  const content = start && end && start < end ? await loadContent(visit, start, end) : visit.t('report.choosePeriod');
+  const usualDays = getUsualDays(visit);
+  const { start, end } = readPeriod(visit, usualDays);
+  const isValidPeriod = start && end && start < end;
+  const content = isValidPeriod ? await loadComparison(visit, start, end) : visit.t('report.choosePeriod');
   return inAuditFrame(visit, { tab: 'recompute' }, [
-    <PeriodForm usual={usual} />,
+    <PeriodForm usual={usualDays} />,
     typeof content === 'string' ? <Notice tone="wait">{content}</Notice> : content,
   ]);
 };
 
-/** The comparison, or a sentence that says why there is none. */
-async function loadContent(visit: AuditVisit, start: string, end: string) {
+/** Whether the API refused the query because of this argument. */
+const isArgumentRefused = (error: unknown, argument: string): boolean =>
+  error instanceof QueryFailed && error.errors[0]?.extensions?.['field'] === argument;
+
+/** Returns the comparison, or a sentence that says why there is none. */
+async function loadComparison(visit: AuditVisit, start: string, end: string) {
   const { t, format } = visit;
   try {
     const { replayPeriod: period } = await visit.query(periodDocument, { start, end });
     if (!period) return t('audit.replay.nothingYet', { day: format.lastDay(end) });
     return <Comparison period={period} reported={await loadReported(visit, start, end)} />;
   } catch (error) {
-    if (error instanceof QueryFailed && error.errors[0]?.extensions?.['field'] === 'end') return t('recompute.tooLong');
+    if (isArgumentRefused(error, 'end')) return t('recompute.tooLong');
     throw error;
   }
 }
 
-/** Undefined for a period that is longer than a report can be. */
+/** Loads the totals that the results report shows. Returns undefined if the period is too long for a report. */
 async function loadReported(visit: AuditVisit, start: string, end: string): Promise<Reported | undefined> {
   try {
     return (await visit.query(reportDocument, { start, end })).results?.total;
   } catch (error) {
-    if (error instanceof QueryFailed && error.errors[0]?.extensions?.['field'] === 'periodEndsAt') return undefined;
+    if (isArgumentRefused(error, 'periodEndsAt')) return undefined;
     throw error;
   }
 }
 
-function Comparison({
-  period,
-  reported,
-}: {
+interface ComparisonProps {
   readonly period: ReplayedPeriod;
   readonly reported: Reported | undefined;
-}) {
+}
+
+function Comparison({ period, reported }: ComparisonProps) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
+  // What is "given" was taken over from the server, and was not recomputed.
   const { agrees, asOf, givenBalances: balances, givenActions: actions, givenCommitments: commitments } = period;
   return (
     <>
@@ -86,9 +91,9 @@ function Comparison({
         <p>{t('recompute.onServer')}</p>
         <Row>
           <LinkButton href={linkTo('audit', 'export')}>{t('audit.steps.export')}</LinkButton>
-          {(['books', 'indicators'] as const).map((of) => (
-            <LinkButton href={linkWith(visit, ['replay'], { of, day: format.field(asOf) })}>
-              {t(`recompute.stepThrough.${of}`)}
+          {(['books', 'indicators'] as const).map((subject) => (
+            <LinkButton href={linkWith(visit, ['replay'], { of: subject, day: format.field(asOf) })}>
+              {t(`recompute.stepThrough.${subject}`)}
             </LinkButton>
           ))}
         </Row>
@@ -97,17 +102,27 @@ function Comparison({
   );
 }
 
+/** Whether the association's totals for the period are those of the report. A share is `k` out of `n`. */
+function agreesWithReport(period: ReplayedPeriod, { saved, participants, kept }: Reported): boolean {
+  const totalAmounts = period.amounts.filter(({ party }) => !party);
+  const totalCounts = period.counts.filter(({ party }) => !party);
+  const hasCount = (countName: string, count: number) =>
+    totalCounts.some(({ name, shown }) => name === countName && shown === count);
+  return (
+    totalAmounts.some(({ name, shown }) => name === 'SAVED' && shown.amount === saved.amount) &&
+    hasCount('PARTICIPANTS', participants.k) &&
+    hasCount('MEMBERS', participants.n) &&
+    hasCount('KEPT', kept.k) &&
+    hasCount('DUE', kept.n)
+  );
+}
+
 /** The report also counts what was recorded after the period. Nothing is shown if that changes no figure. */
 function LaterResults({ period, reported }: { readonly period: ReplayedPeriod; readonly reported: Reported }) {
   const { t } = useMemberVisit();
+  if (agreesWithReport(period, reported)) return null;
   const { saved, participants, kept } = reported;
-  const counts = { PARTICIPANTS: participants.k, MEMBERS: participants.n, KEPT: kept.k, DUE: kept.n };
-  const isSame =
-    period.amounts.some(({ name, party, shown }) => name === 'SAVED' && !party && shown.amount === saved.amount) &&
-    Object.entries(counts).every(([wanted, count]) =>
-      period.counts.some(({ name, party, shown }) => name === wanted && !party && shown === count),
-    );
-  return isSame ? null : (
+  return (
     <Card title={t('recompute.later.title')}>
       <p>{t('recompute.later.why')}</p>
       <Facts
@@ -122,9 +137,10 @@ function LaterResults({ period, reported }: { readonly period: ReplayedPeriod; r
 }
 
 /** Says on a replay of the books or the indicators that it begins with the period of the permit. */
-export function OpeningNotice({ access, of }: { readonly access: Access; readonly of: string | undefined }) {
+export function OpeningNotice({ access, of: subject }: { readonly access: Access; readonly of: string | undefined }) {
   const { t, format, linkTo } = useMemberVisit();
-  if (access.isFull || !/^(books$|indicators$|enterprise_)/.test(of ?? '')) return null;
+  const isBooksOrIndicators = subject === 'books' || subject === 'indicators' || subject?.startsWith('enterprise_');
+  if (access.isFull || !isBooksOrIndicators) return null;
   return (
     <Notice>
       {access.start && t('recompute.fromOpening', { day: format.dayAndYear(access.start) })}{' '}

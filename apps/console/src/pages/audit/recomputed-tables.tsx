@@ -1,4 +1,5 @@
-// The tables that put recomputed figures beside those of the server.
+// These tables put each figure that was recomputed from the log beside the one that the server shows (`shown`).
+// A figure is an amount or a count. It is about one `party` or, without a party, about the whole association.
 import { camelCase } from 'es-toolkit';
 import type { NameIn } from '@jointly/languages';
 import { graphql, type ResultField } from '../../api/graphql';
@@ -53,25 +54,33 @@ export const periodDocument = graphql(`
 export type ReplayedPeriod = ResultField<typeof periodDocument, 'replayPeriod'>;
 
 type Amount = ReplayedPeriod['amounts'][number];
-type Compared = Amount | ReplayedPeriod['counts'][number];
+type ComparedFigure = Amount | ReplayedPeriod['counts'][number];
 
-const differs = (row: Compared): boolean =>
+const differs = (row: ComparedFigure): boolean =>
   'difference' in row ? !isZero(row.difference) : row.shown !== row.recomputed;
 
-const figureLabel = ({ t }: MemberVisit, { name }: Compared): string =>
+const figureLabel = ({ t }: MemberVisit, { name }: ComparedFigure): string =>
   t(`recompute.figure.${camelCase(name) as NameIn<'recompute.figure'>}`);
 
-function comparingColumns({ t, format }: MemberVisit, { hasCounts }: { readonly hasCounts: boolean }) {
-  const asText = (value: Compared['shown']) => (typeof value === 'number' ? format.number(value) : format.money(value));
-  const differenceOf = (row: Compared) => ('difference' in row ? row.difference : row.shown - row.recomputed);
+function formatDifference({ format }: MemberVisit, row: ComparedFigure): string {
+  return 'difference' in row ? format.money(row.difference) : format.number(row.shown - row.recomputed);
+}
+
+function buildComparisonColumns(visit: MemberVisit, { hasCounts }: { readonly hasCounts: boolean }) {
+  const { t } = visit;
   return {
-    recomputed: { label: t('recompute.recomputed'), value: (row: Compared) => row.recomputed, place: 'key', hasCounts },
-    shown: { label: t('recompute.shown'), value: (row: Compared) => row.shown, hasCounts },
+    recomputed: {
+      label: t('recompute.recomputed'),
+      value: (row: ComparedFigure) => row.recomputed,
+      place: 'key',
+      hasCounts,
+    },
+    shown: { label: t('recompute.shown'), value: (row: ComparedFigure) => row.shown, hasCounts },
     result: {
       label: t('recompute.result'),
-      value: (row: Compared) =>
-        differs(row) ? t('recompute.differsBy', { difference: asText(differenceOf(row)) }) : t('recompute.agrees'),
-      tone: (row: Compared) => (differs(row) ? 'bad' : 'good'),
+      value: (row: ComparedFigure) =>
+        differs(row) ? t('recompute.differsBy', { difference: formatDifference(visit, row) }) : t('recompute.agrees'),
+      tone: (row: ComparedFigure) => (differs(row) ? 'bad' : 'good'),
     },
   } as const;
 }
@@ -79,16 +88,16 @@ function comparingColumns({ t, format }: MemberVisit, { hasCounts }: { readonly 
 export function RecomputedTables({ of: { amounts, counts } }: { readonly of: ReplayedPeriod }) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const all: readonly Compared[] = [...amounts, ...counts];
-  const comparing = comparingColumns(visit, { hasCounts: true });
-  const figure = { label: t('recompute.what'), value: (row: Compared) => figureLabel(visit, row) };
+  const figures: readonly ComparedFigure[] = [...amounts, ...counts];
+  const comparisonColumns = buildComparisonColumns(visit, { hasCounts: true });
+  const figureColumn = { label: t('recompute.what'), value: (row: ComparedFigure) => figureLabel(visit, row) };
   return (
     <>
       <Table
         id="results"
         title={t('recompute.results')}
-        rows={all.filter(({ name, party }) => name !== 'BALANCE' && !party)}
-        columns={{ figure, ...comparing }}
+        rows={figures.filter(({ name, party }) => name !== 'BALANCE' && !party)}
+        columns={{ figure: figureColumn, ...comparisonColumns }}
       />
       <Table
         id="books"
@@ -99,20 +108,20 @@ export function RecomputedTables({ of: { amounts, counts } }: { readonly of: Rep
         columns={{
           group: { label: t('recompute.what'), value: ({ group }) => group && groupName(t, group) },
           opening: { label: t('recompute.opening'), value: 'opening' },
-          ...comparingColumns(visit, { hasCounts: false }),
+          ...buildComparisonColumns(visit, { hasCounts: false }),
         }}
       />
       <Table
         id="parties"
         title={t('recompute.parties')}
-        rows={all.filter(({ party }) => party)}
+        rows={figures.filter(({ party }) => party)}
         hasSearch
         sort="party"
         filters={{ all: t('review.show.all'), differing: { label: t('recompute.differing'), keeps: differs } }}
         columns={{
           party: { label: t('common.name'), value: ({ party }) => party?.name },
-          figure: { ...figure, place: 'full' },
-          ...comparing,
+          figure: { ...figureColumn, place: 'full' },
+          ...comparisonColumns,
         }}
       />
     </>

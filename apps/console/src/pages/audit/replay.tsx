@@ -1,5 +1,8 @@
-// A joint action, the books or the indicators as they were at a moment, and the steps from event to event.
+// Shows a subject as it was at a past moment, and lets the auditor step from event to event.
+// The subject is "books", "indicators", the id of a member (for its indicators) or the id of a joint action.
+import { orThrow } from '@jointly/kernel';
 import type { ResultOf } from 'gql.tada';
+import type { JSX } from 'preact';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, EmptyState, Field, LinkButton, Notice, Row } from '../../components';
@@ -37,7 +40,7 @@ const replayFields = graphql(
   [entryFields, recordedFields],
 );
 
-const ofAction = graphql(
+const actionDocument = graphql(
   `
     query ReplayAction($actionId: ID!, $asOf: DateTime, $sequence: Int) {
       replay: replayAction(actionId: $actionId, asOf: $asOf, sequence: $sequence) {
@@ -48,7 +51,7 @@ const ofAction = graphql(
   [replayFields],
 );
 
-const ofBooks = graphql(
+const booksDocument = graphql(
   `
     query ReplayBooks($asOf: DateTime, $sequence: Int) {
       replay: replayBooks(asOf: $asOf, sequence: $sequence) {
@@ -59,7 +62,7 @@ const ofBooks = graphql(
   [replayFields],
 );
 
-const ofIndicators = graphql(
+const indicatorsDocument = graphql(
   `
     query ReplayIndicators($enterpriseId: ID, $asOf: DateTime, $sequence: Int) {
       replay: replayIndicators(enterpriseId: $enterpriseId, asOf: $asOf, sequence: $sequence) {
@@ -72,59 +75,71 @@ const ofIndicators = graphql(
 
 type Replay = ResultOf<typeof replayFields> & { readonly action?: PastAction | undefined };
 
-/** The books and the indicators follow from all joint actions, so a permit that names some does not open them. */
-const buildChoices = (
-  visit: MemberVisit,
+/** Returns the names of the subjects that the viewer may replay, by subject. */
+function buildChoices(
+  { t, format }: MemberVisit,
   { actionCount }: Access,
   { actions, members }: Subjects,
-): Record<string, string> => ({
-  ...(!actionCount && visit.t.labels('audit.replay.of', ['books', 'indicators'])),
-  ...visit.format.namesById(actions),
-  ...(!actionCount && visit.format.namesById(members)),
-});
-
-export const replay: AuditPage = async (visit) => {
-  const { t } = visit;
-  const subjects = await loadSubjects(visit, readId(visit, 'of'));
-  const choices = buildChoices(visit, visit.access, subjects);
-  const of = readId(visit, 'of') ?? Object.keys(choices)[0];
-  if (of !== undefined && !Object.hasOwn(choices, of)) return undefined;
-  const day = readDay(visit, 'day', 'end');
-  const found = day.error ?? (of === undefined ? t('audit.replay.noActions') : await loadReplay(visit, of, day.at));
-  const shownDay = typeof found === 'string' ? day.typed : visit.format.field(found.asOf);
-  return inAuditFrame(
-    visit,
-    { tab: 'replay' },
-    <>
-      <Card>
-        <ReplayForm access={visit.access} subjects={subjects} of={of} day={shownDay} />
-      </Card>
-      <OpeningNotice access={visit.access} of={of} />
-      {typeof found === 'string' ? (
-        <Notice tone="wait">{found}</Notice>
-      ) : (
-        <Past of={of!} name={choices[of!]!} replay={found} />
-      )}
-    </>,
-  );
-};
-
-/** `of` is "books", "indicators", the id of a member (for its indicators) or that of a joint action. */
-function queryReplay(visit: AuditVisit, of: string, moment: { asOf: string | null; sequence: number | null }) {
-  if (of === 'books') return visit.query(ofBooks, moment);
-  if (of === 'indicators') return visit.query(ofIndicators, moment);
-  if (of.startsWith('enterprise_')) return visit.query(ofIndicators, { ...moment, enterpriseId: of });
-  return visit.query(ofAction, { ...moment, actionId: of });
+): Record<string, string> {
+  // The books and the indicators follow from all joint actions, so a permit for only some does not cover them.
+  if (actionCount) return format.namesById(actions);
+  return {
+    ...t.labels('audit.replay.of', ['books', 'indicators']),
+    ...format.namesById(actions),
+    ...format.namesById(members),
+  };
 }
 
-/** The replay, or a sentence that says why there is none. */
-async function loadReplay(visit: AuditVisit, of: string, end: string | null): Promise<Replay | string> {
-  const entry = /^[1-9]\d{0,8}$/.exec(readId(visit, 'entry') ?? '')?.[0];
-  const moment = { asOf: end && lastMomentBefore(end), sequence: entry ? Number(entry) : null };
+export const replay: AuditPage = async (visit) => {
+  const { t, format, access } = visit;
+  const subjects = await loadSubjects(visit, readId(visit, 'of'));
+  const choices = buildChoices(visit, access, subjects);
+  const subject = readId(visit, 'of') ?? Object.keys(choices)[0];
+  if (subject !== undefined && !Object.hasOwn(choices, subject)) return undefined;
+  const day = readDay(visit, 'day', 'end');
+  const showPage = (shownDay: string, content: JSX.Element) =>
+    inAuditFrame(
+      visit,
+      { tab: 'replay' },
+      <>
+        <Card>
+          <ReplayForm access={access} subjects={subjects} subject={subject} day={shownDay} />
+        </Card>
+        <OpeningNotice access={access} of={subject} />
+        {content}
+      </>,
+    );
+  const showProblem = (problem: string) => showPage(day.typed, <Notice tone="wait">{problem}</Notice>);
+
+  if (day.error !== undefined) return showProblem(day.error);
+  if (subject === undefined) return showProblem(t('audit.replay.noActions'));
+  const result = await loadReplay(visit, subject, day.at);
+  if (typeof result === 'string') return showProblem(result);
+  const name = orThrow(choices[subject], 'the name of the replayed subject');
+  return showPage(format.field(result.asOf), <PastState subject={subject} name={name} replay={result} />);
+};
+
+function queryReplay(visit: AuditVisit, subject: string, moment: { asOf: string | null; sequence: number | null }) {
+  if (subject === 'books') return visit.query(booksDocument, moment);
+  if (subject === 'indicators') return visit.query(indicatorsDocument, moment);
+  if (subject.startsWith('enterprise_')) return visit.query(indicatorsDocument, { ...moment, enterpriseId: subject });
+  return visit.query(actionDocument, { ...moment, actionId: subject });
+}
+
+/** Reads the sequence number of an entry from the address. It is a whole number from 1 to 999,999,999. */
+function readSequence(visit: AuditVisit): number | null {
+  const text = readId(visit, 'entry') ?? '';
+  return /^[1-9]\d{0,8}$/.test(text) ? Number(text) : null;
+}
+
+/** Returns the replay, or a sentence that says why there is none. */
+async function loadReplay(visit: AuditVisit, subject: string, end: string | null): Promise<Replay | string> {
+  const moment = { asOf: end && lastMomentBefore(end), sequence: readSequence(visit) };
   try {
-    const data = await queryReplay(visit, of, moment);
-    const found = unlessWithheld(() => data.replay);
-    return found ? { ...found, action: await loadPastAction(visit, of, found) } : visit.t('audit.outsidePeriod');
+    const data = await queryReplay(visit, subject, moment);
+    const replayed = unlessWithheld(() => data.replay);
+    if (!replayed) return visit.t('audit.outsidePeriod');
+    return { ...replayed, action: await loadPastAction(visit, subject, replayed) };
   } catch (error) {
     if (error instanceof QueryFailed && error.errors[0]?.extensions?.['field'] === 'sequence')
       return visit.t('audit.replay.tooLong');
@@ -135,17 +150,17 @@ async function loadReplay(visit: AuditVisit, of: string, end: string | null): Pr
 interface FormProps {
   readonly access: Access;
   readonly subjects: Subjects;
-  readonly of?: string | undefined;
+  readonly subject?: string | undefined;
   readonly day?: string;
 }
 
-function ReplayForm({ access, subjects, of, day }: FormProps) {
+function ReplayForm({ access, subjects, subject, day }: FormProps) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   return (
     <form class="inline" action={linkTo('audit', 'replay')}>
       <NameSearch of={subjects} />
-      <Field name="of" label={t('audit.replay.what')} options={buildChoices(visit, access, subjects)} value={of} />
+      <Field name="of" label={t('audit.replay.what')} options={buildChoices(visit, access, subjects)} value={subject} />
       <Field type="date" name="day" label={t('audit.replay.asOf')} value={day} max={format.field(format.now)} />
       <button>{t('common.show')}</button>
     </form>
@@ -153,27 +168,31 @@ function ReplayForm({ access, subjects, of, day }: FormProps) {
 }
 
 interface PastProps {
-  readonly of: string;
+  readonly subject: string;
   readonly name: string;
   readonly replay: Replay;
 }
 
-function Past({ of, name, replay: { asOf, lastEntry, previous, next, changes, state, cut, action } }: PastProps) {
+/** A joint action is shown with the summary of its own page. Any other subject is shown with its plain fields. */
+function PastState({ subject, name, replay }: PastProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const step = (sequence: number | null, label: string) =>
-    sequence && <LinkButton href={linkWith(visit, ['replay'], { of, entry: `${sequence}` })}>{label}</LinkButton>;
-  const steps = (
+  const { asOf, lastEntry, previous, next, changes, state, cut, action } = replay;
+  const stepButton = (sequence: number | null, label: string) =>
+    sequence && (
+      <LinkButton href={linkWith(visit, ['replay'], { of: subject, entry: `${sequence}` })}>{label}</LinkButton>
+    );
+  const stepButtons = (
     <Row>
-      {step(previous, t('audit.replay.previous'))}
-      {step(next, t('audit.replay.next'))}
+      {stepButton(previous, t('audit.replay.previous'))}
+      {stepButton(next, t('audit.replay.next'))}
     </Row>
   );
   const title = t('audit.replay.state', { name, day: format.dayAndYear(asOf), time: format.time(asOf) });
   if (!lastEntry && action)
     return (
       <ActionSummary title={title} of={action.summary}>
-        <Card title={t('audit.replay.lastEntry')} action={steps}>
+        <Card title={t('audit.replay.lastEntry')} action={stepButtons}>
           <p>{t('audit.replay.beforePermit')}</p>
         </Card>
       </ActionSummary>
@@ -181,12 +200,17 @@ function Past({ of, name, replay: { asOf, lastEntry, previous, next, changes, st
   if (!lastEntry)
     return (
       <Card isFlush>
-        <EmptyState icon="clock" title={t('audit.replay.nothingYet', { day: format.day(asOf) })} action={steps} />
+        <EmptyState icon="clock" title={t('audit.replay.nothingYet', { day: format.day(asOf) })} action={stepButtons} />
       </Card>
     );
   const hasChanges = (action?.changes ?? changes).length > 0;
   const lastEvent = (
-    <Card title={t('audit.replay.lastEntry')} note={formatMoment(visit, lastEntry.recordedAt)} action={steps} isFlush>
+    <Card
+      title={t('audit.replay.lastEntry')}
+      note={formatMoment(visit, lastEntry.recordedAt)}
+      action={stepButtons}
+      isFlush
+    >
       <div class="body stack tight">
         <p>{describeWithLink(visit, lastEntry)}</p>
         <small>{describeDecisions(visit, lastEntry)}</small>

@@ -1,4 +1,5 @@
 // The report to print, for a period: what was verified, totals, the marks of the review, findings, and the checkpoint.
+import { orThrow } from '@jointly/kernel';
 import type { ResultOf } from 'gql.tada';
 import type { JSX } from 'preact';
 import { loadAll } from '../../api/all';
@@ -79,7 +80,7 @@ const totalsDocument = graphql(
   [balanceFields, savingFields],
 );
 
-/** Under a permit that names joint actions, these are the ones that it opens. */
+/** For a permit that is limited to some joint actions, the API returns only those. */
 const actionsDocument = graphql(
   `
     query AuditedActions {
@@ -96,8 +97,8 @@ const actionsDocument = graphql(
   [savingFields],
 );
 
-/** @param title that of the joint action, if the figures are those of one */
-function savingLines({ t }: AuditVisit, row: ResultOf<typeof savingFields>, title?: string) {
+/** Lists the savings with their labels. If they are those of one joint action, each label begins with its `title`. */
+function listSavingLines({ t }: AuditVisit, row: ResultOf<typeof savingFields>, title?: string) {
   const lines = [
     [t('saving.membersSaved'), isZero(row.borneByAssociation) ? undefined : row.membersSaved],
     [t('results.borne'), unlessZero(negate(row.borneByAssociation))],
@@ -107,42 +108,44 @@ function savingLines({ t }: AuditVisit, row: ResultOf<typeof savingFields>, titl
   return lines.map(([label, amount]) => [joinWithDots(title, label), amount] as const);
 }
 
-/** A permit that names joint actions opens no books, and gives the savings of those. */
+/** A permit that is limited to some joint actions does not cover the books, so its report has only their savings. */
 async function loadSavingsOfActions(visit: AuditVisit) {
   const { jointActions } = await visit.query(actionsDocument);
-  const lines = jointActions!.nodes.flatMap(({ title, results }) =>
-    results ? savingLines(visit, results, title) : [],
+  const lines = orThrow(jointActions, 'the joint actions').nodes.flatMap(({ title, results }) =>
+    results ? listSavingLines(visit, results, title) : [],
   );
   return <Facts of={lines} />;
 }
 
-async function loadMoney(visit: AuditVisit, start: string, end: string) {
+/** Shows the savings and the money of the period, the sums of the review, and the review's marked lines. */
+async function loadMoneySection(visit: AuditVisit, start: string, end: string) {
   const { t, format, access } = visit;
   const isUntilToday = access.isFull && end > format.now;
-  const {
-    results,
-    cashBookTotals,
-    bookSummary: books,
-  } = await visit.query(totalsDocument, { start, end, isUntilToday });
-  const marked = await loadAll((after) => loadReview(visit, { isMarked: true }, 100, after));
+  const { results, cashBookTotals, bookSummary } = await visit.query(totalsDocument, { start, end, isUntilToday });
+  const markedLines = await loadAll((after) => loadReview(visit, { isMarked: true }, 100, after));
   const totals = await loadTotals(visit, { start, end });
+  const { total } = orThrow(results, 'the results of the period');
+  const { moneyIn, moneyOut } = orThrow(cashBookTotals, 'the totals of the cash book');
+  const balances = bookSummary
+    ? [...listFigures(visit, bookSummary), [t('report.books.reserves'), bookSummary.reserves] as const]
+    : [];
   return (
     <>
       <Facts
         of={[
-          ...savingLines(visit, results!.total),
-          [t('results.trust.kept'), t('results.share', results!.total.kept)],
-          [t('money.cashBook.received'), cashBookTotals!.moneyIn],
-          [t('money.cashBook.paid'), cashBookTotals!.moneyOut],
-          ...(books ? [...listFigures(visit, books), [t('report.books.reserves'), books.reserves] as const] : []),
+          ...listSavingLines(visit, total),
+          [t('results.trust.kept'), t('results.share', total.kept)],
+          [t('money.cashBook.received'), moneyIn],
+          [t('money.cashBook.paid'), moneyOut],
+          ...balances,
         ]}
       />
       <h3>{t('review.parts')}</h3>
       <ReviewTotals of={totals} isPrinted />
-      <h3>{t('report.marked', { count: marked.length })}</h3>
+      <h3>{t('report.marked', { count: markedLines.length })}</h3>
       <Table
         name={t('audit.tabs.review')}
-        rows={marked}
+        rows={markedLines}
         columns={reviewColumns(visit)}
         pageSize={Infinity}
         empty={false}
@@ -154,22 +157,22 @@ async function loadMoney(visit: AuditVisit, start: string, end: string) {
 
 export const report: AuditPage = async (visit) => {
   const { t, format, who, access } = visit;
-  const usual = getUsualDays(visit);
+  const usualDays = getUsualDays(visit);
   const title = t('report.title');
   const inFrame = (sheet?: JSX.Element) =>
     inAuditFrame(visit, { tab: 'report', title }, [
-      <PeriodForm usual={usual} />,
+      <PeriodForm usual={usualDays} />,
       sheet ?? <Notice>{t('report.choosePeriod')}</Notice>,
     ]);
-  const { start, end } = readPeriod(visit, usual);
+  const { start, end } = readPeriod(visit, usualDays);
   if (!start || !end || end <= start) return inFrame();
-  const totals = await (access.actionCount ? loadSavingsOfActions(visit) : loadMoney(visit, start, end));
-  const found = await listFindings(visit, ({ firstAt, lastAt }) => start <= lastAt && firstAt < end);
+  const totals = await (access.actionCount ? loadSavingsOfActions(visit) : loadMoneySection(visit, start, end));
+  const findings = await listFindings(visit, ({ firstAt, lastAt }) => start <= lastAt && firstAt < end);
   // The checkpoint comes last, so that it covers all that the report shows.
   const { checkpoint, logCheck } = await visit.query(document);
   return inFrame(
     <PrintSheet
-      from={who.association!.name}
+      from={orThrow(who.association, 'the association').name}
       title={title}
       details={`${format.dayAndYear(format.now)}, ${format.time(format.now)}`}
       signatures={[t('report.placeAndDate'), t('report.signature')]}
@@ -186,12 +189,12 @@ export const report: AuditPage = async (visit) => {
       <Facts of={[[t(access.isRecorded ? 'report.auditor' : 'report.byOfficer'), who.me?.person?.name]]} />
       <Scope {...access} start={start} end={end} />
       <h3>{t('report.verified')}</h3>
-      <ServerCheck {...logCheck!} />
+      <ServerCheck {...orThrow(logCheck, 'the check of the log')} />
       <Checks of={[{ text: t('report.notVerified') }]} />
       <h3>{t('report.totals')}</h3>
       {totals}
       <h3>{t('audit.tabs.findings')}</h3>
-      {found}
+      {findings}
     </PrintSheet>,
   );
 };

@@ -1,4 +1,5 @@
-// The marks of a line of the review, each with what it saw.
+// The review lists the money that left the books. A mark flags a line that deserves a look, such as a repeated payment.
+// The details of a mark have the figures that led to it.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Badge, type TableColumns } from '../../components';
@@ -48,13 +49,14 @@ export const markFields = graphql(`
   }
 `);
 
-type Marking = ResultOf<typeof markFields>;
-type Detail = Marking['markDetails'][number];
+type MarkedLine = ResultOf<typeof markFields>;
+type Detail = MarkedLine['markDetails'][number];
 
-function detailInWords({ t, format }: AuditVisit, detail: Detail): string {
+function describeDetail({ t, format }: AuditVisit, detail: Detail): string {
   const { mark, subject, comparedAt, amount, difference, enterprise, limit, usualPercent } = detail;
-  const priceOf = (price: Detail['priceAfter']) => (price ? `${format.price(price)} ${price.currency}` : '');
-  const saw = t(`review.saw.${mark}`, {
+  const formatPrice = (price: Detail['priceAfter']) => (price ? `${format.price(price)} ${price.currency}` : '');
+  // Each mark's sentence uses only some of these values. The others are filled with blanks.
+  const sentence = t(`review.saw.${mark}`, {
     subject: subject ?? '',
     hasSubject: subject ? 'yes' : 'no',
     earlier: detail.earlier ?? 0,
@@ -67,32 +69,32 @@ function detailInWords({ t, format }: AuditVisit, detail: Detail): string {
     limit: limit ? format.money(limit) : '',
     count: detail.count ?? 0,
     days: detail.days ?? 0,
-    before: priceOf(detail.priceBefore),
-    after: priceOf(detail.priceAfter),
+    before: formatPrice(detail.priceBefore),
+    after: formatPrice(detail.priceAfter),
     percent: format.wholePercent((detail.percent ?? 0) / 100),
     price: detail.isPriceAlone ? 'alone' : 'together',
     matter: detail.ownMatter ?? 'OTHER',
     approver: detail.isByDelegate ? 'delegate' : 'officer',
   });
-  if (usualPercent === null) return saw;
-  return `${saw} ${t('review.otherPrices', { percent: format.wholePercent(usualPercent / 100) })}`;
+  if (usualPercent === null) return sentence;
+  return `${sentence} ${t('review.otherPrices', { percent: format.wholePercent(usualPercent / 100) })}`;
 }
 
-/** What all marks of a line saw, as sentences. */
-export const describeMarks = (visit: AuditVisit, { markDetails }: Marking): string =>
-  markDetails.map((detail) => detailInWords(visit, detail)).join(' ');
+/** Describes the details of all marks of a line, as sentences. */
+export const describeMarks = (visit: AuditVisit, { markDetails }: MarkedLine): string =>
+  markDetails.map((detail) => describeDetail(visit, detail)).join(' ');
 
-/** It links to the entry that it names. */
+/** If the detail names an earlier entry, its sentence links to that entry. */
 function showDetail(visit: AuditVisit, detail: Detail) {
-  const words = detailInWords(visit, detail);
+  const sentence = describeDetail(visit, detail);
   return (
     <div>
-      <small>{detail.earlier ? <a href={linkToEntry(visit, detail.earlier)}>{words}</a> : words}</small>
+      <small>{detail.earlier ? <a href={linkToEntry(visit, detail.earlier)}>{sentence}</a> : sentence}</small>
     </div>
   );
 }
 
-export function markColumn(visit: AuditVisit): TableColumns<Marking>[string] {
+export function markColumn(visit: AuditVisit): TableColumns<MarkedLine>[string] {
   const { t } = visit;
   return {
     label: t('review.marksTitle'),

@@ -1,4 +1,5 @@
-// The sums of the review: a line for each group and each routine, and the money out beside that of each cash book.
+// The review lists the money that left the books. This file shows its sums in two tables. The first has a row for each
+// part, which is a group of lines or a kind of routine payment. The second compares the review with each cash book.
 import { graphql, type ResultField } from '../../api/graphql';
 import { Withheld } from '../../api/withheld';
 import { Alert, Badge, Table } from '../../components';
@@ -57,13 +58,13 @@ export async function loadTotals(visit: MemberVisit, period: Record<'start' | 'e
   return auditAccess.reviewTotals;
 }
 
-/** Its name in the address. */
+/** The name of a part in the address. */
 export const keyOfPart = ({ group, routine }: Part): string => (routine ?? group ?? '').toLowerCase();
 
 export const nameOfPart = ({ t }: MemberVisit, { group, routine }: Part): string =>
   routine ? t(`review.routines.${routine}`) : t(`review.groups.${group ?? 'OTHER'}`);
 
-/** The same days, with the lines of this part. */
+/** Links to the lines of one part, for the same days. */
 function linkToPart({ address }: MemberVisit, part: Part): string {
   const days = [...address.searchParams].filter(([name]) => name === 'from' || name === 'until');
   return `?${new URLSearchParams([...days, ['show', keyOfPart(part)]])}`;
@@ -73,14 +74,16 @@ export function ReviewTotals({ of: totals, isPrinted = false }: { readonly of: T
   const visit = useMemberVisit();
   const { t, format, who } = visit;
   const agrees = ({ inReview, inCashBook }: Totals['books'][number]) => inReview.amount === inCashBook.amount;
-  const look = (title: string) => ({ ...(isPrinted ? { name: title } : { title }), isBare: isPrinted, empty: false });
+  // A printed table has no card around it, so its title is only its accessible name.
+  const frameProps = (title: string) =>
+    isPrinted ? { name: title, isBare: true, empty: false } : { title, isBare: false, empty: false };
   return (
     <>
       {!totals.isComplete && <Alert>{t('review.tooMany')}</Alert>}
       {!totals.areAllNamesChecked && <Alert>{t('review.tooManyNames')}</Alert>}
       <Table
         id="parts"
-        {...look(t('review.parts'))}
+        {...frameProps(t('review.parts'))}
         rows={totals.parts}
         pageSize={Infinity}
         columns={{
@@ -99,7 +102,7 @@ export function ReviewTotals({ of: totals, isPrinted = false }: { readonly of: T
       />
       <Table
         id="books"
-        {...look(t('review.books'))}
+        {...frameProps(t('review.books'))}
         rows={totals.books}
         pageSize={Infinity}
         columns={{

@@ -1,8 +1,9 @@
-// The review of the money: all that left the books in a period, the largest first, with marks on what deserves a look.
+// The review lists all money that left the books in a period, the largest amount first. Lines that deserve a look are
+// marked. A part of the review is a group of lines or a kind of routine payment.
 import { sumBy } from 'es-toolkit';
 import type { VariablesOf } from 'gql.tada';
 import { graphql, type ResultField } from '../../api/graphql';
-import { loadLongList, Notice, Table, type TableColumns } from '../../components';
+import { loadLongList, Notice, Table, type FileCells, type TableColumns } from '../../components';
 import { PeriodForm, readPeriod, type UsualDays } from '../../parts/pickers/period';
 import { joinWithDots } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
@@ -83,7 +84,7 @@ const document = graphql(
 
 type Line = NonNullable<ResultField<typeof document, 'auditAccess'>['fullReview']>['nodes'][number];
 
-/** The period of the permit, or else the last twelve months. */
+/** Returns the default period of the audit pages: that of the permit, or else the last twelve months. */
 export function getUsualDays({ access: { start, end }, format }: AuditVisit): UsualDays {
   const until = end ? lastMomentBefore(end) : format.now;
   return { from: format.field(start ?? format.daysAfter(until, -365)), until: format.field(until) };
@@ -97,18 +98,23 @@ export async function loadReview(visit: AuditVisit, selection: Selection, first:
   return auditAccess?.fullReview;
 }
 
-/** The page only counts routine until it is opened. The file of all lines has it, so that its columns add up. */
-function select({ address }: AuditVisit, part: Part | undefined): Selection {
+/**
+ * Chooses the lines to load. The page lists routine lines only when their part is opened. The download of all lines
+ * includes them, so that its columns add up.
+ */
+function chooseLines({ address }: AuditVisit, part: Part | undefined): Selection {
   if (part) return { group: part.group, routine: part.routine, isRoutine: part.routine !== null };
   if (address.searchParams.get('show') === 'marked') return { isMarked: true };
   return address.searchParams.has('download') ? {} : { isRoutine: false };
 }
 
 export const review: AuditPage = async (visit) => {
-  const { t, format } = visit;
+  const { t } = visit;
   const totals = await loadTotals(visit, readPeriod(visit, getUsualDays(visit)));
-  const part = totals.parts.find((one) => keyOfPart(one) === visit.address.searchParams.get('show'));
-  const rows = await loadLongList(visit, ({ first, after }) => loadReview(visit, select(visit, part), first, after));
+  const part = totals.parts.find((candidate) => keyOfPart(candidate) === visit.address.searchParams.get('show'));
+  const rows = await loadLongList(visit, ({ first, after }) =>
+    loadReview(visit, chooseLines(visit, part), first, after),
+  );
   return inAuditFrame(
     visit,
     { tab: 'review' },
@@ -125,29 +131,36 @@ export const review: AuditPage = async (visit) => {
           ...(part && { [keyOfPart(part)]: nameOfPart(visit, part) }),
         }}
         download="review"
-        fileCells={{
-          entry: ({ entry }) => entry.sequence,
-          recorded: ({ entry }) => ({ at: entry.recordedAt }),
-          kind: ({ kind }) => t(`review.kinds.${kind}`),
-          purpose: ({ purpose }) => purpose,
-          sentence: ({ entry }) => describeEntry(visit, entry),
-          enteredBy: ({ entry }) => describeActor(visit, entry.recordedBy),
-          approvedBy: ({ entry }) =>
-            format.list(
-              entry.decisions.flatMap(({ step, person }) => (step === 'APPROVED' ? describeActor(visit, person) : [])),
-            ),
-          hashes: ({ entry }) => entry.papers.map(({ sha256 }) => sha256).join(' '),
-          repeats: ({ repeats }) => repeats,
-          group: ({ group }) => t(`review.groups.${group}`),
-          routine: ({ routine }) => routine && t(`review.routines.${routine}`),
-          moneyOut: ({ moneyOut }) => moneyOut,
-          givenUp: ({ givenUp }) => givenUp,
-          seen: (line) => describeMarks(visit, line),
-        }}
+        fileCells={buildFileCells(visit)}
       />
     </>,
   );
 };
+
+/** The cells that only the downloaded file has. */
+function buildFileCells(visit: AuditVisit): FileCells<Line> {
+  const { t, format } = visit;
+  const nameApprovers = ({ entry }: Line) => {
+    const approvals = entry.decisions.filter(({ step }) => step === 'APPROVED');
+    return format.list(approvals.map(({ person }) => describeActor(visit, person)));
+  };
+  return {
+    entry: ({ entry }) => entry.sequence,
+    recorded: ({ entry }) => ({ at: entry.recordedAt }),
+    kind: ({ kind }) => t(`review.kinds.${kind}`),
+    purpose: ({ purpose }) => purpose,
+    sentence: ({ entry }) => describeEntry(visit, entry),
+    enteredBy: ({ entry }) => describeActor(visit, entry.recordedBy),
+    approvedBy: nameApprovers,
+    hashes: ({ entry }) => entry.papers.map(({ sha256 }) => sha256).join(' '),
+    repeats: ({ repeats }) => repeats,
+    group: ({ group }) => t(`review.groups.${group}`),
+    routine: ({ routine }) => routine && t(`review.routines.${routine}`),
+    moneyOut: ({ moneyOut }) => moneyOut,
+    givenUp: ({ givenUp }) => givenUp,
+    seen: (line) => describeMarks(visit, line),
+  };
+}
 
 /** An automatic posting names the people whose decision led to it. */
 function describeLine(visit: AuditVisit, { group, entry, cause }: Line): string {

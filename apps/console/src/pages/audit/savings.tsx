@@ -1,4 +1,5 @@
-// From the association's saving to joint actions, to members, and to the papers.
+// Traces a saving to its evidence in three levels. The association's saving consists of joint actions, and the saving
+// of a joint action consists of members. A member's saving leads to the entries and papers behind it.
 import { graphql, type ResultField } from '../../api/graphql';
 import {
   Card,
@@ -16,7 +17,7 @@ import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { EntryList } from './entry-list';
 import { entryFields } from './entry-parts';
 import { inAuditFrame, linkWith, type AuditPage, type AuditVisit } from './frame';
-import { loadSubjects } from './subjects';
+import { couldBeId, loadSubjects } from './subjects';
 import { savingColumns } from '../../parts/results/saving-columns';
 import { isZero, negate, unlessZero } from '../../parts/money/amounts';
 import { Unproven } from '../../parts/results/calculation';
@@ -102,17 +103,17 @@ const document = graphql(
 
 type Trace = ResultField<typeof document, 'savingTrace'>;
 
-/** `/savings`, `/savings/<joint action>` and `/savings/<joint action>/<member>`. */
+/** The three levels are at `/savings`, `/savings/<joint action>` and `/savings/<joint action>/<member>`. */
 export const savings: AuditPage = async (visit, ...path) => {
   const { t, access } = visit;
   const [actionId = null, enterpriseId = null] = path;
-  if (path.some((id) => !/^[\w-]{1,80}$/.test(id))) return undefined;
-  if (!actionId && !access.isFull) return inAuditFrame(visit, { tab: 'savings' }, await permittedActions(visit));
+  if (!path.every(couldBeId)) return undefined;
+  if (!actionId && !access.isFull) return inAuditFrame(visit, { tab: 'savings' }, await listPermittedActions(visit));
   const { savingTrace: trace } = await visit.query(document, { actionId, enterpriseId });
   if (!trace) return undefined;
   const body = (
     <>
-      {trace.within && <Heading trace={trace} isOfMember={enterpriseId !== null} />}
+      {trace.within && <Breadcrumbs action={trace.within} trace={trace} isOfMember={enterpriseId !== null} />}
       {(access.start ?? access.end) && <Notice>{t('audit.savings.whole')}</Notice>}
       {trace.totals.length + trace.parts.length === 0 && (
         <Card isFlush>
@@ -125,15 +126,15 @@ export const savings: AuditPage = async (visit, ...path) => {
       <Unproven of={trace.total} />
       {trace.totals.length > 0 && <ByBasis trace={trace} path={path} />}
       {trace.sources.map((source) => (
-        <Source source={source} actionId={actionId!} />
+        <Source source={source} actionId={actionId} />
       ))}
     </>
   );
   return inAuditFrame(visit, { tab: 'savings' }, body);
 };
 
-/** A limited permit does not open the association's total, so the way begins at a joint action. */
-async function permittedActions(visit: AuditVisit) {
+/** A limited permit does not cover the association's total, so the auditor first chooses a joint action. */
+async function listPermittedActions(visit: AuditVisit) {
   const { t, linkTo } = visit;
   const { actions } = await loadSubjects(visit);
   return (
@@ -145,9 +146,14 @@ async function permittedActions(visit: AuditVisit) {
   );
 }
 
-function Heading({ trace, isOfMember }: { trace: Trace; isOfMember: boolean }) {
+interface BreadcrumbsProps {
+  readonly action: NonNullable<Trace['within']>;
+  readonly trace: Trace;
+  readonly isOfMember: boolean;
+}
+
+function Breadcrumbs({ action: { id, name }, trace, isOfMember }: BreadcrumbsProps) {
   const { t, format, linkTo } = useMemberVisit();
-  const { id, name } = trace.within!;
   const member = isOfMember && format.name(trace.parts[0]?.of ?? trace.totals[0]?.parts[0]?.of);
   return (
     <h2>
@@ -161,18 +167,19 @@ function Heading({ trace, isOfMember }: { trace: Trace; isOfMember: boolean }) {
 
 interface TraceProps {
   readonly trace: Trace;
+  /** Empty for the association. Otherwise it has the id of the joint action, and perhaps that of a member. */
   readonly path: readonly string[];
 }
 
-/** A joint action leads to its members, and a member to its papers. */
+/** The column that names a joint action or a member, and links to the next level. */
 function partColumn(
   { t, format, linkTo }: MemberVisit,
   path: readonly string[],
 ): Column<Pick<Trace['parts'][number], 'of'>> {
   return {
     label: t(path.length === 0 ? 'audit.history.action' : 'audit.savings.member'),
-    value: ({ of }) => format.name(of),
-    href: ({ of }) => (path.length < 2 ? linkTo('audit', 'savings', ...path, of.id) : undefined),
+    value: (part) => format.name(part.of),
+    href: (part) => (path.length < 2 ? linkTo('audit', 'savings', ...path, part.of.id) : undefined),
   };
 }
 
@@ -181,7 +188,7 @@ function Total({ trace: { total, parts }, path }: TraceProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const borne = unlessZero(total.borneByAssociation);
-  const hasBurden = parts.some(({ borneByAssociation }) => !isZero(borneByAssociation));
+  const associationBoreCosts = parts.some(({ borneByAssociation }) => !isZero(borneByAssociation));
   return (
     <Table<Trace['parts'][number]>
       id="total"
@@ -192,8 +199,8 @@ function Total({ trace: { total, parts }, path }: TraceProps) {
       hasSearch={parts.length > 10}
       columns={{
         name: partColumn(visit, path),
-        members: hasBurden && { label: t('saving.membersSaved'), value: 'membersSaved' },
-        borne: hasBurden && { label: t('results.borne'), value: (part) => negate(part.borneByAssociation) },
+        members: associationBoreCosts && { label: t('saving.membersSaved'), value: 'membersSaved' },
+        borne: associationBoreCosts && { label: t('results.borne'), value: (part) => negate(part.borneByAssociation) },
         saving: { label: t('audit.savings.saving'), value: 'saved', place: 'key' },
       }}
       empty={false}
@@ -201,16 +208,19 @@ function Total({ trace: { total, parts }, path }: TraceProps) {
   );
 }
 
-/** It is open for one member, and while the address searches or pages one of its tables. */
+/** Shows a table for each basis on which savings were calculated. The tables are folded away at first. */
 function ByBasis({ trace, path }: TraceProps) {
   const { t, address } = useMemberVisit();
+  const isOfMember = path.length > 1;
+  // A table's search and page are in parameters that begin with its id, such as "parts0".
+  const isTableInUse = /[?&]parts\d/.test(address.search);
   return (
-    <details open={path.length > 1 || /[?&]parts\d/.test(address.search)}>
+    <details open={isOfMember || isTableInUse}>
       <summary>{t('audit.savings.byBasis')}</summary>
       <Stack>
         <small>{t('audit.savings.byBasisHelp')}</small>
-        {trace.totals.map((total, place) => (
-          <Parts total={total} id={`parts${place}`} path={path} />
+        {trace.totals.map((total, index) => (
+          <Parts total={total} id={`parts${index}`} path={path} />
         ))}
       </Stack>
     </details>
@@ -248,16 +258,17 @@ function Parts({ total, id, path }: PartsProps) {
   );
 }
 
-function Source({ source, actionId }: { source: Trace['sources'][number]; actionId: string }) {
+/** Lists the entries of the log for one step of the joint action. */
+function Source({ source, actionId }: { source: Trace['sources'][number]; actionId: string | null }) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const earlier = source.hasMore && (
-    <LinkButton href={linkWith(visit, ['history'], { about: actionId })} look="quiet">
+  const linkToEarlier = source.hasMore && (
+    <LinkButton href={linkWith(visit, ['history'], { about: actionId ?? undefined })} look="quiet">
       {t('audit.savings.earlier')}
     </LinkButton>
   );
   return (
-    <Card title={t(`audit.savings.steps.${source.step}`)} action={earlier} isFlush>
+    <Card title={t(`audit.savings.steps.${source.step}`)} action={linkToEarlier} isFlush>
       <EntryList of={source.entries} />
     </Card>
   );

@@ -1,4 +1,5 @@
 // What auditors choose from: joint actions, members and people.
+import { orThrow } from '@jointly/kernel';
 import { graphql, type ResultField } from '../../api/graphql';
 import { Field } from '../../components';
 import { useVisit, type Visit } from '../../visit';
@@ -26,25 +27,34 @@ const document = graphql(`
 
 export type Subjects = ResultField<typeof document, 'auditSubjects'>;
 
-/** An id in the address. Undefined if there is none, or if it can't be one. */
-export const readId = ({ address }: Visit, name: string): string | undefined =>
-  /^[\w-]{1,80}$/.exec(address.searchParams.get(name) ?? '')?.[0];
+/** An id has up to 80 letters, digits, underscores and hyphens. */
+export const couldBeId = (text: string): boolean => /^[\w-]{1,80}$/.test(text);
+
+/** Reads an id from a parameter of the address. Returns undefined if the parameter is missing or malformed. */
+export function readId({ address }: Visit, name: string): string | undefined {
+  const text = address.searchParams.get(name) ?? '';
+  return couldBeId(text) ? text : undefined;
+}
 
 export async function loadSubjects(visit: AuditVisit, chosenId?: string): Promise<Subjects> {
   const search = visit.address.searchParams.get('name')?.slice(0, 100) || null;
-  return (await visit.query(document, { search, chosenId: chosenId ?? null })).auditSubjects!;
+  const { auditSubjects } = await visit.query(document, { search, chosenId: chosenId ?? null });
+  return orThrow(auditSubjects, 'the subjects of the audit');
 }
 
 /** Narrows the lists of a form where they are too long to show whole. */
-export function NameSearch({ of }: { readonly of: Subjects }) {
+export function NameSearch({ of: subjects }: { readonly of: Subjects }) {
   const { t, address } = useVisit();
   const value = address.searchParams.get('name') ?? '';
-  return of.isComplete && !value ? null : <Field name="name" label={t('audit.history.findName')} value={value} />;
+  if (subjects.isComplete && !value) return null;
+  return <Field name="name" label={t('audit.history.findName')} value={value} />;
 }
 
-/** The moment at which a day in the address starts or ends. `error` says why the day can't be read. */
+/** Reads a day from the address. `at` is the moment at which it starts or ends. `error` says why it can't be read. */
 export function readDay({ address, format, t }: Visit, name: string, edge: 'start' | 'end') {
   const typed = address.searchParams.get(name)?.trim() ?? '';
-  const read = typed ? format.moment(typed, edge) : null;
-  return typeof read === 'object' && read ? { typed, at: null, error: t.refusal(read) } : { typed, at: read };
+  if (!typed) return { typed, at: null };
+  const momentOrRefusal = format.moment(typed, edge);
+  if (typeof momentOrRefusal === 'string') return { typed, at: momentOrRefusal };
+  return { typed, at: null, error: t.refusal(momentOrRefusal) };
 }
