@@ -4,7 +4,7 @@ import { useVisit, type MemberVisit } from '../../visit';
 import { loadClusters } from '../../parts/pickers/clusters';
 import { formPage } from '../../parts/page-content';
 
-/** Adds one member by hand. */
+/** The form that adds one member. Its mutation takes a list, so the names of the fields begin with `members.0`. */
 export async function addMember(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
   const clusters = await loadClusters(visit);

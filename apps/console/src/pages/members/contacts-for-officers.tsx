@@ -11,54 +11,65 @@ interface Props {
   readonly officerIds: readonly (string | undefined)[];
 }
 
-const contactsOf = ({ phone, email, newPhone, newEmail }: Person) => ({
+/** A contact that an officer lacks, and that another person of the same member has. */
+interface Offer {
+  readonly officer: Person;
+  readonly owner: Person;
+  readonly field: 'email' | 'phone';
+  readonly contact: string;
+}
+
+/** A new contact that is not yet confirmed takes the place of the present one. */
+const getLatestContacts = ({ phone, email, newPhone, newEmail }: Person) => ({
   email: newEmail ?? email,
   phone: newPhone ?? phone,
 });
 
-/** The contacts that the officer lacks, and that one of the others has. */
-const findOffers = (officer: Person, others: readonly Person[]) =>
-  (['email', 'phone'] as const)
-    .filter((field) => !contactsOf(officer)[field])
-    .flatMap((field) =>
-      others.flatMap((other) => {
-        const contact = contactsOf(other)[field];
-        return contact ? [{ officer, other, field, contact }] : [];
-      }),
-    );
+function findOffers(officer: Person, nonOfficers: readonly Person[]): Offer[] {
+  const offers: Offer[] = [];
+  for (const field of ['email', 'phone'] as const) {
+    if (getLatestContacts(officer)[field]) continue;
+    for (const owner of nonOfficers) {
+      const contact = getLatestContacts(owner)[field];
+      if (contact) offers.push({ officer, owner, field, contact });
+    }
+  }
+  return offers;
+}
 
 /**
- * A list of members may have made a second entry for an officer, with the only e-mail address or phone. The officer would
- * get no messages, so these are offered even after that entry was removed.
+ * Offers to copy a contact to an officer who has none. An imported list may have made a second entry for an officer,
+ * which has the only e-mail address or phone number. The officer would then get no messages. The contact is offered
+ * even after that second entry was removed.
  */
 export function ContactsForOfficers({ enterprise, officerIds }: Props) {
   const visit = useMemberVisit();
-  const { t, format } = visit;
   const isOfficer = ({ id }: Person): boolean => officerIds.includes(id);
-  const others = enterprise.mandates.flatMap(({ person }) => (person && !isOfficer(person) ? person : []));
-  const offers = currentMandates(visit, enterprise).flatMap(({ person }) =>
-    person && isOfficer(person) ? findOffers(person, others) : [],
-  );
+  const allPeople = enterprise.mandates.flatMap(({ person }) => person ?? []);
+  const currentPeople = currentMandates(visit, enterprise).flatMap(({ person }) => person ?? []);
+  const nonOfficers = allPeople.filter((person) => !isOfficer(person));
+  const offers = currentPeople.filter(isOfficer).flatMap((officer) => findOffers(officer, nonOfficers));
+  const distinctOffers = uniqBy(offers, ({ officer, contact }) => `${officer.id} ${contact}`);
   return (
     <>
-      {uniqBy(offers, ({ officer, contact }) => `${officer.id} ${contact}`).map(
-        ({ officer, other, field, contact }) => (
-          <Form
-            mutation="correctEntry"
-            values={{ id: officer.id, [field]: contact }}
-            submit={t('people.members.giveContact', { contact, name: format.name(officer) })}
-            look="plain"
-          >
-            <Notice>
-              {t('people.members.officerLacksContact', {
-                name: format.name(officer),
-                other: format.name(other),
-                field,
-              })}
-            </Notice>
-          </Form>
-        ),
-      )}
+      {distinctOffers.map((offer) => (
+        <OfferForm {...offer} />
+      ))}
     </>
+  );
+}
+
+function OfferForm({ officer, owner, field, contact }: Offer) {
+  const { t, format } = useMemberVisit();
+  const name = format.name(officer);
+  return (
+    <Form
+      mutation="correctEntry"
+      values={{ id: officer.id, [field]: contact }}
+      submit={t('people.members.giveContact', { contact, name })}
+      look="plain"
+    >
+      <Notice>{t('people.members.officerLacksContact', { name, other: format.name(owner), field })}</Notice>
+    </Form>
   );
 }

@@ -1,4 +1,5 @@
-// The steps that empty the account of a duplicate, so that it can be joined.
+// A member that was entered twice can be joined to the original only when the duplicate's account is empty.
+// This file shows a step for each item that is still on that account.
 import { graphql, type ResultRow } from '../../api/graphql';
 import { loadAll } from '../../api/all';
 import { Card, Form, Input, LinkButton, Notice, Row, Stack } from '../../components';
@@ -44,25 +45,39 @@ const document = graphql(`
 type Item = ResultRow<typeof document, 'accountItems'>;
 
 /**
- * What is left on the account, and the way back to these steps. They are shown once joining was refused because of the
- * account, and from then on.
+ * Returns the id of the entry that stays. It is in the form if joining was just refused because of the account. After
+ * that, the steps carry it in the address.
  */
-export async function loadDuplicateAccount(visit: MemberVisit, partyId: string) {
-  const { query, refused, address, linkTo } = visit;
-  const isInTheWay = refused?.reasons.some(({ code }) => code === 'DUPLICATE_HAS_ITEMS');
-  const originalId = refused && isInTheWay ? readText(refused.form, 'originalId') : address.searchParams.get('stays');
-  if (!originalId) return undefined;
-  const all = await loadAll(async (after) => (await query(document, { partyId, after })).accountItems);
-  const undoneIds = new Set(all.flatMap(({ undoes, status }) => (undoes && status === 'ENTERED' ? undoes.id : [])));
-  const items = all
-    .filter(({ undoes, status, amount }) => !undoes && status !== 'REJECTED' && !isZero(amount))
-    .map((item) => ({ ...item, isChanging: undoneIds.has(item.id) || isChanging(item) }));
-  const search = address.searchParams.get('q');
-  const asked = new URLSearchParams({ member: partyId, ...(search && { q: search }), stays: originalId });
-  return { partyId, originalId, items, here: `${linkTo('members', 'duplicate')}?${asked.toString()}` };
+function readOriginalId({ refused, address }: MemberVisit) {
+  if (refused?.reasons.some(({ code }) => code === 'DUPLICATE_HAS_ITEMS')) return readText(refused.form, 'originalId');
+  return address.searchParams.get('stays');
 }
 
-const isChanging = ({ correction, batch }: Item): boolean =>
+/** Lists the items that still have to be moved or withdrawn. `isChanging` says that this already awaits approval. */
+function listRemainingItems(items: readonly Item[]) {
+  const waitingItems = items.filter(({ status }) => status === 'ENTERED');
+  const idsBeingUndone = new Set(waitingItems.flatMap(({ undoes }) => undoes?.id ?? []));
+  return items
+    .filter(({ undoes, status, amount }) => !undoes && status !== 'REJECTED' && !isZero(amount))
+    .map((item) => ({ ...item, isChanging: idsBeingUndone.has(item.id) || hasWaitingChange(item) }));
+}
+
+/**
+ * Loads what is left on the duplicate's account. `here` is the address that leads back to these steps.
+ * Returns undefined until joining was refused because of the account.
+ */
+export async function loadDuplicateAccount(visit: MemberVisit, partyId: string) {
+  const { query, address, linkTo } = visit;
+  const originalId = readOriginalId(visit);
+  if (!originalId) return undefined;
+  const allItems = await loadAll(async (after) => (await query(document, { partyId, after })).accountItems);
+  const search = address.searchParams.get('q');
+  const parameters = new URLSearchParams({ member: partyId, ...(search && { q: search }), stays: originalId });
+  const here = `${linkTo('members', 'duplicate')}?${parameters.toString()}`;
+  return { partyId, originalId, items: listRemainingItems(allItems), here };
+}
+
+const hasWaitingChange = ({ correction, batch }: Item): boolean =>
   correction?.status === 'ENTERED' || Boolean(batch?.proposal);
 
 type Account = NonNullable<Awaited<ReturnType<typeof loadDuplicateAccount>>>;

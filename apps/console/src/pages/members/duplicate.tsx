@@ -1,4 +1,5 @@
-// Joins a member or a contact person that was entered twice to the entry that stays, and takes that back.
+// The page for a member or a contact person that was entered twice. It joins the duplicate to the original, which is
+// the entry that stays. It can also separate joined entries again.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Facts, Field, Form, Input, Stack } from '../../components';
@@ -28,7 +29,7 @@ const entryFields = graphql(`
   }
 `);
 
-const ownDocument = graphql(
+const memberDocument = graphql(
   `
     query Duplicate($id: ID!) {
       enterprise(id: $id) {
@@ -55,7 +56,7 @@ const ownDocument = graphql(
   [entryFields],
 );
 
-const othersDocument = graphql(
+const originalsDocument = graphql(
   `
     query Originals($search: String) {
       enterprises(first: 20, orderBy: NAME, search: $search) {
@@ -70,23 +71,24 @@ const othersDocument = graphql(
 
 type Entry = ResultOf<typeof entryFields>;
 
-/** The member's page, to which each form leads back. */
-interface Then {
+interface FormProps {
+  /** The address of the member's page, to which each form leads back. */
   readonly then: string;
 }
 
 export async function duplicate(visit: MemberVisit): Promise<PageContent | undefined> {
   const { t, linkTo, address } = visit;
-  const asked = address.searchParams.get('member') ?? '';
-  if (!/^enterprise_[\w-]{1,64}$/.test(asked)) return undefined;
-  const { enterprise } = await visit.query(ownDocument, { id: asked });
+  const memberId = address.searchParams.get('member') ?? '';
+  if (!/^enterprise_[\w-]{1,64}$/.test(memberId)) return undefined;
+  const { enterprise } = await visit.query(memberDocument, { id: memberId });
   if (!enterprise) return undefined;
   const { id, name, duplicates, delegates } = enterprise;
+  // At first, the page searches for the first word of the member's name.
   const search = address.searchParams.get('q')?.trim() ?? name?.split(' ')[0] ?? '';
-  const found = (await visit.query(othersDocument, { search })).enterprises?.nodes ?? [];
-  const others = found.filter((other) => other.id !== id);
-  const ownPeople = listPeople(visit, [enterprise]);
-  const people = listPeople(visit, [enterprise, ...others]);
+  const matches = (await visit.query(originalsDocument, { search })).enterprises?.nodes ?? [];
+  const otherMembers = matches.filter((match) => match.id !== id);
+  const ownPeople = listPeople(visit, enterprise);
+  const people = [enterprise, ...otherMembers].flatMap((entry) => listPeople(visit, entry));
   const joined = [...duplicates, ...delegates.flatMap(({ person }) => person?.duplicates ?? [])];
   const account = await loadDuplicateAccount(visit, id);
   const title = t('people.join.title');
@@ -105,16 +107,18 @@ export async function duplicate(visit: MemberVisit): Promise<PageContent | undef
       <SameMember
         then={then}
         originalId={account?.originalId}
-        own={toOption(visit, enterprise)}
-        others={others.map((other) => toOption(visit, other))}
+        member={toOption(visit, enterprise)}
+        originals={otherMembers.map((match) => toOption(visit, match))}
       />
-      {ownPeople.length > 0 && people.length > 1 && <SamePerson then={then} own={ownPeople} all={people} />}
-      {joined.length > 0 && <Joined then={then} entries={joined.map((one) => ({ name: null, ...one }))} />}
+      {ownPeople.length > 0 && people.length > 1 && (
+        <SamePerson then={then} duplicates={ownPeople} originals={people} />
+      )}
+      {joined.length > 0 && <Joined then={then} entries={joined.map((entry) => ({ name: null, ...entry }))} />}
     </>,
   );
 }
 
-/** The two entries often have one name, so each option says more. */
+/** A duplicate often has the same name as its original, so an option also has the number, village and delegates. */
 const toOption = (visit: MemberVisit, entry: Entry): Named => ({
   id: entry.id,
   name: joinWithCommas(
@@ -125,42 +129,49 @@ const toOption = (visit: MemberVisit, entry: Entry): Named => ({
   ),
 });
 
-const listPeople = (visit: MemberVisit, entries: readonly Entry[]): Named[] =>
-  entries.flatMap((entry) =>
-    currentMandates(visit, entry).flatMap(({ person }) =>
-      person ? [{ id: person.id, name: joinWithCommas(person.name, person.phone, entry.name) }] : [],
-    ),
-  );
+/** Lists the people who act for a member, as options. */
+function listPeople(visit: MemberVisit, entry: Entry): Named[] {
+  const people = currentMandates(visit, entry).flatMap(({ person }) => person ?? []);
+  return people.map(({ id, name, phone }) => ({ id, name: joinWithCommas(name, phone, entry.name) }));
+}
 
-interface SameMemberProps extends Then {
-  readonly own: Named;
-  readonly others: readonly Named[];
+interface SameMemberProps extends FormProps {
+  readonly member: Named;
+  /** The members of which it may be a duplicate. */
+  readonly originals: readonly Named[];
   /** The entry that was chosen before the duplicate's account was emptied. */
   readonly originalId: string | undefined;
 }
 
-function SameMember({ own, others, originalId, then }: SameMemberProps) {
+function SameMember({ member, originals, originalId, then }: SameMemberProps) {
   const { t } = useMemberVisit();
   return (
-    <Card title={t('people.join.member')} note={t('people.join.memberHelp', { name: own.name ?? '' })}>
-      {others.length === 0 ? (
+    <Card title={t('people.join.member')} note={t('people.join.memberHelp', { name: member.name ?? '' })}>
+      {originals.length === 0 ? (
         <p>{t('people.join.noOther')}</p>
       ) : (
         <Form
           mutation="joinEntries"
-          values={{ duplicateId: own.id }}
+          values={{ duplicateId: member.id }}
           submit={t('people.join.submitMembers')}
           then={then}
           done={t('people.join.done')}
         >
-          <Input name="originalId" options={others} value={originalId} blank="–" required />
+          <Input name="originalId" options={originals} value={originalId} blank="–" required />
         </Form>
       )}
     </Card>
   );
 }
 
-function SamePerson({ own, all, then }: Then & { readonly own: readonly Named[]; readonly all: readonly Named[] }) {
+interface SamePersonProps extends FormProps {
+  /** The people who may be a duplicate. */
+  readonly duplicates: readonly Named[];
+  /** The people who may be the original. */
+  readonly originals: readonly Named[];
+}
+
+function SamePerson({ duplicates, originals, then }: SamePersonProps) {
   const { t } = useVisit();
   return (
     <Card title={t('people.join.person')} note={t('people.join.personHelp')}>
@@ -172,16 +183,16 @@ function SamePerson({ own, all, then }: Then & { readonly own: readonly Named[];
         done={t('people.join.done')}
         look="plain"
       >
-        <Input name="duplicateId" options={own} blank="–" required />
-        <Input name="originalId" label={t('people.join.personStays')} options={all} blank="–" required />
+        <Input name="duplicateId" options={duplicates} blank="–" required />
+        <Input name="originalId" label={t('people.join.personStays')} options={originals} blank="–" required />
       </Form>
     </Card>
   );
 }
 
-function Joined({ entries, then }: Then & { readonly entries: readonly Named[] }) {
+function Joined({ entries, then }: FormProps & { readonly entries: readonly Named[] }) {
   const { t, format } = useVisit();
-  const separate = (duplicateId: string) => (
+  const separateButton = (duplicateId: string) => (
     <Form
       mutation="separateEntries"
       values={{ duplicateId }}
@@ -195,7 +206,7 @@ function Joined({ entries, then }: Then & { readonly entries: readonly Named[] }
   return (
     <Card title={t('people.join.joined')} note={t('people.join.separateHelp')}>
       <Stack>
-        <Facts of={Object.entries(format.namesById(entries)).map(([id, name]) => [name, separate(id)])} />
+        <Facts of={Object.entries(format.namesById(entries)).map(([id, name]) => [name, separateButton(id)])} />
       </Stack>
     </Card>
   );

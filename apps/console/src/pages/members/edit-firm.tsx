@@ -9,7 +9,7 @@ import type { Enterprise } from './firm.query';
 import { ContactsForOfficers } from './contacts-for-officers';
 import { Namesakes, OfficerAsDelegate } from './officer-as-delegate';
 
-/** A role or a mandate. */
+/** An officer's role, or a delegate's mandate to act for a member. */
 interface Holder {
   readonly person: Named | null;
 }
@@ -26,11 +26,14 @@ export function EditFirm({ enterprise, officers, clusters }: FirmProps) {
   const { id, name, membership } = enterprise;
   const delegates = currentMandates(visit, enterprise).flatMap(({ person }) => person ?? []);
   const delegateIds = delegates.map((person) => person.id);
-  const withoutDelegates = (all: readonly Holder[]) =>
-    all.flatMap(({ person }) => (person && !delegateIds.includes(person.id) ? person : []));
+  const listNonDelegates = (holders: readonly Holder[]) =>
+    holders.flatMap(({ person }) => person ?? []).filter((person) => !delegateIds.includes(person.id));
+  const otherOfficers = listNonDelegates(officers);
+  const formerDelegates = listNonDelegates(enterprise.mandates);
+  const erasable = membership === 'MEMBER' ? formerDelegates : [enterprise, ...formerDelegates];
   return (
     <Card title={t('people.members.manage')} id="edit">
-      <Namesakes officers={withoutDelegates(officers)} delegates={delegates} />
+      <Namesakes officers={otherOfficers} delegates={delegates} />
       <ContactsForOfficers enterprise={enterprise} officerIds={officers.map(({ person }) => person?.id)} />
       <Details enterprise={enterprise} clusters={clusters} />
       {/* For a member that is in the register already, this mutation adds the person who acts for it. */}
@@ -42,7 +45,7 @@ export function EditFirm({ enterprise, officers, clusters }: FirmProps) {
       >
         <DelegateFields />
       </FoldedForm>
-      <OfficerAsDelegate enterpriseId={id} officers={withoutDelegates(officers)} />
+      <OfficerAsDelegate enterpriseId={id} officers={otherOfficers} />
       {membership === 'MEMBER' ? (
         <FoldedForm
           title={t('people.members.endMembership')}
@@ -57,7 +60,7 @@ export function EditFirm({ enterprise, officers, clusters }: FirmProps) {
         <Form mutation="admitMember" values={{ enterpriseId: id }} submit={t('people.members.readmit')} look="plain" />
       )}
       <a href={`${visit.linkTo('members', 'duplicate')}?member=${id}`}>{t('people.join.title')}</a>
-      <Erase of={[...(membership === 'MEMBER' ? [] : [enterprise]), ...withoutDelegates(enterprise.mandates)]} />
+      <Erase of={erasable} />
     </Card>
   );
 }

@@ -11,16 +11,16 @@ interface PersonProps {
 
 export function EditPerson({ person, mandate }: PersonProps) {
   const { t, refused } = useVisit();
-  const remove = (
+  const removeButton = (
     <Form mutation="endMandate" values={mandate} submit={t('people.members.removeDelegate')} look="danger" />
   );
-  if (!person) return remove;
+  if (!person) return removeButton;
   return (
     <details open={refused?.form.get('id') === person.id}>
       <summary>{t('people.members.editPerson')}</summary>
       <Stack>
         <PersonForms of={person} />
-        {remove}
+        {removeButton}
       </Stack>
     </details>
   );

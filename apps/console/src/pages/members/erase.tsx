@@ -5,10 +5,10 @@ import { useVisit } from '../../visit';
 const erasureReasons = ['NO_LONGER_NEEDED', 'CONSENT_WITHDRAWN', 'OBJECTION', 'LEGAL_OBLIGATION', 'UNLAWFUL'] as const;
 
 /** Erases the personal data of a former member, a former contact person or an inactive supplier. */
-export function Erase({ of, then }: { readonly of: readonly Named[]; readonly then?: string }) {
+export function Erase({ of: entries, then }: { readonly of: readonly Named[]; readonly then?: string }) {
   const { t } = useVisit();
-  const named = of.filter(({ name }) => name);
-  if (named.length === 0) return null;
+  const unerasedEntries = entries.filter(({ name }) => name);
+  if (unerasedEntries.length === 0) return null;
   return (
     <FoldedForm
       title={t('people.erase.title')}
@@ -18,7 +18,7 @@ export function Erase({ of, then }: { readonly of: readonly Named[]; readonly th
       look="danger"
     >
       <Notice tone="bad">{t('people.erase.warning')}</Notice>
-      <Input name="id" label={t('common.name')} options={named} blank="–" required />
+      <Input name="id" label={t('common.name')} options={unerasedEntries} blank="–" required />
       <Input name="reason" label={t('common.reason')} options={t.labels('people.erase.reasons', erasureReasons)} />
     </FoldedForm>
   );

@@ -17,7 +17,7 @@ import { Phone } from '../../parts/members/phone';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
 
-interface Parts {
+interface EnterpriseProps {
   readonly enterprise: Enterprise;
 }
 
@@ -81,7 +81,7 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
 }
 
 /** Figures that the viewer may not see are left out. */
-function Figures({ enterprise }: Parts) {
+function Figures({ enterprise }: EnterpriseProps) {
   const { t, format, linkTo } = useMemberVisit();
   const owed = unlessWithheld(() => enterprise.owed);
   const results = unlessWithheld(() => enterprise.results);
@@ -101,10 +101,13 @@ function Figures({ enterprise }: Parts) {
   );
 }
 
-function Contact({
-  enterprise,
-  mandate: { id, person, given },
-}: Parts & { readonly mandate: Enterprise['mandates'][number] }) {
+interface ContactProps extends EnterpriseProps {
+  readonly mandate: Enterprise['mandates'][number];
+}
+
+/** The card of one delegate, who is a person with a mandate to act for the member. */
+function Contact({ enterprise, mandate }: ContactProps) {
+  const { id, person } = mandate;
   const visit = useMemberVisit();
   const { t, format } = visit;
   const phones = [person?.phone, ...(person?.otherPhones?.split(' ') ?? [])];
@@ -113,7 +116,7 @@ function Contact({
       title={format.name(person)}
       note={t('people.members.delegate')}
       // A coordinator entered the person, and no second person has approved it yet.
-      action={given === 'RECORDED_ON_BEHALF' && <Badge tone="wait">{t('people.awaitingApproval')}</Badge>}
+      action={mandate.given === 'RECORDED_ON_BEHALF' && <Badge tone="wait">{t('people.awaitingApproval')}</Badge>}
     >
       <Facts
         of={[

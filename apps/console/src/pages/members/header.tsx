@@ -21,23 +21,26 @@ const document = graphql(`
   }
 `);
 
-/** A page below the tabs of the members and their suppliers. Buyers and networks have a tab once there are some. */
+const rolesWithoutSuppliers = ['MEDIATOR', 'PROGRAMME', 'AUDITOR'];
+
+/** Puts a page below the tabs for members and suppliers. Buyers and networks have a tab once there are some. */
 export async function membersPage(
   visit: MemberVisit,
   header: Header,
   content: ComponentChildren,
 ): Promise<PageContent> {
   const { t, linkTo, who } = visit;
-  const seesSuppliers = Boolean(who.me?.roles.some((role) => !['MEDIATOR', 'PROGRAMME', 'AUDITOR'].includes(role)));
+  const seesSuppliers = Boolean(who.me?.roles.some((role) => !rolesWithoutSuppliers.includes(role)));
   const data = await visit.query(document, { seesSuppliers });
   const tab = (list: 'suppliers' | 'buyers' | 'networks') => ({
     href: linkTo('members', list),
     label: t(`people.${list}.title`),
   });
+  const hasEntries = (list: 'buyers' | 'networks') => Boolean(unlessWithheld(() => data[list]?.nodes.length));
   const tabs = [
     { href: linkTo('members'), label: t('common.members') },
     seesSuppliers && tab('suppliers'),
-    ...(['buyers', 'networks'] as const).filter((list) => unlessWithheld(() => data[list]?.nodes.length)).map(tab),
+    ...(['buyers', 'networks'] as const).filter(hasEntries).map(tab),
   ];
   return withHeader(header, [<Tabs label={t('navigation.to.members')} tabs={tabs} />, content]);
 }

@@ -11,6 +11,7 @@ import { suppliers } from './suppliers';
 import { route, forCoordinators, type Page } from '../../page';
 import { withEdit } from '../../parts/texts/editable';
 
+/** An id begins with its kind, as in "network_…". Any other id is that of a member. */
 const pagesByPrefix = new Map<string, Page>([
   ['network', withEdit(network)],
   ['supplier', supplier],
@@ -28,5 +29,9 @@ export const members = route(
     import: forCoordinators(importMembers),
     duplicate: forCoordinators(duplicate),
   },
-  (visit, id) => (pagesByPrefix.get(id.slice(0, id.indexOf('_'))) ?? firm)(visit, id),
+  (visit, id) => {
+    const prefix = id.slice(0, id.indexOf('_'));
+    const page = pagesByPrefix.get(prefix) ?? firm;
+    return page(visit, id);
+  },
 );

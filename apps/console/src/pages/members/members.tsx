@@ -95,10 +95,10 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo, address } = visit;
   const seesFigures = keepsBooks(visit);
   const sortable = seesFigures ? (Object.keys(orders) as (keyof typeof orders)[]) : (['name'] as const);
-  const offered = seesFigures ? selections : [];
+  const offeredSelections = seesFigures ? selections : [];
   const rows = await loadPage(visit, async ({ after, search }, { show, sort }) => {
-    const order = sortable.find((one) => one === sort?.replace(/^-/, ''));
-    const selection = offered.find((name) => name === show);
+    const order = sortable.find((column) => column === sort?.replace(/^-/, ''));
+    const selection = offeredSelections.find((name) => name === show);
     const { enterprises } = await visit.query(document, {
       after,
       search,
@@ -110,12 +110,13 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
     });
     return enterprises && { ...enterprises, nodes: enterprises.nodes.map(withVisibleFigures) };
   });
-  const filters = t.labels('people.members.filters', ['ALL', ...offered, 'FORMER']);
+  const filters = t.labels('people.members.filters', ['ALL', ...offeredSelections, 'FORMER']);
   const isNew = rows.nodes.length === 0 && address.search === '';
-  // Before the first joint action, only what members owe says anything.
   const isWholeList = address.search === '' && rows.nodes.length === rows.totalCount;
+  // Before the first joint action, the only meaningful figure is what members owe.
+  const isBeforeFirstAction = isWholeList && !rows.nodes.some(hasHistory);
   const figures = figureColumns(visit);
-  const shown = isWholeList && !rows.nodes.some(hasHistory) ? { owed: figures['owed']! } : figures;
+  const shownFigures = isBeforeFirstAction ? { owed: figures.owed } : figures;
   const actions = isCoordinator(visit) && (
     <>
       <LinkButton href={linkTo('members', 'import')} look={isNew ? 'primary' : undefined}>
@@ -139,18 +140,18 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
       sort="name"
       sortable={sortable}
       fileCells={fileCells(visit)}
-      columns={{ ...contactColumns(visit), ...(seesFigures && shown) }}
+      columns={{ ...contactColumns(visit), ...(seesFigures && shownFigures) }}
       empty={<EmptyState icon="people" title={t('people.members.empty')} />}
     />,
   );
 }
 
 /**
- * The member with null for each withheld figure. A role that is limited to a cluster sees only its members' figures.
+ * Replaces each withheld figure with null. A role that is limited to a cluster sees only its members' figures.
  */
-function withVisibleFigures(one: Member): Member {
-  const { id, name, memberNumber, village, mandates } = one;
-  const figure = <Name extends keyof Member>(field: Name) => unlessWithheld(() => one[field]) ?? null;
+function withVisibleFigures(member: Member): Member {
+  const { id, name, memberNumber, village, mandates } = member;
+  const figure = <Name extends keyof Member>(field: Name) => unlessWithheld(() => member[field]) ?? null;
   const figures = { results: figure('results'), record: figure('record') };
   return { id, name, memberNumber, village, mandates, ...figures, owed: figure('owed') };
 }
@@ -159,29 +160,31 @@ const hasHistory = ({ results, record }: Member): boolean => Boolean(results?.ac
 
 function contactColumns(visit: MemberVisit): Columns {
   const { t, format, linkTo } = visit;
-  const note = (one: Member) => {
-    const mandates = currentMandates(visit, one);
+  const note = (member: Member) => {
+    const mandates = currentMandates(visit, member);
     // A coordinator entered the contact person, and no second person has approved it yet.
     const isWaiting = mandates[0]?.given === 'RECORDED_ON_BEHALF';
     const names = mandates.map(({ person }) => format.name(person));
-    return joinWithCommas(...names, one.village, isWaiting && t('people.awaitingApproval'));
+    return joinWithCommas(...names, member.village, isWaiting && t('people.awaitingApproval'));
   };
   return {
     name: {
       label: t('common.name'),
-      value: (one) => format.name(one),
-      href: (one) => linkTo('members', one.id),
+      value: (member) => format.name(member),
+      href: (member) => linkTo('members', member.id),
       note,
     },
     phone: {
       label: t('people.phone'),
-      cell: (one) => <Phone number={currentMandates(visit, one)[0]?.person?.phone} />,
+      cell: (member) => <Phone number={currentMandates(visit, member)[0]?.person?.phone} />,
       place: 'full',
     },
   };
 }
 
-const figureColumns = ({ t, format }: MemberVisit): Columns => ({
+type FigureColumns = Readonly<Record<'tookPart' | 'record' | 'saved' | 'owed', Column<Member>>>;
+
+const figureColumns = ({ t, format }: MemberVisit): FigureColumns => ({
   tookPart: {
     label: t('people.members.tookPart'),
     cell: ({ results }) => (results?.actions ? t('people.members.actionCount', { count: results.actions }) : '–'),
@@ -213,13 +216,13 @@ const figureColumns = ({ t, format }: MemberVisit): Columns => ({
 
 /** The file has plain columns and no figures, so that it can be imported again. */
 function fileCells(visit: MemberVisit): FileCells<Member> {
-  const ofPeople = (field: 'name' | 'phone') => (one: Member) =>
-    joinWithCommas(...currentMandates(visit, one).map(({ person }) => person?.[field]));
+  const joinDelegates = (member: Member, field: 'name' | 'phone') =>
+    joinWithCommas(...currentMandates(visit, member).map(({ person }) => person?.[field]));
   return {
-    name: (one) => one.name,
-    number: (one) => one.memberNumber,
-    village: (one) => one.village,
-    person: ofPeople('name'),
-    phone: ofPeople('phone'),
+    name: (member) => member.name,
+    number: (member) => member.memberNumber,
+    village: (member) => member.village,
+    person: (member) => joinDelegates(member, 'name'),
+    phone: (member) => joinDelegates(member, 'phone'),
   };
 }

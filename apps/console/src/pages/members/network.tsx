@@ -1,4 +1,5 @@
 // One network: its members and its leader. A coordinator enters both from signed papers.
+import { orThrow } from '@jointly/kernel';
 import { compact } from 'es-toolkit';
 import { graphql, type ResultField } from '../../api/graphql';
 import { Card, Checkbox, EmptyState, FieldGroup, FoldedForm, Input, Table } from '../../components';
@@ -33,45 +34,45 @@ type Members = ResultField<typeof document, 'network'>['enterprises'];
 
 export async function network(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, format, linkTo } = visit;
-  const all = await loadNetworks(visit);
-  const found = all.find((one) => one.id === id);
-  if (!found) return undefined;
+  const networks = await loadNetworks(visit);
+  const shownNetwork = networks.find((candidate) => candidate.id === id);
+  if (!shownNetwork) return undefined;
   const members = (await visit.query(document, { id })).network?.enterprises ?? [];
-  const branches = all.filter(({ parent }) => parent?.id === id);
+  const branches = networks.filter(({ parent }) => parent?.id === id);
   const candidates = isCoordinator(visit) ? await membersByName(visit) : [];
-  const others = candidates.filter((candidate) => !members.some((member) => member.id === candidate.id));
+  const outsiders = candidates.filter((candidate) => !members.some((member) => member.id === candidate.id));
   return withHeader(
     {
       back: [linkTo('members', 'networks'), t('people.networks.title')],
-      title: found.name,
-      note: describeLeadership(visit, found),
+      title: shownNetwork.name,
+      note: describeLeadership(visit, shownNetwork),
     },
     <>
       <Table
         id="members"
         name={t('common.members')}
-        title={t('people.members.count', { count: found.members })}
+        title={t('people.members.count', { count: shownNetwork.members })}
         rows={members}
         columns={{
           name: {
             label: t('common.name'),
             value: format.name,
-            href: (one) => linkTo('members', one.id),
+            href: (member) => linkTo('members', member.id),
           },
         }}
         empty={<EmptyState icon="people" title={t('people.members.empty')} />}
       />
       {isCoordinator(visit) && members.length + branches.length > 0 && (
-        <Changes of={found} members={members} branches={branches} />
+        <Changes of={shownNetwork} members={members} branches={branches} />
       )}
-      {others.length > 0 && (
+      {outsiders.length > 0 && (
         <Table
           id="others"
           title={t('people.networks.addMembers')}
-          rows={others}
+          rows={outsiders}
           hasSearch
           columns={{ name: { label: t('common.name'), value: format.name } }}
-          select={{ name: 'each..*.', value: (one) => `enterpriseId=${one.id}` }}
+          select={{ name: 'each..*.', value: (member) => `enterpriseId=${member.id}` }}
           form={{ mutation: 'joinNetwork', values: { networkId: id } }}
           buttons={
             <>
@@ -88,20 +89,21 @@ export async function network(visit: MemberVisit, id: string): Promise<PageConte
 interface ChangesProps {
   readonly of: Network;
   readonly members: Members;
+  /** The smaller networks that belong to this one. */
   readonly branches: readonly Network[];
 }
 
 /** The leader is a contact person of one of its members, or leads one of its smaller networks. */
-function Changes({ of, members, branches }: ChangesProps) {
+function Changes({ of: changedNetwork, members, branches }: ChangesProps) {
   const visit = useMemberVisit();
   const { t, who } = visit;
-  const { currency } = who.association!;
-  const values = { networkId: of.id };
+  const { currency } = orThrow(who.association, 'the association');
+  const values = { networkId: changedNetwork.id };
   const people = [
     ...members.flatMap((member) => currentMandates(visit, member).map(({ person }) => person)),
     ...branches.map(({ leader }) => leader),
   ];
-  const named = compact(people).filter(({ name }) => name);
+  const candidates = compact(people).filter(({ name }) => name);
   return (
     <Card>
       <FoldedForm
@@ -109,9 +111,9 @@ function Changes({ of, members, branches }: ChangesProps) {
         mutation="electLeader"
         values={values}
         submit={t('people.networks.electSubmit')}
-        isOpen={!hasLeader(visit, of)}
+        isOpen={!hasLeader(visit, changedNetwork)}
       >
-        <Input name="personId" label={t('change.field.leader_personId')} options={named} blank="–" required />
+        <Input name="personId" label={t('change.field.leader_personId')} options={candidates} blank="–" required />
         <FieldGroup label={t('people.networks.scopes')}>
           {allScopes.map((scope) => (
             <Checkbox name="scopes" value={scope} checked={scope === 'COMMIT'}>
@@ -128,7 +130,7 @@ function Changes({ of, members, branches }: ChangesProps) {
         <Input name="end" day="end" label={t('people.networks.termEnds')} />
         <Input name="evidence" label={t('people.networks.minutes')} />
       </FoldedForm>
-      {hasLeader(visit, of) && (
+      {hasLeader(visit, changedNetwork) && (
         <FoldedForm
           title={t('people.networks.dismiss')}
           mutation="dismissLeader"

@@ -40,17 +40,16 @@ export type Network = Awaited<ReturnType<typeof loadNetworks>>[number];
 export const hasLeader = ({ format }: MemberVisit, { leadershipEndsAt }: Network): boolean =>
   (leadershipEndsAt ?? '') > format.now;
 
-export const describeLeadership = (visit: MemberVisit, one: Network): string =>
-  hasLeader(visit, one)
-    ? visit.t('people.networks.leader', {
-        name: visit.format.name(one.leader),
-        day: visit.format.lastDay(one.leadershipEndsAt!),
-      })
-    : visit.t('people.networks.noLeader');
+export function describeLeadership(visit: MemberVisit, network: Network): string {
+  const { t, format } = visit;
+  const { leader, leadershipEndsAt } = network;
+  if (!leadershipEndsAt || !hasLeader(visit, network)) return t('people.networks.noLeader');
+  return t('people.networks.leader', { name: format.name(leader), day: format.lastDay(leadershipEndsAt) });
+}
 
 export async function networks(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
-  const all = await loadNetworks(visit);
+  const allNetworks = await loadNetworks(visit);
   const title = t('people.networks.title');
   return membersPage(
     visit,
@@ -58,17 +57,17 @@ export async function networks(visit: MemberVisit): Promise<PageContent> {
     <>
       <Table
         name={title}
-        rows={all}
+        rows={allNetworks}
         columns={{
           name: {
             label: t('common.name'),
             value: 'name',
-            href: (one) => linkTo('members', one.id),
+            href: (network) => linkTo('members', network.id),
             note: ({ parent }) => parent && t('people.networks.parent', { name: parent.name }),
           },
           leader: {
             label: t('change.field.leader_personId'),
-            value: (one) => describeLeadership(visit, one),
+            value: (network) => describeLeadership(visit, network),
             place: 'full',
           },
           members: { label: t('common.members'), value: 'members', place: 'key' },
@@ -80,7 +79,7 @@ export async function networks(visit: MemberVisit): Promise<PageContent> {
         <Card title={t('people.networks.new')}>
           <Form mutation="formNetwork" submit={t('people.networks.add')}>
             <Input name="name" size={32} />
-            {all.length > 0 && <Input name="parentId" options={all} blank="–" />}
+            {allNetworks.length > 0 && <Input name="parentId" options={allNetworks} blank="–" />}
           </Form>
         </Card>
       )}

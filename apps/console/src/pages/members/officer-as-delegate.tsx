@@ -20,7 +20,10 @@ const officersDocument = graphql(`
   }
 `);
 
-/** A second entry for an officer would hide that the officer acts for the member. */
+/**
+ * Asks before a delegate is added who has the name of an officer. A second entry for that officer would hide that the
+ * officer acts for the member.
+ */
 export const askAboutOfficerName: Ask = async (form, visit) => {
   const typed = readText(form, 'members.0.person');
   if (!typed) return [];
@@ -47,7 +50,7 @@ export const allScopes = ['COMMIT', 'BOOK', 'PLEDGE', 'VOTE'] as const;
 
 interface OfficerAsDelegateProps {
   readonly enterpriseId: string;
-  /** Those who are not its delegates yet. */
+  /** The officers who are not the member's delegates yet. */
   readonly officers: readonly Named[];
 }
 

@@ -29,28 +29,28 @@ interface PersonProps {
 
 export async function person(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, linkTo } = visit;
-  const found = isCoordinator(visit) ? (await visit.query(document, { id })).person : null;
-  if (!found?.name) return undefined;
+  const details = isCoordinator(visit) ? (await visit.query(document, { id })).person : null;
+  if (!details?.name) return undefined;
   return withHeader(
-    { back: [linkTo('people'), t('people.officers.title')], title: found.name, isNarrow: true },
+    { back: [linkTo('people'), t('people.officers.title')], title: details.name, isNarrow: true },
     <Card title={t('common.editDetails')}>
-      {[found.newPhone, found.newEmail].map(
+      {[details.newPhone, details.newEmail].map(
         (contact) => contact && <Notice tone="wait">{t('people.newContact', { contact })}</Notice>,
       )}
-      <PersonForms of={found} />
+      <PersonForms of={details} />
     </Card>,
   );
 }
 
 /** The name and each contact have a form of their own, since a second person approves each by itself. */
-export function PersonForms({ of }: PersonProps) {
+export function PersonForms({ of: details }: PersonProps) {
   const { t } = useVisit();
-  const { id, name, phone, email } = of;
+  const { id, name, phone, email } = details;
   const fields = {
     name: <Input name="name" value={name ?? ''} size={32} required />,
     phone: <Input name="phone" type="tel" label={t('people.phone')} value={phone ?? ''} size={20} required />,
     email: <Input name="email" label={t('people.email')} value={email ?? ''} size={24} required />,
-    others: <OtherDetails of={of} />,
+    others: <OtherDetails of={details} />,
   };
   return (
     <>

@@ -6,6 +6,7 @@ import type { Enterprise } from './firm.query';
 
 type Plot = Enterprise['plots'][number];
 
+/** Matches the words for bags, quintals, bales and bunches in several languages. */
 const harvestUnit = /^(bag|sack?|saco|bolsa|quintal|quintaux|quintale|bale|balle|paca|bunch|bunche)s?$/i;
 
 /** Harvests are sold by weight or in bags. An association that sells chairs has no use for plots. */
@@ -16,7 +17,7 @@ export function Plots({ enterprise: { id: enterpriseId, plots } }: { readonly en
   const { t, who } = useMemberVisit();
   const mayLocate = who.me?.roles.some((role) => role === 'COORDINATOR' || role === 'INSPECTOR');
   if (!mayLocate && plots.length === 0) return null;
-  const place = (plot: Plot) => (
+  const showLocation = (plot: Plot) => (
     <Row>
       {plot.latitude ? `${plot.latitude}, ${plot.longitude}` : t('common.erasedName')}
       {mayLocate && <Changes enterpriseId={enterpriseId} of={plot} />}
@@ -24,7 +25,7 @@ export function Plots({ enterprise: { id: enterpriseId, plots } }: { readonly en
   );
   return (
     <Card title={t('people.plots.title')}>
-      {plots.length > 0 && <Facts of={plots.map((plot) => [plot.plot, place(plot)])} />}
+      {plots.length > 0 && <Facts of={plots.map((plot) => [plot.plot, showLocation(plot)])} />}
       {mayLocate && (
         <FoldedForm
           title={t('people.plots.add')}
@@ -42,9 +43,9 @@ export function Plots({ enterprise: { id: enterpriseId, plots } }: { readonly en
 }
 
 /** The mutation removes a plot if it gets no coordinates. */
-function Changes({ enterpriseId, of }: { readonly enterpriseId: string; readonly of: Plot }) {
+function Changes({ enterpriseId, of: plot }: { readonly enterpriseId: string; readonly of: Plot }) {
   const { t } = useVisit();
-  const values = { enterpriseId, plot: of.plot };
+  const values = { enterpriseId, plot: plot.plot };
   return (
     <>
       <FoldedForm
@@ -53,8 +54,8 @@ function Changes({ enterpriseId, of }: { readonly enterpriseId: string; readonly
         values={{ ...values, 'notice.of': 'edit' }}
         submit={t('common.save')}
       >
-        <Input name="latitude" value={of.latitude} size={12} required />
-        <Input name="longitude" value={of.longitude} size={12} required />
+        <Input name="latitude" value={plot.latitude} size={12} required />
+        <Input name="longitude" value={plot.longitude} size={12} required />
       </FoldedForm>
       <Form mutation="locatePlot" values={values} submit={t('mend.withdraw')} look="plain" />
     </>

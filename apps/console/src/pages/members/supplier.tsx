@@ -46,9 +46,9 @@ export async function supplier(visit: MemberVisit, id: string): Promise<PageCont
   );
 }
 
-function Details({ of, then }: { readonly of: Supplier; readonly then: string }) {
+function Details({ of: details, then }: { readonly of: Supplier; readonly then: string }) {
   const { t } = useMemberVisit();
-  const { id, name, phone, email, isBuyer, institution } = of;
+  const { id, name, phone, email, isBuyer, institution } = details;
   return (
     <Form mutation="correctEntry" values={{ id }} submit={t('common.save')} then={then}>
       <Input name="name" value={name} size={32} required />

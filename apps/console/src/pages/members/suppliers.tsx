@@ -48,19 +48,20 @@ const document = graphql(`
 
 type Supplier = ResultRow<typeof document, 'suppliers'>;
 
-// Two entries would split one party's bills and payments between two accounts.
+/** Asks before a supplier's name is entered again. Two entries would split its bills between two accounts. */
 export const askAboutSameName: Ask = async (form, visit) => {
   const typed = readText(form, 'name');
-  const same = (await loadActiveSuppliers(visit)).find(({ name }) => isSameName(name, typed));
-  return same ? [question('REPEATED_NAME', same.id, { name: same.name! }, 'name')] : [];
+  const namesake = (await loadActiveSuppliers(visit)).find(({ name }) => isSameName(name, typed));
+  if (!namesake?.name) return [];
+  return [question('REPEATED_NAME', namesake.id, { name: namesake.name }, 'name')];
 };
 
 export async function suppliers(visit: MemberVisit, list: 'suppliers' | 'buyers'): Promise<PageContent> {
   const { t, format, linkTo } = visit;
   const isBuyer = list === 'buyers';
-  const page = await loadPage(visit, async (asked) => (await visit.query(document, { ...asked, isBuyer })).suppliers);
+  const page = await loadPage(visit, async (paging) => (await visit.query(document, { ...paging, isBuyer })).suppliers);
   // A share is null while too few orders are known.
-  const share = (label: string, name: 'onTime' | 'accepted' | 'priceHeld'): Column<Supplier> | false =>
+  const shareColumn = (label: string, name: 'onTime' | 'accepted' | 'priceHeld'): Column<Supplier> | false =>
     !isBuyer && {
       label,
       value: ({ record }) => (record?.[name] ? format.percent(record[name]) : '–'),
@@ -79,13 +80,16 @@ export async function suppliers(visit: MemberVisit, list: 'suppliers' | 'buyers'
           name: {
             label: t('common.name'),
             value: format.name,
-            href: (one) => (keepsBooks(visit) ? linkTo('print', 'statement', one.id) : undefined),
+            href: (supplier) => (keepsBooks(visit) ? linkTo('print', 'statement', supplier.id) : undefined),
             note: ({ institution }) => institution && t(`programme.bodies.stakeholders.${institution}`),
           },
-          orders: !isBuyer && { label: t('people.suppliers.recordColumn'), value: (one) => one.record?.orders },
-          onTime: share(t('tasks.record.onTime'), 'onTime'),
-          accepted: share(t('people.suppliers.accepted'), 'accepted'),
-          priceHeld: share(t('tasks.record.priceHeld'), 'priceHeld'),
+          orders: !isBuyer && {
+            label: t('people.suppliers.recordColumn'),
+            value: (supplier) => supplier.record?.orders,
+          },
+          onTime: shareColumn(t('tasks.record.onTime'), 'onTime'),
+          accepted: shareColumn(t('people.suppliers.accepted'), 'accepted'),
+          priceHeld: shareColumn(t('tasks.record.priceHeld'), 'priceHeld'),
           remove: keepsBooks(visit) && {
             label: t('people.suppliers.remove'),
             cell: (supplier) => <Changes of={supplier} />,
@@ -94,24 +98,26 @@ export async function suppliers(visit: MemberVisit, list: 'suppliers' | 'buyers'
         }}
         empty={<EmptyState icon="truck" title={t(`people.${list}.empty`)} />}
       />
-      {keepsBooks(visit) && (
-        <Card>
-          <Form mutation="registerSupplier" values={{ isBuyer: String(isBuyer) }} submit={t(`people.${list}.add`)}>
-            <FieldGroup label={t(`people.${list}.new`)}>
-              <Input name="name" size={32} />
-              <Input name="phone" type="tel" label={t('people.phone')} size={20} />
-              {!isBuyer && (
-                <Input
-                  name="institution"
-                  label={t('people.suppliers.institution')}
-                  options={getStakeholderOptions(t)}
-                />
-              )}
-            </FieldGroup>
-          </Form>
-        </Card>
-      )}
+      {keepsBooks(visit) && <NewSupplier list={list} />}
     </>,
+  );
+}
+
+function NewSupplier({ list }: { readonly list: 'suppliers' | 'buyers' }) {
+  const { t } = useMemberVisit();
+  const isBuyer = list === 'buyers';
+  return (
+    <Card>
+      <Form mutation="registerSupplier" values={{ isBuyer: String(isBuyer) }} submit={t(`people.${list}.add`)}>
+        <FieldGroup label={t(`people.${list}.new`)}>
+          <Input name="name" size={32} />
+          <Input name="phone" type="tel" label={t('people.phone')} size={20} />
+          {!isBuyer && (
+            <Input name="institution" label={t('people.suppliers.institution')} options={getStakeholderOptions(t)} />
+          )}
+        </FieldGroup>
+      </Form>
+    </Card>
   );
 }
 

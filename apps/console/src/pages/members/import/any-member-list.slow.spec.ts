@@ -27,7 +27,7 @@ it('Any list of members is read right, or a question or a remark names the place
   checkAnyList({
     draw,
     read: async (content, _list, answers) =>
-      outcomeOf(await readList(members, { content, known: 'ET', choices: withAnswers(answers) }), (one) =>
-        [one.name, one.person, one.phones.join(), one.village, one.registrationNumber].join('|'),
+      outcomeOf(await readList(members, { content, known: 'ET', choices: withAnswers(answers) }), (member) =>
+        [member.name, member.person, member.phones.join(), member.village, member.registrationNumber].join('|'),
       ),
   }));

@@ -1,4 +1,6 @@
-// Asks the API what the members of a list would change, with the person's answers to "Is this the same?".
+// Asks the API what an imported list would change in the register of members. A row may resemble an existing member or
+// name an officer. The preview then asks "Is this the same?", and the answers go into the comparison.
+import { orThrow } from '@jointly/kernel';
 import { rowText, type Remark } from '@jointly/tables';
 import { graphql, type ResultRow } from '../../../api/graphql';
 import { takenRows, type TakenRow } from '../../../parts/lists/list-preview';
@@ -40,45 +42,64 @@ export interface Compared extends Change {
   readonly likeOfficer: string | null;
 }
 
-/** Asks the API once for the rows as they are, and again if the person has answered a question about an unclear one. */
+/** A row with the answer to the question which member it is. */
+type Matched = Pick<Compared, 'input' | 'like' | 'answer'>;
+
+const mostRowTextLength = 1_000;
+
+/** The API returns one change for each row, in the order of the rows. */
+const getChange = (changes: readonly Change[], index: number): Change => orThrow(changes[index], 'the change of a row');
+
+/** Compares the rows as they are, and again after each kind of question that the person has answered. */
 export async function compareMembers(
   { query }: MemberVisit,
   list: LoadedList<ListedMember>,
 ): Promise<TakenRow<Compared>[]> {
   const rows = takenRows(list);
   if (rows.length === 0) return [];
-  const ask = async (inputs: readonly object[]) =>
-    (await query(document, { members: inputs as never })).memberListChanges!;
-  const unanswered = await ask(rows.map(({ value }) => value));
-  const answered = rows.map(({ value, place, original }, index) => {
-    const like = unanswered[index]!.outcome === 'UNCLEAR' ? unanswered[index]!.enterprises : undefined;
-    // After a cell was corrected, an earlier answer may not fit any more.
-    const answer = like && ['new', ...like.map(({ id }) => id)].find((one) => one === list.said[`match.${place}`]);
-    const input = {
-      ...value,
-      ...(answer && (answer === 'new' ? { isNew: true } : { id: answer })),
-      ...(original && { listedAs: rowText(original).slice(0, 1_000) || '–' }),
-    };
-    return { like, answer, input };
+  const loadChanges = async (inputs: readonly object[]) => {
+    const { memberListChanges } = await query(document, { members: inputs as never });
+    return orThrow(memberListChanges, 'the changes of the list');
+  };
+  let changes = await loadChanges(rows.map(({ value }) => value));
+
+  // The first question is which member an unclear row is.
+  const matchedRows = rows.map((row, index) => ({
+    row,
+    ...applyMemberAnswer(row, getChange(changes, index), list.said[`match.${row.place}`]),
+  }));
+  if (matchedRows.some(({ answer }) => answer)) changes = await loadChanges(matchedRows.map(({ input }) => input));
+
+  // The second question is whether the row's person is the officer with the same name or contact.
+  const decidedRows = matchedRows.map((matched, index) => {
+    const likeOfficer = getChange(changes, index).officer;
+    const isNewPerson = likeOfficer !== null && list.said[`person.${matched.row.place}`] === 'new';
+    return { ...matched, likeOfficer, input: { ...matched.input, ...(isNewPerson && { isNewPerson }) } };
   });
-  const placed = answered.some(({ answer }) => answer) ? await ask(answered.map(({ input }) => input)) : unanswered;
-  const decided = rows.map(({ place }, index) => {
-    const row = answered[index]!;
-    const likeOfficer = placed[index]!.officer;
-    const isNewPerson = likeOfficer !== null && list.said[`person.${place}`] === 'new';
-    return { ...row, likeOfficer, input: { ...row.input, ...(isNewPerson && { isNewPerson }) } };
-  });
-  const changes = decided.some(({ input }) => input.isNewPerson)
-    ? await ask(decided.map(({ input }) => input))
-    : placed;
-  return rows.map((row, index) => {
-    const value = { ...decided[index]!, ...changes[index]! };
-    return { ...row, remarks: [...remarksOn(value), ...row.remarks], value };
+  const hasNewPerson = decidedRows.some(({ input }) => input.isNewPerson);
+  if (hasNewPerson) changes = await loadChanges(decidedRows.map(({ input }) => input));
+
+  return decidedRows.map(({ row, ...decision }, index) => {
+    const value = { ...decision, ...getChange(changes, index) };
+    return { ...row, remarks: [...listRemarks(value), ...row.remarks], value };
   });
 }
 
-const remarksOn = ({ like, officer, keptEmail }: Compared): Remark[] => [
-  ...(like ? [{ code: 'LIKE_ANOTHER', values: {} }] : []),
-  ...(officer ? [{ code: 'IS_OFFICER', values: { name: officer } }] : []),
-  ...(keptEmail ? [{ code: 'EMAIL_KEPT', values: { text: keptEmail } }] : []),
-];
+function applyMemberAnswer(row: TakenRow<ListedMember>, change: Change, sentAnswer: string | undefined): Matched {
+  const like = change.outcome === 'UNCLEAR' ? change.enterprises : undefined;
+  const possibleAnswers = like ? ['new', ...like.map(({ id }) => id)] : [];
+  // After a cell was corrected, an earlier answer may not fit any more.
+  const answer = possibleAnswers.find((possibleAnswer) => possibleAnswer === sentAnswer);
+  const identity = answer === 'new' ? { isNew: true } : { id: answer };
+  const originalText = row.original && { listedAs: rowText(row.original).slice(0, mostRowTextLength) || '–' };
+  const input = { ...row.value, ...(answer && identity), ...originalText };
+  return { like, answer, input };
+}
+
+function listRemarks({ like, officer, keptEmail }: Compared): Remark[] {
+  const remarks: Remark[] = [];
+  if (like) remarks.push({ code: 'LIKE_ANOTHER', values: {} });
+  if (officer) remarks.push({ code: 'IS_OFFICER', values: { name: officer } });
+  if (keptEmail) remarks.push({ code: 'EMAIL_KEPT', values: { text: keptEmail } });
+  return remarks;
+}

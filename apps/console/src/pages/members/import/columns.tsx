@@ -1,4 +1,5 @@
-// A row of a list of members as it will be stored, with what it changes in the register.
+// The columns of the preview of an imported list of members. They show each row as it will be stored, what it changes
+// in the register, and a question if the row resembles an existing member or an officer.
 import type { Translate } from '@jointly/languages';
 import type { TableColumns } from '../../../components';
 import { ListField } from '../../../parts/lists/fields';
@@ -14,7 +15,7 @@ export const memberColumns = (t: Translate): TableColumns<Row> => ({
   name: {
     label: t('list.meanings.members.name'),
     value: ({ value }) => value.input.name,
-    note: ({ value }) => describe(t, value),
+    note: ({ value }) => describeDetails(t, value),
   },
   outcome: {
     label: t('common.status'),
@@ -25,27 +26,27 @@ export const memberColumns = (t: Translate): TableColumns<Row> => ({
   changes: {
     label: t('people.import.changes'),
     place: 'full',
-    cell: (row) => [askWhich(t, row), askWho(t, row), listDifferences(t, row.value)],
+    cell: (row) => [askWhichMember(t, row), askWhetherOfficer(t, row), listDifferences(t, row.value)],
   },
 });
 
-const wordFor = (t: Translate, field: string, value: string | undefined) =>
+const translateValue = (t: Translate, field: string, value: string | undefined) =>
   t.optional(`people.import.values.${field}.${value}`) ?? value;
 
 /** Sex and year of birth belong to a person, and without a name or a contact no person is entered. */
-function describe(t: Translate, { input }: Compared): string {
+function describeDetails(t: Translate, { input }: Compared): string {
   const person = joinWithCommas(input.person, ...input.phones, input.email);
-  const details = person && joinWithCommas(wordFor(t, 'sex', input.sex), input.yearOfBirth);
+  const details = person && joinWithCommas(translateValue(t, 'sex', input.sex), input.yearOfBirth);
   return joinWithCommas(input.registrationNumber, input.village, person, details);
 }
 
-function askWhich(t: Translate, { place, value: { like, answer } }: Row) {
+function askWhichMember(t: Translate, { place, value: { like, answer } }: Row) {
   if (!like) return null;
-  const known = like.map(({ id, name, village, memberNumber }) => ({
+  const similarMembers = like.map(({ id, name, village, memberNumber }) => ({
     id,
     name: t('people.import.isSame', { member: joinWithCommas(name, village, memberNumber) }),
   }));
-  const options = [...known, { id: 'new', name: t('people.import.isNew') }];
+  const options = [...similarMembers, { id: 'new', name: t('people.import.isNew') }];
   return (
     <ListField
       name={`match.${place}`}
@@ -57,7 +58,7 @@ function askWhich(t: Translate, { place, value: { like, answer } }: Row) {
   );
 }
 
-function askWho(t: Translate, { place, value: { likeOfficer: name, officer } }: Row) {
+function askWhetherOfficer(t: Translate, { place, value: { likeOfficer: name, officer } }: Row) {
   if (!name) return null;
   return (
     <ListField
@@ -74,6 +75,7 @@ const listDifferences = (t: Translate, { differences }: Compared) =>
   differences.map(({ field, before, after }) => (
     <div>
       <small>{t.optional(`people.import.fields.${field}`) ?? t.optional(`list.meanings.members.${field}`)}</small>
-      {before && field !== 'membership' && <del>{wordFor(t, field, before)}</del>} <ins>{wordFor(t, field, after)}</ins>
+      {before && field !== 'membership' && <del>{translateValue(t, field, before)}</del>}{' '}
+      <ins>{translateValue(t, field, after)}</ins>
     </div>
   ));

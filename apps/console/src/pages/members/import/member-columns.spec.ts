@@ -20,7 +20,7 @@ describe('The columns of a list of members', () => {
     ['Region name;Dairy name;Phone', 'COLUMN:enterprise Region name, Dairy name'],
     ['Region name;Dairy;Phone', 'COLUMN:enterprise Region name, Dairy'],
     ['Business;Trade name;Phone', 'COLUMN:enterprise Business, Trade name'],
-  ])('are asked about with the headings %s', async (headings, asked) => {
+  ])('need a choice by the person if the headings are %s', async (headings, asked) => {
     const list = withRows(headings, (number) => `Hills ${number};Elm ${number};091122334${number}`);
     expect(await read(list)).toBe(asked);
     expect(await read(list, { 'COLUMN:enterprise': 'B' })).toBe(
@@ -43,11 +43,11 @@ describe('The columns of a list of members', () => {
     ['Name;Web address', (number: number) => `Elm ${number};www.elm${number}.example`, 'Elm 1; unused: Web address'],
     ['Business;Owner;Ring', (number: number) => `Elm ${number};Ada;091122334${number}`, 'Elm 1,Ada; unused: Ring'],
     ['Name;TIN;Member no', (number: number) => `Elm ${number};77${number};${number}`, 'Elm 1,771; unused: Member no'],
-  ])('are named if nothing is stored from them: %s', async (headings, row, result) => {
+  ])('are listed as unread if nothing is stored from them: %s', async (headings, row, result) => {
     expect(await read(withRows(headings, row))).toBe(result);
   });
 
-  it('are asked about if two can have the contact person', async () => {
+  it('need a choice by the person if two of them could hold the contact person', async () => {
     expect(await read(['Business;Name;Manager', 'Elm;Ada;Bea'])).toBe('COLUMN:person Name, Manager');
   });
 });

@@ -1,4 +1,5 @@
-// Finds out what each column of a list of members contains. Headings propose, and cells decide.
+// Finds out what each column of a list of members contains. A word in a heading proposes a meaning, and the column's
+// cells have to confirm it. If several columns remain for one meaning, the person who imports the list is asked.
 import { difference, omit, range, uniq } from 'es-toolkit';
 import { emailPattern } from '@jointly/kernel';
 import { writtenDay, type Columns, type ListTable } from '@jointly/tables';
@@ -21,16 +22,18 @@ export const meanings = [
 /** A column `contact` has people, phone numbers or e-mail addresses. Its cells show which. */
 export type Meaning = (typeof meanings)[number] | 'contact';
 type Table = ListTable<Meaning>;
-type Found = Partial<Record<Meaning, number[]>>;
+type ColumnsByMeaning = Partial<Record<Meaning, number[]>>;
 
 export const emailRegex = new RegExp(emailPattern);
 
 const isEmail = (text: string): boolean => emailRegex.test(text);
+/** A phone number has at least six digits with at most one character between them. It has no "@", and is no date. */
 const isPhone = (text: string): boolean => /^[^@]*\p{Nd}(?:.?\p{Nd}){5}[^@]*$/u.test(text) && !writtenDay(text);
+/** A name has two letters in a row, and is no e-mail address, web address or phone number. */
 const isName = (text: string): boolean => /\p{L}{2}/u.test(text) && !/@|^www\.|:\/\//.test(text) && !isPhone(text);
 const isNumber = (text: string): boolean => /\p{Nd}/u.test(text) && !writtenDay(text);
 
-/** Whether most rows have another text, as members have and regions have not. */
+/** Whether the column has more distinct texts than half its cells. Names of members vary, and regions repeat. */
 function isVaried(table: Table, column: number): boolean {
   const cells = table.cells(column);
   return new Set(cells).size * 2 > cells.length;
@@ -48,39 +51,47 @@ function fits(table: Table, meaning: Meaning, column: number): boolean {
   return isContact || (hasMostly(isName) && isVaried(table, column));
 }
 
-const isSure = ({ proposed, chosen }: Table, column: number): boolean =>
+/** Whether the column's meaning needs no check: a person chose it, or it was not merely proposed. */
+const isCertain = ({ proposed, chosen }: Table, column: number): boolean =>
   chosen.has(column) || !Object.values(proposed).some((columns) => columns?.includes(column));
 
 export function decide(table: Table): Columns<Meaning> {
-  const found: Found = {};
+  const columnsByMeaning: ColumnsByMeaning = {};
   for (const meaning of [...meanings, 'contact'] as const) {
-    const fitting = table.columns[meaning]?.filter((one) => isSure(table, one) || fits(table, meaning, one)) ?? [];
-    if (fitting.length > 0) found[meaning] = fitting;
+    const fitting =
+      table.columns[meaning]?.filter((column) => isCertain(table, column) || fits(table, meaning, column)) ?? [];
+    if (fitting.length > 0) columnsByMeaning[meaning] = fitting;
   }
-  return withoutUnread(table, withNames(table, withContacts(table, found)));
+  return withoutUnread(table, withNames(table, withContacts(table, columnsByMeaning)));
 }
 
-function withContacts(table: Table, { contact = [], person = [], phone = [], email = [], ...others }: Found): Found {
-  const people = [...person, ...contact];
-  const having = (test: typeof isPhone) => people.filter((column) => table.hasMostly(column, test));
-  const emails = having(isEmail);
-  const phones = having(isPhone);
-  const named = difference(people, [...phones, ...emails]);
-  const sure = named.filter((column) => isSure(table, column));
+/** Sorts the columns headed "person" or "contact" by their cells into people, phone numbers and e-mail addresses. */
+function withContacts(
+  table: Table,
+  { contact = [], person = [], phone = [], email = [], ...others }: ColumnsByMeaning,
+): ColumnsByMeaning {
+  const candidates = [...person, ...contact];
+  const emails = candidates.filter((column) => table.hasMostly(column, isEmail));
+  const phones = candidates.filter((column) => table.hasMostly(column, isPhone));
+  const people = difference(candidates, [...phones, ...emails]);
+  const certainPeople = people.filter((column) => isCertain(table, column));
   return {
     ...others,
-    ...(named.length > 0 && { person: sure.length > 0 ? sure : named }),
+    ...(people.length > 0 && { person: certainPeople.length > 0 ? certainPeople : people }),
     phone: [...phone, ...phones],
     email: [...email, ...emails],
   };
 }
 
-/** Gives the columns called "name" their meaning. If no whole heading names the members, each column of names may. */
-function withNames(table: Table, { name, ...others }: Found): Found {
+/**
+ * Gives the columns headed "name" their meaning. If it is not certain which column names the members, each column of
+ * names becomes a candidate.
+ */
+function withNames(table: Table, { name, ...others }: ColumnsByMeaning): ColumnsByMeaning {
   const { enterprise, givenName, surname, person } = others;
   const named = [...(enterprise ?? []), ...(name ?? [])];
-  const isClear = (enterprise ?? name ?? []).every((column) => isSure(table, column));
-  const candidates = uniq([...named, ...unknownNames(table)]);
+  const isClear = (enterprise ?? name ?? []).every((column) => isCertain(table, column));
+  const candidates = uniq([...named, ...findUnassignedNameColumns(table)]);
   if (!isClear && candidates.length > 1) return { ...omit(others, ['enterprise']), enterprise: candidates };
   if (!name) return others;
   // Beside given names, a column "Name" has the family names. Beside family names, it has the given names.
@@ -88,24 +99,27 @@ function withNames(table: Table, { name, ...others }: Found): Found {
   if (surname && !givenName) return { ...others, givenName: name };
   if (!enterprise) return { ...others, name };
   // Beside the enterprise, it has the person. A heading such as "Zone name" does not say so.
-  const people = name.filter((column) => isSure(table, column));
-  return person && !table.chosen.has(person[0] ?? -1)
-    ? { ...others, person: [...person, ...people] }
-    : { ...others, name: people };
+  const people = name.filter((column) => isCertain(table, column));
+  if (person && !table.chosen.has(person[0] ?? -1)) return { ...others, person: [...person, ...people] };
+  return { ...others, name: people };
 }
 
-function unknownNames(table: Table): number[] {
-  const known = [...Object.values(table.columns).flatMap((columns = []) => columns), ...table.chosen.keys()];
-  return difference(range(Math.min(60, table.heading.cells.length)), known).filter((one) => fits(table, 'name', one));
+const mostSearchedColumns = 60;
+
+/** Finds the columns that have no meaning yet and whose cells look like names. */
+function findUnassignedNameColumns(table: Table): number[] {
+  const assigned = [...Object.values(table.columns).flatMap((columns = []) => columns), ...table.chosen.keys()];
+  const searched = range(Math.min(mostSearchedColumns, table.heading.cells.length));
+  return difference(searched, assigned).filter((column) => fits(table, 'name', column));
 }
 
-/** Leaves out the columns from which nothing is stored, so that they are named. */
-function withoutUnread(table: Table, found: Found): Found {
-  const { enterprise, name, person, registrationNumber } = found;
+/** Leaves out the columns from which nothing is stored, so that the preview lists them as unread. */
+function withoutUnread(table: Table, columnsByMeaning: ColumnsByMeaning): ColumnsByMeaning {
+  const { enterprise, name, person, registrationNumber } = columnsByMeaning;
   const hasAllPeople = person && table.lines.every((line) => line.isTotal || line.text(person[0]) !== '');
-  return omit(found, [
-    ...(registrationNumber ? (['memberNumber'] as const) : []),
-    ...(hasAllPeople && (enterprise ?? name) ? (['givenName', 'surname'] as const) : []),
-    ...(hasAllPeople && enterprise ? (['name'] as const) : []),
-  ]);
+  const unread: Meaning[] = [];
+  if (registrationNumber) unread.push('memberNumber');
+  if (hasAllPeople && (enterprise ?? name)) unread.push('givenName', 'surname');
+  if (hasAllPeople && enterprise) unread.push('name');
+  return omit(columnsByMeaning, unread);
 }

@@ -1,7 +1,8 @@
-// A list of members, as an association keeps it in a spreadsheet.
+// Reads a list of members, as an association keeps it in a spreadsheet. A row can be skipped or refused, and
+// `line.doubt` adds a remark about a cell without stopping the row.
 import { join } from 'node:path';
 import { uniq } from 'es-toolkit';
-import { ifSet } from '@jointly/kernel';
+import { ifSet, orThrow } from '@jointly/kernel';
 import { phonesIn, type CountryCode } from '@jointly/contacts';
 import { withPlainDigits, type ListKind, type ListLine } from '@jointly/tables';
 import { decide, emailRegex, meanings, type Meaning } from './member-columns';
@@ -38,55 +39,69 @@ export const members: ListKind<Meaning, ListedMember, Country> = {
   countsOnce: ['enterprise', 'name', 'givenName', 'registrationNumber', 'memberNumber'],
   decide,
   rowReader(table, country) {
-    const sexIn = sexReader(table.cells('sex').map(String));
-    return (line) => {
-      const phones = readPhones(line, country);
-      // A row with a telephone number is no total, even if its name begins like one.
-      if (line.isTotal && phones.length === 0) throw line.skip('TOTAL');
-      const orDoubt = <Value>(meaning: Meaning, read: (text: string) => Value | undefined) => {
-        const value = read(line.text(meaning));
-        if (!value && comparable(line.text(meaning))) line.doubt('NOT_UNDERSTOOD', meaning);
-        return value;
-      };
-      const details = {
-        email: orDoubt('email', (text) => (emailRegex.test(text) ? text : undefined)),
-        sex: orDoubt('sex', sexIn),
-        yearOfBirth: orDoubt(
-          'yearOfBirth',
-          (text) => /(?<!\d)(19|20)\d\d(?!\d)/.exec(withPlainDigits(text).replace(/^(\d)[\s.,]/, '$1'))?.[0],
-        ),
-        village: shortText(line, 'village') || undefined,
-      };
-      const member = { ...readNames(line), ...readNumber(line), phones, ...ifSet(details) };
-      const hasPerson = member.person ?? member.email ?? phones[0];
-      if (!hasPerson && (member.sex ?? member.yearOfBirth)) line.doubt('NO_PERSON');
-      return member;
-    };
+    const readSex = sexReader(table.cells('sex').map(String));
+    return (line) => readMember(line, country, readSex);
   },
+  // Skips the rows that repeat an earlier one.
   check(lines) {
-    const seen = new Map<string, string>();
+    const placesByKey = new Map<string, string>();
     for (const line of lines) {
       const { name, registrationNumber, village, phones, yearOfBirth, sex } = line.value;
       // Two members can have the same name. Without numbers, their details have to tell them apart.
-      const byName = [name, village, phones[0], yearOfBirth, sex].map(comparable).join();
-      const key = comparable(registrationNumber) || byName;
-      const other = seen.get(key);
-      if (other) line.skip(registrationNumber ? 'SAME_NUMBER' : 'SAME_MEMBER', numberOf(line), { other });
+      const detailsKey = [name, village, phones[0], yearOfBirth, sex].map(normalize).join();
+      const key = normalize(registrationNumber) || detailsKey;
+      const earlierPlace = placesByKey.get(key);
+      if (earlierPlace) {
+        line.skip(registrationNumber ? 'SAME_NUMBER' : 'SAME_MEMBER', chooseNumberColumn(line), {
+          other: earlierPlace,
+        });
+        continue;
+      }
+      placesByKey.set(key, line.place);
       // A later row with this name and no number may be about the same firm.
-      else seen.set(key, line.place).set(byName, seen.get(byName) ?? line.place);
+      if (!placesByKey.has(detailsKey)) placesByKey.set(detailsKey, line.place);
     }
   },
 };
 
+function readMember(line: Line, country: Country, readSex: (text: string) => Sex | undefined): ListedMember {
+  const phones = readPhones(line, country);
+  // A row with a telephone number is no total, even if its name begins like one.
+  if (line.isTotal && phones.length === 0) throw line.skip('TOTAL');
+  const details = {
+    email: readOrDoubt(line, 'email', (text) => (emailRegex.test(text) ? text : undefined)),
+    sex: readOrDoubt(line, 'sex', readSex),
+    yearOfBirth: readOrDoubt(line, 'yearOfBirth', findYear),
+    village: readShortText(line, 'village') || undefined,
+  };
+  const member = { ...readNames(line), ...readNumber(line), phones, ...ifSet(details) };
+  const hasPerson = member.person ?? member.email ?? phones[0];
+  if (!hasPerson && (member.sex ?? member.yearOfBirth)) line.doubt('NO_PERSON');
+  return member;
+}
+
+/** Reads an optional cell, and adds a remark if it has a text that `read` does not understand. */
+function readOrDoubt<Value>(line: Line, meaning: Meaning, read: (text: string) => Value | undefined) {
+  const value = read(line.text(meaning));
+  if (!value && normalize(line.text(meaning))) line.doubt('NOT_UNDERSTOOD', meaning);
+  return value;
+}
+
+/** Finds a year from 1900 to 2099 in a text. A spreadsheet may have written it with a separator, as in "1,985". */
+function findYear(text: string): string | undefined {
+  const withoutSeparator = withPlainDigits(text).replace(/^(\d)[\s.,]/, '$1');
+  return /(?<!\d)(19|20)\d\d(?!\d)/.exec(withoutSeparator)?.[0];
+}
+
 /** Two numbers or names are the same if they differ only in spaces, punctuation or capitals. */
-const comparable = (text = ''): string =>
+const normalize = (text = ''): string =>
   text
     .normalize('NFKC')
     .toUpperCase()
     .replace(/[^\p{L}\p{N}]/gu, '');
 
-/** The register takes no longer texts. */
-function shortText(line: Line, meaning: Meaning, most = 200): string {
+/** Reads a cell, and refuses the row if the text is longer than the register allows. */
+function readShortText(line: Line, meaning: Meaning, most = 200): string {
   if (line.text(meaning).length > most) throw line.refuse('TEXT_TOO_LONG', meaning, { most });
   return line.text(meaning);
 }
@@ -94,34 +109,40 @@ function shortText(line: Line, meaning: Meaning, most = 200): string {
 /** If the list has no column for enterprises, an artisan's own name is the name of the enterprise. */
 function readNames(line: Line) {
   const { columns } = line.table;
-  const nameColumn = nameMeanings.find((nameMeaning) => columns[nameMeaning])!;
-  const wholeName = `${shortText(line, 'givenName')} ${shortText(line, 'surname')}`.trim();
-  const person = shortText(line, 'person') || wholeName || (columns.enterprise ? shortText(line, 'name') : '');
-  const name = (columns.enterprise ?? columns.name) ? shortText(line, nameColumn) : wholeName || person;
-  if (!comparable(name)) throw line.skip('NO_NAME', nameColumn);
+  const nameColumn = orThrow(
+    nameMeanings.find((nameMeaning) => columns[nameMeaning]),
+    'the column of names',
+  );
+  const wholeName = `${readShortText(line, 'givenName')} ${readShortText(line, 'surname')}`.trim();
+  const person = readShortText(line, 'person') || wholeName || (columns.enterprise ? readShortText(line, 'name') : '');
+  const name = (columns.enterprise ?? columns.name) ? readShortText(line, nameColumn) : wholeName || person;
+  if (!normalize(name)) throw line.skip('NO_NAME', nameColumn);
   return { name, ...(/\p{L}/u.test(person) && { person }) };
 }
 
 /** In a list without registration numbers, the member numbers tell firms apart. */
-const numberOf = ({ table }: Line): Meaning =>
+const chooseNumberColumn = ({ table }: Line): Meaning =>
   table.columns.registrationNumber ? 'registrationNumber' : 'memberNumber';
 
 function readNumber(line: Line) {
-  const registrationNumber = shortText(line, numberOf(line), 100);
-  if (lostDigits.test(registrationNumber)) throw line.refuse('NUMBER_LOST_DIGITS', numberOf(line));
-  if (comparable(registrationNumber)) return { registrationNumber };
+  const registrationNumber = readShortText(line, chooseNumberColumn(line), 100);
+  if (lostDigits.test(registrationNumber)) throw line.refuse('NUMBER_LOST_DIGITS', chooseNumberColumn(line));
+  if (normalize(registrationNumber)) return { registrationNumber };
   if (line.table.columns.registrationNumber) line.doubt('NO_NUMBER', 'registrationNumber');
   return {};
 }
 
+/** The register keeps this many numbers for a person. */
+const mostPhones = 6;
+
 function readPhones(line: Line, country: Country): string[] {
-  const found = (line.table.columns.phone ?? []).flatMap((column) => {
+  const allPhones = (line.table.columns.phone ?? []).flatMap((column) => {
     // The cell is read with its line breaks, since one may separate two numbers.
     const { phones, fault } = phonesIn(String(line.cell(column)), country);
     if (fault) line.doubt(fault, column);
     return phones;
   });
-  // The register keeps six numbers for a person.
-  if (uniq(found).length > 6) throw line.refuse('TOO_MANY_PHONES', 'phone');
-  return uniq(found);
+  const distinctPhones = uniq(allPhones);
+  if (distinctPhones.length > mostPhones) throw line.refuse('TOO_MANY_PHONES', 'phone');
+  return distinctPhones;
 }

@@ -1,4 +1,5 @@
 // Imports members from the association's own list: upload or paste it, check what it changes, and enter it.
+import { orThrow } from '@jointly/kernel';
 import { sortBy } from 'es-toolkit';
 import { countryOf } from '@jointly/contacts';
 import { graphql } from '../../../api/graphql';
@@ -34,7 +35,7 @@ export const importMembers: Page = async (visit, step) => {
   const latest = visit.form ? null : await latestImport(visit);
   // Whoever comes back sees the import that is running, and not the form to start it again.
   if (step === 'progress' || latest?.status === 'RUNNING') return importProgress(visit, latest);
-  const content = visit.form && (await preview(visit));
+  const content = visit.form && (await loadPreview(visit));
   const isPreview = typeof content === 'object';
   return withHeader(
     { back: [linkTo('members'), t('common.members')], title: t('people.import.title'), isNarrow: !isPreview },
@@ -52,22 +53,25 @@ export const importMembers: Page = async (visit, step) => {
 /** The order in which rows are shown. */
 const outcomes = ['UNCLEAR', 'CHANGED', 'NEW', 'LEFT', 'UNCHANGED'];
 
-async function preview(visit: MemberVisit) {
+/** Returns the preview of the list that was sent, or else the fault that kept it from being read. */
+async function loadPreview(visit: MemberVisit) {
   const { t } = visit;
   const { association, clusters } = await visit.query(document);
+  const country = countryOf(orThrow(association, 'the association'));
   // The API takes 2,000 members at once.
-  const list = await loadList(visit, members, countryOf(association!), { mostRows: 2_000 });
+  const list = await loadList(visit, members, country, { mostRows: 2_000 });
   if (typeof list !== 'object') return list;
   const compared = await compareMembers(visit, list);
-  const others = list.rows.filter(({ value }) => !value).map((row) => ({ ...row, value: undefined }));
+  const unreadRows = list.rows.filter(({ value }) => !value).map((row) => ({ ...row, value: undefined }));
   const withOutcome = (...wanted: Compared['outcome'][]) =>
     compared.filter(({ value }) => wanted.includes(value.outcome));
   const count = (outcome: Compared['outcome']) => withOutcome(outcome).length;
   const toEnter = withOutcome('NEW', 'CHANGED').map(({ value }) => value.input);
+  const sortedRows = sortBy(compared, [({ value }) => outcomes.indexOf(value.outcome)]);
   const isLong = toEnter.length > mostWithoutProgress;
   return (
     <ListPreview
-      of={{ ...list, rows: [...sortBy(compared, [({ value }) => outcomes.indexOf(value.outcome)]), ...others] }}
+      of={{ ...list, rows: [...sortedRows, ...unreadRows] }}
       columns={memberColumns(t)}
       title={t('people.import.foundCount', { count: compared.length })}
       mutation="registerEnterprises"

@@ -23,42 +23,50 @@ type Import = ResultField<typeof document, 'memberImport'>;
 export const linkToProgress = ({ linkTo }: MemberVisit, rows: number): string =>
   `${linkTo('members', 'import', 'progress')}?rows=${rows}`;
 
-/** If another server carries out the import that the address names, this one may know an earlier one. That is left out. */
+/**
+ * Loads the latest import that this server knows. If another server carries out the import, that may be an earlier one.
+ * So it is left out if its number of rows differs from the one in the address.
+ */
 export async function latestImport(visit: MemberVisit): Promise<Import | null> {
   const { memberImport } = await visit.query(document);
   const rows = visit.address.searchParams.get('rows');
   return rows === null || Number(rows) === memberImport?.total ? memberImport : null;
 }
 
-/** The form for codes to sign in, with all members ticked. It follows an import. */
+/** Links to the form for sign-in codes, with all members ticked. That is the next step after an import. */
 export const codesForAll = ({ linkTo }: MemberVisit): string => `${linkTo('people', 'codes')}?all=members`;
 
-export function importProgress(visit: MemberVisit, of: Import | null): PageContent {
+export function importProgress(visit: MemberVisit, memberImport: Import | null): PageContent {
   const { t, linkTo } = visit;
   const page = withHeader(
     { back: [linkTo('members'), t('common.members')], title: t('people.import.title'), isNarrow: true },
-    <Card title={of && t('people.import.progress.count', { done: of.done, total: of.total })}>
-      {of && <Meter value={of.done} of={of.total} isThick />}
-      <Outcome of={of} />
+    <Card
+      title={memberImport && t('people.import.progress.count', { done: memberImport.done, total: memberImport.total })}
+    >
+      {memberImport && <Meter value={memberImport.done} of={memberImport.total} isThick />}
+      <Outcome of={memberImport} />
     </Card>,
   );
-  return of?.status === 'RUNNING' ? { ...page, reloadAfter: 2 } : page;
+  return memberImport?.status === 'RUNNING' ? { ...page, reloadAfter: 2 } : page;
 }
 
-function Outcome({ of }: { readonly of: Import | null }) {
+function Outcome({ of: memberImport }: { readonly of: Import | null }) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
-  if (of?.status === 'RUNNING') return <p>{t('people.import.progress.running')}</p>;
-  const isDone = of?.status === 'DONE';
+  if (memberImport?.status === 'RUNNING') return <p>{t('people.import.progress.running')}</p>;
+  const isDone = memberImport?.status === 'DONE';
   return (
     <>
       {isDone ? (
-        <Notice tone="good" title={t('people.import.done', { entered: of.entered, updated: of.updated })}>
+        <Notice
+          tone="good"
+          title={t('people.import.done', { entered: memberImport.entered, updated: memberImport.updated })}
+        >
           {t('people.import.progress.next')}
         </Notice>
       ) : (
-        <Notice tone={of ? 'bad' : 'wait'}>
-          {t(of ? 'people.import.progress.stopped' : 'people.import.progress.unknown')}
+        <Notice tone={memberImport ? 'bad' : 'wait'}>
+          {t(memberImport ? 'people.import.progress.stopped' : 'people.import.progress.unknown')}
         </Notice>
       )}
       <Row>

@@ -11,6 +11,7 @@ interface Props {
   readonly consortia: readonly { readonly id: string; readonly title: string }[];
 }
 
+/** The forms with which a member issues its own record, and chooses a consortium that may see it. */
 function OwnForms({ enterpriseId, record, consortia }: Props) {
   const { t } = useVisit();
   const options = {

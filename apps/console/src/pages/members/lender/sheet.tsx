@@ -13,7 +13,7 @@ const marks = ['isPrepaid', 'isWrittenOff', 'isPaidByOthers', 'isDisputed', 'isE
 
 function Bills({ bills, currency }: Figures) {
   const { t, format } = useVisit();
-  const paid = ({ paidAt, recordedAt, hasEvidence }: Figures['bills'][number]['payments'][number]) => {
+  const describePayment = ({ paidAt, recordedAt, hasEvidence }: Figures['bills'][number]['payments'][number]) => {
     const days = { paid: format.dayAndYear(paidAt), recorded: format.dayAndYear(recordedAt) };
     if (days.paid === days.recorded)
       return t(hasEvidence ? 'record.lender.sameDayWithPaper' : 'record.lender.sameDay', { paid: days.paid });
@@ -33,7 +33,7 @@ function Bills({ bills, currency }: Figures) {
         },
         payments: {
           label: t('record.lender.payments'),
-          value: (bill) => bill.payments.map(paid).join('; '),
+          value: (bill) => bill.payments.map(describePayment).join('; '),
           place: 'full',
         },
         late: { label: t('record.lender.daysPastDue'), value: 'daysPastDue' },
@@ -45,24 +45,25 @@ function Bills({ bills, currency }: Figures) {
   );
 }
 
+type AmountName =
+  | 'billed'
+  | 'highestBalance'
+  | 'writtenOff'
+  | 'paidByOthers'
+  | 'owed'
+  | `arrears${'To30' | 'To60' | 'To90' | 'Over90'}`;
+
 function Totals(figures: Figures) {
   const visit = useVisit();
   const { t, format } = visit;
   const { currency, daysLate, reliability } = figures;
-  const amountOf = (
-    name:
-      | 'billed'
-      | 'highestBalance'
-      | 'writtenOff'
-      | 'paidByOthers'
-      | 'owed'
-      | `arrears${'To30' | 'To60' | 'To90' | 'Over90'}`,
-  ) => [t(`record.totals.${name}`), figures[name] && { amount: figures[name], currency }] as const;
+  const toFact = (name: AmountName) =>
+    [t(`record.totals.${name}`), figures[name] && { amount: figures[name], currency }] as const;
   return (
     <Columns>
       <Facts
         of={[
-          ...(['billed', 'highestBalance', 'writtenOff', 'paidByOthers'] as const).map(amountOf),
+          ...(['billed', 'highestBalance', 'writtenOff', 'paidByOthers'] as const).map(toFact),
           [t('record.lender.daysLate'), format.number(Number(daysLate))],
           [
             t('record.lender.reliability'),
@@ -71,8 +72,8 @@ function Totals(figures: Figures) {
         ]}
       />
       <Facts
-        of={(['arrearsTo30', 'arrearsTo60', 'arrearsTo90', 'arrearsOver90'] as const).map(amountOf)}
-        total={amountOf('owed')}
+        of={(['arrearsTo30', 'arrearsTo60', 'arrearsTo90', 'arrearsOver90'] as const).map(toFact)}
+        total={toFact('owed')}
       />
     </Columns>
   );
