@@ -1,4 +1,5 @@
-// Turns a member's items into rows. Each row has the amount that is on its paper, and the rows add up to the account.
+// Turns the items on a member's account, such as charges and credits, into the rows of a table of bills. Each row has
+// the amount that is on the member's paper (a bill or an invoice), and the rows add up to what the account says.
 import { sortBy } from 'es-toolkit';
 import { isAboveZero, isZero, negate, subtract, sum } from '../../parts/money/amounts';
 import { billFor } from '../../parts/money/bill';
@@ -22,24 +23,27 @@ export interface BillRow {
 interface Group {
   readonly recordedAt: string;
   readonly rows: readonly BillRow[];
-  /** What the row of a write-off calls the paper. */
+  /** The name of the paper, for the row of its write-off. */
   readonly name: string;
   readonly items: readonly Item[];
 }
 
+/** Makes an amount of the item positive if the member owes it, and negative if the member is owed it. */
 const withSign = (item: Item, amount: Money): Money => (item.inFavourOf === 'ASSOCIATION' ? amount : negate(amount));
 
-const sumUnpaid = (items: readonly Item[]) =>
-  sum(items.flatMap(({ inFavourOf, open }) => (inFavourOf === 'ASSOCIATION' && !isZero(open) ? open : [])));
+function sumUnpaid(items: readonly Item[]) {
+  const openDebts = items.filter(({ inFavourOf, open }) => inFavourOf === 'ASSOCIATION' && !isZero(open));
+  return sum(openDebts.map(({ open }) => open));
+}
 
-/** The row of the item in the statement. The statement begins with its day, so that the row is on the first sheet. */
+/** Links to the item's row in the statement. The statement begins on the item's day, so that row is on sheet one. */
 function linkToStatement({ linkTo, format }: MemberVisit, partyId: string, { id, book, datedAt }: Item): string {
   const statement = linkTo('print', 'statement', partyId);
   const query = new URLSearchParams({ from: format.field(datedAt), ...(book && { book: book.id }) });
   return `${statement}${statement.includes('?') ? '&' : '?'}${query}#${id}`;
 }
 
-function writeOffRows({ t }: MemberVisit, { items, name }: Group): BillRow[] {
+function buildWriteOffRows({ t }: MemberVisit, { items, name }: Group): BillRow[] {
   const writtenOff = sum(items.map((item) => withSign(item, item.writtenOff)));
   return writtenOff ? [{ name: t('benefits.writtenOff'), note: name, amount: negate(writtenOff) }] : [];
 }
@@ -49,7 +53,8 @@ function nameItem({ t }: MemberVisit, item: Item): string {
   return t.optional(`benefits.entries.${resultHeading}.${kind}`) ?? entryName(t, { kind, item });
 }
 
-function groupsOfItems(visit: MemberVisit, partyId: string, items: readonly Item[]): Group[] {
+/** Builds a group of one row for each item that is on no invoice. */
+function buildItemGroups(visit: MemberVisit, partyId: string, items: readonly Item[]): Group[] {
   const entries = items.map((item) => ({
     item,
     kind: item.kind,
@@ -66,20 +71,25 @@ function groupsOfItems(visit: MemberVisit, partyId: string, items: readonly Item
   });
 }
 
-/** The invoices that deduct the prepayment. One that is issued again only states it, since it is billed with that invoice. */
-function listDeducting(invoices: readonly Invoice[], items: readonly Item[]): Invoice[] {
-  let rest = sum(items.flatMap((item) => (item.isPrepayment ? withSign(item, item.originalAmount) : [])));
+/**
+ * Lists the invoices that deduct the member's prepayments, until those are used up. A replaced invoice deducts nothing.
+ * An invoice that is issued again may state a prepayment that is billed with that invoice, and doesn't deduct it.
+ */
+function listDeductingInvoices(invoices: readonly Invoice[], items: readonly Item[]): Invoice[] {
+  const prepayments = items.filter(({ isPrepayment }) => isPrepayment);
+  let undeducted = sum(prepayments.map((item) => withSign(item, item.originalAmount)));
   const deducting: Invoice[] = [];
   for (const invoice of invoices) {
-    if (!invoice.prepaid || invoice.replacedByNumber || !rest || !isAboveZero(rest)) continue;
-    rest = subtract(rest, invoice.prepaid);
+    if (!undeducted || !isAboveZero(undeducted)) break;
+    if (!invoice.prepaid || invoice.replacedByNumber) continue;
+    undeducted = subtract(undeducted, invoice.prepaid);
     deducting.push(invoice);
   }
   return deducting;
 }
 
-/** An invoice states its whole total, although the prepayment has a row of its own. */
-function groupOfInvoice(
+/** An invoice states its whole total. The prepayment has a row of its own already, so a second row deducts it. */
+function buildInvoiceGroup(
   visit: MemberVisit,
   invoice: Invoice,
   items: readonly Item[],
@@ -89,13 +99,13 @@ function groupOfInvoice(
   const { id, total, issuedAt, prepaid } = invoice;
   const name = billFor(visit, { action: null, invoiceNumber: invoice.number, memberInvoice: invoice });
   const row = { name, href: linkTo('invoices', id), datedAt: issuedAt, amount: total, unpaid: sumUnpaid(items) };
-  const deduction = prepaid &&
-    deductsPrepayment && { name: t('benefits.lessPrepaid'), note: name, amount: negate(prepaid) };
-  return { recordedAt: issuedAt, rows: deduction ? [row, deduction] : [row], name, items };
+  const rows: BillRow[] = [row];
+  if (prepaid && deductsPrepayment) rows.push({ name: t('benefits.lessPrepaid'), note: name, amount: negate(prepaid) });
+  return { recordedAt: issuedAt, rows, name, items };
 }
 
-/** The account decides what is owed. What its items add beyond their papers has a row of its own. */
-function differenceRows({ t }: MemberVisit, items: readonly Item[], rows: readonly BillRow[]): BillRow[] {
+/** The account decides what is owed. If the papers add up to another amount, a row shows the difference. */
+function buildDifferenceRows({ t }: MemberVisit, items: readonly Item[], rows: readonly BillRow[]): BillRow[] {
   const posted = items.map((item) => withSign(item, item.originalAmount));
   const amount = sum([...posted, ...rows.map((row) => negate(row.amount))]);
   return amount ? [{ name: t('money.entryKinds.CORRECTION'), amount }] : [];
@@ -105,19 +115,20 @@ function differenceRows({ t }: MemberVisit, items: readonly Item[], rows: readon
 export function listBillRows(visit: MemberVisit, bills: Bills, heading: Heading): BillRow[] {
   const items = bills.items.filter(({ resultHeading }) => resultHeading === heading);
   const invoices = heading === 'BILLED' ? bills.invoices : [];
-  const itemsOf = ({ id }: Invoice) => items.filter(({ memberInvoice }) => memberInvoice?.id === id);
-  const invoiced = new Set(invoices.flatMap(itemsOf));
-  const deducting = listDeducting(invoices, items);
+  const listInvoiceItems = ({ id }: Invoice) => items.filter(({ memberInvoice }) => memberInvoice?.id === id);
+  const invoiced = new Set(invoices.flatMap(listInvoiceItems));
+  const deducting = listDeductingInvoices(invoices, items);
+  const uninvoiced = items.filter((item) => !invoiced.has(item));
   const groups = [
-    ...groupsOfItems(
-      visit,
-      bills.partyId,
-      items.filter((item) => !invoiced.has(item)),
+    ...buildItemGroups(visit, bills.partyId, uninvoiced),
+    ...invoices.map((invoice) =>
+      buildInvoiceGroup(visit, invoice, listInvoiceItems(invoice), deducting.includes(invoice)),
     ),
-    ...invoices.map((invoice) => groupOfInvoice(visit, invoice, itemsOf(invoice), deducting.includes(invoice))),
   ];
-  const inOrder = sortBy(groups, ['recordedAt']);
-  const papers = inOrder.flatMap(({ rows }) => rows);
-  const writeOffs = inOrder.flatMap((group) => writeOffRows(visit, group));
-  return [...papers, ...differenceRows(visit, items, papers), ...writeOffs].filter(({ amount }) => !isZero(amount));
+  const sortedGroups = sortBy(groups, ['recordedAt']);
+  const paperRows = sortedGroups.flatMap(({ rows }) => rows);
+  const writeOffs = sortedGroups.flatMap((group) => buildWriteOffRows(visit, group));
+  return [...paperRows, ...buildDifferenceRows(visit, items, paperRows), ...writeOffs].filter(
+    ({ amount }) => !isZero(amount),
+  );
 }

@@ -88,7 +88,10 @@ export type Item = ResultRow<typeof itemsDocument, 'accountItems'>;
 export type Invoice = ResultRow<typeof invoicesDocument, 'memberInvoices'>;
 export type Heading = NonNullable<Item['resultHeading']>;
 
-/** A member's items and invoices for a joint action or, without one, all its items. Both have the earliest first. */
+/**
+ * Loads a member's account items and invoices for one joint action, the earliest first. Without a joint action, it
+ * loads all of the member's items and no invoices.
+ */
 export async function loadBills({ query }: MemberVisit, partyId: string, actionId: string | null) {
   const [items, invoices] = await Promise.all([
     loadAll(async (after) => (await query(itemsDocument, { partyId, actionId, after })).accountItems),

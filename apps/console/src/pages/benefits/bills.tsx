@@ -15,21 +15,25 @@ interface Props {
   readonly results?: ActionRow;
 }
 
-/** Says which part of the total is not in the calculation, and why. */
+/** Says which part of the table's total does not count in the calculation of the saving, and why. */
 function explainTotal({ t, format }: Visit, { heading, results }: Props, total: Money | undefined) {
   const isCompared = heading === 'BILLED' || heading === 'EARNED';
   if (!isCompared || !total || !results?.kind || results.kind === 'CONSORTIUM') return undefined;
-  const uncompared = subtract(total, heading === 'BILLED' ? results.costTogether : results.incomeTogether);
+  const compared = heading === 'BILLED' ? results.costTogether : results.incomeTogether;
+  const uncompared = subtract(total, compared);
   if (isZero(uncompared)) return undefined;
-  return `${t('benefits.uncomparedPart', { amount: format.money(uncompared) })} ${t(`benefits.leftOut.${results.kind}`)}`;
+  const amountText = t('benefits.uncomparedPart', { amount: format.money(uncompared) });
+  const reason = t(`benefits.leftOut.${results.kind}`);
+  return `${amountText} ${reason}`;
 }
 
 export function BillTable(props: Props) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const { of, heading } = props;
+  const { of: bills, heading } = props;
+  // Rows are negative where the member receives money. Tables of received money show them as positive.
   const isReceived = heading === 'EARNED' || heading === 'DIVIDENDS';
-  const rows = listBillRows(visit, of, heading).map((row) =>
+  const rows = listBillRows(visit, bills, heading).map((row) =>
     isReceived ? { ...row, amount: negate(row.amount) } : row,
   );
   return (

@@ -5,6 +5,7 @@ import { add, isAboveZero, isZero, negate, subtract, unlessZero, withoutSign } f
 import { realisedGain } from '../../parts/money/gain';
 import { withHeader } from '../../parts/page-content';
 import { isCompared, Unproven } from '../../parts/results/calculation';
+import type { Money } from '../../texts/formatter';
 import { joinWithDots } from '../../texts/join';
 import { isStaff, useMemberVisit, type Visit } from '../../visit';
 import { actionPage, duesPage } from './sources';
@@ -13,10 +14,10 @@ import { loadBenefits, type ActionRow, type Benefits } from './query';
 /** `/benefits/<member>`. The bills are at `/benefits/<member>/<joint action>` and `/benefits/<member>/dues`. */
 export const benefits: Page = async (visit, id = visit.firm?.id, part) => {
   const { t, format, linkTo } = visit;
-  const found = id && (await loadBenefits(visit, id));
-  if (!found) return undefined;
-  if (part) return part === 'dues' ? duesPage(visit, found) : actionPage(visit, found, part);
-  const name = format.name(found.enterprise);
+  const figures = id && (await loadBenefits(visit, id));
+  if (!figures) return undefined;
+  if (part) return part === 'dues' ? duesPage(visit, figures) : actionPage(visit, figures, part);
+  const name = format.name(figures.enterprise);
   return withHeader(
     {
       back: isStaff(visit) ? [linkTo('members', id), name] : [linkTo(), t('navigation.to.home')],
@@ -30,21 +31,27 @@ export const benefits: Page = async (visit, id = visit.firm?.id, part) => {
       isNarrow: true,
     },
     <>
-      <Balance {...found} />
-      <Savings {...found} />
-      <Dividends {...found} />
-      <Stakes {...found} />
+      <Balance {...figures} />
+      <Savings {...figures} />
+      <Dividends {...figures} />
+      <Stakes {...figures} />
     </>,
   );
 };
 
+function chooseVerdict(balance: Money) {
+  if (isZero(balance)) return 'even';
+  return isAboveZero(balance) ? 'ahead' : 'behind';
+}
+
+/** The balance is savings plus dividends less dues, plus the change in value of the member's stakes. */
 function Balance({ enterprise, total, stakes }: Benefits) {
   const { t, format, linkTo } = useMemberVisit();
   const { saved, gained, account } = total;
   if (!account) return null;
   const withoutStakes = add(saved, account.dividends, negate(account.dues));
   const balance = add(withoutStakes, ...stakes.map(({ value, paidIn }) => subtract(value, paidIn)));
-  const verdict = isZero(balance) ? 'even' : isAboveZero(balance) ? 'ahead' : 'behind';
+  const verdict = chooseVerdict(balance);
   return (
     <Card title={t(`benefits.verdicts.${verdict}`, { amount: format.money(withoutSign(balance)) })}>
       <Facts
@@ -61,7 +68,7 @@ function Balance({ enterprise, total, stakes }: Benefits) {
   );
 }
 
-/** The joint action of a row, which leads to the member's bills for it. */
+/** The column that names a row's joint action, and links to the member's bills for it. */
 function useActionColumn({ id }: Benefits['enterprise']) {
   const { t, linkTo } = useMemberVisit();
   type Row = Pick<Benefits['stakes'][number], 'action'>;
@@ -72,10 +79,11 @@ function useActionColumn({ id }: Benefits['enterprise']) {
   };
 }
 
+/** Whether the member has a comparison, an estimated saving, a bill or earnings in the joint action. */
 const wasUsed = (row: ActionRow): boolean =>
   isCompared(row) || [row.softSaved, row.account?.billed, row.account?.earned].some(unlessZero);
 
-/** What the account says, where that differs from the compared amount. */
+/** Names what was billed or earned where that differs from the compared amount, and any write-off or subsidy. */
 function describeAccount({ t, format }: Visit, { account, costTogether, incomeTogether, subsidy }: ActionRow) {
   if (!account) return undefined;
   const { billed, earned, writtenOff } = account;
@@ -146,9 +154,8 @@ function Dividends({ enterprise, byAction }: Benefits) {
 
 function Stakes({ enterprise, stakes, byAction }: Benefits) {
   const { t } = useMemberVisit();
-  const unused = new Set(
-    byAction.filter((row) => row.kind === 'SHARED_ASSET' && !wasUsed(row)).map(({ action }) => action?.id),
-  );
+  const unusedAssets = byAction.filter((row) => row.kind === 'SHARED_ASSET' && !wasUsed(row));
+  const unusedAssetIds = new Set(unusedAssets.map(({ action }) => action?.id));
   const total = stakes.length > 1 || undefined;
   return (
     <Table
@@ -159,7 +166,7 @@ function Stakes({ enterprise, stakes, byAction }: Benefits) {
       columns={{
         action: {
           ...useActionColumn(enterprise),
-          note: ({ action }) => unused.has(action?.id) && t('benefits.unused'),
+          note: ({ action }) => unusedAssetIds.has(action?.id) && t('benefits.unused'),
         },
         paidIn: { label: t('benefits.paidIn'), value: 'paidIn', total, place: 'brief' },
         value: { label: t('benefits.value'), value: 'value', total, place: 'key' },

@@ -59,15 +59,18 @@ export type ActionRow = ResultField<typeof actionsDocument, 'results'>['byAction
 export type Benefits = NonNullable<Awaited<ReturnType<typeof loadBenefits>>>;
 
 /** The longest period that the API answers for. */
-const years = 20;
+const longestPeriodInYears = 20;
 
-/** A member's figures since it joined. Undefined if the viewer may not see them. */
+/** Loads a member's figures since it joined. Returns undefined if the viewer may not see them. */
 export async function loadBenefits(visit: MemberVisit, id: string) {
   const { enterprise } = await visit.query(memberDocument, { id });
   const total = unlessWithheld(() => enterprise?.results);
   if (!enterprise || !total) return undefined;
   const end = getStartOfDay(visit, visit.format.now).add({ days: 1 });
-  const period = { start: end.subtract({ years }).toInstant().toString(), end: end.toInstant().toString() };
+  const period = {
+    start: end.subtract({ years: longestPeriodInYears }).toInstant().toString(),
+    end: end.toInstant().toString(),
+  };
   const { results } = await visit.query(actionsDocument, { id, ...period });
   return { enterprise, total, stakes: enterprise.stakes ?? [], byAction: results?.byAction ?? [] };
 }

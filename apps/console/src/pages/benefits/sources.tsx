@@ -1,4 +1,4 @@
-// The way from a member's bills to its figures.
+// The pages that show the bills behind a member's figures: one for its dues, and one for each joint action.
 import { Card } from '../../components';
 import type { PageContent } from '../../frame';
 import { folders } from '../../parts/joint-actions/folders';
@@ -10,7 +10,7 @@ import { BillTable } from './bills';
 import { loadBills } from './bills.query';
 import type { Benefits } from './query';
 
-const headerFor = ({ t, format, linkTo }: MemberVisit, { enterprise }: Benefits, title: string) =>
+const buildHeader = ({ t, format, linkTo }: MemberVisit, { enterprise }: Benefits, title: string) =>
   ({
     back: [linkTo('benefits', enterprise.id), t('benefits.title')],
     title,
@@ -20,7 +20,7 @@ const headerFor = ({ t, format, linkTo }: MemberVisit, { enterprise }: Benefits,
 
 export const duesPage = async (visit: MemberVisit, benefits: Benefits): Promise<PageContent> =>
   withHeader(
-    headerFor(visit, benefits, visit.t('benefits.dues')),
+    buildHeader(visit, benefits, visit.t('benefits.dues')),
     <BillTable of={await loadBills(visit, benefits.enterprise.id, null)} heading="DUES" />,
   );
 
@@ -30,10 +30,11 @@ export async function actionPage(visit: MemberVisit, benefits: Benefits, id: str
   const row = byAction.find(({ action }) => action?.id === id);
   if (!row?.action) return undefined;
   const bills = await loadBills(visit, enterprise.id, id);
+  // Only a bulk purchase has a page that explains the prices behind a saving.
   const isExplained = row.kind === 'BULK_PURCHASE' && isCompared(row);
   const href = isExplained ? linkTo('why', id, enterprise.id) : linkTo(folders[row.action.__typename], id);
   return withHeader(
-    headerFor(visit, benefits, row.action.title),
+    buildHeader(visit, benefits, row.action.title),
     <>
       {isCompared(row) && (
         <Card title={t('results.calculation')}>

@@ -1,11 +1,12 @@
-// How the association keeps its own word. Every member sees it.
+// Shows how well the association keeps its own commitments, such as paying on time. Every member sees it.
+// Each measure is a ratio: `k` cases out of `n`.
 import { graphql, type ResultField } from '../../api/graphql';
 import { Card, EmptyState, Facts, Table, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, withParameter, type MemberVisit } from '../../visit';
 import { withHeader } from '../../parts/page-content';
 
-const counted = graphql(`
+const ratioFields = graphql(`
   fragment Counted on Ratio {
     k
     n
@@ -50,7 +51,7 @@ const document = graphql(
       }
     }
   `,
-  [counted],
+  [ratioFields],
 );
 type YearRecord = ResultField<typeof document, 'associationRecord'>;
 
@@ -70,14 +71,14 @@ export const loadAssociationRecord = async (
   year: number | null = null,
 ): Promise<YearRecord | null> => (await query(document, { year })).associationRecord;
 
-/** The measures that say something, with a column for each finished quarter. */
+/** Shows a row for each measure that has a figure, and a column for each finished quarter. */
 export function AssociationRecord({ of: { year, quarters, returning, growingStakes } }: { readonly of: YearRecord }) {
   const { t, format } = useVisit();
-  const text = (ratio: YearRecord['returning']) => ratio && t('results.share', ratio);
+  const describeRatio = (ratio: YearRecord['returning']) => ratio && t('results.share', ratio);
   const rows = measures.filter((measure) => quarters.some((quarter) => quarter[measure]));
   const columns = quarters.map((quarter) => {
     const label = t('record.association.from', { month: format.month(quarter.startsAt) });
-    return [quarter.startsAt, { label, value: (measure: Measure) => text(quarter[measure]) ?? '–' }] as const;
+    return [quarter.startsAt, { label, value: (measure: Measure) => describeRatio(quarter[measure]) ?? '–' }] as const;
   });
   const title = t('record.association.inYear', { year: String(year) });
   return (
@@ -101,8 +102,8 @@ export function AssociationRecord({ of: { year, quarters, returning, growingStak
         <div class="body">
           <Facts
             of={[
-              [t('record.measures.returning'), text(returning)],
-              [t('record.measures.growingStakes'), text(growingStakes)],
+              [t('record.measures.returning'), describeRatio(returning)],
+              [t('record.measures.growingStakes'), describeRatio(growingStakes)],
             ]}
           />
         </div>
@@ -113,8 +114,10 @@ export function AssociationRecord({ of: { year, quarters, returning, growingStak
 
 export async function associationPage(visit: MemberVisit): Promise<PageContent | undefined> {
   const { t, format, address } = visit;
-  const asked = Number(/^2[01]\d\d$/.exec(address.searchParams.get('year') ?? '')?.[0]);
-  const record = await loadAssociationRecord(visit, asked || null);
+  const yearText = address.searchParams.get('year') ?? '';
+  // The pattern matches the years from 2000 to 2199.
+  const chosenYear = /^2[01]\d\d$/.test(yearText) ? Number(yearText) : null;
+  const record = await loadAssociationRecord(visit, chosenYear);
   if (!record) return undefined;
   const thisYear = new Date(format.now).getUTCFullYear();
   const tabs = [thisYear - 2, thisYear - 1, thisYear].map((year) => ({

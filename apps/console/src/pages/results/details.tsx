@@ -1,4 +1,5 @@
-// What is behind the three figures: the compared amounts, who stayed away and why, and each kind of commitment.
+// The details behind the savings, participation and trust of a period: the compared amounts, who stayed away and why,
+// and how each kind of commitment was kept. A ratio is `k` out of `n`.
 import { graphql, type ResultField } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, Columns, Facts, Stack, Table } from '../../components';
@@ -55,7 +56,7 @@ interface Props {
   readonly of: ResultField<typeof document, 'results'>;
 }
 
-/** Undefined if the viewer's role is limited to another cluster. */
+/** Returns undefined if the viewer's role is limited to another cluster. */
 export async function loadDetails(visit: MemberVisit, selection: Selection) {
   const data = await visit.query(document, selection);
   const details = unlessWithheld(() => data.results);
@@ -69,7 +70,7 @@ export async function loadDetails(visit: MemberVisit, selection: Selection) {
           <Trust of={details} />
         </Stack>
         <Stack>
-          <Idle of={details} />
+          <InactiveMembers of={details} />
           <Declined of={details} />
         </Stack>
       </Columns>
@@ -101,7 +102,7 @@ function Trust({ of: { total, keptByKind } }: Props) {
   );
 }
 
-function Idle({ of: { byMember, inactive } }: Props) {
+function InactiveMembers({ of: { byMember, inactive } }: Props) {
   const visit = useMemberVisit();
   const { t } = visit;
   const rows = byMember.filter(({ actions }) => actions === 0);

@@ -1,4 +1,5 @@
-// The files that name what savings were compared with, which the page does not show.
+// The downloads of the results page. Unlike the page, they name the basis of each saving: the kind of price with which
+// the joint cost was compared.
 import { gatePrice } from '@jointly/kernel';
 import { graphql, type ResultField } from '../../api/graphql';
 import { Download, Table } from '../../components';
@@ -69,15 +70,19 @@ const document = graphql(
 
 type Files = ResultField<typeof document, 'results'>;
 
-/** Sends the file that the address asks for. Programs get members' savings on one basis with `members<place>.download`. */
+/**
+ * Sends the file that the address asks for. A parameter such as `members0.download` asks for each member's savings on
+ * one basis. Its number is the position of that basis among the proven savings.
+ */
 export async function loadDownloads(visit: MemberVisit, selection: Selection) {
-  const place = /[?&]members(\d+)\.download=/.exec(visit.address.search)?.[1];
-  const found = place || isDownload(visit) ? (await visit.query(document, selection)).results : null;
-  if (!found) return null;
-  const savings = found.savings.filter((group) => group.class === 'HARD');
-  const asked = savings[Number(place)];
-  if (asked) return <MembersOnBasis id={`members${place}`} of={asked} />;
-  return <Download sheet={() => buildSheet(visit, { ...found, savings })} />;
+  const position = /[?&]members(\d+)\.download=/.exec(visit.address.search)?.[1];
+  if (!position && !isDownload(visit)) return null;
+  const { results } = await visit.query(document, selection);
+  if (!results) return null;
+  const provenSavings = results.savings.filter((group) => group.class === 'HARD');
+  const chosenGroup = provenSavings[Number(position)];
+  if (chosenGroup) return <MembersOnBasis id={`members${position}`} of={chosenGroup} />;
+  return <Download sheet={() => buildSheet(visit, { ...results, savings: provenSavings })} />;
 }
 
 /** What the association bore of a joint action has a row of its own, so that the savings add up to the page's total. */
@@ -94,24 +99,26 @@ function buildSheet({ t }: Visit, { byAction, savings }: Files): Sheet {
       saving.currency,
       note,
     ];
-    const ofMembers = toCells([baselineCost, jointCost, saving, account?.unpaid ?? zero], joinWithCommas(...bases));
-    return isZero(borne) ? [ofMembers] : [ofMembers, toCells([zero, borne, negate(borne), zero], t('results.borne'))];
+    const membersRow = toCells([baselineCost, jointCost, saving, account?.unpaid ?? zero], joinWithCommas(...bases));
+    if (isZero(borne)) return [membersRow];
+    const associationRow = toCells([zero, borne, negate(borne), zero], t('results.borne'));
+    return [membersRow, associationRow];
   });
   const download = byAction.some(hasIncome) ? 'results.sales' : 'results';
   return { name: t('results.title'), head: listHeadings(t, download), rows };
 }
 
-function MembersOnBasis({ id, of }: { readonly id: string; readonly of: Files['savings'][number] }) {
+function MembersOnBasis({ id, of: group }: { readonly id: string; readonly of: Files['savings'][number] }) {
   const visit = useVisit();
   const { t, format } = visit;
-  const isSale = of.basis === gatePrice;
+  const isSale = group.basis === gatePrice;
   const labels = t.labels(isSale ? 'results.sale' : 'results', ['alone', 'together', 'saving']);
   const percent = { style: 'percent', minimumFractionDigits: 1, maximumFractionDigits: 1 } as const;
   return (
     <Table
       id={id}
       title={t('results.byMember', { what: labels.saving })}
-      rows={of.byMember}
+      rows={group.byMember}
       sort="-saving"
       hasSearch
       download={isSale ? 'savings.sales' : 'savings'}

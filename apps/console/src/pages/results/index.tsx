@@ -1,3 +1,4 @@
+import { orThrow } from '@jointly/kernel';
 import type { ComponentChildren } from 'preact';
 import { unlessWithheld } from '../../api/withheld';
 import { DownloadMenu, LinkButton, Notice, PrintButton, Report } from '../../components';
@@ -21,15 +22,15 @@ export const results: Page = async (visit, part) => {
   const { t, address, who, linkAs } = visit;
   if (!keepsBooks(visit)) return undefined;
   const choices = await visit.query(choicesDocument);
-  const { foundedAt } = choices.association!;
+  const { foundedAt } = orThrow(choices.association, 'the association');
   const clusters = choices.clusters?.nodes ?? [];
   const cluster = clusters.find(({ id }) => id === address.searchParams.get('cluster'));
   const kind = kinds.find((name) => name === address.searchParams.get('kind'));
   const period = chosenPeriod(visit, foundedAt);
   const selection = period && { ...period, clusterId: cluster?.id ?? null, kind: kind ?? null };
   const isDetails = part === 'details';
-  const content =
-    selection && (await (isDetails ? loadDetails(visit, selection) : loadReport(visit, selection, foundedAt)));
+  const loadContent = isDetails ? loadDetails : loadReport;
+  const content = selection && (await loadContent(visit, selection, foundedAt));
   const header = isDetails
     ? { title: t('common.details'), back: [linkAs(undefined, 'results') + address.search, t('results.title')] as const }
     : { title: t('results.title'), actions: content && <Actions /> };
@@ -63,27 +64,29 @@ function Actions() {
   );
 }
 
-/** Undefined if the viewer's role is limited to another cluster. */
+/** Returns undefined if the viewer's role is limited to another cluster. */
 async function loadReport(visit: MemberVisit, selection: Selection, foundedAt: string): Promise<ComponentChildren> {
   const { t, format, query } = visit;
   const data = await query(resultsDocument, selection);
-  const found = unlessWithheld(() => data.results);
-  if (!found) return undefined;
+  const figures = unlessWithheld(() => data.results);
+  if (!figures) return undefined;
   const earlier = periodBefore(visit, selection);
-  const existed = Date.parse(foundedAt) < Date.parse(earlier.end);
-  const before = existed ? (await query(totalDocument, { ...selection, ...earlier })).results?.total : undefined;
+  const didAssociationExist = Date.parse(foundedAt) < Date.parse(earlier.end);
+  const before = didAssociationExist
+    ? (await query(totalDocument, { ...selection, ...earlier })).results?.total
+    : undefined;
   const isUnfinished = selection.end === lastTwelveMonths(visit).end;
-  const { reportedSales } = found.uncounted;
+  const { reportedSales } = figures.uncounted;
   return (
     <Report>
-      <Headline of={found} savedLabel={t('results.saved')} before={before} isUnfinished={isUnfinished} />
+      <Headline of={figures} savedLabel={t('results.saved')} before={before} isUnfinished={isUnfinished} />
       <small>
         {before ? t('results.before', { figure: describeDays(visit, earlier) }) : t('results.nothingBefore')}
       </small>
-      <ByAction of={found} />
-      <Unproven of={found.uncounted} />
+      <ByAction of={figures} />
+      <Unproven of={figures.uncounted} />
       {!isZero(reportedSales) && <small>{t('results.reportedSales', { amount: format.money(reportedSales) })}</small>}
-      <ByMember of={found} />
+      <ByMember of={figures} />
       {await loadDownloads(visit, selection)}
     </Report>
   );

@@ -6,13 +6,13 @@ import { Field, Tabs } from '../../components';
 import { uses } from '../../components/shell/sections';
 import type { Clusters } from './query';
 
-/** The days that the address names, as far as they lie between the founding and today. Undefined if none does. */
+/** Reads the period from the address, and cuts it to the days from the founding to today. Undefined if none is left. */
 export function chosenPeriod(visit: MemberVisit, foundedAt: string): Period | undefined {
-  const asked = readPeriod(visit);
+  const requested = readPeriod(visit);
   const usual = lastTwelveMonths(visit);
-  const first = asked.start ?? (asked.end ? foundedAt : usual.start);
+  const first = requested.start ?? (requested.end ? foundedAt : usual.start);
   const start = Math.max(Date.parse(first), getStartOfDay(visit, foundedAt).epochMilliseconds);
-  const end = Math.min(Date.parse(asked.end ?? usual.end), Date.parse(usual.end));
+  const end = Math.min(Date.parse(requested.end ?? usual.end), Date.parse(usual.end));
   return start < end ? { start: new Date(start).toISOString(), end: new Date(end).toISOString() } : undefined;
 }
 
@@ -38,21 +38,23 @@ interface ChoiceProps {
 export function Choice({ foundedAt, clusters, clusterId, kind }: ChoiceProps) {
   const visit = useMemberVisit();
   const { t, format, address } = visit;
-  const founded = format.field(foundedAt);
+  const foundingDay = format.field(foundedAt);
   const year = Number(format.field(format.now).slice(0, 4));
-  const tab = (label: string, from = '', until = '') => {
+  const buildTab = (label: string, from = '', until = '') => {
     const query = new URLSearchParams(
       Object.entries({ from, until, cluster: clusterId ?? '', kind: kind ?? '' }).filter(([, value]) => value),
     );
     const isCurrent = ['from', 'until'].every((name) => (address.searchParams.get(name) || null) === query.get(name));
     return { label, isCurrent, href: `${address.pathname}?${query}` };
   };
+  const existedLastYear = foundingDay < `${year}`;
   const tabs = [
-    tab(t('results.periods.twelveMonths')),
-    tab(t('results.periods.thisYear'), `${year}-01-01`),
-    founded < `${year}` && tab(`${year - 1}`, `${year - 1}-01-01`, `${year - 1}-12-31`),
-    founded < `${year}` && tab(t('results.periods.all'), founded),
+    buildTab(t('results.periods.twelveMonths')),
+    buildTab(t('results.periods.thisYear'), `${year}-01-01`),
+    existedLastYear && buildTab(`${year - 1}`, `${year - 1}-01-01`, `${year - 1}-12-31`),
+    existedLastYear && buildTab(t('results.periods.all'), foundingDay),
   ];
+  const isUsualPeriod = tabs.some((periodTab) => periodTab && periodTab.isCurrent);
   const options = { '': t('results.allClusters'), ...format.namesById(clusters) };
   const usedKinds = kinds.filter((name) => name === kind || uses(visit, pagesOfKinds[name]));
   const kindOptions = { '': t('results.allKinds'), ...t.labels('results.kinds', usedKinds) };
@@ -60,7 +62,7 @@ export function Choice({ foundedAt, clusters, clusterId, kind }: ChoiceProps) {
     <>
       <Tabs label={t('results.periods.label')} tabs={tabs} />
       <div class="no-print">
-        <details open={Boolean(clusterId ?? kind) || !tabs.some((one) => one && one.isCurrent)}>
+        <details open={Boolean(clusterId ?? kind) || !isUsualPeriod}>
           <summary>{t('results.filters')}</summary>
           <PeriodForm>
             {clusters.length > 1 && (

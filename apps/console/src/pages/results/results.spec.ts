@@ -80,7 +80,7 @@ describe('The results page', () => {
       { kind: 'CAMPAIGN' },
     ],
     ['?from=1900-01-01&until=2099-01-01&cluster=nowhere&kind=none', ['2026-03-02', '2024-06-10'], {}],
-  ])('at "%s" asks the API for the periods between %j', async (search, days, filters) => {
+  ])('asks the API at "%s" for the periods between %j', async (search, days, filters) => {
     const asked = jest.fn();
     await textOf(visitAt(search, asked));
     const moments = days.map((day) => `${day}T00:00:00.000Z`);

@@ -1,4 +1,4 @@
-// One row for each joint action, and one for each member.
+// The two tables of the results page. One has a row for each joint action, and the other a row for each member.
 import { EmptyState, Table, type TableColumns } from '../../components';
 import { folders } from '../../parts/joint-actions/folders';
 import { memberColumn } from '../../parts/members/member-column';
@@ -15,6 +15,7 @@ const pageSize = 300;
 
 const mostWithoutSearch = 20;
 
+/** The column of commitments, of which `k` out of `n` were kept. */
 const keptColumn = ({ t }: Visit) => ({
   label: t('results.trust.kept'),
   value: ({ kept }: Pick<Results['total'], 'kept'>) => (kept.n ? kept.k / kept.n : null),

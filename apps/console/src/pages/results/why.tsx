@@ -106,14 +106,19 @@ export const why: Page = async (visit, id, memberId = visit.firm?.id) => {
 
 type Purchase = ResultField<typeof document, 'bulkPurchase'>;
 
-/** One line for each kind of cost. What was charged by a wrong invoice and taken back adds up to nothing. */
+/**
+ * Lists the sum of each kind of cost. A last line has the adjustments, which are the rest of `cost`. Sums of zero are
+ * left out, such as a charge of a wrong invoice that was taken back.
+ */
 function listCosts({ t, format }: Visit, { part }: Purchase, cost: Money): [label: string, amount: string][] {
   const lines = part?.allocations.flatMap((allocation) => allocation.lines) ?? [];
-  const sums = [...groupBy(lines, ({ kind }) => t(`saving.costKinds.${kind}`))].map(
-    ([label, ofKind]) => [label, sumValues(ofKind.map(({ amount }) => amount)) as Money] as const,
-  );
-  const adjustment = [t('saving.adjustments'), add(cost, ...lines.map(({ amount }) => negate(amount)))] as const;
-  return [...sums, adjustment].filter(([, sum]) => !isZero(sum)).map(([label, sum]) => [label, format.exact(sum)]);
+  const linesByLabel = groupBy(lines, ({ kind }) => t(`saving.costKinds.${kind}`));
+  const sums = [...linesByLabel].map(([label, linesOfKind]) => ({
+    label,
+    sum: sumValues(linesOfKind.map(({ amount }) => amount)) as Money,
+  }));
+  const adjustment = { label: t('saving.adjustments'), sum: add(cost, ...lines.map(({ amount }) => negate(amount))) };
+  return [...sums, adjustment].filter(({ sum }) => !isZero(sum)).map(({ label, sum }) => [label, format.exact(sum)]);
 }
 
 interface SourcesProps {
@@ -145,9 +150,16 @@ function Sources({ purchase, cost, costLabel }: SourcesProps) {
   );
 }
 
-function Baseline({ of, quantity }: { readonly of: Purchase['baselines'][number]; readonly quantity: Quantity }) {
+/** A baseline is a verified price that the member would have paid alone. */
+function Baseline({
+  of: baseline,
+  quantity,
+}: {
+  readonly of: Purchase['baselines'][number];
+  readonly quantity: Quantity;
+}) {
   const { t, format } = useVisit();
-  const { source, quotedAt, verifiedBy, schedule } = of;
+  const { source, quotedAt, verifiedBy, schedule } = baseline;
   const prices = schedule?.map(({ from, unitPrice }) => {
     const price = format.perUnit(unitPrice, quantity.unit);
     return Number(from) > 0 ? t('round.tier', { from: format.number(from), price }) : price;
