@@ -16,7 +16,7 @@ export async function clusters(visit: MemberVisit): Promise<PageContent> {
         name={title}
         rows={await loadClusters(visit)}
         columns={{
-          name: { label: t('common.name'), value: 'name', href: (one) => linkTo('clusters', one.id) },
+          name: { label: t('common.name'), value: 'name', href: (cluster) => linkTo('clusters', cluster.id) },
           sector: { label: t('people.clusters.sector'), value: 'sector' },
           territory: { label: t('people.clusters.territory'), value: 'territory' },
           edit: isCoordinator(visit) && { label: t('mend.edit'), cell: ({ id }) => <EditLink id={id} />, place: 'end' },

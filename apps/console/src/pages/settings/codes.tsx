@@ -1,3 +1,4 @@
+import { orThrow } from '@jointly/kernel';
 import { renderSVG } from 'uqr';
 import { Card, EmptyState, Notice, Table } from '../../components';
 import type { PageContent } from '../../frame';
@@ -10,9 +11,11 @@ import { settingsPage } from './header';
 import { codesDocument } from './codes.query';
 import { Prepare } from './prepare-codes';
 
+const wholeCodeLength = 10;
+
 /**
- * Codes to sign in. A coordinator or a treasurer chooses who needs one, and another person agrees. Then each of them
- * sends one half of every code, from their own phone or on paper.
+ * The page for sign-in codes. A coordinator or a treasurer chooses who needs one, and another person agrees. Then each
+ * of them sends one half of every code, from their own phone or on paper. A sheet is one such request with its codes.
  */
 export async function codes(visit: MemberVisit): Promise<PageContent> {
   const { t, format, address, who } = visit;
@@ -20,17 +23,18 @@ export async function codes(visit: MemberVisit): Promise<PageContent> {
     search: address.searchParams.get('q'),
     after: address.searchParams.get('after'),
   });
-  // Codes that were requested with an API token are whole, with ten letters. They are not shown here.
-  const sheets = (data.signInSheets ?? []).filter(({ codes }) => codes?.[0]?.half.length !== 10);
+  // Codes that were requested with an API token are not split into halves. They are not shown here.
+  const sheets = (data.signInSheets ?? []).filter(({ codes }) => codes?.[0]?.half.length !== wholeCodeLength);
   // A sheet has no codes until another person has approved it.
   const ownUnapprovedSheets = sheets.filter(({ codes, preparedBy }) => !codes && preparedBy?.id === who.me?.person?.id);
   // After a list was imported, the address says how many members it added and changed.
-  const [entered, updated] = ['entered', 'updated'].map((name) => Number(address.searchParams.get(name)));
+  const entered = Number(address.searchParams.get('entered'));
+  const updated = Number(address.searchParams.get('updated'));
   return settingsPage(
     { title: t('people.codes.title') },
     <>
       {address.searchParams.has('entered') && (
-        <Notice tone="good">{t('people.import.done', { entered: entered!, updated: updated! })}</Notice>
+        <Notice tone="good">{t('people.import.done', { entered, updated })}</Notice>
       )}
       {data.expiredSignInCodes && (
         <Notice>
@@ -79,7 +83,7 @@ function Halves({ sheet }: { readonly sheet: Sheet }) {
   const unused = codes.filter(({ hasSignedIn }) => !hasSignedIn);
   const failed = unused.filter(({ hasFailed }) => hasFailed).length;
   const signedIn = codes.length - unused.length;
-  const all = unused.map(({ half, person, isSent }) => ({
+  const halves = unused.map(({ half, person, isSent }) => ({
     half,
     isSent,
     person,
@@ -88,19 +92,19 @@ function Halves({ sheet }: { readonly sheet: Sheet }) {
     // Several people may share a phone, so the link contains the end of the person's id. It reveals nothing else.
     link: `${address.origin}/enter/${half}?of=${person?.id.slice(-6) ?? ''}`,
   }));
-  if (all.length === 0)
+  if (halves.length === 0)
     return <Notice tone="good">{t('people.codes.signedInCount', { count: signedIn, all: codes.length })}</Notice>;
   return (
     <>
       {failed > 0 && <Notice tone="bad">{t('people.codes.failed', { count: failed })}</Notice>}
       <Table
         name={t('people.codes.title')}
-        title={t('people.codes.sendHelp', { day: format.lastDay(sheet.expiresAt!) })}
+        title={t('people.codes.sendHelp', { day: format.lastDay(orThrow(sheet.expiresAt, 'the expiry of the codes')) })}
         note={signedIn > 0 && t('people.codes.signedInCount', { count: signedIn, all: codes.length })}
-        rows={all}
+        rows={halves}
         pageSize={Infinity}
         columns={{
-          name: { label: t('common.name'), value: 'name', note: (one) => one.about },
+          name: { label: t('common.name'), value: 'name', note: ({ about }) => about },
           send: {
             label: t('people.codes.send'),
             place: 'end',
@@ -117,24 +121,31 @@ function Halves({ sheet }: { readonly sheet: Sheet }) {
           },
         }}
       />
-      {all.some(({ isSent }) => isSent) && <Notice>{t('people.codes.ifNotArrived')}</Notice>}
+      {halves.some(({ isSent }) => isSent) && <Notice>{t('people.codes.ifNotArrived')}</Notice>}
       <details>
         <summary>{t('people.codes.print')}</summary>
         <ul class="codes">
-          {all.map(({ half, name, about, link }) => (
-            <li>
-              <span dangerouslySetInnerHTML={{ __html: renderSVG(link, { border: 0 }) }} />
-              <p>
-                <b>{name}</b> <small>{about}</small>
-                <br />
-                <span class="code">{half}</span>
-                <br />
-                <small>{link}</small>
-              </p>
-            </li>
+          {halves.map(({ half, name, about, link }) => (
+            <PrintedStrip half={half} name={name} about={about} link={link} />
           ))}
         </ul>
       </details>
     </>
+  );
+}
+
+/** One person's half of a code on paper, with its link as a QR code. */
+function PrintedStrip({ half, name, about, link }: Readonly<Record<'half' | 'name' | 'about' | 'link', string>>) {
+  return (
+    <li>
+      <span dangerouslySetInnerHTML={{ __html: renderSVG(link, { border: 0 }) }} />
+      <p>
+        <b>{name}</b> <small>{about}</small>
+        <br />
+        <span class="code">{half}</span>
+        <br />
+        <small>{link}</small>
+      </p>
+    </li>
   );
 }

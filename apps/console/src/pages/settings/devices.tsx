@@ -34,8 +34,11 @@ export const devices: Page = async (visit) => {
         columns={{
           device: {
             label: t('devices.device'),
-            value: (one) => (one.kind === 'APP' ? (one.appName ?? t('devices.app')) : describeSoftware(visit, one)),
-            note: (one) => (one.kind === 'APP' ? describeSoftware(visit, one) : undefined),
+            value: (session) => {
+              if (session.kind === 'APP') return session.appName ?? t('devices.app');
+              return describeSoftware(visit, session);
+            },
+            note: (session) => (session.kind === 'APP' ? describeSoftware(visit, session) : undefined),
           },
           since: { label: t('devices.since'), day: 'startedAt', place: 'wide-only' },
           used: { label: t('common.lastUsed'), day: 'lastUsedAt', place: 'brief' },
@@ -72,5 +75,6 @@ function describeSoftware(
   { t }: Visit,
   { browser, system }: Readonly<Record<'browser' | 'system', string | null>>,
 ): string {
-  return browser && system ? t('devices.browserOn', { browser, system }) : (browser ?? system ?? t('devices.unknown'));
+  if (browser && system) return t('devices.browserOn', { browser, system });
+  return browser ?? system ?? t('devices.unknown');
 }

@@ -32,11 +32,10 @@ const document = graphql(
 export async function lostPhone(visit: MemberVisit): Promise<PageContent> {
   const { t, who } = visit;
   const { lostPhones, printedSignInLinks, association } = await visit.query(document);
-  const others = Object.fromEntries(
-    (association?.roles ?? []).flatMap(({ person }) =>
-      person?.name && person.id !== who.me?.person?.id ? [[person.id, person.name]] : [],
-    ),
-  );
+  const otherOfficers: Record<string, string> = {};
+  for (const { person } of association?.roles ?? []) {
+    if (person?.name && person.id !== who.me?.person?.id) otherOfficers[person.id] = person.name;
+  }
   const mayReport = who.me?.roles.some((role) => !['AUDITOR', 'PROGRAMME', 'CDA'].includes(role));
   return settingsPage(
     { title: t('lostPhone.title') },
@@ -52,7 +51,7 @@ export async function lostPhone(visit: MemberVisit): Promise<PageContent> {
         <p>{t('lostPhone.withServer')}</p>
         {mayReport && (
           <Form mutation="reportLostPhone" submit={t('lostPhone.report')}>
-            <Input name="personId" label={t('lostPhone.person')} options={{ '': '', ...others }} required />
+            <Input name="personId" label={t('lostPhone.person')} options={{ '': '', ...otherOfficers }} required />
           </Form>
         )}
       </Card>
@@ -60,6 +59,7 @@ export async function lostPhone(visit: MemberVisit): Promise<PageContent> {
   );
 }
 
+/** Tells the viewer that a link to sign in as somebody was printed on the server. */
 function Printed({ link }: { readonly link: PrintedLink }) {
   const visit = useMemberVisit();
   const { t, who, linkTo } = visit;

@@ -32,16 +32,16 @@ const document = graphql(`
 /** The newest message to each person. People whom messages do not reach come first. */
 export async function messages(visit: MemberVisit): Promise<PageContent> {
   const { t, format } = visit;
-  const { messages: all, association } = await visit.query(document);
+  const { messages: newestMessages, association } = await visit.query(document);
   // An installation without a message service reaches nobody. The page says so once, and not for each person.
-  const sendsNone = all?.some(({ obstacle }) => obstacle === 'NO_SERVICE');
+  const sendsNone = newestMessages?.some(({ obstacle }) => obstacle === 'NO_SERVICE');
   return settingsPage(
     { title: t('people.messages.title') },
     <>
       {sendsNone && <Notice>{t('people.messages.obstacles.NO_SERVICE')}</Notice>}
       <Table
         name={t('people.messages.title')}
-        rows={all ?? []}
+        rows={newestMessages ?? []}
         hasSearch
         columns={{
           name: {
@@ -53,7 +53,7 @@ export async function messages(visit: MemberVisit): Promise<PageContent> {
             label: t('people.messages.last'),
             value: ({ writtenAt }) => (writtenAt ? { at: writtenAt } : null),
             note: ({ subjects }) =>
-              joinWithCommas(...(subjects ?? []).map((one) => one && 'title' in one && one.title)),
+              joinWithCommas(...(subjects ?? []).map((subject) => subject && 'title' in subject && subject.title)),
           },
           phone: { label: t('people.phone'), cell: ({ person }) => <Phone number={person?.phone} /> },
         }}
@@ -63,12 +63,15 @@ export async function messages(visit: MemberVisit): Promise<PageContent> {
   );
 }
 
-/** The country in the association's tag stays, since telephone numbers are read by it. */
+/**
+ * The form for the association's language. The region of its locale, such as "ET" in "en-ET", stays the same, because
+ * telephone numbers are read as numbers of that country.
+ */
 function Language({ locale }: { readonly locale: string }) {
   const { t } = useVisit();
   const { region } = new Intl.Locale(locale);
-  const tagOf = (language: string): string => new Intl.Locale(language, region ? { region } : {}).toString();
-  const options = Object.fromEntries(Object.entries(languageNames()).map(([tag, name]) => [tagOf(tag), name]));
+  const addRegion = (language: string): string => new Intl.Locale(language, region ? { region } : {}).toString();
+  const options = Object.fromEntries(Object.entries(languageNames()).map(([tag, name]) => [addRegion(tag), name]));
   return (
     <Card title={t('people.messages.language')} note={t('people.messages.languageHelp')}>
       <Form mutation="changeLanguage" submit={t('common.save')} look="plain">
@@ -76,7 +79,7 @@ function Language({ locale }: { readonly locale: string }) {
           name="locale"
           label={t('myDetails.language')}
           options={options}
-          value={tagOf(findLanguage(locale) ?? 'en')}
+          value={addRegion(findLanguage(locale) ?? 'en')}
         />
       </Form>
     </Card>

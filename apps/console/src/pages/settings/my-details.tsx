@@ -1,4 +1,5 @@
 // A person's own telephone number, e-mail address, language and messages.
+import { orThrow } from '@jointly/kernel';
 import type { ResultOf } from 'gql.tada';
 import { findLanguage } from '@jointly/languages';
 import { graphql } from '../../api/graphql';
@@ -36,7 +37,7 @@ const document = graphql(`
 
 type Data = ResultOf<typeof document>;
 
-interface Parts {
+interface DetailsProps {
   readonly person: NonNullable<NonNullable<Data['me']>['person']>;
   readonly choice: NonNullable<Data['myMessages']>;
 }
@@ -44,15 +45,15 @@ interface Parts {
 export async function myDetails(visit: MemberVisit): Promise<PageContent> {
   const { t } = visit;
   const { association, me, myMessages } = await visit.query(document);
-  const parts = { person: me!.person!, choice: myMessages! };
-  const names = languageNames();
-  const language = findLanguage(parts.choice.language ?? association?.locale) ?? 'en';
+  const parts = { person: orThrow(me?.person, 'the viewer'), choice: orThrow(myMessages, 'the choice of messages') };
+  const languageTag = findLanguage(parts.choice.language ?? association?.locale) ?? 'en';
+  const language = orThrow(languageNames()[languageTag], 'the name of the language');
   return withHeader(
     { title: t('myDetails.title'), note: t('myDetails.help'), isNarrow: true },
     <>
       <Contact {...parts} contact="PHONE" />
       <Contact {...parts} contact="EMAIL" />
-      <Card title={t('myDetails.language')} note={t('myDetails.languageHelp', { language: names[language]! })}>
+      <Card title={t('myDetails.language')} note={t('myDetails.languageHelp', { language })}>
         <Row>
           <LanguageButtons />
         </Row>
@@ -62,12 +63,13 @@ export async function myDetails(visit: MemberVisit): Promise<PageContent> {
   );
 }
 
-function Contact({ person, choice, contact }: Parts & { readonly contact: 'PHONE' | 'EMAIL' }) {
+function Contact({ person, choice, contact }: DetailsProps & { readonly contact: 'PHONE' | 'EMAIL' }) {
   const { t } = useVisit();
   const isPhone = contact === 'PHONE';
-  const [name, present, waiting] = isPhone
-    ? ['phone', person.phone, person.newPhone]
-    : ['email', person.email, person.newEmail];
+  const name = isPhone ? 'phone' : 'email';
+  const present = person[name];
+  // A new contact waits until it is confirmed.
+  const waiting = isPhone ? person.newPhone : person.newEmail;
   const label = t(isPhone ? 'people.phone' : 'people.email');
   const isConfirmed = person.confirmedContacts.includes(contact);
   const isStopped = choice.stopped.includes(contact);
@@ -109,7 +111,7 @@ function Contact({ person, choice, contact }: Parts & { readonly contact: 'PHONE
   );
 }
 
-function DailyMessage({ choice: { offered, stopped, hour } }: Parts) {
+function DailyMessage({ choice: { offered, stopped, hour } }: DetailsProps) {
   const { t } = useVisit();
   if (offered.length === 0) return null;
   return (

@@ -84,9 +84,9 @@ const formerDocument = graphql(`
 `);
 
 type Data = ResultOf<typeof document>;
-interface Parts {
+interface AppointProps {
   readonly data: Data;
-  /** Whose role was taken back just now, so that it can be given to them again. */
+  /** The person whose role was just revoked. The form offers to give them a role again. */
   readonly former: ResultOf<typeof formerDocument>['person'];
 }
 
@@ -158,22 +158,31 @@ function Roles({ association }: Data) {
   );
 }
 
+/** Returns the names of the people who can get a role, by id. A search finds only delegates. */
+function nameCandidates(visit: MemberVisit, { data, former }: AppointProps): Record<string, string> {
+  const { format, address } = visit;
+  const names: Record<string, string> = {};
+  if (former) names[former.id] = format.name(former);
+  for (const enterprise of data.enterprises?.nodes ?? []) {
+    for (const { person } of currentMandates(visit, enterprise)) {
+      // The set drops the name of the enterprise if it is the same as the person's.
+      if (person) names[person.id] = joinWithCommas(...new Set([format.name(person), enterprise.name]));
+    }
+  }
+  if (address.searchParams.has('q')) return names;
+  for (const { person } of data.association?.roles ?? []) {
+    if (person) names[person.id] = format.name(person);
+  }
+  return names;
+}
+
 /** Gives a role to an officer or delegate, who is found by name, or to a new person. */
-function Appoint({ data, former }: Parts) {
+function Appoint({ data, former }: AppointProps) {
   const visit = useMemberVisit();
   const { t, format, address } = visit;
   const isSearched = address.searchParams.has('q');
-  const delegates = (data.enterprises?.nodes ?? []).flatMap((one) =>
-    currentMandates(visit, one).map(({ person }) => ({ person, of: one.name })),
-  );
   const roles = data.association?.roles ?? [];
-  const officers = isSearched ? [] : roles.map(({ person }) => ({ person, of: null }));
-  // `of` is the enterprise of a delegate. The set drops it if it has the same name as the person.
-  const people = Object.fromEntries(
-    [{ person: former, of: null }, ...delegates, ...officers].flatMap(({ person, of }) =>
-      person ? [[person.id, joinWithCommas(...new Set([format.name(person), of]))]] : [],
-    ),
-  );
+  const people = nameCandidates(visit, { data, former });
   // The person whose role was just taken back comes first and is selected. Otherwise, nobody among several people is
   // selected beforehand, so that nobody gets a role by mistake.
   const offered = former || Object.keys(people).length === 1 ? people : { '': '–', ...people };

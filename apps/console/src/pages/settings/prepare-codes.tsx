@@ -23,13 +23,15 @@ export function Prepare({ data, sheets }: PrepareProps) {
   const { t, address } = visit;
   const ticked = address.searchParams.get('all');
   const signedIn = new Set(data.signInProgress?.persons.map(({ id }) => id));
-  const offered = needingCodes(visit, data, sheets).filter(({ isOfficer }) => ticked !== 'members' || !isOfficer);
+  const offered = listPeopleNeedingCodes(visit, data, sheets).filter(
+    ({ isOfficer }) => ticked !== 'members' || !isOfficer,
+  );
   const notSignedIn = offered.filter(({ id }) => !signedIn.has(id));
-  const all = ticked ? notSignedIn : offered;
+  const rows = ticked ? notSignedIn : offered;
   return (
     <>
       <Card title={t('people.codes.choosePeople')} note={t('people.codes.twoPeopleHelp')}>
-        <Search found={all.length} />
+        <Search found={rows.length} />
         {!ticked && notSignedIn.length > 0 && (
           <p>
             <a href={withParameter(visit, 'all', 'people')}>
@@ -38,12 +40,16 @@ export function Prepare({ data, sheets }: PrepareProps) {
           </p>
         )}
       </Card>
-      {all.length > 0 && (
+      {rows.length > 0 && (
         <Table
           name={t('people.codes.choosePeople')}
-          rows={all}
+          rows={rows}
           pageSize={Infinity}
-          select={{ name: 'personIds', value: (one) => one.id, isTicked: ticked === 'people' || ticked === 'members' }}
+          select={{
+            name: 'personIds',
+            value: (person) => person.id,
+            isTicked: ticked === 'people' || ticked === 'members',
+          }}
           form={{ mutation: 'prepareSignInSheet', then: address.pathname }}
           buttons={
             <>
@@ -60,7 +66,8 @@ export function Prepare({ data, sheets }: PrepareProps) {
             name: {
               label: t('common.name'),
               value: 'name',
-              note: (one) => joinWithCommas(one.as, signedIn.has(one.id) && t('people.codes.hasSignedIn')),
+              note: (person) =>
+                joinWithCommas(person.description, signedIn.has(person.id) && t('people.codes.hasSignedIn')),
             },
           }}
         />
@@ -74,34 +81,35 @@ interface Choosable {
   readonly id: string;
   readonly name: string;
   /** The person's role, or what tells the delegate of a member apart from others. */
-  readonly as: string;
+  readonly description: string;
   readonly isOfficer: boolean;
 }
 
 /** The people who will get a code, or have one that they have not used. */
-const withCode = ({ codes, persons }: Sheet): string[] =>
-  codes
-    ? codes.flatMap(({ hasSignedIn, person }) => (hasSignedIn || !person ? [] : [person.id]))
-    : persons.map(({ id }) => id);
+function listIdsWithCode({ codes, persons }: Sheet): string[] {
+  if (!codes) return persons.map(({ id }) => id);
+  return codes.filter(({ hasSignedIn }) => !hasSignedIn).flatMap(({ person }) => person?.id ?? []);
+}
 
 /** Officers and delegates of members, without the viewer and people who have a code already. */
-function needingCodes(visit: MemberVisit, data: Data, sheets: readonly Sheet[]): Choosable[] {
+function listPeopleNeedingCodes(visit: MemberVisit, data: Data, sheets: readonly Sheet[]): Choosable[] {
   const { t, format, who, address } = visit;
-  const excludedIds = new Set([who.me?.person?.id, ...sheets.flatMap(withCode)]);
+  const excludedIds = new Set([who.me?.person?.id, ...sheets.flatMap(listIdsWithCode)]);
   // The API searches only among members. So the officers are shown only without a search.
-  const officers = address.searchParams.get('q') ? [] : (data.association?.roles ?? []);
-  const all = [
-    ...officers.map(({ person, role }) => ({ person, as: t(`code.role.${role}`), isOfficer: true })),
-    ...(data.enterprises?.nodes ?? []).flatMap((firm) =>
-      currentMandates(visit, firm).map(({ person }) => ({
-        person,
-        as: tellApart(t, person, [firm]),
-        isOfficer: false,
-      })),
-    ),
-  ];
-  const found = all.flatMap(({ person, ...of }) =>
-    person && !excludedIds.has(person.id) ? [{ id: person.id, name: format.name(person), ...of }] : [],
+  const roles = address.searchParams.get('q') ? [] : (data.association?.roles ?? []);
+  const officers = roles.map(({ person, role }) => ({ person, description: t(`code.role.${role}`), isOfficer: true }));
+  const delegates = (data.enterprises?.nodes ?? []).flatMap((firm) =>
+    currentMandates(visit, firm).map(({ person }) => ({
+      person,
+      description: tellApart(t, person, [firm]),
+      isOfficer: false,
+    })),
   );
-  return [...indexBy(found, 'id').values()];
+  const people: Choosable[] = [];
+  for (const { person, description, isOfficer } of [...officers, ...delegates]) {
+    if (!person || excludedIds.has(person.id)) continue;
+    people.push({ id: person.id, name: format.name(person), description, isOfficer });
+  }
+  // A person with several roles or mandates is listed once.
+  return [...indexBy(people, 'id').values()];
 }

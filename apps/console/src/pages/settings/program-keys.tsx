@@ -39,7 +39,7 @@ type Key = ResultRow<typeof document, 'programKeys'>;
 
 const scopes = ['MONEY', 'JOINT_ACTIONS', 'MEMBERS', 'GOVERNANCE', 'NAMES'] as const;
 
-/** The other keys have ended. */
+/** A key whose status has no tone has ended, and can't be revoked or resumed. */
 const tones: Partial<Record<Key['status'], Tone>> = { ACTIVE: 'good', PROPOSED: 'wait', SUSPENDED: 'bad' };
 
 export async function programKeys(visit: MemberVisit): Promise<PageContent | undefined> {

@@ -1,9 +1,10 @@
 // All rules of the association. Each says which of its changes wait for a second person.
+import { orThrow } from '@jointly/kernel';
 import { graphql, type ResultField } from '../../api/graphql';
 import { Card, Facts, Form, Input, Notice } from '../../components';
 import { uses } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
-import { isCoordinator, type MemberVisit } from '../../visit';
+import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { changeFields, ChangesInBrief } from '../../parts/approvals/changes';
 import { BackupCard, loadBackup } from '../../parts/backup';
 import { EditLink } from '../../parts/texts/editable';
@@ -64,26 +65,29 @@ const waitingDocument = graphql(
 
 type Rules = ResultField<typeof document, 'association'>['rules'];
 
-/** For each rule: its kind of value, and which changes one coordinator may make alone. */
-const rules = {
-  directAwardLimit: ['money', 'lower'],
-  awardApprovals: ['number', 'higher'],
-  sealedBidsAbove: ['money', 'lowerNotZero'],
-  invoiceTolerance: ['share', 'lower'],
-  costLimit: ['money', 'lower'],
-  disclosure: ['choice', 'coarse'],
-  networkNames: ['choice', 'fewerNames'],
-  paymentDueDays: ['number', 'none'],
-  graceDays: ['number', 'none'],
-  smallDifferenceLimit: ['money', 'lower'],
-  purchaseFee: ['share', 'none'],
-  salesTax: ['share', 'none'],
-  financialYearStartMonth: ['month', 'none'],
-  minimumMembershipShare: ['share', 'none'],
-  reliabilityHalfLifeDays: ['number', 'none'],
-  reliabilityMinimumObservations: ['number', 'none'],
-  reliabilityMinimumMonths: ['number', 'none'],
-} as const satisfies Record<keyof Rules, readonly [string, string]>;
+/**
+ * Each rule has a kind of value, and a hint that says which changes one coordinator may make alone. For example,
+ * "lower" means that lowering the value needs no second person.
+ */
+const ruleDefinitions = {
+  directAwardLimit: { kind: 'money', alone: 'lower' },
+  awardApprovals: { kind: 'number', alone: 'higher' },
+  sealedBidsAbove: { kind: 'money', alone: 'lowerNotZero' },
+  invoiceTolerance: { kind: 'share', alone: 'lower' },
+  costLimit: { kind: 'money', alone: 'lower' },
+  disclosure: { kind: 'choice', alone: 'coarse' },
+  networkNames: { kind: 'choice', alone: 'fewerNames' },
+  paymentDueDays: { kind: 'number', alone: 'none' },
+  graceDays: { kind: 'number', alone: 'none' },
+  smallDifferenceLimit: { kind: 'money', alone: 'lower' },
+  purchaseFee: { kind: 'share', alone: 'none' },
+  salesTax: { kind: 'share', alone: 'none' },
+  financialYearStartMonth: { kind: 'month', alone: 'none' },
+  minimumMembershipShare: { kind: 'share', alone: 'none' },
+  reliabilityHalfLifeDays: { kind: 'number', alone: 'none' },
+  reliabilityMinimumObservations: { kind: 'number', alone: 'none' },
+  reliabilityMinimumMonths: { kind: 'number', alone: 'none' },
+} as const satisfies Record<keyof Rules, { kind: string; alone: string }>;
 
 const groups = {
   buying: ['directAwardLimit', 'awardApprovals', 'sealedBidsAbove', 'invoiceTolerance', 'costLimit', 'disclosure'],
@@ -104,34 +108,24 @@ const groups = {
   ],
 } as const;
 
+type Group = keyof typeof groups;
+
 export async function settings(visit: MemberVisit): Promise<PageContent> {
   const { t } = visit;
   const [{ association, proposals }, backup] = await Promise.all([visit.query(document), loadBackup(visit)]);
   const id = proposals?.[0]?.id;
-  const waiting = id && (await visit.query(waitingDocument, { id })).node;
-  const cards = (Object.keys(groups) as (keyof typeof groups)[]).map((group) => {
-    const all = groups[group]
-      .filter((name) => name !== 'networkNames' || uses(visit, 'clusters') || association!.rules[name] === 'AGENTS_TOO')
-      .map((name) => buildRule(visit, name, association!.rules));
-    return (
-      <Card title={t(`people.settings.groups.${group}`)}>
-        {isCoordinator(visit) ? (
-          all.map(({ field }) => field)
-        ) : (
-          <Facts of={all.map(({ label, text }) => [label, text])} />
-        )}
-      </Card>
-    );
-  });
+  const waitingProposal = id && (await visit.query(waitingDocument, { id })).node;
+  const currentRules = orThrow(association, 'the association').rules;
+  const cards = (Object.keys(groups) as Group[]).map((group) => <RuleCard group={group} currentRules={currentRules} />);
   return settingsPage(
     { title: t('people.settings.title'), note: t('people.settings.help') },
     <>
       {association && isCoordinator(visit) && (
         <Card title={association.name} note={t('people.settings.name')} action={<EditLink id={association.id} />} />
       )}
-      {waiting && waiting.__typename === 'Proposal' && (
+      {waitingProposal && waitingProposal.__typename === 'Proposal' && (
         <Notice tone="wait" title={t('people.settings.waiting')}>
-          <ChangesInBrief of={waiting} />
+          <ChangesInBrief of={waitingProposal} />
         </Notice>
       )}
       {isCoordinator(visit) ? (
@@ -146,14 +140,40 @@ export async function settings(visit: MemberVisit): Promise<PageContent> {
   );
 }
 
-/** A rule as a field and as text. An amount, a fee or a tax that is absent is zero. */
-function buildRule({ t, format, who }: MemberVisit, name: keyof Rules, all: Rules) {
-  const [kind, alone] = rules[name];
-  const { currency } = who.association!;
-  const present = all[name] ?? (kind === 'number' ? 1 : '0');
+/** Shows a group of rules: as fields to a coordinator, and as text to everybody else. */
+function RuleCard({ group, currentRules }: { readonly group: Group; readonly currentRules: Rules }) {
+  const visit = useMemberVisit();
+  const showsNetworkNames = uses(visit, 'clusters') || currentRules.networkNames === 'AGENTS_TOO';
+  const shownRules = groups[group]
+    .filter((name) => name !== 'networkNames' || showsNetworkNames)
+    .map((name) => buildRule(visit, name, currentRules));
+  return (
+    <Card title={visit.t(`people.settings.groups.${group}`)}>
+      {isCoordinator(visit) ? (
+        shownRules.map(({ field }) => field)
+      ) : (
+        <Facts of={shownRules.map(({ label, text }) => [label, text])} />
+      )}
+    </Card>
+  );
+}
+
+/** Returns the names of the months by their numbers, from 1 to 12. */
+function nameMonths(language: string): Record<string, string> {
+  const monthFormat = new Intl.DateTimeFormat(language, { month: 'long', timeZone: 'UTC' });
+  const names: Record<string, string> = {};
+  for (let month = 1; month <= 12; month++) names[month] = monthFormat.format(Date.UTC(2000, month - 1));
+  return names;
+}
+
+/** Builds a rule's label, its field and its text. An amount, a fee or a tax that is absent is zero. */
+function buildRule({ t, format, who }: MemberVisit, name: keyof Rules, currentRules: Rules) {
+  const { kind, alone: allowedAlone } = ruleDefinitions[name];
+  const { currency } = orThrow(who.association, 'the association');
+  const present = currentRules[name] ?? (kind === 'number' ? 1 : '0');
   const value = typeof present === 'object' ? present.amount : String(present);
   const label = t(`change.field.${name}`);
-  const props = { name, label, hint: t(`people.settings.alone.${alone}`), required: true };
+  const props = { name, label, hint: t(`people.settings.alone.${allowedAlone}`), required: true };
   switch (kind) {
     case 'money': {
       const field = <Input {...props} label={`${label} (${currency})`} currency={currency} value={value} size={14} />;
@@ -164,15 +184,14 @@ function buildRule({ t, format, who }: MemberVisit, name: keyof Rules, all: Rule
     case 'number':
       return { label, field: <Input {...props} text={value} />, text: format.number(value) };
     case 'month': {
-      const month = `${all.financialYearStartMonth ?? 1}`;
-      const nameOf = new Intl.DateTimeFormat(format.language, { month: 'long', timeZone: 'UTC' }).format;
-      const options = Object.fromEntries(Array.from({ length: 12 }, (_, at) => [at + 1, nameOf(Date.UTC(2000, at))]));
+      const month = `${currentRules.financialYearStartMonth ?? 1}`;
+      const options = nameMonths(format.language);
       return { label, field: <Input {...props} options={options} value={month} />, text: options[month] };
     }
     case 'choice': {
       const codes = name === 'disclosure' ? (['BANDED', 'OPEN'] as const) : (['BOOKKEEPERS', 'AGENTS_TOO'] as const);
       const options: Readonly<Record<string, string>> = t.labels('code', codes);
-      const chosen = all[name] ? value : codes[0];
+      const chosen = currentRules[name] ? value : codes[0];
       return { label, field: <Input {...props} options={options} value={chosen} />, text: options[chosen] };
     }
   }

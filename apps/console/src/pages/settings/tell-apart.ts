@@ -1,3 +1,4 @@
+import { compact } from 'es-toolkit';
 import { joinWithCommas } from '../../texts/join';
 import type { Translate } from '@jointly/languages';
 
@@ -15,9 +16,9 @@ export function tellApart(
   person: { readonly name: string | null; readonly phone?: string | null } | null,
   represented: readonly (Represented | null)[],
 ): string {
-  const names = represented.map((one) => one?.name).filter((name) => name !== person?.name);
-  const numbers = represented.flatMap((one) =>
-    one?.memberNumber ? [t('people.members.memberNumber', { number: one.memberNumber })] : [],
+  const names = represented.map((member) => member?.name).filter((name) => name !== person?.name);
+  const numbers = compact(represented.map((member) => member?.memberNumber)).map((number) =>
+    t('people.members.memberNumber', { number }),
   );
   const phone = numbers.length === 0 && person?.phone && `…${person.phone.slice(-3)}`;
   return joinWithCommas(...names, ...numbers, phone);

@@ -6,8 +6,8 @@ import { withHeader } from '../../parts/page-content';
 import type { Visit } from '../../visit';
 
 /**
- * Where OAuth's authorization endpoint leads. The person gets a code by message or from two officers, and types it into
- * the app. The page never has a code, and has no field for one: a code that is used here is lost to the app.
+ * OAuth's authorization endpoint leads to this page. The person gets a code by message or from two officers, and types
+ * it into the app. The page has no field for the code, because a code works once and the app needs it.
  */
 export function appCodePage(visit: Visit, messages: MessageServer | undefined, form?: FormData): Response {
   const { t } = visit;

@@ -53,18 +53,21 @@ export function signInPage({ t, address }: Visit, code = '', extraContent?: Comp
 }
 
 /** How long the cookie keeps half of a code, in seconds: as long as codes for a meeting can be valid. */
-const aMonth = 32 * 86_400;
+const halfCookieSeconds = 32 * 86_400;
 
 /**
  * The page behind a link. The browser keeps the half in the first link, and the second link completes the code. Links
  * also say whose code it is, since several people may share a phone.
  */
 export function enterByLink(visit: Visit, cookies: string | null, half: string): Response {
-  const whose = visit.address.searchParams.get('of') ?? '';
-  if (!/^\w{5}$/.test(half) || !/^\w{1,8}$/.test(whose)) return renderPage(visit, signInPage(visit, half));
-  const [, keptHalf] = new RegExp(`(?:^|; )half-${whose}=(\\w{5})`).exec(cookies ?? '') ?? [];
-  const page = renderPage(visit, signInPage(visit, keptHalf && keptHalf !== half ? `${keptHalf}${half}` : half));
-  return withCookie(page, `half-${whose}=${half}; Path=/enter; Max-Age=${aMonth}; HttpOnly; SameSite=Lax`);
+  const owner = visit.address.searchParams.get('of') ?? '';
+  // A half has five characters. The owner is given by the last few characters of the person's id.
+  const isHalfWithOwner = /^\w{5}$/.test(half) && /^\w{1,8}$/.test(owner);
+  if (!isHalfWithOwner) return renderPage(visit, signInPage(visit, half));
+  const storedHalf = new RegExp(`(?:^|; )half-${owner}=(\\w{5})`).exec(cookies ?? '')?.[1];
+  const code = storedHalf && storedHalf !== half ? `${storedHalf}${half}` : half;
+  const page = renderPage(visit, signInPage(visit, code));
+  return withCookie(page, `half-${owner}=${half}; Path=/enter; Max-Age=${halfCookieSeconds}; HttpOnly; SameSite=Lax`);
 }
 
 /** Signs in with the code in the form, and opens the page `then` if it belongs to the code's association. */

@@ -39,9 +39,10 @@ export async function followShortLink(
   association: string,
   token: string,
 ) {
-  const found = await messages?.behindShortLink(association, token);
-  if (!found) return sentTo(`/${encodeURIComponent(association)}`);
-  return sentTo(address.searchParams.has('stop') ? `/my-messages/${found.choicePage}` : `${found.path}&text=${token}`);
+  const target = await messages?.behindShortLink(association, token);
+  if (!target) return sentTo(`/${encodeURIComponent(association)}`);
+  if (address.searchParams.has('stop')) return sentTo(`/my-messages/${target.choicePage}`);
+  return sentTo(`${target.path}&text=${token}`);
 }
 
 /** The first page. Where the installation sends messages, people can ask for a code on it. */
@@ -78,44 +79,40 @@ function SendCode({ then }: { readonly then: string }) {
 export function codeAsked(visit: Visit, messages: MessageServer, form: FormData): Response {
   const then = readText(form, 'then');
   messages.sendCodes(readText(form, 'to'), then);
-  const page = renderPage(
-    visit,
-    signInPage(
-      visit,
-      noCode,
-      <Notice tone="good" role="status">
-        {visit.t('signIn.requestCode.sent')}
-      </Notice>,
-    ),
+  const notice = (
+    <Notice tone="good" role="status">
+      {visit.t('signIn.requestCode.sent')}
+    </Notice>
   );
-  const kept = Buffer.from(then.slice(0, 1_000)).toString('base64url');
-  return withCookie(page, `then=${kept}; Path=/enter; Max-Age=3600; HttpOnly; SameSite=Lax`);
+  const page = renderPage(visit, signInPage(visit, noCode, notice));
+  const encodedPath = Buffer.from(then.slice(0, 1_000)).toString('base64url');
+  return withCookie(page, `then=${encodedPath}; Path=/enter; Max-Age=3600; HttpOnly; SameSite=Lax`);
 }
 
-/** The form with a code, with the page that the person wanted to see when they asked for the code. */
+/** Adds to the sign-in form the page that the person wanted to see when they asked for the code. */
 export function withNextPage(form: FormData, { headers }: Request): FormData {
-  const kept = readCookie(headers, 'then');
-  const then = Buffer.from(kept ?? '', 'base64url').toString();
+  const encodedPath = readCookie(headers, 'then');
+  const then = Buffer.from(encodedPath ?? '', 'base64url').toString();
+  // The pattern matches a path of printable ASCII characters.
   if (!form.has('then') && /^\/[!-~]+$/.test(then)) form.set('then', then);
   return form;
 }
 
 /**
- * Where a person chooses how messages reach them. The link in a message opens it without signing in, since its end,
- * `pageId`, names the person and proves that the server issued it. `stopped` lists what the person wants no messages
- * on, `PHONE` or `EMAIL`. Each button sends one such choice together with the hour. The button of the present choice is
- * there to save another hour.
+ * The page on which a person chooses how messages reach them. A link in a message opens it without signing in, because
+ * `pageId` names the person and proves that the server issued the link.
+ *
+ * `stopped` lists the channels that are switched off: `PHONE`, `EMAIL`, both or none. Each button sends one such choice
+ * together with the hour. The button of the present choice only saves another hour.
  */
 export async function messageChoicePage(visit: Visit, messages: MessageServer, pageId: string, form?: FormData) {
   const { t } = visit;
-  const change =
-    form?.get('List-Unsubscribe') === 'One-Click'
-      ? await withoutMails(messages, pageId)
-      : form && readChoice(form, visit);
-  const found = await messages.choiceAt(pageId, change);
-  if (!found)
+  const isUnsubscribe = form?.get('List-Unsubscribe') === 'One-Click';
+  const change = isUnsubscribe ? await buildChoiceWithoutMails(messages, pageId) : form && readChoice(form, visit);
+  const choice = await messages.choiceAt(pageId, change);
+  if (!choice)
     return renderPage(visit, { title: t('frame.notFound'), body: <h1>{t('frame.notFound')}</h1>, status: 404 });
-  const { stopped, hour = 8 } = found;
+  const { stopped, hour = 8 } = choice;
   const currentChoice = stopped.join(' ');
   // Each choice is named by the channels that it switches off.
   const choices: Readonly<Record<string, string>> = {
@@ -147,17 +144,17 @@ export async function messageChoicePage(visit: Visit, messages: MessageServer, p
   });
 }
 
-/** What the button of a mail program asks for (RFC 8058). All other choices stay. */
-async function withoutMails(messages: MessageServer, pageId: string) {
+/** The unsubscribe button of a mail program (RFC 8058) stops e-mails. All other choices stay. */
+async function buildChoiceWithoutMails(messages: MessageServer, pageId: string) {
   const { stopped = [] } = (await messages.choiceAt(pageId)) ?? {};
-  return { stopped: [...stopped.filter((one) => one !== 'EMAIL'), 'EMAIL'] };
+  return { stopped: [...stopped.filter((channel) => channel !== 'EMAIL'), 'EMAIL'] };
 }
 
 /** Undefined if the form has no choice that the page offers. An empty `stopped` means that no messages are stopped. */
 function readChoice(form: FormData, { t }: Visit) {
   const stopped = form.get('stopped');
   if (typeof stopped !== 'string' || !/^(PHONE|EMAIL|PHONE EMAIL)?$/.test(stopped)) return undefined;
-  const [hour] = hours.find(([one]) => String(one) === readText(form, 'hour')) ?? [];
+  const [hour] = hours.find(([offeredHour]) => String(offeredHour) === readText(form, 'hour')) ?? [];
   return {
     stopped: stopped.split(' ').filter(Boolean),
     ...(hour && { hour }),

@@ -26,21 +26,26 @@ export function readFounding(form: FormData): Founding {
 const samePerson = 'SAME_PERSON';
 
 /** The end of a phone number is the same with and without its country code. */
-const comparable = ({ email, phone }: FirstOfficer) => ({
+const normalizeContacts = ({ email, phone }: FirstOfficer) => ({
   email: email?.toLowerCase(),
   phone: phone?.replace(/\D/g, '').slice(-8),
 });
 
-/** The API can't tell that two entries are one person. Whoever gets the codes of both could sign in as both. */
+/**
+ * Refuses a treasurer with the coordinator's name or contact. The API can't tell that two entries are one person, and
+ * whoever gets the codes of both could sign in as both.
+ */
 export function findMistakes({ coordinator, treasurer }: Founding): Refusal[] {
-  const one = comparable(coordinator);
-  const other = comparable(treasurer);
-  const contacts = (['email', 'phone'] as const).filter((field) => one[field] && one[field] === other[field]);
+  const coordinatorContacts = normalizeContacts(coordinator);
+  const treasurerContacts = normalizeContacts(treasurer);
+  const contacts = (['email', 'phone'] as const).filter(
+    (field) => coordinatorContacts[field] && coordinatorContacts[field] === treasurerContacts[field],
+  );
   const fields = isSameName(coordinator.name, treasurer.name) ? ['name', ...contacts] : contacts;
   return fields.map((field) => ({ code: samePerson, message: '', path: `treasurer.${field}` }));
 }
 
-/** By the last part of a field's name. */
+/** The text for a mistake in each field, by the last part of the field's name. */
 const mistakes: Readonly<Record<string, Key>> = {
   name: 'setup.mistake.name',
   currency: 'setup.mistake.currency',
@@ -50,12 +55,16 @@ const mistakes: Readonly<Record<string, Key>> = {
   phone: 'formError.NOT_A_PHONE',
 };
 
-/** The API's sentences are for programs. The page says one thing about each field. */
-export const inOwnWords = ({ t }: Visit, refused: readonly Refusal[]): Refusal[] =>
-  uniqBy(refused, ({ path }) => path).map((refusal) => {
-    const [first, last = first] = refusal.path?.split('.') ?? [];
-    const shared = last === 'name' ? 'setup.mistake.samePerson' : 'setup.mistake.sameContact';
-    const key = refusal.code === samePerson ? shared : mistakes[last ?? ''];
-    const about = first === 'coordinator' || first === 'treasurer' ? t(`setup.${first}`) : undefined;
-    return key ? { code: 'WRONG_FIELD', message: t(key), path: refusal.path ?? null, about } : refusal;
-  });
+/** Replaces the API's messages, which are written for programs, with one sentence for each field. */
+export const inOwnWords = (visit: Visit, refused: readonly Refusal[]): Refusal[] =>
+  uniqBy(refused, ({ path }) => path).map((refusal) => rewordRefusal(visit, refusal));
+
+function rewordRefusal({ t }: Visit, refusal: Refusal): Refusal {
+  // A path is a field of the association, such as "currency", or of an officer, such as "treasurer.email".
+  const [section, field = section] = refusal.path?.split('.') ?? [];
+  const samePersonKey = field === 'name' ? 'setup.mistake.samePerson' : 'setup.mistake.sameContact';
+  const key = refusal.code === samePerson ? samePersonKey : mistakes[field ?? ''];
+  if (!key) return refusal;
+  const about = section === 'coordinator' || section === 'treasurer' ? t(`setup.${section}`) : undefined;
+  return { code: 'WRONG_FIELD', message: t(key), path: refusal.path ?? null, about };
+}

@@ -7,19 +7,24 @@ import type { PageContent } from '../../frame';
 import { withHeader } from '../../parts/page-content';
 import { useVisit, type Visit } from '../../visit';
 
-const byText = (options: readonly (readonly [string, string])[], language: string): Record<string, string> =>
-  Object.fromEntries([...options].sort(([, one], [, other]) => one.localeCompare(other, language)));
+type Option = readonly [value: string, label: string];
+
+function sortByLabel(options: readonly Option[], language: string): Record<string, string> {
+  const sorted = [...options].sort(([, leftLabel], [, rightLabel]) => leftLabel.localeCompare(rightLabel, language));
+  return Object.fromEntries(sorted);
+}
 
 const currencies = memoize((language: string) => {
   const names = new Intl.DisplayNames(language, { type: 'currency' });
   const codes = Intl.supportedValuesOf('currency').filter(isCurrency);
-  return byText(
-    codes.map((code) => [code, `${names.of(code)?.replace(/^./, (letter) => letter.toUpperCase())} (${code})`]),
-    language,
-  );
+  const options = codes.map((code): Option => {
+    const capitalizedName = names.of(code)?.replace(/^./, (letter) => letter.toUpperCase());
+    return [code, `${capitalizedName} (${code})`];
+  });
+  return sortByLabel(options, language);
 });
 
-/** People know their country. A city is named only where a country has several zones. */
+/** Time zones are named by their country. A city is named only where a country has several zones. */
 const timeZones = memoize((language: string) => {
   const names = new Intl.DisplayNames(language, { type: 'region' });
   const zones = Intl.supportedValuesOf('timeZone').flatMap((timeZone) => {
@@ -29,9 +34,10 @@ const timeZones = memoize((language: string) => {
   const counts = countBy(zones, ({ country }) => country);
   const options = zones.map(({ timeZone, country }) => {
     const city = timeZone.replace(/.*\//, '').replaceAll('_', ' ');
-    return [timeZone, `${names.of(country)}${counts[country] === 1 ? '' : ` (${city})`}`] as const;
+    const citySuffix = counts[country] === 1 ? '' : ` (${city})`;
+    return [timeZone, `${names.of(country)}${citySuffix}`] as const;
   });
-  return { ...byText(options, language), UTC: 'UTC' };
+  return { ...sortByLabel(options, language), UTC: 'UTC' };
 });
 
 /** The form for the first association and its two officers. */

@@ -35,21 +35,26 @@ export function emptyServerPage(visit: Visit): Response {
   return renderPage(visit, withHeader({ title: t('setup.empty.title') }, body));
 }
 
-interface Sent {
+interface SetupRequest {
   readonly secret: string;
   readonly headers: Headers;
   readonly form: FormData | undefined;
 }
 
 /** The page behind the link from `jointly setup`. */
-export async function setupPage(visit: Visit, setup: SetupServer, { secret, headers, form }: Sent): Promise<Response> {
+export async function setupPage(
+  visit: Visit,
+  setup: SetupServer,
+  { secret, headers, form }: SetupRequest,
+): Promise<Response> {
+  // A cookie with a random UUID lets the server recognise this browser.
   const browser = /^[\w-]{36}$/.exec(readCookie(headers, 'setup') ?? '')?.[0] ?? randomUUID();
   const state = await (form ? submit(setup, { secret, browser }, form) : setup.stateOf({ secret, browser }));
   const reasons = state.is === 'OPEN' ? state.refused : undefined;
-  const shown = form && reasons ? { ...visit, refused: { form, reasons: inOwnWords(visit, reasons) } } : visit;
+  const shownVisit = form && reasons ? { ...visit, refused: { form, reasons: inOwnWords(visit, reasons) } } : visit;
   const secure = visit.address.protocol === 'https:' ? '; Secure' : '';
   const cookie = `setup=${browser}; Path=${setupPath}; HttpOnly; SameSite=Lax${secure}`;
-  return withCookie(renderPage(shown, contentOf(shown, state)), cookie);
+  return withCookie(renderPage(shownVisit, buildPage(shownVisit, state)), cookie);
 }
 
 async function submit(setup: SetupServer, visitor: SetupVisitor, form: FormData): Promise<SetupState> {
@@ -60,7 +65,7 @@ async function submit(setup: SetupServer, visitor: SetupVisitor, form: FormData)
   return state.is === 'OPEN' ? { ...state, refused } : state;
 }
 
-function contentOf(visit: Visit, state: SetupState): PageContent {
+function buildPage(visit: Visit, state: SetupState): PageContent {
   const { t } = visit;
   if (state.is === 'OPEN') return { ...setupForm(visit), status: state.refused ? 422 : 200 };
   if (state.is === 'DONE') return foundedPage(visit, state.founded);
@@ -87,18 +92,18 @@ const foundedPage = ({ t }: Visit, { name, officers }: Founded): PageContent =>
         {t('setup.done.text')}
       </Notice>
       {officers.map((officer) => (
-        <WayIn association={name} officer={officer} />
+        <SignInCard association={name} officer={officer} />
       ))}
     </>,
   );
 
-interface WayInProps {
+interface SignInCardProps {
   readonly association: string;
   readonly officer: Founded['officers'][number];
 }
 
-/** Whoever filled in the form may be either officer, or neither. */
-function WayIn({ association, officer }: WayInProps) {
+/** Offers both to send an officer's link and to sign in with it, since anybody may have filled in the form. */
+function SignInCard({ association, officer }: SignInCardProps) {
   const { t, address } = useVisit();
   const { name, code, roles } = officer;
   const link = `${address.origin}/enter/${code}`;

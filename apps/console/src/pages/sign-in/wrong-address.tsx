@@ -7,7 +7,9 @@ import type { Visit } from '../../visit';
 /** The answer to a form that was sent from another address. It leads to the same page at the right one. */
 export function wrongAddress({ t, address }: Visit, publicUrl: string | undefined, form?: FormData): PageContent {
   const code = form ? readText(form, 'code').replace(/[^\dA-Z]/gi, '') : '';
-  const path = code.length === 10 ? `/enter/${code}` : `${address.pathname.replace(/^\/+/, '/')}${address.search}`;
+  const isWholeCode = code.length === 10;
+  // A path that began with two slashes would lead to another host.
+  const path = isWholeCode ? `/enter/${code}` : `${address.pathname.replace(/^\/+/, '/')}${address.search}`;
   const body = (
     <Card>
       <p>{publicUrl ? t('wrongAddress.text', { address: publicUrl }) : t('wrongAddress.unknown')}</p>
