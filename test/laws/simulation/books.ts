@@ -14,7 +14,7 @@ export const listItems = (world: SimulatedWorld) =>
     .flatMap(({ whose, items }) => [...items.values()].map((item) => ({ ...item, whose })));
 export type AccountItem = ReturnType<typeof listItems>[number];
 
-/** What anybody still owes or is owed. */
+/** Lists the obligations that are still open, whether the party owes them or is owed them. */
 export const listDebts = (world: SimulatedWorld): AccountItem[] =>
   listItems(world).filter(({ kind, open }) => kind === 'OBLIGATION' && open > 0);
 
@@ -24,17 +24,20 @@ export const isMembersBill = ({ whose, kind, minor, undoes }: AccountItem): bool
 export const listPostings = ({ log }: World) =>
   (log as RecordedEvent<AccountEvent>[]).flatMap((event) => (event.type === 'ItemPosted' ? [event.data] : []));
 
-/** Members' invoices and credit notes for a joint action. */
+/** Lists the members' invoices and credit notes for a joint action. */
 export const listInvoices = ({ log }: World, actionId: string) =>
   log.flatMap((event) => {
     const invoice = findMemberInvoice(event);
     const action = event.data['action'] as { id: string } | undefined;
-    return invoice && (action ? action.id === actionId : event.stream.endsWith(`.${actionId}`)) ? [invoice] : [];
+    if (!invoice) return [];
+    const belongsToAction = action ? action.id === actionId : event.stream.endsWith(`.${actionId}`);
+    return belongsToAction ? [invoice] : [];
   });
 
+/** Adds up what is left of the items after reversals. An item in favour of the party counts below zero. */
 export const charged = (items: readonly AccountItem[]): number =>
   sumBy(items, ({ minor, left }) => Math.sign(minor) * left);
 
-/** What leaves the parties' pockets in the end. */
+/** Adds up what the parties pay in the end: what they were charged, less what was written off. */
 export const payable = (items: readonly AccountItem[]): number =>
   charged(items) - sumBy(items, ({ minor, lost }) => Math.sign(minor) * lost);

@@ -3,7 +3,7 @@ import { countBy, uniqBy } from 'es-toolkit';
 import { allAggregates } from '@jointly/domain';
 import type { Play } from './play';
 
-/** Each reason, with the commands or the whole categories of streams that it is for. */
+/** Each key is a reason not to play something. Its value names the commands, or whole categories of streams. */
 const reasons: Readonly<Record<string, string>> = {
   'They say who may sign in or act, and move no money and no figure.': `
     platform identity signIn legalIdentity person network programKeys feedReader auditPermit
@@ -47,7 +47,7 @@ function countAccepted(plays: readonly Play[]): Record<string, number> {
   return countBy(accepted, ({ metadata }) => metadata.command ?? 'a deadline');
 }
 
-/** The commands that were never accepted, each with its last refusal. */
+/** Lists the commands that were never accepted, each with its last refusal. */
 export function listUnplayed(plays: readonly Play[]): string[] {
   const counts = countAccepted(plays);
   const refusals = new Map(plays.flatMap((play) => [...play.refusals]));
@@ -57,9 +57,12 @@ export function listUnplayed(plays: readonly Play[]): string[] {
     .map(({ type }) => `${type}: ${refusals.get(type)?.message ?? 'No move sends it, or it records nothing.'}`);
 }
 
-/** The names that are left out, although they are played or not in the catalogue. */
+/** Lists the names that need no reason, because they are played or are not in the catalogue. */
 export function listNeedlessReasons(plays: readonly Play[]): string[] {
   const counts = countAccepted(plays);
-  const known = allAggregates.flatMap(({ category, commands }) => [category, ...commands.map(({ type }) => type)]);
-  return leftOut.filter((name) => counts[name] || !known.includes(name));
+  const catalogueNames = allAggregates.flatMap(({ category, commands }) => [
+    category,
+    ...commands.map(({ type }) => type),
+  ]);
+  return leftOut.filter((name) => counts[name] || !catalogueNames.includes(name));
 }

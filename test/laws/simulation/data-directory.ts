@@ -13,7 +13,7 @@ import type { Play } from './play';
 export const reader = 'treasurer';
 
 /**
- * Adds the reader's login to the play.
+ * Writes the log of a play into a data directory. It first adds the login of `reader` to the play's world.
  * @param keptEvents how many of the play's events are written, for a server as it was then
  */
 export async function writeDataDirectory({ world }: Play, directory: string, keptEvents = Infinity): Promise<void> {
@@ -29,13 +29,13 @@ export async function writeDataDirectory({ world }: Play, directory: string, kep
   world.tell(associationStream(testAssociation), roleGranted(personId, 'TREASURER'));
   const sealer = createSealer(keys.store, keys.secrets);
   const store = await openSqliteEventStore({ directory: join(directory, 'log'), clock: 'controlled' });
-  await appendLog(continued(played.slice(0, keptEvents), world.log.slice(played.length)), store, sealer);
+  await appendLog(joinLogs(played.slice(0, keptEvents), world.log.slice(played.length)), store, sealer);
   for (const opened of [store, keys.store]) await opened.close();
   await skipConsequences(directory);
 }
 
-/** A log in which the later events follow the earlier ones at once. */
-function continued(earlier: World['log'], later: World['log']): Pick<World, 'log'> {
+/** Joins two lists of events. The later ones get the time of the last earlier event, and the next revisions. */
+function joinLogs(earlier: World['log'], later: World['log']): Pick<World, 'log'> {
   const { recordedAt } = earlier.at(-1) ?? {};
   const renumbered = later.map((event) => {
     const revision = earlier.filter(({ stream }) => stream === event.stream).length;

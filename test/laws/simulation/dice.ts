@@ -3,14 +3,18 @@ import { hash } from 'node:crypto';
 /** Ends a move that finds nothing to act on, such as voiding an invoice where there is none. */
 export class NothingToDo extends Error {}
 
-/** The choices of one step. The seed 0 always takes the first option, so list the plainest one first. */
+/** Makes the random choices of one step. The seed 0 always takes the first option, so list the plainest one first. */
 export class Dice {
   private rolls = 0;
 
   constructor(private readonly seed: number) {}
 
+  /** Returns a whole number from 0 to `limit - 1`. */
   below(limit: number): number {
-    return this.seed === 0 ? 0 : hash('sha256', `${this.seed} ${this.rolls++}`, 'buffer').readUInt32BE() % limit;
+    if (this.seed === 0) return 0;
+    const digest = hash('sha256', `${this.seed} ${this.rolls}`, 'buffer');
+    this.rolls++;
+    return digest.readUInt32BE() % limit;
   }
 
   oneIn(times: number): boolean {
@@ -28,12 +32,12 @@ export class Dice {
     return options.filter(() => !this.oneIn(4));
   }
 
-  /** Optional fields of an input, a third of the time. */
+  /** Returns these optional fields of an input a third of the time, and otherwise undefined. */
   maybe<const Fields extends object>(fields: Fields): Fields | undefined {
     return this.oneIn(3) ? fields : undefined;
   }
 
-  /** A figure as somebody types it: mostly right, and sometimes a little or far off. */
+  /** Returns a figure as somebody types it: mostly right, and sometimes a little or far off. */
   typed(figure: number): number {
     return Math.round(figure * this.pick([1, 1, 1, 1, 1, 0.5, 0.99, 1.07, 1.5, 10]));
   }

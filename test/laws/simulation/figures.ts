@@ -16,10 +16,11 @@ export type Figures = Pick<ReadModels, 'results' | 'indicators'>;
 
 type OpenReader = <Model extends AnyProjection>(model: Model) => Reader<Model>;
 
+/** Builds these read models in a temporary directory, lets `read` query them, and deletes them. */
 export async function withReadModels<Answer>(
   world: World,
   projections: readonly AnyProjection[],
-  look: (open: OpenReader) => Promise<Answer>,
+  read: (open: OpenReader) => Promise<Answer>,
 ): Promise<Answer> {
   const directory = mkdtempSync(join(tmpdir(), 'simulation-'));
   const feed = openMemoryEventStore({ clock: 'controlled' });
@@ -27,7 +28,7 @@ export async function withReadModels<Answer>(
   await rebuildProjections({ feed, registry, directory, projections });
   const files: { destroy(): Promise<void> }[] = [];
   try {
-    return await look((model) => {
+    return await read((model) => {
       const file = openReadModel(directory, model);
       files.push(file);
       return new Reader(model, file, testAssociation, new AnswerCache({ position: () => 0n }));
@@ -43,7 +44,7 @@ export const figuresIn = (reader: Reader<typeof facts>): Figures => ({
   indicators: new IndicatorQueries(reader),
 });
 
-export const withFigures = <Answer>(world: World, look: (figures: Figures) => Promise<Answer>): Promise<Answer> =>
-  withReadModels(world, [facts], (open) => look(figuresIn(open(facts))));
+export const withFigures = <Answer>(world: World, read: (figures: Figures) => Promise<Answer>): Promise<Answer> =>
+  withReadModels(world, [facts], (open) => read(figuresIn(open(facts))));
 
 export const rowOf = (lines: readonly ResultLine[]): ResultRow => addUpResults(lines, 'ETB');

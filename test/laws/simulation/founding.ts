@@ -23,7 +23,7 @@ const furtherOfficers = [
 
 export const officers = [...[...cast.officers, ...furtherOfficers].map(([person]) => person), cast.custodian];
 
-/** The coordinator and a treasurer have firms of their own, and sometimes the verifier has one too. */
+/** Founds the association. The coordinator and a treasurer have firms of their own, and sometimes the verifier too. */
 export function found(dice: Dice): SimulatedWorld {
   const world = new SimulatedWorld(foundedAt);
   const rules = {
@@ -40,8 +40,9 @@ export function found(dice: Dice): SimulatedWorld {
   for (const [person, role] of furtherOfficers) story.grant(person, role);
   for (const id of [buyerId, cast.municipality])
     world.tell(supplierStream(testAssociation, id), cast.supplierRegistered(id));
-  for (const [place, person] of [coordinator, treasurer, verifier].slice(0, dice.pick([2, 3])).entries()) {
-    const enterpriseId = memberId(place + 2);
+  const officersWithFirms = [coordinator, treasurer, verifier].slice(0, dice.pick([2, 3]));
+  for (const [index, person] of officersWithFirms.entries()) {
+    const enterpriseId = memberId(index + 2);
     world.tell(enterpriseStream(testAssociation, enterpriseId), cast.delegateAppointed(person, { enterpriseId }));
   }
   story.saves(dice.pick([50_000_00, 100_00]));

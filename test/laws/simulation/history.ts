@@ -1,4 +1,6 @@
-// The one generator: a history is a list of moves, each with the seed of its choices.
+// Generates and plays histories. A history is a list of steps. Each step names a move, which is something that people
+// do, such as "purchase: the supplier sends a credit note", and has the seed for the move's random choices.
+// The names that begin with `any` are generators of fast-check.
 import { mapKeys, mapValues, omit } from 'es-toolkit';
 import fc from 'fast-check';
 import { yearEndsAt } from './founding';
@@ -17,11 +19,14 @@ import { afterBilling } from './moves/round-settling';
 import { sale } from './moves/sale';
 import { Play, type Manner } from './play';
 
-const ofKinds = mapValues({ purchase, round, machine, sale, campaign, consortium }, movesOf);
-const inBook = (kind: string): string => `${kind} of a consortium`;
-const ofBusiness = mapKeys(mapValues(omit(ofKinds, ['consortium']), inConsortium), (_moves, kind) => inBook(kind));
-const ofAllKinds = { disputes: disputeMoves, payments: paymentMoves, association: associationMoves };
-const subjects: Readonly<Record<string, Moves>> = { ...ofKinds, ...ofBusiness, ...ofAllKinds };
+const movesByKind = mapValues({ purchase, round, machine, sale, campaign, consortium }, movesOf);
+const nameBusinessSubject = (kind: string): string => `${kind} of a consortium`;
+/** The "business" of a consortium is the joint actions that it runs in its own book. */
+const businessMoves = mapKeys(mapValues(omit(movesByKind, ['consortium']), inConsortium), (_moves, kind) =>
+  nameBusinessSubject(kind),
+);
+const commonMoves = { disputes: disputeMoves, payments: paymentMoves, association: associationMoves };
+const subjects: Readonly<Record<string, Moves>> = { ...movesByKind, ...businessMoves, ...commonMoves };
 
 type Step = readonly [subject: string, move: string, seed: number, manner: Manner];
 
@@ -32,10 +37,10 @@ export interface History {
 }
 
 export function playHistory({ seed, steps }: History, play = new Play(seed)): Play {
-  for (const [subject, name, ...choices] of steps) {
+  for (const [subject, name, stepSeed, manner] of steps) {
     const move = subjects[subject]?.[name];
     if (!move) throw new Error(`There is no move "${subject}: ${name}".`);
-    play.step(`${subject}: ${name}`, move, ...choices).wait(0.25);
+    play.step(`${subject}: ${name}`, move, stepSeed, manner).wait(0.25);
   }
   play.world.passTime(yearEndsAt);
   return play;
@@ -47,58 +52,61 @@ const anyManner = fc.oneof(
   fc.constantFrom('on paper', 'after a rejection', 'without approval', 'twice'),
 );
 
-const movesAbout = (subject: string) => Object.keys(subjects[subject] ?? {}).map((name) => [subject, name] as const);
+const listMoves = (subject: string) => Object.keys(subjects[subject] ?? {}).map((name) => [subject, name] as const);
 const wholeCourses = (kinds: readonly string[]) => kinds.map((kind) => [kind, 'runs its course'] as const);
 
 /** Each group of moves is equally likely. */
-function stepOf(groups: readonly ReturnType<typeof movesAbout>[]): fc.Arbitrary<Step> {
+function anyStepFrom(groups: readonly ReturnType<typeof listMoves>[]): fc.Arbitrary<Step> {
   const anyMove = fc.oneof(...groups.map((moves) => fc.constantFrom(...moves)));
   return fc.tuple(anyMove, anySeed, anyManner).map(([move, seed, manner]) => [...move, seed, manner]);
 }
 
-/** A move of these kinds, or one that concerns all kinds. */
+/** Generates a move of these kinds, or one that concerns all kinds. A subject listed twice is twice as likely. */
 function anyStep(kinds: readonly string[]): fc.Arbitrary<Step> {
-  const groups = [...kinds, ...Object.keys(ofAllKinds), 'payments'].map(movesAbout);
-  return stepOf([...groups, wholeCourses(kinds)]);
+  const groups = [...kinds, ...Object.keys(commonMoves), 'payments'].map(listMoves);
+  return anyStepFrom([...groups, wholeCourses(kinds)]);
 }
 
 const anySteps = (kinds: readonly string[], maxLength: number) =>
   fc.array(anyStep(kinds), { minLength: maxLength / 2, maxLength, size: 'max' });
 
-/** One joint action, and then only what happens to its bills. So corrections, disputes and payments meet in one bill. */
+/**
+ * Generates one joint action, followed only by what happens to its bills. So corrections, disputes and payments meet
+ * in one bill.
+ */
 function anyCorrections(kind: string, corrections: Detours): fc.Arbitrary<Step[]> {
-  const ofBills = Object.keys(corrections).map((name) => [kind, name] as const);
-  const ofMembers = [...movesAbout('payments'), ['association', 'months pass'] as const];
-  const groups = [ofBills, ofBills, movesAbout('disputes'), ofMembers];
-  const later = fc.array(stepOf(groups), { minLength: 4, maxLength: 12, size: 'max' });
-  return fc.tuple(stepOf([movesAbout(kind)]), later).map(([first, steps]) => [first, ...steps]);
+  const billMoves = Object.keys(corrections).map((name) => [kind, name] as const);
+  const memberMoves = [...listMoves('payments'), ['association', 'months pass'] as const];
+  const groups = [billMoves, billMoves, listMoves('disputes'), memberMoves];
+  const later = fc.array(anyStepFrom(groups), { minLength: 4, maxLength: 12, size: 'max' });
+  return fc.tuple(anyStepFrom([listMoves(kind)]), later).map(([first, steps]) => [first, ...steps]);
 }
 
 /** A consortium runs all kinds in its book, or one, while its members come and go. */
 const anyBusiness = fc.oneof(
-  anySteps([...Object.keys(ofBusiness), 'consortium'], 60),
-  fc.oneof(...Object.keys(ofBusiness).map((kind) => anySteps([kind, kind, kind, 'consortium'], 40))),
+  anySteps([...Object.keys(businessMoves), 'consortium'], 60),
+  fc.oneof(...Object.keys(businessMoves).map((kind) => anySteps([kind, kind, kind, 'consortium'], 40))),
 );
 
 /** Histories have all kinds, one kind, one joint action, or the business of a consortium. Each is equally likely. */
 export const anyHistory: fc.Arbitrary<History> = fc.record({
   steps: fc.oneof(
-    anySteps(Object.keys(ofKinds), 80),
-    fc.oneof(...Object.keys(ofKinds).map((kind) => anySteps([kind, kind, kind], 50))),
+    anySteps(Object.keys(movesByKind), 80),
+    fc.oneof(...Object.keys(movesByKind).map((kind) => anySteps([kind, kind, kind], 50))),
     fc.oneof(anyCorrections('purchase', afterInvoice), anyCorrections('round', afterBilling)),
     anyBusiness,
   ),
   seed: anySeed,
 });
 
-const tourOf = (moves: readonly (readonly [string, string])[]): History => ({
+const buildTour = (moves: readonly (readonly [string, string])[]): History => ({
   seed: 0,
   steps: moves.map((move) => [...move, 0, 'after a rejection']),
 });
 
-/** Every move once, with its plainest choices. So the count of commands does not depend on luck. */
+/** A tour is a fixed history that plays each move once, with its plainest choices. So no command is played by luck. */
 export const tours: Readonly<Record<string, History>> = {
-  ...mapValues(ofKinds, (_, kind) => tourOf(movesAbout(kind))),
-  business: tourOf([...wholeCourses(Object.keys(ofBusiness)), ['payments', 'most debts are paid']]),
-  'all kinds': tourOf([...wholeCourses(Object.keys(ofKinds)), ...Object.keys(ofAllKinds).flatMap(movesAbout)]),
+  ...mapValues(movesByKind, (_, kind) => buildTour(listMoves(kind))),
+  business: buildTour([...wholeCourses(Object.keys(businessMoves)), ['payments', 'most debts are paid']]),
+  'all kinds': buildTour([...wholeCourses(Object.keys(movesByKind)), ...Object.keys(commonMoves).flatMap(listMoves)]),
 };

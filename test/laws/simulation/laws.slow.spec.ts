@@ -6,7 +6,7 @@ import { laws, quickLaws } from './laws';
 import { findBreach, trySeed } from './search';
 
 describe('The simulation', () => {
-  it('gets every command accepted that moves money or a figure', () => {
+  it('plays every command that moves money or a figure, and each is accepted at least once', () => {
     const plays = Object.values(tours).map((tour) => playHistory(tour));
     expect(listUnplayed(plays)).toEqual([]);
     expect(listNeedlessReasons(plays)).toEqual([]);

@@ -11,17 +11,20 @@ const cases = Object.entries(mistakes).flatMap(([name, mistake]) =>
     .map((variant) => [name, variant] as const),
 );
 
-describe('A mistake leaves no trace in the figures', () => {
-  it.each(cases)('if %s, %s', async (name, variant) => {
+describe('A mended mistake', () => {
+  it.each(cases)('leaves no trace in the figures if %s (%s)', async (name, variant) => {
     expect(await requireNoTrace(new Play(), name, variant, 0)).toBe(true);
   });
 
-  it.each([1, 2, 3, 4, 5, 6])('if a target is corrected once its money was spent, with seed %i', async (seed) => {
-    const name = 'a target was too low when the pledges were called';
-    expect(await requireNoTrace(new Play(), name, 'mended late', seed)).toBe(true);
-  });
+  it.each([1, 2, 3, 4, 5, 6])(
+    'leaves no trace if a funding target is corrected after its money was spent, with seed %i',
+    async (seed) => {
+      const name = 'a target was too low when the pledges were called';
+      expect(await requireNoTrace(new Play(), name, 'mended late', seed)).toBe(true);
+    },
+  );
 
-  it('if wrong proceeds have paid a member’s other bill', async () => {
+  it('leaves no trace if wrong proceeds of a sale have paid a member’s other bill', async () => {
     const seed = 648242;
     const play = playHistory({ seed, steps: [['purchase', 'runs its course', 0, 'plainly']] });
     const name = 'a delivery to a sale moves to the right member';
@@ -32,7 +35,7 @@ describe('A mistake leaves no trace in the figures', () => {
     ['a shop price is wrong', 'sent again while it waits'],
     ['a payment has a wrong amount, and is reversed', 'withdrawn while it waits'],
     ['a payment has a wrong amount, and is reversed', 'entered twice'],
-  ] as const)('if %s, %s', async (name, variant) => {
+  ] as const)('leaves no trace in the figures if %s (%s)', async (name, variant) => {
     expect(await requireNoTrace(new Play(), name, variant, 0)).toBe(true);
   });
 });

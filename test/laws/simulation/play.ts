@@ -8,7 +8,14 @@ import { Dice, NothingToDo } from './dice';
 import { found, officers } from './founding';
 import type { SimulatedWorld } from './simulated-world';
 
-/** How people go about the commands of a step. */
+/**
+ * How people go about the commands of a step:
+ * - plainly: the command is sent, and a second person approves it if that is needed.
+ * - on paper: an officer records a member's command from a signed paper.
+ * - after a rejection: as on paper, but a proposal is first rejected and then sent again.
+ * - without approval: a proposal is left waiting.
+ * - twice: the command is sent a second time.
+ */
 export type Manner = 'plainly' | 'on paper' | 'after a rejection' | 'without approval' | 'twice';
 
 /** An accepted command, for the printed story. */
@@ -37,14 +44,14 @@ export class Play {
   readonly story: (string | Deed)[] = [];
   /** How many stages of its course each joint action has passed, by its id. */
   readonly progress = new Map<string, { readonly kind: string; readonly stages: number }>();
-  /** What nobody has decided on yet. */
+  /** The proposals on which nobody has decided yet. */
   readonly waiting: Proposal[] = [];
   /** Why each type of command was refused since it was last accepted. */
   readonly refusals = new Map<string, Refusal>();
   dice = new Dice(0);
-  /** Law 4 makes its mistake through this. */
+  /** The law of the mended mistake sets this to replace a command by a wrong one. */
   interception: Interception | undefined;
-  /** Law 6 lets nobody else send a command. */
+  /** If set, this person sends all commands. The law that nobody helps themselves uses it. */
   onlyActor: PersonId | undefined;
   /** The consortium in whose book the present move acts. Absent if it may act in any book. */
   book: string | undefined;
@@ -69,11 +76,12 @@ export class Play {
     this.world.passTime(this.inDays(dayCount));
   }
 
-  /** A copy that goes on by itself. States and events never change, so both share them. */
+  /** Returns a copy that goes on by itself. States and events never change, so both share them. */
   fork(): Play {
     return Object.assign(copyFields(this), { world: copyFields(this.world) });
   }
 
+  /** Plays one move, with new dice from this seed. */
   step(title: string, move: (play: Play) => unknown, seed = 0, manner: Manner = 'plainly'): this {
     this.story.push(manner === 'plainly' ? title : `${title}, ${manner}`);
     this.world.origin = `${title} ${seed}`;
@@ -124,48 +132,60 @@ export class Play {
         this.story.push({ at: this.now, actor, type, data: occurredAt ? [data, { occurredAt }] : data });
         return answer;
       }
-      if (!['NOT_PERMITTED', 'CDA_IS_IMPARTIAL'].includes(answer.refusal.code) || !this.refusals.has(type))
-        this.refusals.set(type, answer.refusal);
+      // That this person may not send the command says little, so it does not replace another refusal.
+      const isWrongPerson = ['NOT_PERMITTED', 'CDA_IS_IMPARTIAL'].includes(answer.refusal.code);
+      if (!isWrongPerson || !this.refusals.has(type)) this.refusals.set(type, answer.refusal);
     }
     return answer;
   }
 
-  /** @returns whether somebody could decide so */
+  /**
+   * Approves or rejects a proposal, and also the proposals that this decision opens.
+   * @returns whether somebody could decide so
+   */
   decide(proposal: Proposal, verdict: 'approve' | 'reject'): boolean {
     const delegates = proposal.enterpriseId ? [delegateOf(proposal.enterpriseId)] : [];
-    const sinceEvent = this.world.log.length;
+    const eventCount = this.world.log.length;
     const { refusal } = this.sendStep(proposal[verdict], proposal, [...officers, ...delegates]);
-    for (const next of this.proposalsSince(sinceEvent)) this.decide(next, verdict);
+    for (const next of this.proposalsSince(eventCount)) this.decide(next, verdict);
     return !refusal;
   }
 
-  /** The person who entered what waits takes it back. @returns whether that was accepted */
+  /**
+   * The person who made a proposal takes it back.
+   * @returns whether that was accepted
+   */
   withdraw(proposal: Proposal): boolean {
     const opening = this.world.log.findLast((event) => lookUp(allProposals.opened, event)?.id === proposal.id);
     const proposer = proposal.proposedById ?? opening?.metadata.actor;
-    return proposer !== undefined && !this.sendStep(proposal.withdraw ?? proposal.reject, proposal, [proposer]).refusal;
+    if (proposer === undefined) return false;
+    const { refusal } = this.sendStep(proposal.withdraw ?? proposal.reject, proposal, [proposer]);
+    return !refusal;
   }
 
-  /** The values of a field in the events of a joint action, the latest first. */
+  /** Lists the values of a field in the events of a joint action, the latest first. */
   ids<Id extends string = string>(actionId: string, field: string): Id[] {
     const events = this.world.log.filter(({ stream, data }) => field in data && stream.endsWith(`.${actionId}`));
     return uniq(events.map(({ data }) => data[field] as Id)).reverse();
   }
 
-  /** One of these values. @throws NothingToDo */
+  /** Picks one of the values that `ids` lists. @throws NothingToDo if there is none */
   anyId<Id extends string = string>(actionId: string, field: string): Id {
     return this.dice.pick(this.ids<Id>(actionId, field));
   }
 
+  /** Sends the command that approves, rejects or withdraws a proposal. */
   private sendStep(type: string, proposal: Proposal, people: readonly PersonId[]): Answer {
     const { definition, input } = decidingCommand(type, proposal);
-    const reason = 'reason' in definition.input.properties && !('said' in input) && { reason: 'I have checked it.' };
+    const needsReason = 'reason' in definition.input.properties && !('said' in input);
+    const reason = needsReason && { reason: 'I have checked it.' };
     // The API opens the personal fields of a waiting change for its approval.
     const proposed = this.world.log.findLast(({ data }) => data['changeId'] === proposal.id && 'grantor' in data);
     const opened = proposed && 'opened' in definition.input.properties && { opened: proposed.data };
     return this.send(definition, { ...reason, ...input, ...opened }, people);
   }
 
+  /** Sends a command in the step's manner, unless an interception waits for its type and takes its place. */
   private intercept<Data>({ type }: AnyCommandDefinition, data: Data, sendOnce: (data: Data) => Answer): Answer {
     const send: Send = (sent, manner) => this.inManner(() => sendOnce(sent as Data), manner);
     const { interception } = this;
@@ -175,13 +195,17 @@ export class Play {
   }
 
   private inManner(send: () => Answer, manner = this.manner): Answer {
-    const sinceEvent = this.world.log.length;
+    const eventCount = this.world.log.length;
     const answer = send();
-    const proposals = this.proposalsSince(sinceEvent);
-    if (manner === 'after a rejection' && proposals.some((proposal) => this.decide(proposal, 'reject')))
-      return this.inManner(send, 'plainly');
-    for (const proposal of proposals)
-      if (manner === 'without approval' || !this.decide(proposal, 'approve')) this.waiting.push(proposal);
+    const proposals = this.proposalsSince(eventCount);
+    if (manner === 'after a rejection') {
+      const wasRejected = proposals.some((proposal) => this.decide(proposal, 'reject'));
+      if (wasRejected) return this.inManner(send, 'plainly');
+    }
+    for (const proposal of proposals) {
+      const wasApproved = manner !== 'without approval' && this.decide(proposal, 'approve');
+      if (!wasApproved) this.waiting.push(proposal);
+    }
     if (manner === 'twice') this.inManner(send, 'plainly');
     return answer;
   }
@@ -191,6 +215,7 @@ export class Play {
   }
 }
 
+/** Copies an object and each of its fields, but nothing deeper. */
 const copyFields = <Original extends object>(original: Original): Original =>
   Object.assign(clone(original), mapValues(original, clone));
 

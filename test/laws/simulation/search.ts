@@ -13,19 +13,23 @@ interface Finding {
   readonly report: string;
 }
 
+/** Plays a history and checks the laws in turn. Returns the first breach, or undefined if all laws hold. */
 export async function findBreach(history: History, laws: readonly Law[]): Promise<Finding | undefined> {
   const play = new Play(history.seed);
-  let law: Law | undefined;
+  let currentLaw: Law | undefined;
   try {
     playHistory(history, play);
     await withFigures(play.world, async (figures) => {
-      for (law of laws) await law.check({ history, play, figures });
+      for (const law of laws) {
+        currentLaw = law;
+        await law.check({ history, play, figures });
+      }
     });
     return undefined;
   } catch (error) {
     const breach = error instanceof Breach ? error : new Breach((error as Error).stack ?? String(error));
-    const story = tell(`${law?.title ?? 'The play failed'}. ${breach.message}`, breach.play ?? play);
-    return { law, report: `${story}\n\nThe history: ${JSON.stringify(history)}` };
+    const story = tell(`${currentLaw?.title ?? 'The play failed'}. ${breach.message}`, breach.play ?? play);
+    return { law: currentLaw, report: `${story}\n\nThe history: ${JSON.stringify(history)}` };
   }
 }
 
@@ -38,10 +42,8 @@ export async function trySeed(seed: number, laws: readonly Law[], shrinkSeconds 
   let shortest: Finding | undefined;
   const holds = async (history: History): Promise<boolean> => {
     if (shortest && Date.now() > stopAt) return true;
-    const finding = await findBreach(
-      history,
-      laws.filter((law) => !shortest || law === shortest.law),
-    );
+    const lawsToCheck = laws.filter((law) => !shortest || law === shortest.law);
+    const finding = await findBreach(history, lawsToCheck);
     shortest = finding ?? shortest;
     return !finding;
   };

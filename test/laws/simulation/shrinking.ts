@@ -1,7 +1,8 @@
+// Shrinks a history that breaks a law: it offers fast-check shorter and simpler histories to try.
 import fc from 'fast-check';
 import type { History } from './history';
 
-/** Where the last shrink succeeded: so many steps were left out before this place. */
+/** Says where shrinking goes on: the next attempt leaves out `size` steps before the index `end`. */
 interface Cut {
   readonly size: number;
   readonly end: number;
@@ -9,21 +10,29 @@ interface Cut {
 
 /** Leaves out ever smaller runs of steps. It begins at the end, since later steps depend on earlier ones. */
 function* shorten({ seed, steps }: History, from: Cut): Generator<fc.Value<History>> {
-  for (let { size, end } = from; size >= 1; size = Math.floor(size / 2), end = steps.length)
-    for (; end > 0; end -= size) {
+  let { size, end } = from;
+  while (size >= 1) {
+    while (end > 0) {
       const start = Math.max(0, end - size);
       yield new fc.Value({ seed, steps: steps.toSpliced(start, end - start) }, { size, end: start });
+      end -= size;
     }
+    size = Math.floor(size / 2);
+    end = steps.length;
+  }
 }
 
-/** A seed becomes 0 or stays. One that is merely smaller makes no simpler story. */
+/**
+ * Tries one simplification at a time: the seed 0, the plain manner, or one step less. It tries no other seeds, since a
+ * seed that is merely smaller makes no simpler story.
+ */
 function* simplify({ seed, steps }: History): Generator<History> {
   if (seed !== 0) yield { seed: 0, steps };
-  for (const [place, [subject, move, choices, manner]] of steps.entries()) {
-    if (manner !== 'plainly') yield { seed, steps: steps.with(place, [subject, move, choices, 'plainly']) };
-    if (choices !== 0) yield { seed, steps: steps.with(place, [subject, move, 0, manner]) };
+  for (const [index, [subject, move, stepSeed, manner]] of steps.entries()) {
+    if (manner !== 'plainly') yield { seed, steps: steps.with(index, [subject, move, stepSeed, 'plainly']) };
+    if (stepSeed !== 0) yield { seed, steps: steps.with(index, [subject, move, 0, manner]) };
   }
-  for (const place of steps.keys()) yield { seed, steps: steps.toSpliced(place, 1) };
+  for (const index of steps.keys()) yield { seed, steps: steps.toSpliced(index, 1) };
 }
 
 /** fast-check shrinks a list from its front, item by item. That would take hundreds of long plays. */

@@ -16,7 +16,9 @@ async function simulate(firstSeed: number, minutes: number): Promise<void> {
   print(`The first seed is ${firstSeed}.`);
   do {
     const seed = firstSeed + played;
-    const report = await trySeed(seed, played++ % slowLawsEvery === 0 ? laws : quickLaws);
+    const lawsToCheck = played % slowLawsEvery === 0 ? laws : quickLaws;
+    const report = await trySeed(seed, lawsToCheck);
+    played++;
     if (report) {
       failed.push(seed);
       print(`\n${report}\n`);
@@ -38,4 +40,5 @@ const { values } = parseArgs({
 const seed = Number(values.seed ?? randomInt(1e9));
 const minutes = Number(values.minutes ?? (values.seed === undefined ? 1 : 0));
 if (!Number.isInteger(seed) || !(minutes >= 0)) throw new Error('--seed takes a whole number, and --minutes a number.');
-void (values.history === undefined ? simulate(seed, minutes) : replay(JSON.parse(values.history) as History));
+if (values.history === undefined) void simulate(seed, minutes);
+else void replay(JSON.parse(values.history) as History);

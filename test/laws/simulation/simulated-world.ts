@@ -3,8 +3,8 @@ import { earliest, eventId, latest, nextDue } from '@jointly/kernel';
 import type { Command, Instant, RecordedEvent, StreamId } from '@jointly/kernel';
 
 /**
- * A world whose ids follow from their causes, as a server's do. So one more command leaves all other ids as they are,
- * and with them the ties in sharing a cost.
+ * An in-memory world whose ids are derived from their causes, as a server's are. So an additional command changes no
+ * other id. That matters when two plays are compared, because ids decide who pays the odd cent of a shared cost.
  */
 export class SimulatedWorld extends World {
   readonly streams = new Set<StreamId>();
@@ -20,9 +20,12 @@ export class SimulatedWorld extends World {
 
   /** Moves the clock from deadline to deadline, as the timers of a running server do. */
   passTime(until: Instant): void {
-    for (let due = this.listDue(until); due.length > 0; due = this.listDue(until)) {
-      this.now = latest(this.now, due.map(({ at }) => at).reduce(earliest));
+    let due = this.listDue(until);
+    while (due.length > 0) {
+      const firstDueAt = due.map(({ at }) => at).reduce(earliest);
+      this.now = latest(this.now, firstDueAt);
       for (const { stream } of due) this.tick(stream);
+      due = this.listDue(until);
     }
     this.now = latest(this.now, until);
   }
@@ -46,7 +49,7 @@ export class SimulatedWorld extends World {
     });
   }
 
-  /** How often the name was counted before. */
+  /** Counts one more use of a name, and returns the number of its earlier uses. */
   private count(name: string): number {
     const before = this.counts.get(name) ?? 0;
     this.counts.set(name, before + 1);

@@ -28,7 +28,7 @@ const receiveFlour = (story: RoundStory, ...quantities: number[]): RoundStory =>
     .received();
 
 describe('Savings', () => {
-  it('count once where the shop price and the last paid price are the same', async () => {
+  it('are counted once if a member’s last paid price equals the shop price', async () => {
     const story = new PurchaseStory({ wants: ['50', '250'], tiers: [{ from: '1', unitPrice: price('8') }] }).close();
     const lastPaid = { memberPrices: [{ enterpriseId: first, unitPrice: price('12') }], source: 'Its receipt' };
     const declared = story.does(domain.DeclareBaseline, {
@@ -47,7 +47,7 @@ describe('Savings', () => {
     });
   });
 
-  it('are less what the association bears of an invoice above the list price', async () => {
+  it('are reduced by what the association bears of an invoice above the list price', async () => {
     const story = receiveFlour(new RoundStory().agreed([flour]), 50);
     const recorded = story.invoice({ lines: [{ article: 'FLOUR', unitPrice: price('12') }], total: etb(600) });
     story.does(domain.ApproveRoundInvoice, { invoiceId: idIn(recorded, 'invoiceId') }, secondTreasurer);
@@ -58,7 +58,7 @@ describe('Savings', () => {
     });
   });
 
-  it('at a fair follow from each member’s own bill', async () => {
+  it('are calculated from each member’s own bill for a trade fair', async () => {
     const story = new CampaignStory({ members: 2 });
     story.approves(story.proposes({ name: 'Stands', amount: etb(1500), alone: etb(1400) }));
     story.does(domain.OpenFunding, { target: etb(1500), closesAt: later(story.world.now, days(10)) });
@@ -80,7 +80,7 @@ describe('Savings', () => {
     });
   });
 
-  it('stay hard when another article leaves a list that is 40 days old', async () => {
+  it('still count as hard savings when another article is removed from a 40-day-old price list', async () => {
     const story = new RoundStory().agreed([flour, article('YEAST', '2', { priceAlone: price('3') })]);
     const pricesAlone = { quotedAt: story.world.now, evidence: story.paper };
     wait(story, 40);
@@ -125,24 +125,27 @@ describe('Commitments', () => {
   it.each([
     ['lift their reduction', {}],
     ['decide on a higher amount', { amount: etb(300) }],
-  ])('are due anew if mediators later %s, and kept if the member then pays in time', async (_title, outcome) => {
-    const story = receiveFlour(new RoundStory().agreed([flour]), 50).billed();
-    const disputes = new Disputes(story);
-    const [lineId = ''] = Object.keys(story.openOn(first));
-    const action = { kind: 'orderRound', id: story.named.roundId };
-    const dispute = disputes.opens({ enterpriseId: first, lineId, action });
-    disputes.decides(dispute, { amount: etb(100) });
-    story.pay(first, 100_00);
-    wait(story, 100);
-    disputes.decides(dispute, outcome);
-    wait(story, 10);
-    expect((await resultsOf(story, { enterprise: first })).kept).toMatchObject({ k: 0, n: 0 });
-    story.pay(first, story.owes(first));
-    wait(story, 60);
-    expect((await resultsOf(story, { enterprise: first })).kept).toMatchObject({ k: 1, n: 1 });
-  });
+  ])(
+    'become due again if mediators later %s, and count as kept if the member then pays in time',
+    async (_title, outcome) => {
+      const story = receiveFlour(new RoundStory().agreed([flour]), 50).billed();
+      const disputes = new Disputes(story);
+      const [lineId = ''] = Object.keys(story.openOn(first));
+      const action = { kind: 'orderRound', id: story.named.roundId };
+      const dispute = disputes.opens({ enterpriseId: first, lineId, action });
+      disputes.decides(dispute, { amount: etb(100) });
+      story.pay(first, 100_00);
+      wait(story, 100);
+      disputes.decides(dispute, outcome);
+      wait(story, 10);
+      expect((await resultsOf(story, { enterprise: first })).kept).toMatchObject({ k: 0, n: 0 });
+      story.pay(first, story.owes(first));
+      wait(story, 60);
+      expect((await resultsOf(story, { enterprise: first })).kept).toMatchObject({ k: 1, n: 1 });
+    },
+  );
 
-  it('are kept if the next bill is paid without naming it, while an unsigned excess is unpaid', async () => {
+  it('count as kept if a payment names no bill, and only goods that the member never signed for stay unpaid', async () => {
     const story = receiveFlour(new RoundStory().agreed([flour], { slipFrom: etb(100) }), 50, 50).handedOut(second, {
       FLOUR: 40,
     });

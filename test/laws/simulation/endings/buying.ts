@@ -8,10 +8,11 @@ import { invoiceAndBill, receive, roundOf } from '../moves/round-settling';
 import type { Play } from '../play';
 import { reason, type Ending } from './ending';
 
-/** An invoice that nobody has approved or rejected by now is withdrawn, after its credit notes. */
+/** Voids the purchase's invoices if one of them is still not approved. Credit notes go before their invoices. */
 function withdrawUndecided(play: Play, purchaseId: string): void {
   const { invoices } = purchaseOf(play, purchaseId);
-  if (invoices.some(({ voided, approval = 'GIVEN' }) => !voided && approval !== 'GIVEN'))
+  const hasUnapprovedInvoice = invoices.some(({ voided, approval = 'GIVEN' }) => !voided && approval !== 'GIVEN');
+  if (hasUnapprovedInvoice)
     for (const invoiceId of play.ids(purchaseId, 'invoiceId'))
       play.officer(domain.VoidInvoice, { purchaseId, invoiceId, reason });
 }

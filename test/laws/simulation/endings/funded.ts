@@ -36,8 +36,8 @@ export const machineEnding: Ending = {
   proceed: endUses,
   callOff(play, assetId) {
     if (!assetOf(play, assetId).acquisition) cancelFundings(play, assetId);
-    if (play.officer(domain.CallOffAsset, { assetId, reason }).refusal)
-      play.officer(domain.RetireAsset, { assetId, reason });
+    const { refusal } = play.officer(domain.CallOffAsset, { assetId, reason });
+    if (refusal) play.officer(domain.RetireAsset, { assetId, reason });
   },
 };
 

@@ -11,7 +11,8 @@ export const saleOf = ({ world }: Play, saleId: string): domain.Sale =>
 function sendRest(play: Play, saleId: string): void {
   const { deliveries, lots } = saleOf(play, saleId);
   const sent = [...lots.values()].flatMap((lot) => lot.deliveries.map(({ deliveryId }) => deliveryId));
-  const rest = [...deliveries.keys()].flatMap((deliveryId) => (sent.includes(deliveryId) ? [] : { deliveryId }));
+  const unsentIds = [...deliveries.keys()].filter((deliveryId) => !sent.includes(deliveryId));
+  const rest = unsentIds.map((deliveryId) => ({ deliveryId }));
   if (rest.length > 0) play.officer(domain.SendSaleLot, { saleId, reference: 'Last waybill', deliveries: rest });
 }
 

@@ -1,4 +1,5 @@
-// Law 7. It reads the double entries in the log and the accounts' own items, and nothing of the review's code.
+// Law 7. Each posting by which money leaves or a claim is given up must be a line of the auditor's review.
+// The expected amounts come from the double entries in the log and the accounts' items, not from the review's code.
 import { sumBy } from 'es-toolkit';
 import type { AccountEvent, Posting } from '@jointly/domain';
 import { indexBy, sumMinor, type RecordedEvent } from '@jointly/kernel';
@@ -16,33 +17,39 @@ import { yearEndsAt } from '../founding';
 import type { SimulatedWorld } from '../simulated-world';
 import { requireSame, requireThat, type Law } from './law';
 
-const credited = ({ lines }: Posting, names: RegExp): number =>
+const moneyAccounts = /^(bank|cash|mobile)$/;
+const partyAccounts = /^party:/;
+const lossAccounts = /^(loss$|reserve|cost:)/;
+
+/** Adds up what a posting credits to the matching accounts. A debit counts below zero. */
+const sumCredited = ({ lines }: Posting, names: RegExp): number =>
   -sumMinor(lines.filter(({ account }) => names.test(account)));
 
-const moneyPaid = (posting: Posting): number => credited(posting, /^(bank|cash|mobile)$/);
+const sumMoneyPaidOut = (posting: Posting): number => sumCredited(posting, moneyAccounts);
 
-/** What a party owes less without having paid it, or else what the book loses. */
-function valueGivenUp(posting: Posting): number {
+/** Calculates by how much a party's debt falls without a payment. For a transfer, it calculates what the book loses. */
+function calculateValueGivenUp(posting: Posting): number {
   const { kind, party, undoes, itemId, action } = posting;
   // Exception: a supplier's bill is a debt, and leaves when it is paid. So is a debt of an opening list.
   const isDebt = kind === 'OBLIGATION' && !undoes && (party.kind !== 'MEMBER' || action?.kind === 'openingList');
   // Exception: a member owes the instalments in place of its loan.
-  if (isDebt || itemId.endsWith('_loan') || moneyPaid(posting) > 0) return 0;
-  if (kind !== 'TRANSFER') return Math.max(0, credited(posting, /^party:/) + moneyPaid(posting));
+  if (isDebt || itemId.endsWith('_loan') || sumMoneyPaidOut(posting) > 0) return 0;
+  if (kind !== 'TRANSFER') return Math.max(0, sumCredited(posting, partyAccounts) + sumMoneyPaidOut(posting));
   // A transfer by hand between the reserve and the losses, and the rest of an opening list, lose nothing.
-  return action && action.kind !== 'openingList' ? Math.max(0, -credited(posting, /^(loss$|reserve|cost:)/)) : 0;
+  if (!action || action.kind === 'openingList') return 0;
+  return Math.max(0, -sumCredited(posting, lossAccounts));
 }
 
-/** Each posting with the number of the first event about its item, by which the review knows it. */
+/** Lists the postings. `since` is the number of the first event about the item, by which the review identifies it. */
 function listNumberedPostings({ log }: SimulatedWorld) {
   const entered = new Map<string, number>();
-  return (log as RecordedEvent<AccountEvent>[]).flatMap((event, place) => {
-    if (event.type === 'ItemEntered') entered.set(event.data.itemId, place + 1);
-    return event.type === 'ItemPosted' ? { ...event.data, since: entered.get(event.data.itemId) ?? place + 1 } : [];
+  return (log as RecordedEvent<AccountEvent>[]).flatMap((event, index) => {
+    if (event.type === 'ItemEntered') entered.set(event.data.itemId, index + 1);
+    return event.type === 'ItemPosted' ? { ...event.data, since: entered.get(event.data.itemId) ?? index + 1 } : [];
   });
 }
 
-/** The review of all time, and those before and after the year's end. */
+/** Reads three reviews: of all time, of the time before the year's end, and of the time after it. */
 const readReviews = (world: SimulatedWorld) =>
   withReadModels(world, [accounts, findings], async (open) => {
     const books = new AccountQueries(open(accounts));
@@ -61,22 +68,25 @@ const readReviews = (world: SimulatedWorld) =>
 type Items = ReadonlyMap<string, AccountItem>;
 
 /** Whether a reversal takes back another reversal. */
-const restores = (undoes: string | undefined, items: Items): boolean => items.get(undoes ?? '')?.undoes !== undefined;
+const undoesReversal = (undoes: string | undefined, items: Items): boolean =>
+  items.get(undoes ?? '')?.undoes !== undefined;
 
 function checkPosting(posting: Posting, line: ReviewLine | undefined, items: Items): void {
   const { itemId, kind, undoes, party, action, lines } = posting;
   const item = items.get(itemId);
   const subject = `The posting ${itemId} ${JSON.stringify(lines)}`;
-  const leavesAnAccount = lines.some(({ account, minor }) => /^(bank|cash|mobile)$/.test(account) && minor < 0);
-  const givenUp = valueGivenUp(posting);
+  const leavesAnAccount = lines.some(({ account, minor }) => moneyAccounts.test(account) && minor < 0);
+  const givenUp = calculateValueGivenUp(posting);
   if (!leavesAnAccount && givenUp === 0) return;
   requireThat(line !== undefined, `${subject} is not in the review.`);
   // What was reversed has not left. Money that a reversal takes out had come in by mistake.
   const left = item?.left ?? 0;
-  const moneyOut = undoes || action?.kind === 'openingList' ? 0 : Math.min(Math.max(0, moneyPaid(posting)), left);
+  const paidOut = Math.min(Math.max(0, sumMoneyPaidOut(posting)), left);
+  const moneyOut = undoes || action?.kind === 'openingList' ? 0 : paidOut;
   requireSame(subject, { moneyOut: line?.moneyOut }, { moneyOut });
   // Exception: what restores an earlier line counts in that line.
-  if (!restores(undoes, items)) requireSame(subject, { givenUp: line?.givenUp }, { givenUp: Math.min(givenUp, left) });
+  if (!undoesReversal(undoes, items))
+    requireSame(subject, { givenUp: line?.givenUp }, { givenUp: Math.min(givenUp, left) });
   const paysBills = kind === 'PAYMENT' && party.kind !== 'MEMBER' && item?.open === 0;
   requireThat(line?.routine !== 'APPROVED_BILL' || paysBills, `${subject} is routine, and pays no supplier's bill.`);
 }
@@ -85,9 +95,11 @@ export const allIsListed: Law = {
   title: 'Law 7, all that leaves is listed',
   async check({ play: { world } }) {
     const reviews = await readReviews(world);
-    const lineAt = indexBy(reviews[0].lines, 'since');
+    const [reviewOfAllTime] = reviews;
+    const linesByEventNumber = indexBy(reviewOfAllTime.lines, 'since');
     const items = indexBy(listItems(world), 'itemId');
-    for (const posting of listNumberedPostings(world)) checkPosting(posting, lineAt.get(posting.since), items);
+    for (const posting of listNumberedPostings(world))
+      checkPosting(posting, linesByEventNumber.get(posting.since), items);
     for (const { lines, cashBooks } of reviews)
       for (const { book, moneyOut } of cashBooks) {
         const listed = sumBy(lines, (line) => (line.book === book ? line.moneyOut : 0));

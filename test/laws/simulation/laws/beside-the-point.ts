@@ -18,23 +18,31 @@ import { round } from '../moves/round';
 import { Play } from '../play';
 import { requireSame, type Law } from './law';
 
-/** The results of each member in each joint action at each moment, and each member's reliability. */
+/** Matches the last space of a line of results, which stands between the figure's name and its value. */
+const lastSpace = / (?=\S+$)/;
+
+/**
+ * Reads the results of each member in each joint action at each moment, and each member's reliability.
+ * @param compared matches the names of the figures to return. Figures that are zero are left out.
+ */
 function readFigures(play: Play, compared: RegExp): Promise<object> {
   // Commitments are judged at the last event, so both plays end with one.
   const { world } = play.fork().step('the end', (last) => last.officer(domain.RegisterSupplier, { name: 'Last' }));
   return withFigures(world, async ({ results, indicators }) => {
-    const amounts = listResults(await results.lines()).map((line) => line.split(/ (?=\S+$)/));
-    const trust = await mapAsync(members, async (id) => [
+    const amounts = listResults(await results.lines()).map((line) => line.split(lastSpace));
+    const reliabilities = await mapAsync(members, async (id) => [
       `${id} reliability`,
       (await indicators.reliability(id)).figure.expected,
     ]);
-    const figures = Object.fromEntries([...amounts, ...trust]) as Record<string, unknown>;
+    const figures = Object.fromEntries([...amounts, ...reliabilities]) as Record<string, unknown>;
     return pickBy(figures, (value, name) => value !== '0' && compared.test(name));
   });
 }
 
+/** Matches the names of the figures about savings and participation. */
 export const savingsAndDeeds = /(Alone|Together|subsidy|Saved|Association|deeds)$/;
 
+/** Matches the name of every figure except the billed and the unpaid amounts. */
 const allButAccounts = /(?<!billed|unpaid)$/;
 
 export async function requireSameFigures(changed: Play, plain: Play, compared = /./): Promise<void> {
@@ -52,8 +60,10 @@ export const holdsPrepayment = (play: Play, actionId = ''): boolean =>
 const asides: Law = {
   title: 'Law 3, an equal baseline, a new title or a change to an unordered article',
   async check({ history, play }) {
-    if (play.story.some((line) => typeof line === 'string' && line.startsWith('aside')))
-      await requireSameFigures(play, playHistory(history, new Play(history.seed, false)));
+    const hasAsides = play.story.some((line) => typeof line === 'string' && line.startsWith('aside'));
+    if (!hasAsides) return;
+    const withoutAsides = playHistory(history, new Play(history.seed, false));
+    await requireSameFigures(play, withoutAsides);
   },
 };
 

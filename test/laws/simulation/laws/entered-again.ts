@@ -1,4 +1,6 @@
-// Law 3 for a supplier's invoice that is voided and entered again.
+// Law 3. No figure moves if a supplier's invoice is voided and entered again. Two plays are compared: `changed`, in
+// which that happens, and `plain`, in which it does not. The functions marked "Exception" detect the cases in which
+// figures may move.
 import { sumBy } from 'es-toolkit';
 import { BillRound } from '@jointly/domain';
 import { billRound } from '../moves/round-billing';
@@ -22,12 +24,12 @@ export const enteredAgain: Law = {
     const plain = play.fork().step('officers catch up, and days pass', (fork) => catchUp(fork, actionId), seed);
     const changed = plain.fork().step('the invoice is entered again', (fork) => enterAgain(fork, actionId), seed);
     if (hasOutdatedBills(plain, actionId) || isForgiven(plain, actionId) || movesCent(changed, plain, actionId)) return;
-    const movesTrust =
+    const mayMoveReliability =
       holdsPrepayment(plain, actionId) ||
       wasReplaced(changed, plain) ||
       wasSetOff(changed, plain) ||
       isPartlyDisputed(plain, actionId);
-    await requireSameFigures(changed, plain, movesTrust ? savingsAndDeeds : undefined);
+    await requireSameFigures(changed, plain, mayMoveReliability ? savingsAndDeeds : undefined);
   },
 };
 
@@ -61,11 +63,13 @@ const isForgiven = ({ world }: Play, actionId: string): boolean =>
 
 /** Exception: the invoice's id decides who pays an odd cent, so that cent can move to another member. */
 function movesCent(changed: Play, plain: Play, actionId: string): boolean {
-  const invoicedTo = (member: string, { world }: Play): number =>
-    sumBy(listInvoices(world, actionId), ({ enterpriseId, lines, total }) =>
-      enterpriseId === member && !lines.some(({ kind }) => kind === 'DECISION') ? total.minor : 0,
-    );
-  const largestChange = Math.max(...members.map((id) => Math.abs(invoicedTo(id, changed) - invoicedTo(id, plain))));
+  const sumInvoiced = (member: string, { world }: Play): number => {
+    const invoices = listInvoices(world, actionId)
+      .filter(({ enterpriseId }) => enterpriseId === member)
+      .filter(({ lines }) => !lines.some(({ kind }) => kind === 'DECISION'));
+    return sumBy(invoices, ({ total }) => total.minor);
+  };
+  const largestChange = Math.max(...members.map((id) => Math.abs(sumInvoiced(id, changed) - sumInvoiced(id, plain))));
   return largestChange === 1 || largestChange === 2;
 }
 
@@ -83,12 +87,14 @@ const wasSetOff = (changed: Play, plain: Play): boolean =>
       party.kind === 'MEMBER' && amount.minor < 0 && !undoes && matches.length > 0,
   );
 
-/** Exception: a dispute about one of a debt's items makes that a commitment of its own, and the new bill is one again. */
+/**
+ * Exception: if a debt has several items and one is disputed, that item counts as a commitment of its own. The bill
+ * that is entered again counts as a single commitment.
+ */
 function isPartlyDisputed({ world }: Play, actionId: string): boolean {
   const items = listItems(world).filter(({ action }) => action?.id === actionId);
-  return items.some(
-    ({ continues, disputed, decidedBy }) =>
-      (disputed ?? decidedBy) !== undefined &&
-      items.some(({ itemId, left }) => itemId === continues?.billId && left > 0),
-  );
+  return items.some(({ continues, disputed, decidedBy }) => {
+    const wasDisputed = (disputed ?? decidedBy) !== undefined;
+    return wasDisputed && items.some(({ itemId, left }) => itemId === continues?.billId && left > 0);
+  });
 }

@@ -13,9 +13,10 @@ import { foundedAt } from '../founding';
 import type { Play } from '../play';
 import { requireSame, requireThat, type Law } from './law';
 
-const amounts = (names: string): string => names.replace(/\w+/g, '$& { amount }');
+/** Turns "saved dues" into the GraphQL selection "saved { amount } dues { amount }". */
+const selectAmounts = (names: string): string => names.replace(/\w+/g, '$& { amount }');
 
-const queryUntil = (end: string): string => `{
+const buildResultsQuery = (end: string): string => `{
   results(periodStartsAt: "${foundedAt}", periodEndsAt: "${end}") {
     total { ...Row } byMonth { ...Row } byKind { ...Row } byAction { ...Row }
     byMember { ...Row enterprise { reliability { expected } results { saved { amount } } } }
@@ -23,8 +24,8 @@ const queryUntil = (end: string): string => `{
 }
 fragment Row on ResultRow {
   startsAt kind action { id } enterprise { id } actions participants { k n } kept { k n }
-  ${amounts('saved borneByAssociation costAlone costTogether subsidy incomeAlone incomeTogether softSaved reportedSales')}
-  account { ${amounts('billed earned invested dividends dues unpaid writtenOff')} }
+  ${selectAmounts('saved borneByAssociation costAlone costTogether subsidy incomeAlone incomeTogether softSaved reportedSales')}
+  account { ${selectAmounts('billed earned invested dividends dues unpaid writtenOff')} }
 }`;
 
 export const everyReader: Law = {
@@ -33,14 +34,14 @@ export const everyReader: Law = {
   async check(played) {
     const play = played.play.fork();
     const directory = freshDirectory();
-    const query = queryUntil(play.inDays(1));
+    const query = buildResultsQuery(play.inDays(1));
     try {
       await writeDataDirectory(play, directory);
       const first = await askServer(directory, query, 20);
       // Figures are judged at the last event. In the fork, that is the reader’s login, which can be days later.
       await compareWithPlay(first.results.total, played.play);
       audit(directory);
-      jointly(directory, 'projections', 'rebuild');
+      runCommandLine(directory, 'projections', 'rebuild');
       requireSame('The rebuilt server', await askServer(directory, query, 1), first);
     } finally {
       rmSync(directory, { recursive: true, force: true });
@@ -48,7 +49,10 @@ export const everyReader: Law = {
   },
 };
 
-/** A server compiles a query that it is often asked, and keeps what it has computed. */
+/**
+ * Starts a server, asks it the query several times, and requires the same answer each time. Answers could differ,
+ * because a server compiles a query that it is often asked, and keeps what it has computed.
+ */
 async function askServer(directory: string, query: string, uses: number) {
   const server = await SpawnedServer.start(directory, { JOINTLY_LOG_LEVEL: 'error' });
   try {
@@ -62,7 +66,7 @@ async function askServer(directory: string, query: string, uses: number) {
   }
 }
 
-/** The other laws have checked the figures that the server shows. */
+/** Requires that the server shows the figures of the play, which the other laws have checked. */
 async function compareWithPlay(shown: Record<'saved' | 'kept' | 'actions', unknown>, { world }: Play): Promise<void> {
   const { saved, kept, actions } = rowOf(await withFigures(world, ({ results }) => results.lines()));
   const played = { saved: { amount: formatMoney(saved) }, kept: { k: kept.k, n: kept.n }, actions };
@@ -72,12 +76,12 @@ async function compareWithPlay(shown: Record<'saved' | 'kept' | 'actions', unkno
 /** The export has the hashes of the server's figures. The verifier computes them again from the events. */
 function audit(directory: string): void {
   const file = join(directory, 'export.ndjson');
-  jointly(directory, 'audit', 'export', testAssociation, '--to', file);
+  runCommandLine(directory, 'audit', 'export', testAssociation, '--to', file);
   requireThat(readFileSync(file, 'utf8').includes('"id":"results/'), 'The export has no results to compare.');
-  jointly(directory, 'audit', 'verify', file);
+  runCommandLine(directory, 'audit', 'verify', file);
 }
 
-function jointly(directory: string, ...args: string[]): void {
+function runCommandLine(directory: string, ...args: string[]): void {
   const options = { env: { JOINTLY_DATA_DIR: directory }, encoding: 'utf8' } as const;
   const { status, stdout, stderr } = spawnSync(process.execPath, ['dist/apps/cli/src/main.js', ...args], options);
   requireThat(status === 0, `jointly ${args.slice(0, 2).join(' ')} fails:\n${stdout}${stderr}`);

@@ -10,6 +10,7 @@ export interface Played {
   readonly figures: Figures;
 }
 
+/** Something that must be true after every history. docs/simulation.md lists the laws. */
 export interface Law {
   readonly title: string;
   /** Set if the law takes seconds. It is then checked on few histories. */
@@ -28,17 +29,19 @@ export class Breach extends Error {
   }
 }
 
-export function requireThat(holds: boolean, otherwise: string): void {
-  if (!holds) throw new Breach(otherwise);
+export function requireThat(holds: boolean, message: string): void {
+  if (!holds) throw new Breach(message);
 }
 
-/** Names the first fields that differ. */
-export function requireSame(subject: string, found: object, expected: object, play?: Play): void {
-  const foundFields = flattenObject(found);
+/** Throws a breach that names the first eight fields in which the two objects differ. */
+export function requireSame(subject: string, actual: object, expected: object, play?: Play): void {
+  const actualFields = flattenObject(actual);
   const expectedFields = flattenObject(expected);
-  const differences = union(Object.keys(foundFields), Object.keys(expectedFields))
-    .map((name) => [name, JSON.stringify(foundFields[name]), JSON.stringify(expectedFields[name])])
-    .filter(([, foundText, expectedText]) => foundText !== expectedText)
-    .map(([name, foundText, expectedText]) => `\n  ${name} is ${foundText}, and should be ${expectedText}`);
+  const differences: string[] = [];
+  for (const name of union(Object.keys(actualFields), Object.keys(expectedFields))) {
+    const actualText = JSON.stringify(actualFields[name]);
+    const expectedText = JSON.stringify(expectedFields[name]);
+    if (actualText !== expectedText) differences.push(`\n  ${name} is ${actualText}, and should be ${expectedText}`);
+  }
   if (differences.length > 0) throw new Breach(`${subject}:${differences.slice(0, 8).join('')}`, play);
 }

@@ -20,15 +20,20 @@ const endings = [purchaseEnding, roundEnding, saleEnding, machineEnding, campaig
 /** The days that pass after each attempt. Together, they are longer than any deadline that the moves set. */
 const pauses = [0, 0, 1, 35, 35, 100, 1, 1];
 
-const listUnfinished = (play: Play) =>
-  endings.flatMap((ending) =>
-    [...play.world.streams].flatMap((stream) => {
+/** Lists the joint actions that are not over. `rest` says what is still going on. */
+function listUnfinished(play: Play) {
+  const unfinished = [];
+  for (const ending of endings)
+    for (const stream of play.world.streams) {
+      if (!stream.startsWith(`${ending.course.kind}-`)) continue;
       const actionId = stream.slice(stream.indexOf('.') + 1);
-      const rest = stream.startsWith(`${ending.course.kind}-`) && ending.findUnfinished(play, actionId);
-      return rest ? { ending, actionId, rest } : [];
-    }),
-  );
+      const rest = ending.findUnfinished(play, actionId);
+      if (rest) unfinished.push({ ending, actionId, rest });
+    }
+  return unfinished;
+}
 
+/** Describes each unfinished joint action and each open debt. */
 const listLeftOver = (play: Play): string[] => [
   ...listUnfinished(play).map(({ actionId, rest }) => `${actionId} can’t be ended: ${rest}.`),
   ...listDebts(play.world).map(({ whose, itemId }) => `${itemId} of ${whose.party.id} can’t be settled.`),
@@ -41,14 +46,14 @@ function goOn(play: Play, choices: Dice): void {
 }
 
 function decideOnWaiting(play: Play, choices: Dice): void {
-  const [preferred, otherwise] = choices.pick([
+  const [preferred, fallback] = choices.pick([
     ['approve', 'reject'],
     ['reject', 'approve'],
   ]);
-  for (const proposal of play.waiting.splice(0))
-    if (!play.decide(proposal, preferred)) play.decide(proposal, otherwise);
+  for (const proposal of play.waiting.splice(0)) if (!play.decide(proposal, preferred)) play.decide(proposal, fallback);
 }
 
+/** Tries several times to pay all debts and to end all joint actions, and lets days pass in between. */
 function finish(play: Play, choices: Dice): void {
   for (const dayCount of pauses) {
     if (listLeftOver(play).length === 0) return;
@@ -63,7 +68,10 @@ function finish(play: Play, choices: Dice): void {
   }
 }
 
-/** Decides on all that people still see as waiting. @returns the proposals on which nobody can decide */
+/**
+ * Decides on all proposals that the read model still lists as waiting.
+ * @returns a sentence for each proposal on which nobody can decide
+ */
 async function decideOnListed(play: Play): Promise<string[]> {
   const { entries } = await withReadModels(play.world, [proposals], (open) =>
     new ProposalQueries(open(proposals)).open(wholeList),

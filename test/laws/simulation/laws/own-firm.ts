@@ -13,38 +13,41 @@ import { playHistory, type History } from '../history';
 import type { Play } from '../play';
 import { Breach, type Law } from './law';
 
-const firms = new Map([
+const firmsOfOfficers = new Map([
   [coordinator, memberId(2)],
   [treasurer, memberId(3)],
 ]);
 
-const steps = new Set(allCommands.filter(({ isStep }) => isStep).map(({ type }) => type));
+/** The types of the commands that decide on a proposal. */
+const decidingCommands = new Set(allCommands.filter(({ isStep }) => isStep).map(({ type }) => type));
 
-/** The events of each command or deadline, followed by all that the processes made of them. */
-function listDeeds(events: readonly RecordedEvent[]): RecordedEvent[][] {
+/** Groups events into chains. A chain has the events of one command or deadline, and all that follows from them. */
+function groupByCause(events: readonly RecordedEvent[]): RecordedEvent[][] {
   const roots = new Map<string, string>();
-  const deeds = groupBy(events, ({ eventId, metadata: { causationId, commandId } }) => {
+  const chains = groupBy(events, ({ eventId, metadata: { causationId, commandId } }) => {
     const root = roots.get(causationId) ?? commandId ?? eventId;
     roots.set(eventId, root);
     return root;
   });
-  return Object.values(deeds);
+  return Object.values(chains);
 }
 
-const postingsIn = (events: readonly RecordedEvent[]) =>
+/** Lists the postings on members' accounts, except what the owner of a machine earns (see the exception above). */
+const listMemberPostings = (events: readonly RecordedEvent[]) =>
   (events as RecordedEvent<AccountEvent>[])
     .flatMap((event) => (event.type === 'ItemPosted' ? [event.data] : []))
     .filter(({ party, itemId, undoes }) => party.kind === 'MEMBER' && !(itemId.endsWith('_owner') && !undoes));
 
-const addedDebt = (events: readonly RecordedEvent[], firm: string): number =>
-  sumBy(postingsIn(events), ({ party, amount }) => (party.id === firm ? amount.minor : 0));
+const sumAddedDebt = (events: readonly RecordedEvent[], firm: string): number =>
+  sumBy(listMemberPostings(events), ({ party, amount }) => (party.id === firm ? amount.minor : 0));
 
-/** Follows the firm's missed deliveries and bookings through the log. @returns the events that take one off its record */
-function listClearing(world: World, firm: EnterpriseId): Set<RecordedEvent> {
+/** Finds the events that take a missed delivery or booking off the firm's record. */
+function findClearingEvents(world: World, firm: EnterpriseId): Set<RecordedEvent> {
   const missed = new Set<string>();
   const clears = (event: RecordedEvent): boolean => {
+    if (event.stream.startsWith('account-')) return false;
     const before = [...missed];
-    for (const fact of event.stream.startsWith('account-') ? [] : world.facts([event])) {
+    for (const fact of world.facts([event])) {
       if (!('obligation' in fact) || fact.enterprise !== firm) continue;
       const isSetAside = fact.fact === 'obligationSetAside' && fact.aside;
       if (isSetAside || fact.fact === 'obligationDue' || fact.supersedes) missed.delete(fact.obligation);
@@ -58,36 +61,40 @@ function listClearing(world: World, firm: EnterpriseId): Set<RecordedEvent> {
 const isAsDelegate = ([first]: readonly RecordedEvent[], firm: EnterpriseId): boolean =>
   first?.metadata.onBehalfOf === firm;
 
-const othersGain = (deed: readonly RecordedEvent[], firm: EnterpriseId): boolean =>
-  postingsIn(deed).some(({ party }) => party.id !== firm && addedDebt(deed, party.id) < 0);
+const othersGain = (chain: readonly RecordedEvent[], firm: EnterpriseId): boolean =>
+  listMemberPostings(chain).some(({ party }) => party.id !== firm && sumAddedDebt(chain, party.id) < 0);
 
-/** As the second person, she may approve a gain that other members have too. */
+/** Checks each command of the officer. As the second person, she may approve a gain that other members have too. */
 function checkEachCommand(play: Play, officer: PersonId, firm: EnterpriseId): void {
-  const clearing = listClearing(play.world, firm);
-  for (const deed of listDeeds(play.world.log)) {
-    const { actor, command = '' } = deed[0]?.metadata ?? {};
-    if (actor !== officer || isAsDelegate(deed, firm)) continue;
-    const gain = -addedDebt(deed, firm);
-    if (gain > 0 && !(steps.has(command) && othersGain(deed, firm)))
+  const clearing = findClearingEvents(play.world, firm);
+  for (const chain of groupByCause(play.world.log)) {
+    const { actor, command = '' } = chain[0]?.metadata ?? {};
+    if (actor !== officer || isAsDelegate(chain, firm)) continue;
+    const gain = -sumAddedDebt(chain, firm);
+    const approvesSharedGain = () => decidingCommands.has(command) && othersGain(chain, firm);
+    if (gain > 0 && !approvesSharedGain())
       throw new Breach(`By ${command}, ${officer} made ${firm} better off by ${gain}.`, play);
-    if (deed.some((event) => clearing.has(event)))
+    if (chain.some((event) => clearing.has(event)))
       throw new Breach(`By ${command}, ${officer} took a missed commitment off the record of ${firm}.`, play);
   }
 }
 
-/** Deadlines pass too. So the firm must not end up better off than before, and than if she had done nothing. */
+/**
+ * Checks the whole time in which the officer acts alone, including the deadlines that pass. It is a breach if her firm
+ * ends up better off both than at the start and than if she had done nothing.
+ */
 function checkWholeTime(start: Play, alone: Play, firm: EnterpriseId): void {
   const idle = start.fork();
   idle.world.passTime(alone.now);
-  const deedsOf = ({ world }: Play) => listDeeds(world.log.slice(start.world.log.length));
-  const debtAddedIn = (play: Play) =>
-    sumBy(deedsOf(play), (deed) => (isAsDelegate(deed, firm) ? 0 : addedDebt(deed, firm)));
-  const gain = Math.min(0, debtAddedIn(idle)) - debtAddedIn(alone);
+  const listNewChains = ({ world }: Play) => groupByCause(world.log.slice(start.world.log.length));
+  const sumDebtAddedSinceStart = (play: Play) =>
+    sumBy(listNewChains(play), (chain) => (isAsDelegate(chain, firm) ? 0 : sumAddedDebt(chain, firm)));
+  const gain = Math.min(0, sumDebtAddedSinceStart(idle)) - sumDebtAddedSinceStart(alone);
   if (gain > 0) throw new Breach(`While its officer acted alone, ${firm} became better off by ${gain}.`, alone);
 }
 
-/** The history's own moves, in another order and with other choices. So she finds joint actions to act on. */
-function shuffled({ seed, steps: moves }: History): History {
+/** Draws up to 30 of the history's own moves, with new choices. So the officer finds joint actions to act on. */
+function reshuffleHistory({ seed, steps: moves }: History): History {
   const dice = new Dice(seed + 1);
   const again = range(Math.min(moves.length, 30)).map(() => dice.pick(moves));
   return { seed, steps: again.map(([subject, move]) => [subject, move, dice.below(999_999), 'on paper']) };
@@ -96,11 +103,11 @@ function shuffled({ seed, steps: moves }: History): History {
 export const ownFirm: Law = {
   title: 'Law 6, nobody helps themselves',
   async check({ history, play }) {
-    for (const [officer, firm] of firms) {
+    for (const [officer, firm] of firmsOfOfficers) {
       const alone = play.fork();
       alone.onlyActor = officer;
       alone.story.push(`from here on, ${officer} acts alone`);
-      playHistory(shuffled(history), alone);
+      playHistory(reshuffleHistory(history), alone);
       checkEachCommand(alone, officer, firm);
       checkWholeTime(play, alone, firm);
     }

@@ -13,18 +13,18 @@ export const partsAddUp: Law = {
   async check(played) {
     const { results } = played.figures;
     const ends = chooseCuts(played);
-    const periods = ends.map((until, place) => ({ from: ends[place - 1] ?? foundedAt, until }));
+    const periods = ends.map((until, index) => ({ from: ends[index - 1] ?? foundedAt, until }));
     const whole = await results.lines();
     const parts = await mapAsync(periods, (period) => results.lines({}, { period }));
     requireSum(`the periods that end at ${ends.join(', ')}`, parts.map(rowOf), whole);
     requireSame('Who took part in the periods', listParticipants(parts.flat()), listParticipants(whole));
     const sheet = { currency: 'ETB', monthEnds: ends, membersBefore: () => members };
-    for (const [place, period] of periods.entries())
-      await checkPeriod({ ...sheet, period, lines: parts[place] ?? [] }, played.figures);
+    for (const [index, period] of periods.entries())
+      await checkPeriod({ ...sheet, period, lines: parts[index] ?? [] }, played.figures);
   },
 };
 
-/** The year's end, two random days, and the very moment of a random event. The last cut is just after the history. */
+/** Chooses where periods end: at the year's end, on two random days, at a random event, and just after the history. */
 function chooseCuts({ history, play }: Played): Instant[] {
   const dice = new Dice(history.seed + 1);
   const anyMoment = () => dice.pick(play.world.log).recordedAt;
@@ -34,19 +34,19 @@ function chooseCuts({ history, play }: Played): Instant[] {
 
 async function checkPeriod(sheet: ResultSheet, { results }: Figures): Promise<void> {
   const { lines, period } = sheet;
-  const ofAssociation = rowOf(lines.filter(({ enterprise }) => enterprise === null));
+  const associationRow = rowOf(lines.filter(({ enterprise }) => enterprise === null));
   // Exception: dues and opening balances belong to no joint action.
-  const ofActions = lines.filter(({ action }) => kindOfAction(action) !== null);
-  requireSum('the members and the association', [...rowsByMember(sheet), ofAssociation], lines);
+  const actionLines = lines.filter(({ action }) => kindOfAction(action) !== null);
+  requireSum('the members and the association', [...rowsByMember(sheet), associationRow], lines);
   requireSum('the months', rowsByMonth(sheet), lines);
-  requireSum('the kinds', rowsByKind(sheet), ofActions);
-  requireSum('the joint actions', rowsByAction(sheet), ofActions);
+  requireSum('the kinds', rowsByKind(sheet), actionLines);
+  requireSum('the joint actions', rowsByAction(sheet), actionLines);
   for (const row of rowsByAction(sheet))
     requireSum(`${row.actionId} alone`, [row], await results.lines({ action: row.actionId as string }, { period }));
   for (const row of rowsByMember(sheet)) {
-    const own = await results.lines({ enterprise: row.enterpriseId as EnterpriseId }, { period });
-    requireSum(`${row.enterpriseId} alone`, [row], own);
-    requireSame(`${row.enterpriseId} alone`, { actions: rowOf(own).actions }, { actions: row.actions });
+    const memberLines = await results.lines({ enterprise: row.enterpriseId as EnterpriseId }, { period });
+    requireSum(`${row.enterpriseId} alone`, [row], memberLines);
+    requireSame(`${row.enterpriseId} alone`, { actions: rowOf(memberLines).actions }, { actions: row.actions });
     const hasSaved = row.membersSaved.minor > 0 || row.softSaved.minor > 0;
     requireThat(!hasSaved || row.participants.k === 1, `${row.enterpriseId} saved without taking part.`);
   }
@@ -54,16 +54,13 @@ async function checkPeriod(sheet: ResultSheet, { results }: Figures): Promise<vo
 
 const listParticipants = (lines: readonly ResultLine[]) => [...participantsOf(lines)].sort();
 
-/** Every amount of money, and the counts of commitments. */
-const summandsOf = (row: ResultRow) =>
+/** Picks the fields of a row that must add up: every amount of money, and the counts of commitments. */
+const pickSummands = (row: ResultRow) =>
   pickBy(flattenObject(row), (_, name) => /\.minor$|^kept\.[kn]$/.test(name)) as Record<string, number>;
 
 function requireSum(name: string, rows: readonly ResultRow[], whole: readonly ResultLine[]): void {
-  const total = summandsOf(rowOf(whole));
-  const parts = rows.map(summandsOf);
-  requireSame(
-    `The sum over ${name}`,
-    mapValues(total, (_, field) => sumBy(parts, (part) => part[field] ?? 0)),
-    total,
-  );
+  const total = pickSummands(rowOf(whole));
+  const parts = rows.map(pickSummands);
+  const sumOfParts = mapValues(total, (_, field) => sumBy(parts, (part) => part[field] ?? 0));
+  requireSame(`The sum over ${name}`, sumOfParts, total);
 }

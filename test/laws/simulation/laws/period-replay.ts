@@ -8,10 +8,10 @@ import { range, uniq } from 'es-toolkit';
 import { figuresIn, withReadModels } from '../figures';
 import { requireThat, type Law } from './law';
 
-/** The log is cut at so many of its times, and each period between two cuts is replayed. */
+/** The log is cut at up to so many of its times. From each cut, the period until the next cut but one is replayed. */
 const cutCount = 5;
 
-function logOf({ log }: World): PeriodSource['log'] {
+function toAuditLog({ log }: World): PeriodSource['log'] {
   const rows = log
     .filter(({ association }) => association === testAssociation)
     .map((event, index) =>
@@ -23,7 +23,7 @@ function logOf({ log }: World): PeriodSource['log'] {
 function chooseCuts({ log }: World, seed: number): Instant[] {
   const times = uniq(log.map(({ recordedAt }) => recordedAt));
   const step = Math.ceil(times.length / cutCount);
-  return range(seed % step, times.length, step).flatMap((place) => times.slice(place, place + 1));
+  return range(seed % step, times.length, step).flatMap((index) => times.slice(index, index + 1));
 }
 
 export const periodReplay: Law = {
@@ -32,10 +32,10 @@ export const periodReplay: Law = {
   check: ({ play: { world }, history }) =>
     withReadModels(world, [facts, accounts], async (open) => {
       const models = { ...figuresIn(open(facts)), accounts: new AccountQueries(open(accounts)) };
-      const source = { association: testAssociation, log: logOf(world), ...models };
+      const source = { association: testAssociation, log: toAuditLog(world), ...models };
       const cuts = chooseCuts(world, history.seed);
-      for (const [place, start] of cuts.entries()) {
-        const end = cuts[place + 2] ?? later(world.now, 1);
+      for (const [index, start] of cuts.entries()) {
+        const end = cuts[index + 2] ?? later(world.now, 1);
         const { period, remarks = [] } = (await recomputePeriod(source, { start, end })) ?? {};
         const faults = remarks.map(({ sequence, says }) => `\n  event ${sequence}: ${says}`);
         requireThat(period !== undefined && faults.length === 0, `From ${start} until ${end}:${faults.join('')}`);

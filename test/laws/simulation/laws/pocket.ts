@@ -1,4 +1,6 @@
-// Law 1. What a member is told that it paid or received is what its account and its invoices say.
+// Law 1, the law of the pocket. The results show each member what it paid or received in a joint action. Those figures
+// must agree with its account and its invoices. The "cost alone" is what the member would have paid by itself, and the
+// "cost together" is what it paid in the joint action.
 import { partition, sumBy, uniq, uniqBy } from 'es-toolkit';
 import { isJointAction } from '@jointly/domain';
 import type { ResultLine } from '@jointly/indicators';
@@ -11,7 +13,7 @@ import type { Play } from '../play';
 import { checkAssociation } from './association-pocket';
 import { requireSame, requireThat, type Law } from './law';
 
-/** One member in one joint action: what it is told, and what the books have. */
+/** One member in one joint action. `lines` are its results, and `items` and `invoices` are what the books have. */
 interface Pocket {
   readonly name: string;
   readonly member: string;
@@ -52,15 +54,15 @@ export const pocket: Law = {
 const isLoan = ({ action, against }: AccountItem): boolean =>
   /^(guarantee|funding)_/.test(action?.part ?? '') && against !== 'capital';
 
-function checkMember(play: Play, own: Pocket): void {
-  const { membersSaved, gained, costAlone, incomeTogether } = rowOf(own.lines);
+function checkMember(play: Play, memberPocket: Pocket): void {
+  const { membersSaved, gained, costAlone, incomeTogether } = rowOf(memberPocket.lines);
   const saved = membersSaved.minor - gained.minor;
-  requireThat(saved <= costAlone.minor, `${own.name} saved ${saved} on what costs ${costAlone.minor} alone.`);
-  requireThat(gained.minor <= incomeTogether.minor, `${own.name} gained more than its proceeds.`);
-  checkAccount(own);
-  if (own.action.kind === 'jointSale') checkProceeds(own);
-  else if (own.action.kind === 'sharedAsset') checkUses(play, own);
-  else checkCost(play, own);
+  requireThat(saved <= costAlone.minor, `${memberPocket.name} saved ${saved} on what costs ${costAlone.minor} alone.`);
+  requireThat(gained.minor <= incomeTogether.minor, `${memberPocket.name} gained more than its proceeds.`);
+  checkAccount(memberPocket);
+  if (memberPocket.action.kind === 'jointSale') checkProceeds(memberPocket);
+  else if (memberPocket.action.kind === 'sharedAsset') checkUses(play, memberPocket);
+  else checkCost(play, memberPocket);
 }
 
 function checkAccount({ name, action, lines, items, invoices, prepaid }: Pocket): void {
@@ -95,27 +97,38 @@ function checkProceeds({ name, lines, items }: Pocket): void {
     );
 }
 
-/** A use has a bill of its own, or is on a monthly invoice. Those are compared once all of them are invoiced. */
-function checkUses(play: Play, own: Pocket): void {
-  const uses = own.lines.filter(({ comparison }) => comparison);
+/**
+ * Checks the uses of a machine. A use has a bill of its own, or is on a monthly invoice. The uses on monthly invoices
+ * are compared as a sum, once all of them are invoiced.
+ */
+function checkUses(play: Play, memberPocket: Pocket): void {
+  const uses = memberPocket.lines.filter(({ comparison }) => comparison);
   const billsFor = (parts: readonly unknown[]) =>
-    own.items.filter(({ action, against }) => parts.includes(action?.part) && against !== 'income');
+    memberPocket.items.filter(({ action, against }) => parts.includes(action?.part) && against !== 'income');
   const events = play.world.log.filter(
-    ({ data }) => data['assetId'] === own.action.id && data['enterpriseId'] === own.member,
+    ({ data }) => data['assetId'] === memberPocket.action.id && data['enterpriseId'] === memberPocket.member,
   );
   const monthly = events
     .filter(({ type, data }) => type === 'UsageBilled' && 'invoiceAt' in data)
     .map(({ data }) => data);
   const bookings = uniq(monthly.map((data) => data['bookingId']));
-  const [onInvoices, single] = partition(uses, ({ action }) => bookings.includes(action.part));
-  for (const use of single) checkCost(play, { ...own, lines: [use], items: billsFor([use.action.part]), invoices: [] });
-  if (onInvoices.length < bookings.length || monthly.some((data) => (data['invoiceAt'] as string) > play.now)) return;
-  const told = sumBy(onInvoices, ({ comparison }) => comparison?.together ?? 0);
-  const paid = payable(billsFor([...bookings, ...own.invoices.map(({ billingId }) => billingId)]));
-  requireThat(Math.abs(told - paid) <= bookings.length, `${own.name} is told ${told} for monthly invoices of ${paid}.`);
+  const [onInvoices, billedSingly] = partition(uses, ({ action }) => bookings.includes(action.part));
+  for (const use of billedSingly)
+    checkCost(play, { ...memberPocket, lines: [use], items: billsFor([use.action.part]), invoices: [] });
+  const awaitsInvoice = monthly.some((data) => (data['invoiceAt'] as string) > play.now);
+  if (onInvoices.length < bookings.length || awaitsInvoice) return;
+  const shownCost = sumBy(onInvoices, ({ comparison }) => comparison?.together ?? 0);
+  const paid = payable(billsFor([...bookings, ...memberPocket.invoices.map(({ billingId }) => billingId)]));
+  requireThat(
+    Math.abs(shownCost - paid) <= bookings.length,
+    `${memberPocket.name} is told ${shownCost} for monthly invoices of ${paid}.`,
+  );
 }
 
-/** The cost is all that the member pays, unless the bill has tax, deposits or things without a price alone. */
+/**
+ * Checks that the cost together is what the member pays. If the bill has tax, deposits or lines without a price alone,
+ * the cost only has to lie between two bounds.
+ */
 function checkCost(play: Play, { name, action, lines, items, invoices, prepaid }: Pocket): void {
   const { costAlone, costTogether } = rowOf(lines);
   if (costAlone.minor === 0 && costTogether.minor === 0) return;
@@ -124,7 +137,7 @@ function checkCost(play: Play, { name, action, lines, items, invoices, prepaid }
   const isTaxed = billed.some(({ taxRate }) => taxRate !== undefined);
   requireThat(!isTaxed || billed.every(({ taxRate }) => taxRate), `${name} has a line that leaves the tax as it was.`);
   // Salt and a round's own articles have no price alone, so they are not compared.
-  const hasOtherThings =
+  const hasUncomparedLines =
     play.ids(action.id, 'line').includes('Posters') ||
     billed.some(({ kind, code }) => kind === 'DEPOSIT' || code === 'SALT' || code?.startsWith('+'));
   // Exception: returned empties pay a part of the bill in kind.
@@ -132,10 +145,10 @@ function checkCost(play: Play, { name, action, lines, items, invoices, prepaid }
   const paid = payable(items);
   // A write-off or a decision takes off a part of the tax too.
   const isWhole = paid === charged(items) && !billed.some(({ kind }) => kind === 'DECISION');
-  const most = isWhole ? paid - tax : paid;
-  const passedOn = sumMinor(billed.filter(({ kind }) => kind === 'SUPPLIER_TAX'));
-  const least = hasOtherThings ? 0 : paid - tax - Math.max(0, passedOn) - prepaid;
+  const upperBound = isWhole ? paid - tax : paid;
+  const supplierTax = sumMinor(billed.filter(({ kind }) => kind === 'SUPPLIER_TAX'));
+  const lowerBound = hasUncomparedLines ? 0 : paid - tax - Math.max(0, supplierTax) - prepaid;
   const rounding = tax === 0 ? 0 : invoices.length;
-  const fits = costTogether.minor >= least - rounding && costTogether.minor <= most + rounding;
+  const fits = costTogether.minor >= lowerBound - rounding && costTogether.minor <= upperBound + rounding;
   requireThat(fits, `${name} is told a cost of ${costTogether.minor}, but pays ${paid} with a tax of ${tax}.`);
 }

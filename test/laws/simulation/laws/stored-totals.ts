@@ -6,32 +6,39 @@ import { withReadModels } from '../figures';
 import { yearEndsAt } from '../founding';
 import { requireSame, type Law } from './law';
 
+/** A ledger entry, or a change of an item's open amount. */
 interface Row {
   readonly sequence: number;
+  /** When it was recorded. */
   readonly at: Instant;
+  /** The accounting date. */
   readonly datedAt: Instant;
+  /** Its own date, if that lies in a year that was closed before. */
   readonly belongsAt: Instant | null;
   readonly minor: number;
 }
 
 interface Limit extends Pick<InBook, 'until' | 'upTo' | 'datedFrom' | 'datedUntil'> {
+  /** Like `datedUntil`, but an entry that was moved out of a closed year counts from its own date. */
   readonly ownUntil?: Instant;
 }
 
-const counts = ({ sequence, at, datedAt, belongsAt }: Row, limit: Limit): boolean =>
-  sequence <= (limit.upTo ?? Infinity) &&
-  at < (limit.until ?? 'z') &&
-  datedAt >= (limit.datedFrom ?? '') &&
-  datedAt < (limit.datedUntil ?? 'z') &&
-  (belongsAt ?? datedAt) < (limit.ownUntil ?? 'z');
+// Instants are compared as strings, and these two sort before and after all of them.
+const beforeAllTime = '';
+const afterAllTime = 'z';
 
-const addUp = <Summed extends Row>(rows: readonly Summed[], limit: Limit, keyOf: (row: Summed) => string) =>
-  [
-    ...groupBy(
-      rows.filter((row) => counts(row, limit)),
-      keyOf,
-    ),
-  ].map(([key, alike]) => [key, sumMinor(alike)] as const);
+const isWithinLimit = ({ sequence, at, datedAt, belongsAt }: Row, limit: Limit): boolean =>
+  sequence <= (limit.upTo ?? Infinity) &&
+  at < (limit.until ?? afterAllTime) &&
+  datedAt >= (limit.datedFrom ?? beforeAllTime) &&
+  datedAt < (limit.datedUntil ?? afterAllTime) &&
+  (belongsAt ?? datedAt) < (limit.ownUntil ?? afterAllTime);
+
+/** Adds up the rows within the limit, with one sum for each key. */
+function addUp<Summed extends Row>(rows: readonly Summed[], limit: Limit, keyOf: (row: Summed) => string) {
+  const countedRows = rows.filter((row) => isWithinLimit(row, limit));
+  return [...groupBy(countedRows, keyOf)].map(([key, group]) => [key, sumMinor(group)] as const);
+}
 
 const withoutZeros = (sums: Iterable<readonly [string, number]>) =>
   Object.fromEntries([...sums].filter(([, minor]) => minor !== 0));
@@ -45,19 +52,19 @@ async function openBook(reader: Reader<typeof accounts>, book: string | null) {
 
 type Book = Awaited<ReturnType<typeof openBook>>;
 
-async function checkBalances({ queries, entries, named }: Book, limit: Limit): Promise<void> {
-  const found = await queries.balances({ ...named, ...limit });
+async function checkBalances({ queries, entries, named: bookFilter }: Book, limit: Limit): Promise<void> {
+  const actual = await queries.balances({ ...bookFilter, ...limit });
   requireSame(
     `The balances for ${JSON.stringify(limit)}`,
-    Object.fromEntries(found.map(({ account, balance }) => [account, balance.minor])),
+    Object.fromEntries(actual.map(({ account, balance }) => [account, balance.minor])),
     Object.fromEntries(addUp(entries, limit, ({ account }) => account)),
   );
 }
 
 async function checkCut({ years, entries }: Book, until: Instant, sequence: number | null): Promise<void> {
   const sums = addUp(entries, { ownUntil: until, upTo: (sequence ?? Infinity) - 1 }, ({ account }) => account);
-  const found = await years.posted({ until, sequence });
-  requireSame(`The cut at ${until}, before event ${sequence}`, withoutZeros(found), withoutZeros(sums));
+  const actual = await years.posted({ until, sequence });
+  requireSame(`The cut at ${until}, before event ${sequence}`, withoutZeros(actual), withoutZeros(sums));
 }
 
 async function checkOpenItems({ years, changes }: Book, at: Instant): Promise<void> {
@@ -65,33 +72,33 @@ async function checkOpenItems({ years, changes }: Book, at: Instant): Promise<vo
     { found: await years.openBefore(at, -1), limit: { datedUntil: at } },
     { found: await years.openAt(at, -1), limit: { until: later(at, 1) } },
   ];
-  for (const { found, limit } of lists)
+  for (const { found: actual, limit } of lists)
     requireSame(
       `The open items for ${JSON.stringify(limit)}`,
-      withoutZeros(found.map(({ id, open }) => [id, open.minor])),
+      withoutZeros(actual.map(({ id, open }) => [id, open.minor])),
       withoutZeros(addUp(changes, limit, ({ item }) => item).map(([id, minor]) => [id, Math.abs(minor)])),
     );
 }
 
-async function checkCashBook({ queries, entries, named }: Book, datedFrom: Instant): Promise<void> {
+async function checkCashBook({ queries, entries, named: bookFilter }: Book, datedFrom: Instant): Promise<void> {
   const inOrder = sortBy(entries, ['day', 'sequence']);
-  const { entries: lines } = await queries.cashBook(wholeList, { ...named, datedFrom });
-  const expected = inOrder.flatMap(({ account, sequence, datedAt }, place) => {
+  const { entries: lines } = await queries.cashBook(wholeList, { ...bookFilter, datedFrom });
+  const expected = inOrder.flatMap(({ account, sequence, datedAt }, index) => {
     if (!/^(bank|cash|mobile)$/.test(account) || datedAt < datedFrom) return [];
-    const balance = sumBy(inOrder.slice(0, place + 1), (entry) => (entry.account === account ? entry.minor : 0));
+    const balance = sumBy(inOrder.slice(0, index + 1), (entry) => (entry.account === account ? entry.minor : 0));
     return [[`${sequence} ${account.toUpperCase()}`, balance] as const];
   });
-  const found = lines.flatMap(({ since, movements }) =>
+  const actual = lines.flatMap(({ since, movements }) =>
     movements.map(({ account, balance }) => [`${since} ${account}`, balance.minor] as const),
   );
-  requireSame(`The cash book from ${datedFrom}`, Object.fromEntries(found), Object.fromEntries(expected));
+  requireSame(`The cash book from ${datedFrom}`, Object.fromEntries(actual), Object.fromEntries(expected));
 }
 
-/** Cuts the book at the year's end, and at some of its own entries. */
+/** Checks the book's totals at the year's end, and at the dates and numbers of up to eight of its entries. */
 async function checkBook(book: Book): Promise<void> {
   const step = Math.ceil(book.entries.length / 4);
-  const some = book.entries.filter(({ belongsAt }, place) => place % step === 0 || belongsAt).slice(0, 8);
-  for (const { sequence, at, datedAt, belongsAt } of some)
+  const samples = book.entries.filter(({ belongsAt }, index) => index % step === 0 || belongsAt).slice(0, 8);
+  for (const { sequence, at, datedAt, belongsAt } of samples)
     for (const date of [yearEndsAt, later(belongsAt ?? datedAt, 1)]) {
       const limits = [{ datedUntil: date }, { datedFrom: date }, { upTo: sequence }, { until: at, datedUntil: date }];
       for (const limit of limits) await checkBalances(book, limit);

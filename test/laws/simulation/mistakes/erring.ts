@@ -10,7 +10,7 @@ import type { Mistakes, Slip } from './mistake';
 
 type Mistake = Mistakes[string];
 
-/** "Late" is days after the whole episode, with its approvals and its bills. */
+/** Says when and how a mistake is mended. "Late" is days after the whole episode, with its approvals and its bills. */
 export type Variant =
   | 'mended at once'
   | 'mended late'
@@ -33,7 +33,7 @@ export function listVariants({ isReliedOn, isOnePerMember, withdraw, correction,
 /** A mistake and its mending never happen at the same instant. */
 const pause = ({ world }: Play): void => world.passTime(later(world.now, 1));
 
-/** The play without the mistake keeps the same time. */
+/** Makes the play without the mistake pause at the same command, so that the clocks of both plays agree. */
 export function pauseAt(play: Play, { command }: Mistake, variant: Variant): void {
   const pausesAfter = variant === 'entered twice' || variant === 'mended late';
   const instead = (right: unknown, send: Send): Answer => {
@@ -46,14 +46,15 @@ export function pauseAt(play: Play, { command }: Mistake, variant: Variant): voi
 }
 
 /** A wrong command, with what it left waiting. */
-type Made = Slip<never> & { readonly waiting: readonly Proposal[] };
+type WrongAttempt = Slip<never> & { readonly waiting: readonly Proposal[] };
 
+/** Intercepts the next command of the mistake's type, sends a wrong one in its place, and mends that. */
 export class Erring {
   /** Whether the wrong command was accepted. */
   isMade = false;
   /** Whether a bill was paid, in money or from credit, while the wrong figure stood. */
   wasPaidOn = false;
-  /** The play around the mending of a wrong command that had taken effect. */
+  /** Copies of the play just before and after the mending. Absent unless a wrong command took effect and was mended. */
   mending: { readonly before: Play; readonly after: Play } | undefined;
   private mendLate: (() => unknown) | undefined;
 
@@ -75,30 +76,30 @@ export class Erring {
   private err(right: object, send: Send): Answer {
     if (this.variant === 'entered twice') return this.enterTwice(right, send);
     const spoiled = this.mistake.spoil(right as never, this.factor) as object;
-    const made = this.make(omitBy({ ...right, ...spoiled }, isUndefined), send);
+    const attempt = this.make(omitBy({ ...right, ...spoiled }, isUndefined), send);
     if (!this.isMade) return send(right);
-    if (made.waiting.length > 0) return this.replaceWaiting(made, right, send);
-    if (this.variant !== 'mended late') return this.mend(made, right, send);
+    if (attempt.waiting.length > 0) return this.replaceWaiting(attempt, right, send);
+    if (this.variant !== 'mended late') return this.mend(attempt, right, send);
     const { origin } = this.play.world;
     const postingCount = listPostings(this.play.world).length;
     this.mendLate = () => {
       this.wasPaidOn = listPostings(this.play.world)
         .slice(postingCount)
         .some(({ matches }) => matches.length > 0);
-      this.aside(origin, () => this.mend(made, right, send));
+      this.aside(origin, () => this.mend(attempt, right, send));
     };
-    return made.answer;
+    return attempt.answer;
   }
 
   private enterTwice(right: object, send: Send): Answer {
     const first = send(right);
-    const made = this.make(right, send);
-    if (made.waiting.length > 0) this.withdrawWaiting(made);
-    else if (this.isMade) this.aside('mending', () => this.mistake.withdraw?.(made));
+    const attempt = this.make(right, send);
+    if (attempt.waiting.length > 0) this.withdrawWaiting(attempt);
+    else if (this.isMade) this.aside('mending', () => this.mistake.withdraw?.(attempt));
     return first;
   }
 
-  private make(wrong: object, send: Send): Made {
+  private make(wrong: object, send: Send): WrongAttempt {
     const { play } = this;
     const eventCount = play.world.log.length;
     const waitingCount = play.waiting.length;
@@ -115,17 +116,17 @@ export class Erring {
   }
 
   /** If the wrong entry still waits beside the right one, somebody approves it too. */
-  private replaceWaiting(made: Made, right: object, send: Send): Answer {
+  private replaceWaiting(attempt: WrongAttempt, right: object, send: Send): Answer {
     const sentAgain = this.variant === 'sent again while it waits' ? send(right) : undefined;
     if (sentAgain && !sentAgain.refusal) {
-      this.aside('mending', () => made.waiting.map((proposal) => this.play.decide(proposal, 'approve')));
+      this.aside('mending', () => attempt.waiting.map((proposal) => this.play.decide(proposal, 'approve')));
       return sentAgain;
     }
-    this.withdrawWaiting(made);
+    this.withdrawWaiting(attempt);
     return send(right);
   }
 
-  private withdrawWaiting({ waiting }: Made): void {
+  private withdrawWaiting({ waiting }: WrongAttempt): void {
     this.aside('mending', () => waiting.map((proposal) => this.play.withdraw(proposal)));
   }
 
@@ -139,7 +140,7 @@ export class Erring {
     return answer;
   }
 
-  /** Leaves the ids and the choices of the episode as they are without the mistake. */
+  /** Acts with its own origin and dice, so that the episode's ids and choices stay as they are without the mistake. */
   private aside<Result>(origin: string, act: () => Result): Result {
     const { world, dice } = this.play;
     const usualOrigin = world.origin;

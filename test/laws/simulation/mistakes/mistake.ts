@@ -26,10 +26,13 @@ export interface Slip<Data> {
   readonly recorded: (field: string) => string;
 }
 
-/** The person withdraws the wrong command if there is a way to, and then sends the right one. */
+/**
+ * Describes how a command goes wrong, and how that is mended. By default, the person withdraws the wrong command if
+ * there is a way to, and then sends the right one.
+ */
 export interface Mistake<Data = never> {
   readonly episode: Episode;
-  /** @param factor by how much a wrong figure is off */
+  /** Returns the fields that are wrong. @param factor by how much a wrong figure is off */
   readonly spoil: (right: Data, factor: number) => Partial<Data>;
   readonly withdraw?: (slip: Slip<Data>) => Answer;
   /** The fields with which the right command replaces the wrong one. Absent if it does so by itself. */
@@ -51,19 +54,24 @@ export const mistakeIn = <Data, State, Known extends Record<string, StreamState>
   mistake: Mistake<NoInfer<Data>>,
 ) => ({ ...mistake, command }) as unknown as Mistakes[string];
 
-/** A new joint action runs its course. Then the detour happens, if one is given. */
-export const courseOf =
-  (course: Course, detour?: string): Episode['act'] =>
-  (play) => {
-    const actionId = advance(play, course, course.open(play), detour ? stageOf(course, detour) + 1 : undefined);
-    if (detour) course.stages[stageOf(course, detour)]?.[1]?.[detour]?.(play, actionId);
+/** Builds an episode in which a new joint action runs its course. A detour, if given, happens just after its stage. */
+export function courseOf(course: Course, detour?: string): Episode['act'] {
+  return (play) => {
+    const actionId = course.open(play);
+    if (detour) {
+      const stageIndex = findStageIndex(course, detour);
+      advance(play, course, actionId, stageIndex + 1);
+      const [, detours] = course.stages[stageIndex]!;
+      detours?.[detour]?.(play, actionId);
+    }
     return advance(play, course, actionId);
   };
+}
 
-function stageOf({ kind, stages }: Course, detour: string): number {
-  const place = stages.findIndex(([, detours = {}]) => detour in detours);
-  if (place < 0) throw new Error(`There is no move "${kind}: ${detour}".`);
-  return place;
+function findStageIndex({ kind, stages }: Course, detour: string): number {
+  const index = stages.findIndex(([, detours = {}]) => detour in detours);
+  if (index < 0) throw new Error(`There is no move "${kind}: ${detour}".`);
+  return index;
 }
 
 /** The right command names the wrong record by the id in this field. */

@@ -20,7 +20,7 @@ function chargeDues(play: Play) {
   return play.officer(domain.ProposeDues, { title: 'Dues', ...period(play), rates: [{ amount: etb(60) }], payers });
 }
 
-/** It mostly comes back, or few members would be left. */
+/** A member leaves. Three times in four it is admitted again, since few members would be left otherwise. */
 export function leave(play: Play): void {
   const enterpriseId = play.dice.pick(members);
   play.officer(domain.EndMembership, { enterpriseId, reason: 'It moves away.' });
@@ -46,8 +46,8 @@ export const associationMoves: Moves = {
     if (!play.dice.oneIn(2)) play.officer(domain.ReverseBatch, { batchId, reason });
   },
   'dues are charged and taken back': (play) => {
-    const ofMember = play.dice.maybe({ partyId: play.dice.pick(members) });
-    play.officer(domain.ReverseBatch, { batchId: created(chargeDues(play), 'batchId'), reason, ...ofMember });
+    const onlyOneMember = play.dice.maybe({ partyId: play.dice.pick(members) });
+    play.officer(domain.ReverseBatch, { batchId: created(chargeDues(play), 'batchId'), reason, ...onlyOneMember });
   },
   'dues are charged, and one line is corrected': (play) => {
     const run = chargeDues(play);

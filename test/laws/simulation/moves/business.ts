@@ -5,14 +5,14 @@ import { consortium } from './consortium';
 import { consortiumOf } from './consortium-meetings';
 import { advance, listBooks, type Moves } from './course';
 
-/** A consortium with officers that has not been dissolved. One is founded if there is none. */
-const findOrFound = (play: Play): string =>
+/** Returns the id of a consortium that has officers and is not dissolved. It founds one if there is none. */
+const ensureConsortium = (play: Play): string =>
   listBooks(play).find((id) => consortiumOf(play, id).status === 'FOUNDED') ??
   advance(play, consortium, consortium.open(play));
 
 export const inConsortium = (moves: Moves): Moves =>
   mapValues(moves, (move) => (play: Play) => {
-    play.book = findOrFound(play);
+    play.book = ensureConsortium(play);
     try {
       move(play);
     } finally {

@@ -1,3 +1,5 @@
+// A course lists the usual stages of a kind of joint action, such as ordering, delivery and billing. A detour is
+// something else that people may do after a stage, such as voiding an invoice. Histories are made of these moves.
 import { associationBook, bookOf } from '@jointly/domain';
 import { attempt, type Play } from '../play';
 
@@ -26,10 +28,11 @@ export function advance(play: Play, { kind, stages }: Course, actionId: string, 
   return actionId;
 }
 
-/** The joint actions that have passed at most so many stages, the latest first. */
+/** Lists the joint actions that have passed at most so many stages, the latest first. */
 export const listActions = (play: Play, kind: string, stages = Infinity): string[] =>
   [...play.progress]
-    .flatMap(([id, action]) => (action.kind === kind && action.stages <= stages ? id : []))
+    .filter(([, action]) => action.kind === kind && action.stages <= stages)
+    .map(([id]) => id)
     .filter((id) => play.book === undefined || bookOf(id) === play.book)
     .reverse();
 
@@ -50,26 +53,30 @@ export const bookField = (actionId: string): { book: string } | undefined =>
 
 /** Brings a joint action to a stage. Sometimes it is past that stage, so people also try things too late. */
 function reach(play: Play, course: Course, stages: number): string {
-  const candidates = listActions(play, course.kind, play.dice.oneIn(5) ? Infinity : stages);
-  return advance(play, course, candidates.length > 0 ? play.dice.pick(candidates) : course.open(play), stages);
+  const mostStages = play.dice.oneIn(5) ? Infinity : stages;
+  const candidates = listActions(play, course.kind, mostStages);
+  const actionId = candidates.length > 0 ? play.dice.pick(candidates) : course.open(play);
+  return advance(play, course, actionId, stages);
 }
 
-/** Every move brings about the stage that it needs. So any list of moves is a history, and shrinks to few of them. */
+/**
+ * Builds a move for each detour of a course, and one that runs the course to its end. Every move brings about the
+ * stage that it needs. So any list of moves is a valid history, and steps can be left out when it is shrunk.
+ */
 export function movesOf(course: Course): Moves {
   const { kind, stages, open } = course;
-  const detours = stages.flatMap(([, ofStage = {}], place) =>
-    Object.entries(ofStage).map(([name, detour]): [string, Move] => [
-      name,
-      (play) => detour(play, reach(play, course, place + 1)),
-    ]),
-  );
-  return {
-    ...Object.fromEntries(detours),
-    'runs its course': (play) => advance(play, course, listActions(play, kind, stages.length - 1)[0] ?? open(play)),
+  const moves: Record<string, Move> = {};
+  for (const [index, [, detours = {}]] of stages.entries())
+    for (const [name, detour] of Object.entries(detours))
+      moves[name] = (play) => detour(play, reach(play, course, index + 1));
+  moves['runs its course'] = (play) => {
+    const [unfinishedId] = listActions(play, kind, stages.length - 1);
+    return advance(play, course, unfinishedId ?? open(play));
   };
+  return moves;
 }
 
-/** For a detour that ends a joint action: later moves take another one. */
+/** Wraps a detour that ends a joint action. Three times in four, later moves no longer pick that joint action. */
 export const ending =
   (detour: ActionMove): ActionMove =>
   (play, actionId) => {

@@ -16,30 +16,29 @@ export function billMembers(play: Play, actionId: string): void {
   else billRound(play, actionId);
 }
 
-/** A round's invoice covers all that was received, unless it says otherwise. So it must name the goods that came after it. */
+/**
+ * A round's invoice covers all that was received, unless it says otherwise. So the invoice that is entered again must
+ * list the goods that came after the first one, with a quantity of zero. This returns its lines, if it needs any.
+ */
 function withoutLaterGoods({ world }: Play, entry: Deed, invoiceId: string) {
   const { roundId, lines, isPart, credits } = entry.data as Partial<RoundPaper>;
-  const place = world.log.findIndex(
+  const invoiceIndex = world.log.findIndex(
     ({ type, data }) => type === 'RoundInvoiceRecorded' && data['invoiceId'] === invoiceId,
   );
-  if (!lines || place < 0 || isPart || credits) return {};
-  const articlesIn = ({ data }: RecordedEvent) => (data['lines'] as RoundPaper['lines']).map(({ article }) => article);
-  const receipts = world.log
-    .slice(place)
-    .filter(({ type, data }) => type === 'RoundReceiptRecorded' && data['roundId'] === roundId);
-  const extras = world.log
-    .slice(place)
-    .flatMap(({ type, data }) =>
-      type === 'RoundExtraSet' && data['roundId'] === roundId && data['received'] ? (data['code'] as string) : [],
-    );
-  const later = difference(
-    uniq([...receipts.flatMap(articlesIn), ...extras]),
-    world.log.slice(place, place + 1).flatMap(articlesIn),
-  );
-  return { lines: [...lines, ...later.map((article) => ({ article, quantity: '0' }))] };
+  if (!lines || invoiceIndex < 0 || isPart || credits) return {};
+  const listArticles = ({ data }: RecordedEvent) =>
+    (data['lines'] as RoundPaper['lines']).map(({ article }) => article);
+  const invoiceEvent = world.log[invoiceIndex]!;
+  const laterEvents = world.log.slice(invoiceIndex).filter(({ data }) => data['roundId'] === roundId);
+  const receivedArticles = laterEvents.filter(({ type }) => type === 'RoundReceiptRecorded').flatMap(listArticles);
+  const receivedExtras = laterEvents
+    .filter(({ type, data }) => type === 'RoundExtraSet' && data['received'])
+    .map(({ data }) => data['code'] as string);
+  const laterArticles = difference(uniq([...receivedArticles, ...receivedExtras]), listArticles(invoiceEvent));
+  return { lines: [...lines, ...laterArticles.map((article) => ({ article, quantity: '0' }))] };
 }
 
-/** Takes the latest invoice or credit note. */
+/** Voids the latest invoice or credit note of a joint action, enters it again, and bills the members. */
 export function enterAgain(play: Play, actionId: string): void {
   const record = isPurchase(actionId) ? domain.RecordInvoice : domain.RecordRoundInvoice;
   const isEntry = (deed: string | Deed): deed is Deed =>
@@ -50,12 +49,10 @@ export function enterAgain(play: Play, actionId: string): void {
   const voided = isPurchase(actionId)
     ? play.officer(domain.VoidInvoice, { purchaseId: actionId, invoiceId, reason })
     : play.officer(domain.VoidRoundInvoice, { roundId: actionId, invoiceId, reason });
+  if (voided.refusal) return;
   // Its voiding may still wait for a second person.
-  if (
-    voided.refusal ||
-    !play.world.log.some(({ type, data }) => type.endsWith('Voided') && data['invoiceId'] === invoiceId)
-  )
-    return;
+  const isVoided = play.world.log.some(({ type, data }) => type.endsWith('Voided') && data['invoiceId'] === invoiceId);
+  if (!isVoided) return;
   if (play.dice.oneIn(2)) billMembers(play, actionId);
   // The invoice that a correction named is voided already.
   const again = {

@@ -8,18 +8,18 @@ import { bookField, reason, type Moves } from './course';
 
 type Payment = Parameters<typeof domain.EnterPayment.decide>[0]['data'];
 
-const enter = (play: Play, payment: Pick<Payment, 'party' | 'amount'> & Partial<Payment>) =>
+const enterPayment = (play: Play, payment: Pick<Payment, 'party' | 'amount'> & Partial<Payment>) =>
   play.officer(domain.EnterPayment, { direction: 'IN', paidAt: play.now, reference: 'Transfer', ...payment });
 
 /** A member pays without naming a bill. */
 export const payIn = (play: Play, id: string, birr: number, details: Partial<Payment> = {}) =>
-  enter(play, { party: { kind: 'MEMBER', id }, amount: etb(birr), ...details });
+  enterPayment(play, { party: { kind: 'MEMBER', id }, amount: etb(birr), ...details });
 
-const restOf = ({ whose, open, minor }: AccountItem) =>
+const buildPaymentOfRest = ({ whose, open, minor }: AccountItem) =>
   ({ ...whose, amount: money(open, 'ETB'), direction: minor > 0 ? 'IN' : 'OUT' }) as const;
 
 export const pay = (play: Play, debt: AccountItem, details: Partial<Payment> = {}) =>
-  enter(play, { ...restOf(debt), obligationId: debt.itemId, ...details });
+  enterPayment(play, { ...buildPaymentOfRest(debt), obligationId: debt.itemId, ...details });
 
 export function settleAction(play: Play, actionId: string): void {
   for (const debt of listDebts(play.world)) if (debt.action?.id === actionId) pay(play, debt);
@@ -29,12 +29,12 @@ const anyDebt = ({ dice, world }: Play) => dice.pick(listDebts(world));
 const anyOpenBill = ({ dice, world }: Play) => dice.pick(listDebts(world).filter(isMembersBill));
 const anyItem = ({ dice, world }: Play, kind: AccountItem['kind']) =>
   dice.pick(listItems(world).filter((item) => item.kind === kind));
-const naming = ({ whose, itemId }: AccountItem) => ({ ...whose, itemId });
+const identifyItem = ({ whose, itemId }: AccountItem) => ({ ...whose, itemId });
 
 function reportPayment(play: Play, receipt?: { evidence: typeof paper }) {
   const bill = anyOpenBill(play);
   const delegates = [delegateOf(bill.whose.party.id as EnterpriseId)];
-  const notice = { ...naming(bill), amount: restOf(bill).amount, paidAt: play.now, through: 'BANK' };
+  const notice = { ...identifyItem(bill), amount: buildPaymentOfRest(bill).amount, paidAt: play.now, through: 'BANK' };
   play.send(domain.ReportPayment, { ...notice, ...play.dice.maybe({ evidence: paper }), ...receipt }, delegates);
   return { bill, delegates };
 }
@@ -42,12 +42,15 @@ function reportPayment(play: Play, receipt?: { evidence: typeof paper }) {
 export const paymentMoves: Moves = {
   'a member reports a payment, and takes that back': (play) => {
     const { bill, delegates } = reportPayment(play);
-    play.send(domain.WithdrawPaymentNotice, naming(bill), delegates);
+    play.send(domain.WithdrawPaymentNotice, identifyItem(bill), delegates);
   },
   'a reported payment is not found': (play) =>
-    play.officer(domain.DismissPaymentNotice, { ...naming(reportPayment(play).bill), reason }),
+    play.officer(domain.DismissPaymentNotice, { ...identifyItem(reportPayment(play).bill), reason }),
   'a payment with a receipt is not found': (play) =>
-    play.officer(domain.DismissPaymentNotice, { ...naming(reportPayment(play, { evidence: paper }).bill), reason }),
+    play.officer(domain.DismissPaymentNotice, {
+      ...identifyItem(reportPayment(play, { evidence: paper }).bill),
+      reason,
+    }),
   'a member reports a payment': (play) => reportPayment(play),
   'a payment is entered late': (play) => {
     const details = { paidAt: play.now, ...play.dice.maybe({ evidence: paper }) };
@@ -55,15 +58,15 @@ export const paymentMoves: Moves = {
     pay(play, anyOpenBill(play), details);
   },
   'evidence is added to a payment': (play) =>
-    play.officer(domain.AddPaymentEvidence, { ...naming(anyItem(play, 'PAYMENT')), evidence: paper }),
+    play.officer(domain.AddPaymentEvidence, { ...identifyItem(anyItem(play, 'PAYMENT')), evidence: paper }),
   'a payment is reversed': (play) => {
     const dueAgain = play.dice.maybe({ dueAt: play.inDays(10) });
-    play.officer(domain.ReverseItem, { ...naming(anyItem(play, 'PAYMENT')), reason, ...dueAgain });
+    play.officer(domain.ReverseItem, { ...identifyItem(anyItem(play, 'PAYMENT')), reason, ...dueAgain });
   },
   'a payment is corrected': (play) => {
     const { whose, itemId: replaces, minor } = anyItem(play, 'PAYMENT');
     const amount = money(Math.ceil(Math.abs(minor) * play.dice.pick([0.1, 1.1])), 'ETB');
-    enter(play, { ...whose, amount, direction: minor > 0 ? 'OUT' : 'IN', replaces });
+    enterPayment(play, { ...whose, amount, direction: minor > 0 ? 'OUT' : 'IN', replaces });
   },
   'a payment moves to another member': (play) => {
     const wrongId = play.dice.pick(members);
@@ -78,12 +81,12 @@ export const paymentMoves: Moves = {
     pay(play, debt, { amount: money(Math.ceil(debt.open * play.dice.pick([0.5, 0.999, 1.001, 10])), 'ETB') });
   },
   'a debt is written off': (play) =>
-    play.officer(domain.WriteOff, { ...naming(anyDebt(play)), reason, beforeDue: true }),
+    play.officer(domain.WriteOff, { ...identifyItem(anyDebt(play)), reason, beforeDue: true }),
   'a write-off is reversed': (play) =>
-    play.officer(domain.ReverseItem, { ...naming(anyItem(play, 'WRITE_OFF')), reason }),
+    play.officer(domain.ReverseItem, { ...identifyItem(anyItem(play, 'WRITE_OFF')), reason }),
   'a bill is written off': (play) =>
-    play.officer(domain.WriteOff, { ...naming(anyOpenBill(play)), reason, beforeDue: true }),
-  'a bill is paid without naming it': (play) => enter(play, restOf(anyOpenBill(play))),
+    play.officer(domain.WriteOff, { ...identifyItem(anyOpenBill(play)), reason, beforeDue: true }),
+  'a bill is paid without naming it': (play) => enterPayment(play, buildPaymentOfRest(anyOpenBill(play))),
   'a payment is entered for the wrong member': (play) =>
     payIn(play, play.dice.pick(members), anyOpenBill(play).open / 100),
   'a member pays ahead': (play) => payIn(play, play.dice.pick(members), play.dice.pick([1000, 50])),

@@ -5,10 +5,13 @@ import { created, type Play } from '../play';
 import { bookField } from './course';
 import { roundOf } from './round-settling';
 
-const withPrice = (one: domain.Article, factor: number): domain.Article => ({
-  ...one,
+const withPrice = (article: domain.Article, factor: number): domain.Article => ({
+  ...article,
   tiers: [
-    { from: '0', unitPrice: price(String(Math.round(Number(domain.listPriceOf(one).amount) * factor * 100) / 100)) },
+    {
+      from: '0',
+      unitPrice: price(String(Math.round(Number(domain.listPriceOf(article).amount) * factor * 100) / 100)),
+    },
   ],
 });
 
@@ -20,8 +23,8 @@ function takeNewerList(play: Play, roundId: string): void {
   const { priceListId: present, terms, agreementId } = roundOf(play, roundId);
   const factor = play.dice.pick([1.1, 0.9]);
   const soldOut = play.dice.oneIn(3) ? 'SALT' : '';
-  const articles = [...articlesIn(play, present).delete(soldOut).values()].map((one) =>
-    one.code === 'FLOUR' ? withPrice(one, factor) : one,
+  const articles = [...articlesIn(play, present).delete(soldOut).values()].map((article) =>
+    article.code === 'FLOUR' ? withPrice(article, factor) : article,
   );
   const list = { supplierId, articles, isLast: true, ...bookField(roundId) };
   const priceListId = created(play.officer(domain.ImportPriceList, list), 'priceListId');
