@@ -41,16 +41,16 @@ describe('The list of ways to mend', () => {
   const listed = Object.values(areas).flatMap((area) => Object.keys(area));
   const types = peoplesCommands.map(({ type }) => type);
 
-  it('has every command that people send', () => {
+  it('includes every command that people send', () => {
     expect(types.filter((type) => !listed.includes(type))).toEqual([]);
   });
 
-  it('has no other command, and none twice', () => {
+  it('includes no command that people don’t send, and none twice', () => {
     const counts = countBy(listed, (type) => type);
     expect(listed.filter((type) => !types.includes(type) || counts[type] !== 1)).toEqual([]);
   });
 
-  it('accepts no way that lacks its command, its field or its form', () => {
+  it('is refused if a way to mend names a command, a field or a form that does not exist', () => {
     const commands = ['Unheard', 'VoidInvoice.unheard', 'CreateAssociation', 'VoidInvoice.invoiceId'];
     expect(listObstacles({ RecordInvoice: { commands } })).toEqual([
       'RecordInvoice: Unheard is no command that people send',

@@ -33,7 +33,7 @@ describe.each([RegisterEnterprise, RegisterSupplier, RegisterPerson, RegisterGue
     expect(Object.keys(fields).sort()).toEqual(Object.keys(input.properties).sort());
   });
 
-  it('is corrected by fields that exist', () => {
+  it('names only fields that exist as ways to correct it', () => {
     const ways = Object.values(fields).flatMap(({ commands = [] }) => commands);
     expect(ways.filter((way) => !existingFields.includes(way))).toEqual([]);
   });

@@ -13,7 +13,7 @@ const byOnePerson = new Set(
   allCommands.filter(({ description }) => description.includes('One person is enough')).map(({ type }) => type),
 );
 
-/** Each reason, with the pairs of a command and the way in which one person mends it. */
+/** Each key is the reason for some exceptions. In its value, `A>B` means that one person may mend command A by B. */
 const aloneBecause: Readonly<Record<string, string>> = {
   'It protects by ending a right or a way to sign in, which can’t wait.': `
     AppointDelegate>EndMandate ConfirmMandate>EndMandate PrepareSignInSheet>SignOutEverywhere
@@ -40,24 +40,29 @@ const aloneBecause: Readonly<Record<string, string>> = {
 const excused = Object.values(aloneBecause).flatMap((pairs) => pairs.trim().split(/\s+/));
 
 function listUndoneAlone(area: Area): string[] {
-  return Object.entries(area)
-    .filter(([type]) => !byOnePerson.has(type))
-    .flatMap(([type, { commands = [] }]) =>
-      commands.flatMap((way) => (byOnePerson.has(way.split('.')[0] ?? '') ? `${type}>${way}` : [])),
-    );
+  const pairs: string[] = [];
+  for (const [type, { commands = [] }] of Object.entries(area)) {
+    if (byOnePerson.has(type)) continue;
+    for (const way of commands) {
+      // A way may also name a field, as in `RecordSaleDelivery.corrects`.
+      const [mendingCommand = ''] = way.split('.');
+      if (byOnePerson.has(mendingCommand)) pairs.push(`${type}>${way}`);
+    }
+  }
+  return pairs;
 }
 
 const undoneAlone = [parties, authority, buying, machines, selling, money].flatMap(listUndoneAlone);
 
-it('What takes two people is mended by two people, unless a reason is listed', () => {
+it('A command that needs two people can only be undone by two people, unless an exception is listed', () => {
   expect(undoneAlone.filter((pair) => !excused.includes(pair))).toEqual([]);
 });
 
-it('Every listed reason is still needed', () => {
+it('Every listed exception to the rule of two people is still needed', () => {
   expect(excused.filter((pair) => !undoneAlone.includes(pair))).toEqual([]);
 });
 
-it('A payment that one person could take back is found', () => {
+it('The check reports a payment that one person could undo alone', () => {
   const area = {
     EnterPayment: { commands: ['ReverseItem', 'SetCategory'] },
     SetCategory: { commands: ['SetCategory'] },

@@ -38,9 +38,9 @@ const runs = 5 * Number(process.env.JOINTLY_SOAK_ROUNDS ?? 8);
 /** What a story's `does` says of a refusal: it is part of the play. Whatever else is thrown is a fault. */
 const refusal = /^\w+: [A-Z_]+ /;
 
-/** Some of many, by a number that may be any. */
-const pick = <Item>(all: Iterable<Item>, which: number): Item | undefined => {
-  const items = [...all];
+/** Picks one of the candidates. A number beyond their count wraps around. */
+const pick = <Item>(candidates: Iterable<Item>, which: number): Item | undefined => {
+  const items = [...candidates];
   return items[which % Math.max(1, items.length)];
 };
 
@@ -170,15 +170,16 @@ function onInvoice(story: PurchaseStory, command: AnyCommandDefinition, size: nu
   story.tries(command, { invoiceId, reason: 'On second thoughts.' } as never, actor);
 }
 
-/** What somebody owes for a joint action by all that was posted, paid or not; below zero it is owed that. */
+/** Adds up what a party was billed for a joint action, paid or not. A sum below zero is owed to the party. */
 function obligationsOf(season: Season, party: string, action: string): { all: number; open: number } {
   const account = season.account(party);
   if (account.status === 'ABSENT') return { all: 0, open: 0 };
   const roots = account.items.filter(
     (item) => item.kind === 'OBLIGATION' && item.undoes === undefined && item.action?.id === action,
   );
-  const sum = (of: 'left' | 'open'): number => roots.reduce((all, item) => all + Math.sign(item.minor) * item[of], 0);
-  return { all: sum('left'), open: roots.reduce((all, { open }) => all + open, 0) };
+  const sum = (field: 'left' | 'open'): number =>
+    roots.reduce((subtotal, item) => subtotal + Math.sign(item.minor) * item[field], 0);
+  return { all: sum('left'), open: roots.reduce((subtotal, { open }) => subtotal + open, 0) };
 }
 
 /** No entry is out of balance, nothing is matched twice, and books say what items say, at every event. */
@@ -237,7 +238,7 @@ const detours = fc.array(fc.tuple(fc.nat(good.length), fc.tuple(fc.constantFrom(
   maxLength: 40,
 });
 
-it('for any order of purchases, uses, payments and corrections, the books are right and everything can be undone', () => {
+it('the books stay right and everything can be undone, in any order of purchases, uses, payments and corrections', () => {
   const reached = { closed: 0, reopened: 0 };
   fc.assert(
     fc.property(detours, (extra) => {
