@@ -13,28 +13,33 @@ interface UserError {
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- what a test reads of an answer, it checks itself
 type Json = any;
 
-/** A payload as every mutation answers. */
+/** The answer of a mutation. Every mutation has the two named fields. */
 export interface Payload {
   readonly consistencyToken: string | null;
   readonly userErrors: readonly UserError[];
   readonly [field: string]: Json;
 }
 
-interface About {
+interface RequestOptions {
+  /** Names another association than the client's own. */
   readonly association?: string;
+  /** A consistency token. The answer then includes the write that gave this token. */
   readonly atLeast?: string | null;
 }
 
-let keys = 0;
+let idempotencyKeyCount = 0;
 
-/** The last consistency token of each association, by log. */
-const written = new Map<string, string>();
+/** The latest consistency token that any client got, by log and association. */
+const latestTokens = new Map<string, string>();
 
-/** By server: for each mutation, what sends its first accepted request again and says how the answer differs. */
-const repeats = new Map<string, Map<string, (at: SpawnedServer) => Promise<string[]>>>();
+/** Sends an accepted request again, and describes how the answer differs from the first one. */
+type Repeat = (server: SpawnedServer) => Promise<string[]>;
 
-/** The ids and the refusals. The things in a payload are shown as they are now. */
-const lastingPartOf = (payload: Json): string =>
+/** For each server's URL and each mutation, this holds the repeat of the first accepted request. */
+const repeats = new Map<string, Map<string, Repeat>>();
+
+/** Only ids and refusals must be the same in a repeat. The other fields of a payload show the current state. */
+const describeIdsAndRefusals = (payload: Json): string =>
   JSON.stringify(Object.entries(payload ?? {}).filter(([name]) => /Ids?$|^userErrors$/.test(name)));
 
 /**
@@ -55,39 +60,43 @@ export function repeatLater(server: () => SpawnedServer): () => Promise<void> {
 
 /** One person who uses the API over HTTP. */
 export class Client {
-  /** Of the last mutation. */
+  /** The consistency token of this client's last mutation. */
   token: string | null = null;
-  /** So many of its mutations were done, at least in part. */
+  /** How many of this client's mutations were accepted, at least in part. */
   accepted = 0;
 
   private constructor(
     private readonly url: string,
     private readonly bearer: string,
     private readonly association: string,
-    /** The first server that a test asked of those on one log. */
+    /** Identifies the event log, which several servers may share. It is the URL of this client's first server. */
     private readonly log = url,
     /** Signs in another person of the association. */
-    private readonly other?: (subject: string) => Promise<Client>,
+    private readonly signInColleague?: (subject: string) => Promise<Client>,
   ) {}
 
+  /** Signs in the person whose login is `subject`. */
   static async of(server: SpawnedServer, subject: string, association: string): Promise<Client> {
-    return new Client(server.url, await server.token(subject), association, server.url, (other) =>
-      Client.of(server, other, association),
-    );
+    const signInColleague = (colleague: string) => Client.of(server, colleague, association);
+    return new Client(server.url, await server.token(subject), association, server.url, signInColleague);
   }
 
-  private get written(): string | null {
-    return written.get(`${this.log} ${this.association}`) ?? this.token;
+  private get latestToken(): string | null {
+    return latestTokens.get(`${this.log} ${this.association}`) ?? this.token;
   }
 
-  /** The same person, with the same token, at another server. */
+  /** Returns a client for the same person, with the same bearer token, at another server. */
   on({ url }: Pick<SpawnedServer, 'url'>): Client {
-    return new Client(url, this.bearer, this.association, this.log, this.other);
+    return new Client(url, this.bearer, this.association, this.log, this.signInColleague);
   }
 
-  /** `about` is what the request says of itself, where that is not this client's own association. */
-  async send(query: string, variables: object = {}, about: About = {}): Promise<{ status: number; body: Json }> {
-    const { association = this.association, atLeast } = about;
+  /** Sends one GraphQL request, and returns the raw answer. */
+  async send(
+    query: string,
+    variables: object = {},
+    options: RequestOptions = {},
+  ): Promise<{ status: number; body: Json }> {
+    const { association = this.association, atLeast } = options;
     const headers = {
       'content-type': 'application/json',
       accept: 'application/graphql-response+json',
@@ -98,76 +107,82 @@ export class Client {
     return requestJson(`${this.url}/graphql`, headers, { query, variables });
   }
 
-  /** As clients are told to: what a busy server did not take is sent again, with the same key. */
-  async inTurn(query: string, variables: object = {}, about: About = {}): Promise<{ body: Json }> {
+  /** Sends a request. While the server is overloaded, it waits and sends the same request again, as clients should. */
+  async inTurn(query: string, variables: object = {}, options: RequestOptions = {}): Promise<{ body: Json }> {
     for (;;) {
-      const answer = await this.send(query, variables, about);
+      const answer = await this.send(query, variables, options);
       const [{ extensions }] = answer.body.errors ?? [{}];
       if (extensions?.code !== 'OVERLOADED') return answer;
       await pause(extensions.retryAfter * 1_000);
     }
   }
 
-  /** A query's data, including what any client wrote last. */
-  async ask(query: string, variables: object = {}, atLeast = this.written): Promise<Json> {
+  /** Runs a query, and returns its data. The data includes what any client wrote last. */
+  async ask(query: string, variables: object = {}, atLeast = this.latestToken): Promise<Json> {
     const { body } = await this.inTurn(query, variables, { atLeast });
     if (body.errors) throw new Error(JSON.stringify(body.errors));
     return body.data;
   }
 
-  /** A mutation's payload, refused or not. */
-  async say(verb: string, input: object, selection = ''): Promise<Payload> {
-    const type = `${verb[0]!.toUpperCase()}${verb.slice(1)}Input`;
-    const query = `mutation ($input: ${type}!) { ${verb}(input: $input) { ${selection} consistencyToken userErrors { code message path } } }`;
-    const whole = { idempotencyKey: `journey-${keys++}`, ...input };
-    const { body } = await this.inTurn(query, { input: whole });
+  /** Sends a mutation, and returns its payload, whether it is accepted or refused. */
+  async say(mutation: string, input: object, selection = ''): Promise<Payload> {
+    const type = `${mutation[0]!.toUpperCase()}${mutation.slice(1)}Input`;
+    const query = `mutation ($input: ${type}!) { ${mutation}(input: $input) { ${selection} consistencyToken userErrors { code message path } } }`;
+    const variables = { input: { idempotencyKey: `journey-${idempotencyKeyCount++}`, ...input } };
+    const { body } = await this.inTurn(query, variables);
     if (body.errors) throw new Error(JSON.stringify(body.errors));
-    const payload = body.data[verb] as Payload;
-    for (const { code } of payload.userErrors) requireListed(verb, code);
+    const payload = body.data[mutation] as Payload;
+    for (const { code } of payload.userErrors) requireListed(mutation, code);
     this.token = payload.consistencyToken ?? this.token;
-    if (this.token) written.set(`${this.log} ${this.association}`, this.token);
+    if (this.token) latestTokens.set(`${this.log} ${this.association}`, this.token);
     if (payload.userErrors.length === 0 || payload['proposals']?.length > 0) this.accepted++;
-    const later = repeats.get(this.url);
-    if (later && !later.has(verb) && payload.userErrors.length === 0)
-      later.set(verb, async (at) => {
-        const again = (await this.on(at).inTurn(query, { input: whole })).body;
-        // Somebody who has left the association gets no answer at all.
-        if (again.errors?.[0].extensions.code === 'ASSOCIATION_UNKNOWN') return [];
-        const isSame = lastingPartOf(again.data?.[verb]) === lastingPartOf(payload);
-        return isSame ? [] : [`A repeat of ${verb} gives ${JSON.stringify(again)}, not ${lastingPartOf(payload)}.`];
-      });
+    if (payload.userErrors.length === 0) this.keepForRepeat(mutation, query, variables, payload);
     return payload;
   }
 
-  /** A mutation that has to be accepted. */
-  async does(verb: string, input: object, selection = ''): Promise<Payload> {
-    const payload = await this.say(verb, input, selection);
-    if (payload.userErrors.length > 0) throw new Error(`${verb}: ${JSON.stringify(payload.userErrors)}`);
+  /** Keeps the first accepted request of each mutation, if the test has called `repeatLater`. */
+  private keepForRepeat(mutation: string, query: string, variables: object, payload: Payload): void {
+    const serverRepeats = repeats.get(this.url);
+    if (!serverRepeats || serverRepeats.has(mutation)) return;
+    serverRepeats.set(mutation, async (server) => {
+      const again = (await this.on(server).inTurn(query, variables)).body;
+      // Somebody who has left the association gets no answer at all.
+      if (again.errors?.[0].extensions.code === 'ASSOCIATION_UNKNOWN') return [];
+      const expected = describeIdsAndRefusals(payload);
+      if (describeIdsAndRefusals(again.data?.[mutation]) === expected) return [];
+      return [`A repeat of ${mutation} gives ${JSON.stringify(again)}, not ${expected}.`];
+    });
+  }
+
+  /** Sends a mutation, and throws if it is refused. */
+  async does(mutation: string, input: object, selection = ''): Promise<Payload> {
+    const payload = await this.say(mutation, input, selection);
+    if (payload.userErrors.length > 0) throw new Error(`${mutation}: ${JSON.stringify(payload.userErrors)}`);
     return payload;
   }
 
-  /** A mutation that needs a second person. A treasurer of the village approves it. */
-  async doesApproved(verb: string, input: object): Promise<void> {
-    const proposed = await this.does(verb, input, proposals);
-    for (const who of ['treasurer', 'cashier']) {
-      const second = await this.other!(`${who}@${this.association}`);
+  /** Sends a mutation that needs a second person. A treasurer of the village approves it. */
+  async doesApproved(mutation: string, input: object): Promise<void> {
+    const proposed = await this.does(mutation, input, proposals);
+    for (const officer of ['treasurer', 'cashier']) {
+      const second = await this.signInColleague!(`${officer}@${this.association}`);
       const { userErrors, consistencyToken } = await second.say('decide', verdict(proposed));
       this.token = consistencyToken ?? this.token;
       if (userErrors.length === 0) return;
     }
-    throw new Error(`No treasurer can approve ${verb}.`);
+    throw new Error(`No treasurer can approve ${mutation}.`);
   }
 
-  /** The code that a mutation is refused with. */
-  async isRefused(verb: string, input: object): Promise<string | undefined> {
-    return (await this.say(verb, input)).userErrors[0]?.code;
+  /** Sends a mutation, and returns the code of its refusal, or undefined if it is accepted. */
+  async isRefused(mutation: string, input: object): Promise<string | undefined> {
+    return (await this.say(mutation, input)).userErrors[0]?.code;
   }
 }
 
-/** Selects what a mutation brought before another person. */
+/** Selects the proposals that a mutation has opened. They wait for a second person's decision. */
 export const proposals = 'proposals { id }';
 
-/** The input with which another person decides on it. */
+/** Builds the input of the mutation `decide` for all proposals in a payload. */
 export const verdict = (
   { proposals }: Payload | { readonly proposals: Json },
   verdict: 'FOR' | 'AGAINST' = 'FOR',
@@ -197,14 +212,16 @@ export async function moveClock(server: SpawnedServer, to: string): Promise<void
 export async function eventually<Answer>(
   ask: () => Promise<Answer>,
   satisfies: (answer: Answer) => boolean,
-  patience = 120_000,
+  timeoutMs = 120_000,
 ): Promise<Answer> {
-  for (const end = Date.now() + patience; ; await pause(30)) {
+  const deadline = Date.now() + timeoutMs;
+  for (;;) {
     const answer = await ask();
     if (satisfies(answer)) return answer;
-    if (Date.now() > end)
+    if (Date.now() > deadline)
       throw new Error(
         `This did not come true: ${satisfies.toString()}\nThe last answer was: ${inspect(answer, { depth: 6 })}`,
       );
+    await pause(30);
   }
 }

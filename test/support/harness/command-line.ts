@@ -4,6 +4,7 @@ import { format } from 'node:util';
 import { report } from '@jointly/terminal';
 import { commandLine } from '../../../apps/cli/src/command-line';
 
+/** The exit code of a command, and what it wrote to stdout and stderr. */
 export interface Ran {
   readonly code: number;
   readonly out: string;
@@ -18,18 +19,18 @@ export async function jointly(directory: string, args: readonly string[], settin
   const environment = process.env;
   process.env = { ...environment, JOINTLY_DATA_DIR: directory, ...settings };
   const written = { out: '', err: '' };
-  const onto =
+  const captureInto =
     (stream: keyof typeof written, toText: (...parts: unknown[]) => string = String) =>
     (...parts: unknown[]): true => {
       written[stream] += toText(...parts);
       return true;
     };
-  const printed = (...parts: unknown[]): string => `${format(...parts)}\n`;
+  const formatLine = (...parts: unknown[]): string => `${format(...parts)}\n`;
   const spies = [
-    jest.spyOn(process.stdout, 'write').mockImplementation(onto('out')),
-    jest.spyOn(process.stderr, 'write').mockImplementation(onto('err')),
-    jest.spyOn(console, 'log').mockImplementation(onto('out', printed)),
-    jest.spyOn(console, 'error').mockImplementation(onto('err', printed)),
+    jest.spyOn(process.stdout, 'write').mockImplementation(captureInto('out')),
+    jest.spyOn(process.stderr, 'write').mockImplementation(captureInto('err')),
+    jest.spyOn(console, 'log').mockImplementation(captureInto('out', formatLine)),
+    jest.spyOn(console, 'error').mockImplementation(captureInto('err', formatLine)),
   ];
   try {
     await commandLine().parseAsync(args, { from: 'user' }).catch(report);

@@ -3,23 +3,23 @@ import { proposals, verdict, type Client } from './client';
 import type { SpawnedServer } from './spawned-server';
 import type { Village } from '../scenes/village';
 
-/** Of a code: what who asked for it hands out, and what who approved it does. */
+/** A sign-in code has two halves. The officer who asked for it hands out one, and its approver the other. */
 export type Halves = readonly [asked: string, approved: string];
 
-/** A code for each of these people. */
+/** Issues a sign-in code for each of these people. */
 export async function codesFor({ by }: Village, personIds: readonly string[]): Promise<Halves[]> {
   const { coordinator, treasurer } = by;
   await treasurer.does('decide', verdict(await coordinator.does('prepareSignInSheet', { personIds }, proposals)));
-  const halvesOf = async (who: Client): Promise<string[]> =>
-    (await who.ask('{ signInSheets { codes { half } } }')).signInSheets
+  const loadHalves = async (client: Client): Promise<string[]> =>
+    (await client.ask('{ signInSheets { codes { half } } }')).signInSheets
       .at(-1)
       .codes.map(({ half }: { half: string }) => half);
-  const asked = await halvesOf(coordinator);
-  const approved = await halvesOf(treasurer);
-  return asked.map((half, at) => [half, approved[at]!]);
+  const requesterHalves = await loadHalves(coordinator);
+  const approverHalves = await loadHalves(treasurer);
+  return requesterHalves.map((half, index) => [half, approverHalves[index]!]);
 }
 
-/** A link into the console for each of them. */
+/** Issues a sign-in link to the console for each of these people. */
 export async function linksFor(server: SpawnedServer, village: Village, people: readonly Client[]): Promise<string[]> {
   const ids = await Promise.all(
     people.map(async (person) => (await person.ask('{ me { person { id } } }')).me.person.id),
@@ -27,7 +27,7 @@ export async function linksFor(server: SpawnedServer, village: Village, people: 
   return (await codesFor(village, ids)).map((halves) => `${server.url}/enter/${halves.join('')}`);
 }
 
-/** Sends a code as the page for it does. */
+/** Submits a code, as the sign-in page does. */
 export const enterWith = (server: Pick<SpawnedServer, 'url'>, code: string): Promise<Response> =>
   fetch(`${server.url}/enter`, {
     method: 'POST',
@@ -52,7 +52,7 @@ export async function withCode({ url }: Pick<SpawnedServer, 'url'>, code: string
 }
 
 /** Signs the holder of a token in to the console. */
-export async function signedIn(server: SpawnedServer, who: Client, origin?: string): Promise<Browsing> {
-  const { signInSheets } = await who.does('giveOwnSignInCode', {}, 'signInSheets { codes { half } }');
+export async function signedIn(server: SpawnedServer, client: Client, origin?: string): Promise<Browsing> {
+  const { signInSheets } = await client.does('giveOwnSignInCode', {}, 'signInSheets { codes { half } }');
   return withCode(server, signInSheets.at(-1).codes[0].half, origin);
 }

@@ -15,23 +15,26 @@ const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { script
 /** What `npm start` gives to node. */
 const startArguments = scripts.start.split(' ').slice(1);
 
-const standard = { JOINTLY_PORT: '0', JOINTLY_CLOCK: 'controlled', JOINTLY_LOG_LEVEL: 'warn' };
+const defaultSettings = { JOINTLY_PORT: '0', JOINTLY_CLOCK: 'controlled', JOINTLY_LOG_LEVEL: 'warn' };
 
-/** Each stops a server that this test file started. */
+/** Holds a function to stop each server that this test file has started. */
 const stops: (() => unknown)[] = [];
 
 // A test that fails may leave its server running, and Jest would wait for that server for ever.
 if (typeof afterAll === 'function') afterAll(() => Promise.all(stops.map((stop) => stop())));
 
-/** Starts a server as `npm start` does; without settings of this process's own. @param under a command that runs it */
+/**
+ * Starts a server as `npm start` does. It inherits no environment variable except PATH.
+ * @param wrapperCommand a command with its arguments, which then runs node
+ */
 export const spawnServer = (
   settings: Record<string, string>,
   errors: 'inherit' | 'pipe' = 'inherit',
-  under: readonly string[] = [],
+  wrapperCommand: readonly string[] = [],
 ) => {
-  const [command, ...args] = [...under, process.execPath, ...startArguments];
+  const [command, ...args] = [...wrapperCommand, process.execPath, ...startArguments];
   const child = spawn(command!, args, {
-    env: { PATH: process.env.PATH, ...standard, ...settings },
+    env: { PATH: process.env.PATH, ...defaultSettings, ...settings },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   if (errors === 'inherit') child.stderr.on('data', keepLog);
@@ -41,10 +44,15 @@ export const spawnServer = (
 
 export const freshDirectory = (): string => mkdtempSync(join(tmpdir(), 'jointly-journey-'));
 
-/** What a server says that ends instead of starting. */
-export async function startFails(settings: Record<string, string>, under: readonly string[] = []): Promise<string> {
-  const child = spawnServer(settings, 'pipe', under);
-  child.stdout.on('data', (line) => void (String(line).includes('"listening"') && child.kill('SIGKILL')));
+/** Starts a server that is expected to fail at its start, and returns its error output. */
+export async function startFails(
+  settings: Record<string, string>,
+  wrapperCommand: readonly string[] = [],
+): Promise<string> {
+  const child = spawnServer(settings, 'pipe', wrapperCommand);
+  child.stdout.on('data', (line) => {
+    if (String(line).includes('"listening"')) child.kill('SIGKILL');
+  });
   const [printed, [code]] = await Promise.all([text(child.stderr), once(child, 'exit')]);
   if (code !== 1) throw new Error('The server started.');
   return printed;
@@ -58,14 +66,17 @@ interface Running {
   stop(signal: 'SIGTERM' | 'SIGKILL'): Promise<number | null>;
 }
 
-async function inOwnProcess(settings: Record<string, string>, under: readonly string[]): Promise<Running> {
-  const child = spawnServer(settings, 'inherit', under);
-  const url = await new Promise<string>((found, failed) => {
+async function startInOwnProcess(
+  settings: Record<string, string>,
+  wrapperCommand: readonly string[],
+): Promise<Running> {
+  const child = spawnServer(settings, 'inherit', wrapperCommand);
+  const url = await new Promise<string>((resolve, reject) => {
     createInterface({ input: child.stdout }).on('line', (line) => {
-      if (line.startsWith('{"listening":')) found((JSON.parse(line) as { listening: string }).listening);
+      if (line.startsWith('{"listening":')) resolve((JSON.parse(line) as { listening: string }).listening);
       else keepLog(`${line}\n`);
     });
-    child.once('exit', (code) => failed(new Error(`The server ended with ${code}.`)));
+    child.once('exit', (code) => reject(new Error(`The server ended with ${code}.`)));
   });
   const stop = async (signal: 'SIGTERM' | 'SIGKILL'): Promise<number | null> => {
     if (child.exitCode !== null) return child.exitCode;
@@ -89,9 +100,9 @@ const waitForAll: Seed = async ({ health }) => {
   return [];
 };
 
-async function inThisProcess(settings: Record<string, string>): Promise<Running> {
-  const own = readSettings({ ...standard, JOINTLY_LOG_LEVEL: 'error', ...settings });
-  const server = await serve(own, waitForAll);
+async function startInThisProcess(settings: Record<string, string>): Promise<Running> {
+  const serverSettings = readSettings({ ...defaultSettings, JOINTLY_LOG_LEVEL: 'error', ...settings });
+  const server = await serve(serverSettings, waitForAll);
   let closed: Promise<void> | undefined;
   const close = (): Promise<void> => (closed ??= server.close());
   stops.push(close);
@@ -105,7 +116,7 @@ async function inThisProcess(settings: Record<string, string>): Promise<Running>
 
 /** The server as it is shipped, on a data directory of its own. */
 export class SpawnedServer {
-  /** What every server of this test file is started with besides. */
+  /** Further settings for every server that this test file starts. */
   static readonly settings: Record<string, string> = {};
 
   private ended: Promise<number | null> | undefined;
@@ -118,18 +129,25 @@ export class SpawnedServer {
 
   /** Starts a server in the process of its test. */
   static async here(directory = freshDirectory(), settings: Record<string, string> = {}): Promise<SpawnedServer> {
-    const running = await inThisProcess({ JOINTLY_DATA_DIR: directory, ...SpawnedServer.settings, ...settings });
+    const running = await startInThisProcess({ JOINTLY_DATA_DIR: directory, ...SpawnedServer.settings, ...settings });
     return new SpawnedServer(directory, running, await openLocalIssuer(directory));
   }
 
-  /** Starts a server in a process of its own, which can be killed. @param under a command that runs it */
+  /**
+   * Starts a server in a process of its own, which can be killed.
+   * @param wrapperCommand a command with its arguments, which then runs node
+   */
   static async start(
     directory = freshDirectory(),
     settings: Record<string, string> = {},
-    under: readonly string[] = [],
+    wrapperCommand: readonly string[] = [],
   ): Promise<SpawnedServer> {
-    const own = { JOINTLY_DATA_DIR: directory, ...SpawnedServer.settings, ...settings };
-    return new SpawnedServer(directory, await inOwnProcess(own, under), await openLocalIssuer(directory));
+    const serverSettings = { JOINTLY_DATA_DIR: directory, ...SpawnedServer.settings, ...settings };
+    return new SpawnedServer(
+      directory,
+      await startInOwnProcess(serverSettings, wrapperCommand),
+      await openLocalIssuer(directory),
+    );
   }
 
   get url(): string {
@@ -140,7 +158,7 @@ export class SpawnedServer {
     return this.running.pid;
   }
 
-  /** By default it outlasts the longest test. */
+  /** Issues a bearer token for a login. By default, it is valid for longer than the longest test. */
   token(subject: string, seconds = 7_200): Promise<string> {
     return this.issuer.mint(subject, seconds);
   }
@@ -149,7 +167,10 @@ export class SpawnedServer {
     return (this.ended ??= this.running.stop(signal));
   }
 
-  /** Stops it and throws its data away, once it is known that its processes could start over. */
+  /**
+   * Stops the server and deletes its data. Before that, its processes handle the whole log again, as after a restore.
+   * @throws if the processes then add an event or fail
+   */
   async discard(): Promise<void> {
     await this.stop();
     const added = existsSync(join(this.directory, 'log/log.db')) ? await startOver(this.directory) : [];

@@ -8,14 +8,14 @@ export const shopPrice = { basis: 'STANDALONE', schedule: [{ from: '0', unitPric
 
 /**
  * Each member orders 5 kg at 10.00. Resolves to the id of the purchase.
- * @param quoted what differs in the supplier's offer
+ * @param offerOverrides what differs in the supplier's offer
  * @param baselines the prices alone; by default, 12.00 in a shop
  * @param terms what differs in the purchase's terms; members pay a prepayment at once
  */
 export async function cheeseDelivered(
   server: SpawnedServer,
   village: Village,
-  quoted: object = {},
+  offerOverrides: object = {},
   baselines: readonly object[] = [shopPrice],
   terms: object = {},
 ): Promise<string> {
@@ -30,8 +30,8 @@ export async function cheeseDelivered(
     purchaseId,
     enterpriseIds: members.map((member) => member.enterpriseId),
   });
-  const five = { purchaseId, quantity: kg(5), termsVersion: 1 };
-  for (const { by, enterpriseId } of members) await by.does('registerDemand', { ...five, enterpriseId });
+  const fiveKilos = { purchaseId, quantity: kg(5), termsVersion: 1 };
+  for (const { by, enterpriseId } of members) await by.does('registerDemand', { ...fiveKilos, enterpriseId });
   await coordinator.does('closeDemand', { purchaseId });
   const alone = { source: 'Shop', quotedAt: '2026-01-04T00:00:00Z', evidence };
   for (const baseline of baselines)
@@ -45,7 +45,7 @@ export async function cheeseDelivered(
     tiers: [{ from: '1', unitPrice: birr(10) }],
     charges: [],
     evidence,
-    ...quoted,
+    ...offerOverrides,
   };
   const { offerId } = await coordinator.does('recordOffer', { ...offer, expiresAt: '2026-03-01T00:00:00Z' }, 'offerId');
   await by.approver.does(
@@ -53,7 +53,7 @@ export async function cheeseDelivered(
     verdict(await coordinator.does('awardDirectly', { offerId, reason: 'The only dairy.' }, proposals)),
   );
   for (const { by, enterpriseId } of members)
-    await by.does('makeCommitment', { ...five, enterpriseId, maximumLandedUnitPrice: birr(11) });
+    await by.does('makeCommitment', { ...fiveKilos, enterpriseId, maximumLandedUnitPrice: birr(11) });
   if ('prepayment' in terms) for (const member of members) await paysInFull(village, member);
   await moveClock(server, '2026-02-11T08:00:00.000Z');
   await coordinator.does('confirmPurchase', { purchaseId });

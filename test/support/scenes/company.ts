@@ -2,22 +2,22 @@ import { eventually, moveClock, proposals, verdict } from '../harness/client';
 import type { SpawnedServer } from '../harness/spawned-server';
 import { evidence, type Village } from './village';
 
-/** All members sign for a share each, and it is founded. */
+/** All members sign for one share each, and the coordinator founds the consortium. */
 export async function foundCompany({ by, members }: Village, consortiumId: string): Promise<void> {
   for (const { by: delegate, enterpriseId } of members)
     await delegate.does('signStatutes', { consortiumId, enterpriseId, shares: 1, statutesVersion: 1 });
   await by.coordinator.does('foundConsortium', { consortiumId });
 }
 
-/** It is a legal person, with a record of its own. */
+/** Registers the consortium as a legal person, with an enterprise record of its own. */
 export async function registerCompany({ by, clusterId }: Village, consortiumId: string): Promise<void> {
   const { coordinator } = by;
-  const named = { name: 'REOP plc', registrationNumber: 'ET-REOP', kind: 'CONSORTIUM', size: 'MICRO', sector: 'Oil' };
-  const { enterpriseId } = await coordinator.does('registerEnterprise', { ...named, clusterId }, 'enterpriseId');
+  const company = { name: 'REOP plc', registrationNumber: 'ET-REOP', kind: 'CONSORTIUM', size: 'MICRO', sector: 'Oil' };
+  const { enterpriseId } = await coordinator.does('registerEnterprise', { ...company, clusterId }, 'enterpriseId');
   await coordinator.does('registerConsortium', { consortiumId, enterpriseId, registrationNumber: 'ET-REOP', evidence });
 }
 
-/** Every founder pays its share, while the association still holds that. */
+/** Every founder pays for its share into the association's book. */
 export async function paysShares(
   { by, members }: Village,
   amount: object,
@@ -41,21 +41,21 @@ interface Meeting {
   readonly endsAt: string;
 }
 
-/** Calls a meeting, lets all vote for everything, and tells what came of it. */
+/** Calls a meeting, lets all vote for everything, and returns the results of the agenda's items. */
 export async function decide(server: SpawnedServer, { by, members }: Village, meeting: Meeting): Promise<object[]> {
   const { consortiumId: id, startsAt, endsAt } = meeting;
-  const latest = async (fields: string) => {
+  const loadLatestAgenda = async (fields: string) => {
     const query = `query ($id: ID!) { consortium(id: $id) { meetings(first: 1) { nodes { items { ${fields} } } } } }`;
     return (await by.coordinator.ask(query, { id })).consortium.meetings.nodes[0].items;
   };
   await by.coordinator.does('callMeeting', { title: 'General meeting', ...meeting });
   await moveClock(server, startsAt);
-  for (const { id: itemId } of await latest('id'))
+  for (const { id: itemId } of await loadLatestAgenda('id'))
     for (const { by: delegate, enterpriseId } of members)
       await delegate.say('castBallot', { itemId, enterpriseId, choice: 'FOR' });
   await moveClock(server, endsAt);
   return eventually(
-    () => latest('result { outcome quorum { clause } }'),
+    () => loadLatestAgenda('result { outcome quorum { clause } }'),
     (items) => items.every(({ result }: { result: unknown }) => result),
   );
 }

@@ -21,6 +21,7 @@ export async function proposed({ by: { coordinator }, supplierId }: Village, tex
   return { proposal, agreementId: proposal['agreementId'] as string, priceListId: priceListId as string };
 }
 
+/** Proposes a supply agreement as `proposed` does, and has it approved. */
 export async function agreed(...version: Parameters<typeof proposed>) {
   const { proposal, ...ids } = await proposed(...version);
   await version[0].by.approver.does('decide', verdict(proposal));
@@ -40,7 +41,7 @@ export async function billed(
   await treasurer.does('billRound', { roundId });
 }
 
-/** Resolves to the id of the round. */
+/** Opens an order round under a supply agreement, and returns its id. */
 export async function opened({ by, clusterId }: Village, agreementId: string, number: number): Promise<string> {
   const round = { agreementId, number, clusterId, closesAt: '2026-06-05T14:00:00Z' };
   return (await by.coordinator.does('openOrderRound', round, 'roundId'))['roundId'];

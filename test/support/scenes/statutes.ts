@@ -1,5 +1,5 @@
 /** What founders write themselves where the law says nothing: shares of 20,000, a vote each, half of them present. */
-const usual = {
+const defaultRules = {
   FEWEST_MEMBERS: '2',
   SHARE_PRICE: '20000',
   VOTES_BY_SHARES: '0',
@@ -12,5 +12,9 @@ const usual = {
   EXIT_PAID_DAYS: '180',
 };
 
-export const statutes = (own: Readonly<Record<string, string>> = {}) =>
-  Object.entries({ ...usual, ...own }).map(([rule, value], place) => ({ rule, value, clause: `art. ${place + 1}` }));
+export const statutes = (overrides: Readonly<Record<string, string>> = {}) =>
+  Object.entries({ ...defaultRules, ...overrides }).map(([rule, value], index) => ({
+    rule,
+    value,
+    clause: `art. ${index + 1}`,
+  }));

@@ -1,3 +1,4 @@
+// The "village" is the association in which most tests of the server begin. It is set up through the API.
 import { Client, proposals, verdict } from '../harness/client';
 import type { SpawnedServer } from '../harness/spawned-server';
 
@@ -17,6 +18,7 @@ export type Officer = keyof typeof officers;
 
 export interface Village {
   readonly association: string;
+  /** A signed-in client for each officer, as in `by.treasurer.does(…)`. */
   readonly by: Readonly<Record<Officer, Client>>;
   readonly clusterId: string;
   readonly supplierId: string;
@@ -25,21 +27,25 @@ export interface Village {
 
 interface Member {
   readonly enterpriseId: string;
+  /** The signed-in client of the member's delegate. */
   readonly by: Client;
-  /** Its delegate, and how they sign in. */
+  /** The id of the delegate. */
   readonly personId: string;
   readonly login: { readonly subject: string };
 }
 
-/** An association with its officers, or only some of them, a cluster, a supplier and members, each with a delegate, all made over HTTP. */
+/**
+ * Founds an association with officers, a cluster, a supplier and members. Each member has a delegate.
+ * By default, all officers are appointed.
+ */
 export async function found(
   server: SpawnedServer,
   association: string,
   memberCount: number,
-  acting: readonly Officer[] = Object.keys(officers) as Officer[],
+  actingOfficers: readonly Officer[] = Object.keys(officers) as Officer[],
   { currency = 'ETB', invoiceTolerance = '0.02', timeZone = 'Africa/Addis_Ababa' } = {},
 ): Promise<Village> {
-  const subject = (who: string): string => `${who}@${association}`;
+  const subject = (officer: string): string => `${officer}@${association}`;
   const operator = await Client.of(server, 'operator', association);
   await operator.does('createAssociation', {
     associationId: association,
@@ -47,9 +53,9 @@ export async function found(
     currency,
     timeZone,
     coordinator: { name: 'Almaz', login: { subject: subject('coordinator') } },
-    officers: acting
-      .filter((who) => who !== 'coordinator')
-      .map((who) => ({ role: officers[who], person: { name: who, login: { subject: subject(who) } } })),
+    officers: actingOfficers
+      .filter((officer) => officer !== 'coordinator')
+      .map((officer) => ({ role: officers[officer], person: { name: officer, login: { subject: subject(officer) } } })),
     rules: {
       directAwardLimit: { amount: '1000000', currency },
       awardApprovals: 1,
@@ -63,9 +69,10 @@ export async function found(
       minimumMembershipShare: '0.5',
     },
   });
-  const by = Object.fromEntries(
-    await Promise.all(acting.map(async (who) => [who, await Client.of(server, subject(who), association)] as const)),
-  ) as Record<Officer, Client>;
+  const clients = await Promise.all(
+    actingOfficers.map(async (officer) => [officer, await Client.of(server, subject(officer), association)] as const),
+  );
+  const by = Object.fromEntries(clients) as Record<Officer, Client>;
   const { coordinator } = by;
   const { clusterId } = await coordinator.does(
     'createCluster',
@@ -74,23 +81,29 @@ export async function found(
   );
   const { supplierId } = await coordinator.does('registerSupplier', { name: 'Seed Union' }, 'supplierId');
   const village = { association, by, clusterId, supplierId, members: [] };
-  const members = await Promise.all(Array.from({ length: memberCount }, (_, n) => member(server, village, n)));
+  const members = await Promise.all(
+    Array.from({ length: memberCount }, (_, index) => addMember(server, village, index)),
+  );
   return { ...village, members };
 }
 
-const member = (server: SpawnedServer, village: Village, n: number): Promise<Member> =>
-  joined(server, village, `Presser ${n}`, {
-    subject: `delegate${n}@${village.association}`,
+const addMember = (server: SpawnedServer, village: Village, index: number): Promise<Member> =>
+  addEnterprise(server, village, `Presser ${index}`, {
+    subject: `delegate${index}@${village.association}`,
     isMember: true,
     scopes: ['COMMIT', 'BOOK', 'PLEDGE', 'VOTE'],
   });
 
-/** An enterprise that is no member, with a delegate who books. */
+/** Adds an enterprise that is not a member. Its delegate may only book. */
 export const guest = (server: SpawnedServer, village: Village): Promise<Member> =>
-  joined(server, village, 'Guest', { subject: `guest@${village.association}`, isMember: false, scopes: ['BOOK'] });
+  addEnterprise(server, village, 'Guest', {
+    subject: `guest@${village.association}`,
+    isMember: false,
+    scopes: ['BOOK'],
+  });
 
 /** The coordinator enters an enterprise with its delegate; a treasurer confirms the paper that it signed. */
-async function joined(
+async function addEnterprise(
   server: SpawnedServer,
   { association, by, clusterId }: Village,
   name: string,
@@ -111,7 +124,7 @@ async function joined(
   return { enterpriseId, personId, login, by: await Client.of(server, subject, association) };
 }
 
-/** A coordinator gives a person who is not entered yet a role, which a treasurer confirms. */
+/** The coordinator gives a role to a new person, and a treasurer confirms it. Returns that person's client. */
 export async function giveRole(
   server: SpawnedServer,
   { association, by: { coordinator, treasurer } }: Village,
@@ -126,7 +139,7 @@ export async function giveRole(
   return Client.of(server, subject, association);
 }
 
-/** Another mandate for the delegate of a member, by a paper that the enterprise signed. Resolves to its id. */
+/** Gives a member's delegate another mandate, from a paper that the enterprise signed. Returns the mandate's id. */
 export async function appoint(
   { by: { coordinator, treasurer } }: Village,
   { personId, login }: Member,
@@ -139,7 +152,7 @@ export async function appoint(
 }
 
 /** The input that opens a purchase of oilseed. */
-export const opening = (village: Village, over: object = {}) => ({
+export const opening = (village: Village, termOverrides: object = {}) => ({
   clusterId: village.clusterId,
   title: 'Oilseed for spring',
   item: { name: 'Niger seed', unit: 'kg', unitDecimals: 0 },
@@ -159,7 +172,7 @@ export const opening = (village: Village, over: object = {}) => ({
       OTHER: 'EQUAL',
     },
     buyerOfRecord: 'ASSOCIATION_AS_PRINCIPAL',
-    ...over,
+    ...termOverrides,
   },
 });
 
@@ -169,7 +182,10 @@ export const plan = {
   startsAt: '2026-01-01T00:00:00Z',
   endsAt: '2027-01-01T00:00:00Z',
   targets: ['TAKING_PART', 'JOINT_ACTIONS', 'SAVED', 'KEPT', 'TRAINED', 'TRADED'].map((indicator) => ({
-    ...{ name: indicator, indicator, level: 'OUTCOME', value: '1000' },
+    name: indicator,
+    indicator,
+    level: 'OUTCOME',
+    value: '1000',
   })),
 };
 

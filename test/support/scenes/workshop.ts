@@ -1,7 +1,7 @@
 import { eventually, proposals, verdict, type Client } from '../harness/client';
 import { birr, evidence, kg, type Village } from './village';
 
-/** Open on weekdays from eight to six in Addis Ababa, bookings of an hour to a day. */
+/** The asset is open on weekdays from eight to six in Addis Ababa. A booking lasts from one to ten hours. */
 export const accessRules = {
   approval: 'NONE',
   nonMembers: false,
@@ -47,11 +47,15 @@ export const hireRate = {
   evidence,
 };
 
-/** Who the client is in its association. */
+/** Loads the id of the person as whom the client is signed in. */
 export const personOf = async (client: Client): Promise<string> =>
   (await client.ask('{ me { person { id } } }')).me.person.id;
 
-/** A press that can be booked, kept by the association's inspector; with a meter if a first reading is given. */
+/**
+ * Registers a press that can be booked. Its custodian is the association's inspector.
+ * @param reading the first meter reading. Without it, the press has no meter.
+ * @returns the id of the asset
+ */
 export async function pressInService(village: Village, rules: object = {}, reading?: string): Promise<string> {
   const { coordinator, inspector, treasurer } = village.by;
   const { assetId } = await coordinator.does(
@@ -78,18 +82,21 @@ export const slot = (date: number, from: string, until: string) => ({
   end: local(date, until),
 });
 
-/** A query about one asset, including what the client wrote last. */
+/** Builds a query for these fields of one asset. */
 export const ofAsset = (selection: string) =>
   `query ($id: ID!) {
     sharedAsset(id: $id) { ${selection} }
   }`;
 
-/** The member pays the first thing that it owes, which takes two people; the amount, in major units. */
+/**
+ * Pays the member's first open obligation. One treasurer enters the payment, and the other approves it.
+ * @returns the amount, in major units
+ */
 export async function paysInFull(village: Village, { enterpriseId, by }: Village['members'][number]): Promise<string> {
   const owed = 'query { myObligations { open { amount currency } } }';
   const [charge] = await eventually(
     async () => (await by.ask(owed)).myObligations,
-    (all) => all.length > 0,
+    (obligations) => obligations.length > 0,
   );
   const { treasurer, cashier } = village.by;
   const party = { kind: 'MEMBER', id: enterpriseId };
