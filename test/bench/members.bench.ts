@@ -19,7 +19,7 @@ function listOf(members: number): string {
 
 /** The fields that a browser sends with the first form for this mutation. Parsing long pages whole would take a minute. */
 function formFor(mutation: string, html: string): FormData | undefined {
-  const form = html.split('<form').find((one) => one.includes(`name="do" value="${mutation}"`));
+  const form = html.split('<form').find((markup) => markup.includes(`name="do" value="${mutation}"`));
   if (!form) return undefined;
   const fields = new FormData();
   for (const [input] of form.split('</form>')[0]!.matchAll(/<input[^>]*(?:type="hidden"| checked)[^>]*>/g)) {
@@ -65,13 +65,13 @@ async function approveAll(page: HttpPage, home: string, members: number): Promis
 }
 
 /** The longest time that somebody else waits for an answer meanwhile, in milliseconds. */
-async function longestWait(other: Client, work: Promise<unknown>): Promise<number> {
+async function longestWait(bystander: Client, work: Promise<unknown>): Promise<number> {
   let longest = 0;
   let isOver = false;
   const over = work.finally(() => (isOver = true));
   while (!isOver) {
     const start = performance.now();
-    await other.ask('{ me { roles } }');
+    await bystander.ask('{ me { roles } }');
     longest = Math.max(longest, performance.now() - start);
     await Promise.race([over, pause(500)]);
   }

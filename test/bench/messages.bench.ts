@@ -19,14 +19,14 @@ const bareLoop = ({ settings }: Receivers, people: number): Promise<number> =>
 
 /** Asks for the coordinator's name until `isOver`. Returns the times that the answers took, in milliseconds. */
 async function answerTimes(client: Client, isOver: () => boolean): Promise<number[]> {
-  const all: number[] = [];
+  const durations: number[] = [];
   while (!isOver()) {
     const start = performance.now();
     await client.ask('{ me { person { name } } }');
-    all.push(performance.now() - start);
+    durations.push(performance.now() - start);
     await new Promise((wait) => setTimeout(wait, 100));
   }
-  return all.sort((one, other) => one - other);
+  return durations.sort((shorter, longer) => shorter - longer);
 }
 
 /** Tells all members of an invitation that is due within a day. */

@@ -13,12 +13,12 @@ interface Used {
 function usedBy(pid: number | string): Used | undefined {
   try {
     // The second field is the program's name in brackets, which may contain anything.
-    const [, parent, ...more] = readFileSync(`/proc/${pid}/stat`, 'utf8')
+    const [, parent, ...laterFields] = readFileSync(`/proc/${pid}/stat`, 'utf8')
       .replace(/^.*\) /s, '')
       .split(' ')
       .map(Number);
     // Its own time in user and system mode, and that of children that have ended.
-    const ticks = more.slice(9, 13).reduce((sum, each) => sum + each, 0);
+    const ticks = laterFields.slice(9, 13).reduce((sum, fieldTicks) => sum + fieldTicks, 0);
     return { parent: parent!, seconds: ticks / ticksPerSecond };
   } catch {
     return undefined;

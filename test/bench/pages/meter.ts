@@ -26,13 +26,13 @@ export async function measure(pid: number, open: () => Promise<Response>): Promi
  * Somebody else sends one simple query after another meanwhile. The result is the most processor time that the main
  * thread used between a query and its answer: the longest wait on a machine that has nothing else to do.
  */
-export async function longestWait(pid: number, other: Client, open: () => Promise<Response>): Promise<number> {
+export async function longestWait(pid: number, bystander: Client, open: () => Promise<Response>): Promise<number> {
   let longest = 0;
   let isOver = false;
   const over = measure(pid, open).finally(() => (isOver = true));
   while (!isOver) {
     const before = timeOfThread(pid, pid);
-    await other.send('{ me { roles } }');
+    await bystander.send('{ me { roles } }');
     longest = Math.max(longest, timeOfThread(pid, pid) - before);
   }
   await over;

@@ -113,7 +113,10 @@ class Years {
     const terms = { demandClosesAt: day(month, 10), commitmentsCloseAt: day(month, 15) };
     const { purchaseId } = await coordinator.does('openBulkPurchase', opening(this.village, terms), 'purchaseId');
     for (const some of chunk(members, 50))
-      await coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds: some.map((one) => one.enterpriseId) });
+      await coordinator.does('inviteEnterprises', {
+        purchaseId,
+        enterpriseIds: some.map((member) => member.enterpriseId),
+      });
     const wanted = { purchaseId, quantity: kg(100), termsVersion: 1 };
     await each(members, ({ by, enterpriseId }) => by.does('registerDemand', { ...wanted, enterpriseId }));
     await coordinator.does('closeDemand', { purchaseId });
@@ -189,7 +192,7 @@ class Years {
       const paid = { amount: open, paidAt: this.now, reference: `Transfer ${id.slice(-8)}` };
       return { party: { kind, id: party.id }, direction, obligationId: id, ...paid };
     });
-    const inOrder = ['IN', 'OUT'].flatMap((direction) => all.filter((one) => one.direction === direction));
+    const inOrder = ['IN', 'OUT'].flatMap((direction) => all.filter((payment) => payment.direction === direction));
     for (const payments of chunk(inOrder, 50))
       await cashier.does('decide', verdict(await treasurer.does('enterPayments', { payments }, proposals)));
   }

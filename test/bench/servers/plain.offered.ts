@@ -68,8 +68,8 @@ export class Quotes {
       .innerJoin('purchases as p', 'p.id', 'd.purchase_id')
       .innerJoin('mandates as m', 'm.enterprise_id', 'd.enterprise_id')
       .select(['d.quantity', 'p.unit', 'p.currency'])
-      .select((all) =>
-        all
+      .select((builder) =>
+        builder
           .selectFrom('demands')
           .select(sql<string>`sum(quantity)`.as('sum'))
           .whereRef('purchase_id', '=', 'p.id')

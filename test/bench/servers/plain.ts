@@ -83,8 +83,8 @@ class Purchases {
     const found = await database
       .selectFrom('purchases as p')
       .leftJoinLateral(
-        (all) =>
-          all
+        (builder) =>
+          builder
             .selectFrom('commitments')
             .select([sql<string | null>`sum(quantity)`.as('quantity'), sql<number>`count(*)::int`.as('members')])
             .whereRef('purchase_id', '=', 'p.id')
