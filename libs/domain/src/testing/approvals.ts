@@ -12,18 +12,18 @@ import type { World } from './world';
 export interface Approval {
   /** The event that opened the proposal. */
   readonly opening: RecordedEvent;
-  /** The list just before the approval. */
+  /** The changes that the proposal listed just before its approval. */
   readonly changes: readonly FieldChange[];
   /** The events of the command that approved it. */
   readonly effects: readonly RecordedEvent[];
 }
 
-/** All approved proposals, after the officers have approved what they can. */
+/** Lets the officers approve every proposal that they can, and then lists all approved proposals. */
 export function approvalsIn(world: World): Approval[] {
   const openings = world.log.filter((event) => lookUp(allProposals.opened, event));
-  for (const opening of openings) if (!approvalOf(opening, world)) approve(opening, world);
+  for (const opening of openings) if (!findApprovalEvent(opening, world)) approve(opening, world);
   return openings.flatMap((opening) => {
-    const approval = approvalOf(opening, world);
+    const approval = findApprovalEvent(opening, world);
     if (!approval) return [];
     const effects = world.log.filter(({ metadata }) => metadata.commandId === approval.metadata.commandId);
     const present = {
@@ -34,7 +34,7 @@ export function approvalsIn(world: World): Approval[] {
   });
 }
 
-function approvalOf(opening: RecordedEvent, { log }: World): RecordedEvent | undefined {
+function findApprovalEvent(opening: RecordedEvent, { log }: World): RecordedEvent | undefined {
   const { id } = lookUp(allProposals.opened, opening)!;
   const approves = (event: RecordedEvent) => [lookUp(allProposals.approved, event), confirmedPaperCommandId(event)];
   return log.slice(log.indexOf(opening)).find((event) => approves(event).flat().includes(id));
@@ -43,15 +43,20 @@ function approvalOf(opening: RecordedEvent, { log }: World): RecordedEvent | und
 function approve(opening: RecordedEvent, world: World): void {
   const proposal = lookUp(allProposals.opened, opening)!;
   const { definition, input } = decidingCommand(proposal.approve, proposal);
-  officers.some(([person]) => !world.ask(definition, input, person).refusal);
+  for (const [person] of officers) {
+    const { refusal } = world.ask(definition, input, person);
+    if (!refusal) return;
+  }
 }
 
-/** The command of this type, and the input with which it decides on the proposal. */
+/** Returns the command of this type, and the input with which it decides on the proposal. */
 export function decidingCommand(type: string, { data, personId }: Proposal) {
-  const definition = allCommands.find((one) => one.type === type)!;
+  const definition = allCommands.find((command) => command.type === type)!;
   const reason = type.startsWith('Approve') ? {} : { reason: 'The paper says something else.' };
-  const given: JsonObject = { ...data, ...reason, identity: identityOf(personId ?? officers[0]![0]) };
-  const input = Object.fromEntries(Object.entries(given).filter(([field]) => field in definition.input.properties));
+  const availableFields: JsonObject = { ...data, ...reason, identity: identityOf(personId ?? officers[0]![0]) };
+  const input = Object.fromEntries(
+    Object.entries(availableFields).filter(([field]) => field in definition.input.properties),
+  );
   return { definition, input };
 }
 

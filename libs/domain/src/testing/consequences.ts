@@ -8,6 +8,6 @@ export function consequencesOf(cause: RecordedEvent, log: readonly RecordedEvent
   const aboutLeaver = leaver ? log.filter(({ data }) => data['enterpriseId'] === leaver) : [];
   return [
     ...allProcesses.flatMap(({ react }) => react(cause)),
-    ...aboutLeaver.flatMap((one) => commandOnLeaving(one) ?? []),
+    ...aboutLeaver.flatMap((event) => commandOnLeaving(event) ?? []),
   ];
 }

@@ -159,7 +159,7 @@ export class ConsortiumStory extends Story<'consortiumId' | 'actionId'> {
     const meeting = this.consortium.meetings.find(({ items }) => items.has(itemId))!;
     this.at(meeting.endsAt);
     // The meeting is read again, since its results exist only now.
-    const { items } = this.consortium.meetings.find((other) => other.items.has(itemId))!;
+    const { items } = this.consortium.meetings.find((heldMeeting) => heldMeeting.items.has(itemId))!;
     return [...items.values()].flatMap(({ result }) => result?.outcome ?? []);
   }
 

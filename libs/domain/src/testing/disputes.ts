@@ -28,14 +28,20 @@ export class Disputes {
 
   /** A member disputes a line of its account. */
   opens(
-    { action, dueAt = this.story.world.now, ...of }: Disputed,
-    more: object = {},
-    by = delegateOf(of.enterpriseId),
+    { action, dueAt = this.story.world.now, ...subject }: Disputed,
+    overrides: object = {},
+    actor = delegateOf(subject.enterpriseId),
   ): Answer {
     // What the API would add from the log: the disputed item, and who recorded it.
     const line = { action, dueAt, handledBy: [treasurer] };
-    const claim = { ...of, reason: 'WRONG_FIGURE' as const, statement: 'The meter stood still.', line, ...more };
-    return this.story.world.ask(disputes.OpenDispute, claim, by);
+    const claim = {
+      ...subject,
+      reason: 'WRONG_FIGURE' as const,
+      statement: 'The meter stood still.',
+      line,
+      ...overrides,
+    };
+    return this.story.world.ask(disputes.OpenDispute, claim, actor);
   }
 
   /** The state of the dispute with this id, or of the one that this answer opened. */
@@ -44,33 +50,33 @@ export class Disputes {
     return this.story.world.state(disputeStream(testAssociation, id));
   }
 
-  withdraws(opened: Answer, by: PersonId, more: object = {}): Answer {
+  withdraws(opened: Answer, actor: PersonId, overrides: object = {}): Answer {
     const { disputeId, enterpriseId } = this.at(opened).of;
-    return this.story.world.ask(disputes.WithdrawDispute, { disputeId, enterpriseId, ...more }, by);
+    return this.story.world.ask(disputes.WithdrawDispute, { disputeId, enterpriseId, ...overrides }, actor);
   }
 
-  adds(opened: Answer, by: PersonId): Answer {
+  adds(opened: Answer, actor: PersonId): Answer {
     const { disputeId, enterpriseId } = this.at(opened).of;
-    const opening = { disputeId, enterpriseId, statement: 'I was there.' };
-    return this.story.world.ask(disputes.AddDisputeStatement, opening, by);
+    const input = { disputeId, enterpriseId, statement: 'I was there.' };
+    return this.story.world.ask(disputes.AddDisputeStatement, input, actor);
   }
 
-  proposes(opened: Answer, outcome: object = {}, by = mediator): Answer {
-    const { lineId: _, ...of } = this.at(opened).of;
+  proposes(opened: Answer, outcome: object = {}, actor = mediator): Answer {
+    const { lineId: _, ...subject } = this.at(opened).of;
     return this.story.world.ask(
       disputes.ProposeDisputeOutcome,
-      { ...of, ...outcome, grounds: 'As both sides say.' },
-      by,
+      { ...subject, ...outcome, grounds: 'As both sides say.' },
+      actor,
     );
   }
 
-  approves(proposed: Answer, by = secondMediator): Answer {
-    return this.story.world.ask(disputes.ApproveDisputeOutcome, onOutcome(proposed), by);
+  approves(proposed: Answer, actor = secondMediator): Answer {
+    return this.story.world.ask(disputes.ApproveDisputeOutcome, pickOutcomeIds(proposed), actor);
   }
 
   turnsDown(proposed: Answer): Answer {
-    const opening = { ...onOutcome(proposed), reason: 'The meter was right.' };
-    return this.story.world.ask(disputes.TurnDownDisputeOutcome, opening, secondMediator);
+    const input = { ...pickOutcomeIds(proposed), reason: 'The meter was right.' };
+    return this.story.world.ask(disputes.TurnDownDisputeOutcome, input, secondMediator);
   }
 
   /** One mediator proposes an outcome, and another approves it. */
@@ -88,7 +94,7 @@ export class Disputes {
 }
 
 /** The fields by which a decision names the proposed outcome. */
-function onOutcome({ events }: Answer) {
+function pickOutcomeIds({ events }: Answer) {
   const { disputeId, enterpriseId, action, outcomeId } = events.at(-1)!.data as Proposed;
   return { disputeId, enterpriseId, action, outcomeId };
 }

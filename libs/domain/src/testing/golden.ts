@@ -10,9 +10,9 @@ let isPrinted = false;
  */
 export function printGolden(event: RecordedEvent): void {
   if (isPrinted || event.type !== wantedType) return;
-  const { type, data, metadata, ...place } = event;
+  const { type, data, metadata, ...envelope } = event;
   isPrinted = true;
   const { version } = allEvents.find((definition) => definition.type === type)!;
-  const golden = { type, schemaVersion: version, ...place, data, metadata };
+  const golden = { type, schemaVersion: version, ...envelope, data, metadata };
   process.stdout.write(`${JSON.stringify(golden, null, 2)}\n`);
 }

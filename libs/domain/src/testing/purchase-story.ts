@@ -73,8 +73,8 @@ export class PurchaseStory extends Story<'purchaseId'> {
 
   open(): this {
     const { book } = this.setting;
-    const what = { clusterId: oilCluster, title: 'Niger seed', item: this.item, terms: this.terms };
-    const opening = { ...what, ...(book !== undefined && { book }) };
+    const details = { clusterId: oilCluster, title: 'Niger seed', item: this.item, terms: this.terms };
+    const opening = { ...details, ...(book !== undefined && { book }) };
     this.id = idIn(this.does(purchases.OpenBulkPurchase, opening), 'purchaseId');
     return this;
   }
@@ -154,8 +154,12 @@ export class PurchaseStory extends Story<'purchaseId'> {
   deliver(delivered: string, accepted = delivered): this {
     const deliveryId = idIn(this.does(purchases.RecordDelivery, { quantity: this.kg(delivered) }), 'deliveryId');
     const rejected = this.kg(Number(delivered) - Number(accepted));
-    const why = rejected.value === '0' ? {} : { rejectionReason: 'QUALITY' as const };
-    this.does(purchases.InspectDelivery, { deliveryId, accepted: this.kg(accepted), rejected, ...why }, inspector);
+    const rejection = rejected.value === '0' ? {} : { rejectionReason: 'QUALITY' as const };
+    this.does(
+      purchases.InspectDelivery,
+      { deliveryId, accepted: this.kg(accepted), rejected, ...rejection },
+      inspector,
+    );
     return this;
   }
 
@@ -166,10 +170,10 @@ export class PurchaseStory extends Story<'purchaseId'> {
   invoice(
     lines: { kind: purchases.CostKind; minor: number }[],
     number = `A-${this.id.slice(-4)}`,
-    more: { credits?: string } = {},
+    creditNote: { credits?: string } = {},
   ): string {
     const amounts = lines.map(({ kind, minor }) => ({ kind, amount: this.money(minor) }));
-    const invoice = { supplierId, number, lines: amounts, evidence: paper, ...more };
+    const invoice = { supplierId, number, lines: amounts, evidence: paper, ...creditNote };
     const recorded = this.does(purchases.RecordInvoice, invoice, treasurer);
     const invoiceId = idIn(recorded, 'invoiceId');
     if (recorded.events.some(({ data }) => 'awaitsApproval' in data))

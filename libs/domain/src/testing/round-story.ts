@@ -27,16 +27,22 @@ import { Story } from './story';
 import { coordinator, idIn, testAssociation, type Answer } from './world';
 
 /** An article that is sold singly at this price, without tax. */
-export const article = (code: string, amount: string, more: Partial<Article> = {}): Article => ({
-  ...{ code, name: code.toLowerCase(), unit: 'piece', unitDecimals: 0, step: '1', caseSize: '1', taxRate: '0' },
+export const article = (code: string, amount: string, overrides: Partial<Article> = {}): Article => ({
+  code,
+  name: code.toLowerCase(),
+  unit: 'piece',
+  unitDecimals: 0,
+  step: '1',
+  caseSize: '1',
+  taxRate: '0',
   tiers: [{ from: '0', unitPrice: price(amount) }],
-  ...more,
+  ...overrides,
 });
 
 /** Quantities by article. In a basket, a pair is the quantity and the most that the member accepts. */
 export type Quantities<Value = number> = Readonly<Record<string, Value>>;
 
-const linesOf = (quantities: Quantities) =>
+const toLines = (quantities: Quantities) =>
   Object.entries(quantities).map(([code, quantity]) => ({ article: code, quantity: String(quantity) }));
 
 export const basketLines = (wanted: Quantities<number | readonly [number, number]>) =>
@@ -94,6 +100,7 @@ export class RoundStory extends Story<'roundId' | 'agreementId'> {
     return { supplierId, code, priceListId, terms: { ...usual, ...terms }, evidence, pricesAlone };
   }
 
+  /** Proposes these articles and terms, and has the committee approve them. */
   agreed(...version: Parameters<RoundStory['proposal']>): this {
     const { events } = this.does(ProposeSupplyTerms, this.proposal(...version));
     this.does(ApproveSupplyTerms, { version: events.at(-1)!.data['version'] as number }, committee);
@@ -103,7 +110,8 @@ export class RoundStory extends Story<'roundId' | 'agreementId'> {
   /** Opens the next round, which closes in three days. */
   opened(): this {
     const closesAt = later(this.world.now, days(3));
-    this.does(OpenOrderRound, { number: ++this.number, clusterId: oilCluster, closesAt });
+    this.number++;
+    this.does(OpenOrderRound, { number: this.number, clusterId: oilCluster, closesAt });
     return this;
   }
 
@@ -128,13 +136,13 @@ export class RoundStory extends Story<'roundId' | 'agreementId'> {
     return this;
   }
 
-  received(differences: Quantities = {}, by = coordinator): this {
-    this.does(RecordRoundReceipt, { lines: linesOf(differences) }, by);
+  received(differences: Quantities = {}, actor = coordinator): this {
+    this.does(RecordRoundReceipt, { lines: toLines(differences) }, actor);
     return this;
   }
 
-  handedOut(enterpriseId: EnterpriseId, taken: Quantities, by = coordinator): this {
-    this.does(RecordRoundHandOut, { members: [{ enterpriseId, lines: linesOf(taken) }], evidence: this.paper }, by);
+  handedOut(enterpriseId: EnterpriseId, taken: Quantities, actor = coordinator): this {
+    this.does(RecordRoundHandOut, { members: [{ enterpriseId, lines: toLines(taken) }], evidence: this.paper }, actor);
     return this;
   }
 

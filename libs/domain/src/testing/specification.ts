@@ -1,3 +1,4 @@
+// Specifies one command: `given(events).known(lookups).when(Command, data).then(events)`, or `.refuses(code)`.
 import {
   later,
   type AnyCommandDefinition,
@@ -11,16 +12,16 @@ import {
 } from '@jointly/kernel';
 import { coordinator, morning, World, type Answer, type Circumstances, type GivenEvent } from './world';
 
-/** When commands come, unless a specification says otherwise: what is given happened in the morning. */
+/** The default time of a specification's command. The given events happened an hour earlier. */
 export const anHourLater: Instant = later(morning, 3_600_000);
 
-/** What other streams hold, by the name under which the command looks them up. */
+/** The events of other streams, by the name under which the command looks each stream up. */
 export type KnownEvents = Readonly<Record<string, readonly GivenEvent[]>>;
 
-/** Somebody else's event, or one of another time: `by(treasurer, noon, paymentEntered)`. */
+/** Gives an event another actor and time, as in `by(treasurer, noon, paymentEntered)`. */
 export const by = (actor: PersonId, at: Instant, event: DomainEvent): GivenEvent => ({ ...event, actor, at });
 
-/** The stream that a specification is about, as its events tell it. */
+/** Begins a specification with the earlier events of the command's own stream. */
 export const given = (...events: readonly GivenEvent[]): Specification => new Specification(events, {});
 
 export class Specification {
@@ -29,28 +30,35 @@ export class Specification {
     private readonly others: KnownEvents,
   ) {}
 
-  /** What the streams that the command looks up hold; those not named are empty. */
+  /** Sets the events of the streams that the command looks up. A stream that is not named is empty. */
   known(others: KnownEvents): Specification {
     return new Specification(this.history, { ...this.others, ...others });
   }
 
   when<Data, State, Lookups extends Record<string, StreamState>, E extends DomainEvent>(
-    typed: CommandDefinition<Data, State, Lookups, E>,
+    typedDefinition: CommandDefinition<Data, State, Lookups, E>,
     data: Data,
     circumstances: Circumstances & { readonly actor?: PersonId; readonly now?: Instant } = {},
   ): Outcome {
-    const { actor = coordinator, now = anHourLater, key = '', ...more } = circumstances;
-    const definition: AnyCommandDefinition = typed;
+    const { actor = coordinator, now = anHourLater, key = '', ...commandCircumstances } = circumstances;
+    const definition: AnyCommandDefinition = typedDefinition;
     const world = new World(now);
-    const command = world.command(definition, data, actor, { key: key + JSON.stringify(data), ...more });
+    const command = world.command(definition, data, actor, {
+      key: key + JSON.stringify(data),
+      ...commandCircumstances,
+    });
     const stream = definition.stream(command);
-    tell(world, { itself: stream, ...definition.lookups?.(command) }, { itself: this.history, ...this.others });
+    addGivenEvents(
+      world,
+      { itself: stream, ...definition.lookups?.(command) },
+      { itself: this.history, ...this.others },
+    );
     return new Outcome(world, stream, world.decide(definition, command), this.others);
   }
 }
 
 /** Two names may stand for one stream, whose events are added once. */
-function tell(world: World, streams: Readonly<Record<string, StreamId>>, events: KnownEvents): void {
+function addGivenEvents(world: World, streams: Readonly<Record<string, StreamId>>, events: KnownEvents): void {
   const givenStreams = new Set<StreamId>();
   for (const [name, history] of Object.entries(events)) {
     const stream = streams[name];
@@ -69,37 +77,37 @@ export class Outcome {
     private readonly others: KnownEvents,
   ) {}
 
-  /** Why not, where the command was refused. */
+  /** The refusal, or undefined if the command was accepted. */
   get refusal(): Refusal | undefined {
     return this.answer.refusal;
   }
 
-  /** Everything appended: deadlines found overdue first, then what was decided. */
+  /** All appended events. Those of overdue deadlines come before those of the command. */
   get events(): readonly DomainEvent[] {
     return this.answer.events.map(({ type, data }) => ({ type, data }));
   }
 
-  /** The folded state afterwards; the caller knows its type. */
+  /** Returns the stream's state after the command. The caller names its type. */
   state<State>(): State {
     return this.world.state(this.stream);
   }
 
-  /** The command was accepted and these events, all of them, were appended. */
+  /** Expects that the command was accepted, and that exactly these events were appended. */
   then(...events: readonly DomainEvent[]): void {
     expect({ refusal: this.refusal, events: this.events }).toEqual({ refusal: undefined, events });
   }
 
-  /** The command was refused and left these events, usually none. */
-  refuses(code: string, ...left: readonly DomainEvent[]): void {
-    expect({ code: this.refusal?.code, events: this.events }).toEqual({ code, events: left });
+  /** Expects that the command was refused with this code, and that exactly these events were appended: usually none. */
+  refuses(code: string, ...recordedEvents: readonly DomainEvent[]): void {
+    expect({ code: this.refusal?.code, events: this.events }).toEqual({ code, events: recordedEvents });
   }
 
   /** Goes on from here with the next command. */
   get next(): Specification {
     const history = this.world.log.filter(({ stream }) => stream === this.stream);
-    const givenStreams = history.map(({ type, data, metadata: { actor }, occurredAt }) =>
+    const givenEvents = history.map(({ type, data, metadata: { actor }, occurredAt }) =>
       by(actor, occurredAt, { type, data }),
     );
-    return new Specification(givenStreams, this.others);
+    return new Specification(givenEvents, this.others);
   }
 }

@@ -65,14 +65,15 @@ export type PlainAccount = Omit<OpenAccount, 'items' | 'matches'> & {
 /** The fact of this type. */
 type FactOf<Name> = Extract<NewFact, { fact: Name }>;
 type AccountParty = { readonly kind: 'MEMBER' | 'SUPPLIER' | 'BOOK'; readonly id: string };
+type EnteredItem = { kind: string; action?: { kind: string; id: string }; movedFrom?: { party: AccountParty } };
 type PaymentDetails = Omit<CommandData<typeof EnterPayment>, 'party' | 'amount'>;
 type CommandData<Definition> =
   Definition extends CommandDefinition<infer Data, infer _, infer __, infer ___> ? Data : never;
 
 /**
- * An association whose members act through commands, for tests. `world.ask` sends a command. `world.tell` adds events
- * without one, which create the association, its members and their roles. A second story can continue in the world of a
- * first one. `IdField` lists the fields that `named` fills in.
+ * A story is an association in memory whose members act through commands, for tests. `world.ask` sends a command.
+ * `world.tell` adds events without a command, such as those that create the association, its members and their roles.
+ * A second story can continue in the world of a first one. `IdField` lists the fields that `named` fills in.
  */
 export class Story<IdField extends string = never> {
   readonly members: readonly EnterpriseId[];
@@ -139,14 +140,14 @@ export class Story<IdField extends string = never> {
     return answer;
   }
 
-  /** Adds an enterprise whose delegate has all mandates. With `memberAdmitted` in `more`, it is a member. */
-  admit(enterpriseId: EnterpriseId, ...more: readonly DomainEvent[]): void {
+  /** Adds an enterprise whose delegate has all mandates. It is a member if `events` has `memberAdmitted`. */
+  admit(enterpriseId: EnterpriseId, ...events: readonly DomainEvent[]): void {
     const scopes = ['COMMIT', 'BOOK', 'PLEDGE', 'VOTE'] as const;
     const delegate = delegateAppointed(delegateOf(enterpriseId), { enterpriseId, scopes });
     this.world.tell(
       enterpriseStream(testAssociation, enterpriseId),
       enterpriseRegistered(enterpriseId),
-      ...more,
+      ...events,
       delegate,
     );
   }
@@ -156,26 +157,18 @@ export class Story<IdField extends string = never> {
   }
 
   /** Enters a payment by a member, or to the supplier. The command may be refused. */
-  enter(id: string, minor: number, more: Partial<PaymentDetails> = {}): Answer {
+  enter(id: string, minor: number, details: Partial<PaymentDetails> = {}): Answer {
     const party = partyOf(id);
     const direction = party.kind === 'SUPPLIER' ? ('OUT' as const) : ('IN' as const);
-    const payment = { party, direction, paidAt: this.world.now, reference: 'Transfer 17', ...more };
+    const payment = { party, direction, paidAt: this.world.now, reference: 'Transfer 17', ...details };
     return this.world.ask(EnterPayment, { ...payment, amount: money(minor, this.currency) }, treasurer);
   }
 
   /** The other treasurer confirms an entry. */
   confirm(entered: Answer): Answer {
-    const {
-      kind,
-      action: advanceFor,
-      movedFrom,
-    } = entered.events.at(-1)!.data as {
-      movedFrom?: { party: AccountParty };
-      kind: string;
-      action?: { kind: string; id: string };
-    };
+    const { kind, action, movedFrom } = entered.events.at(-1)!.data as EnteredItem;
     // Whoever confirms a payment for a joint action names that action, so that its limits are checked.
-    const advance = kind === 'PAYMENT' && advanceFor && { advanceFor };
+    const advance = kind === 'PAYMENT' && action && { advanceFor: action };
     return this.world.ask(
       ConfirmItem,
       { ...itemIn(entered), ...advance, ...(movedFrom && { formerParty: movedFrom.party }) },
@@ -188,14 +181,14 @@ export class Story<IdField extends string = never> {
   }
 
   /** Enters a payment, which the other treasurer confirms. */
-  pay(...paid: Parameters<Story<IdField>['enter']>): Answer {
-    return this.confirm(this.enter(...paid));
+  pay(...paymentArguments: Parameters<Story<IdField>['enter']>): Answer {
+    return this.confirm(this.enter(...paymentArguments));
   }
 
   /** Enters the reversal of a confirmed item. */
   entersReversal(id: string, itemId: string, dueAt?: Instant, book?: string): Answer {
-    const why = { reason: 'The cheque bounced.', ...(dueAt && { dueAt }), ...(book !== undefined && { book }) };
-    return this.world.ask(ReverseItem, { party: partyOf(id), itemId, ...why }, treasurer);
+    const details = { reason: 'The cheque bounced.', ...(dueAt && { dueAt }), ...(book !== undefined && { book }) };
+    return this.world.ask(ReverseItem, { party: partyOf(id), itemId, ...details }, treasurer);
   }
 
   /** Reverses a confirmed item. The other treasurer confirms this. */
@@ -204,8 +197,8 @@ export class Story<IdField extends string = never> {
   }
 
   entersWriteOff(id: string, itemId: string, book?: string): Answer {
-    const why = { reason: 'Bankrupt.', ...(book !== undefined && { book }) };
-    return this.world.ask(WriteOff, { party: partyOf(id), itemId, ...why }, treasurer);
+    const details = { reason: 'Bankrupt.', ...(book !== undefined && { book }) };
+    return this.world.ask(WriteOff, { party: partyOf(id), itemId, ...details }, treasurer);
   }
 
   /** Writes off what is open of an item. The other treasurer confirms this. */
@@ -237,9 +230,9 @@ export class Story<IdField extends string = never> {
 
   /** The balance of the ledger accounts with this name. */
   balance(name: string | RegExp): number {
-    const isIt = ({ account }: EntryLine): boolean =>
+    const hasName = ({ account }: EntryLine): boolean =>
       typeof name === 'string' ? account === name : name.test(account);
-    return this.entries.filter(isIt).reduce((sum, { minor }) => sum + minor, 0);
+    return this.entries.filter(hasName).reduce((sum, { minor }) => sum + minor, 0);
   }
 
   /** The lines of all postings in the ledger. */

@@ -1,33 +1,11 @@
 import { pick } from 'es-toolkit';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
-import {
-  commandId,
-  deadlineEventId,
-  inputRefusals,
-  EventRegistry,
-  instant,
-  nextDue,
-  parseStreamId,
-  systemActor,
-  type AnyAggregate,
-  type AnyCommandDefinition,
-  type AssociationId,
-  type Command,
-  type CommandDefinition,
-  type DomainEvent,
-  type EventMetadata,
-  type RecordedEvent,
-  type Instant,
-  type JsonObject,
-  type JsonValue,
-  type StreamState,
-  type NewFact,
-  type PersonId,
-  type Refusal,
-  type StreamId,
-  type KeyedHash,
-} from '@jointly/kernel';
+import { commandId, deadlineEventId, EventRegistry, inputRefusals, instant } from '@jointly/kernel';
+import { nextDue, parseStreamId, systemActor } from '@jointly/kernel';
+import type { AnyAggregate, AnyCommandDefinition, AssociationId, Command, CommandDefinition } from '@jointly/kernel';
+import type { DomainEvent, EventMetadata, Instant, JsonObject, JsonValue, KeyedHash, NewFact } from '@jointly/kernel';
+import type { PersonId, RecordedEvent, Refusal, StreamId, StreamState } from '@jointly/kernel';
 import { allAggregates, allCommands, allEvents } from '../catalogue/catalogue';
 import { factsOf } from '../catalogue/facts';
 import { LinkIdentity } from '../parties/identity/commands';
@@ -81,18 +59,18 @@ export class World {
   /** The states of an event's stream before and after the event. */
   private readonly states = new Map<RecordedEvent, readonly [before: unknown, after: unknown]>();
   /** The number of commands so far, from which their idempotency keys are made. */
-  private asked = 0;
+  private commandCount = 0;
   /** The keys of commands that followed from events and recorded something. They are not carried out again. */
-  private readonly done = new Set<string>();
+  private readonly carriedOutKeys = new Set<string>();
 
-  /** @param kept what is kept of the state after an event, for tests of caches */
+  /** @param cacheState returns what is kept of the state after an event. Tests of caches replace it. */
   constructor(
     public now: Instant = morning,
-    private readonly kept = (state: unknown, _event: RecordedEvent): unknown => state,
+    private readonly cacheState = (state: unknown, _event: RecordedEvent): unknown => state,
   ) {}
 
   state<State>(stream: StreamId): State {
-    return this.at(stream).state as State;
+    return this.load(stream).state as State;
   }
 
   /** The facts that follow from these events. */
@@ -106,10 +84,10 @@ export class World {
   /** Adds events to a stream without a decision. They name a command that anybody may give, so they pass an audit. */
   tell(stream: StreamId, ...events: readonly GivenEvent[]): void {
     for (const { type, data, actor = coordinator, at = this.now } of events) {
-      const revision = this.at(stream).revision + 1;
+      const revision = this.load(stream).revision + 1;
       const id = commandId(unkeyedHash, testAssociation, actor, stream, String(revision));
-      const by = { actor, command: LinkIdentity.type, commandId: id };
-      this.keep(happened(stream, revision, { type, data }, by, at));
+      const metadata = { actor, command: LinkIdentity.type, commandId: id };
+      this.keep(happened(stream, revision, { type, data }, metadata, at));
     }
   }
 
@@ -121,11 +99,16 @@ export class World {
     circumstances: Circumstances = {},
   ): Command {
     const { type, onBehalfOf } = definition;
-    const { occurredAt = this.now, association = testAssociation, key = String(this.asked++), cause } = circumstances;
+    const {
+      occurredAt = this.now,
+      association = testAssociation,
+      key = String(this.commandCount++),
+      cause,
+    } = circumstances;
     const id = commandId(unkeyedHash, association, actor, type, key);
-    const caused = { correlationId: id, causationId: id };
-    const by = { actor, ...caused, ...(cause && { cause }) };
-    const command = { type, association, id, now: this.now, occurredAt, ...by, data: data as JsonObject };
+    const causation = { correlationId: id, causationId: id };
+    const metadata = { actor, ...causation, ...(cause && { cause }) };
+    const command = { type, association, id, now: this.now, occurredAt, ...metadata, data: data as JsonObject };
     const party = onBehalfOf?.(command);
     return party === undefined ? command : { ...command, onBehalfOf: party };
   }
@@ -142,7 +125,7 @@ export class World {
     return answer;
   }
 
-  /** If the command only proposed a change: the answer with the events that follow once a treasurer has approved it. */
+  /** If the command only proposed a change, a treasurer approves it. The answer then has the events of that change. */
   approved(answer: Answer): Answer {
     const proposed = answer.events.find(({ type }) => type === 'ChangeProposed');
     if (!proposed) return answer;
@@ -150,7 +133,8 @@ export class World {
     const step = `Approve${ownFirmId ? 'OwnFirmChange' : (command as string)}`;
     const approval = allCommands.find(({ type }) => type === step)!;
     const opened = pick(proposed.data, ['grantor', 'evidence']);
-    const input = { changeId, said, opened, ...(ownFirmId ? { command } : reason && { reason }) };
+    const details = ownFirmId ? { command } : reason && { reason };
+    const input = { changeId, said, opened, ...details };
     for (const actor of ['person_treasurer', 'person_treasurer2'] as PersonId[]) {
       const { refusal, events } = this.ask(approval, input, actor);
       if (!refusal) return { refusal, events: events.filter(({ type }) => type !== 'ChangeApproved') };
@@ -164,12 +148,19 @@ export class World {
     if (malformed) return { refusal: malformed, events: [] };
     const stream = definition.stream(command);
     const passed = this.passDeadlines(stream);
-    const { events, refusal, lookups } = decideOn(definition, command, (other) => this.at(other));
+    const { events, refusal, lookups } = decideOn(definition, command, (lookedUpStream) => this.load(lookedUpStream));
     const { actor, signInBy, onBehalfOf, id, occurredAt, cause } = command;
-    const caused = cause && { causationId: cause.eventId };
+    const causation = cause && { causationId: cause.eventId };
     const party = onBehalfOf !== undefined && { onBehalfOf };
-    const by = { actor, command: definition.type, commandId: id, ...caused, ...party, ...(signInBy && { signInBy }) };
-    const origin = { ...by, ...(lookups && { lookups }) };
+    const metadata = {
+      actor,
+      command: definition.type,
+      commandId: id,
+      ...causation,
+      ...party,
+      ...(signInBy && { signInBy }),
+    };
+    const origin = { ...metadata, ...(lookups && { lookups }) };
     const added = events.map((event) => this.append(stream, event, origin, event.occurredAt ?? occurredAt));
     if (added.length > 0) this.replaceBySnapshot(stream);
     return { refusal, events: [...passed, ...added] };
@@ -209,17 +200,17 @@ export class World {
   protected carryOut(cause: RecordedEvent, onRecorded: (events: readonly RecordedEvent[]) => void): void {
     for (const [index, { type, data }] of consequencesOf(cause, this.log).entries()) {
       const key = `${cause.eventId}:${index}`;
-      if (this.done.has(key)) continue;
+      if (this.carriedOutKeys.has(key)) continue;
       const definition = allCommands.find((candidate) => candidate.type === type)!;
       const { refusal, events } = this.decide(definition, this.command(definition, data, systemActor, { cause }));
       if (refusal) throw new Error(`${type} was refused: ${refusal.message}`);
-      if (events.length > 0) this.done.add(key);
+      if (events.length > 0) this.carriedOutKeys.add(key);
       onRecorded(events);
     }
   }
 
-  private append(stream: StreamId, event: DomainEvent, by: By, occurredAt: Instant): RecordedEvent {
-    const next = happened(stream, this.at(stream).revision + 1, event, by, occurredAt);
+  private append(stream: StreamId, event: DomainEvent, metadata: PartialMetadata, occurredAt: Instant): RecordedEvent {
+    const next = happened(stream, this.load(stream).revision + 1, event, metadata, occurredAt);
     return this.keep({ ...next, recordedAt: this.now });
   }
 
@@ -229,7 +220,7 @@ export class World {
     const { stream, revision } = event;
     const aggregate = aggregateOf(stream);
     const before = this.state(stream);
-    const after = this.kept(aggregate.evolve(before, event), event);
+    const after = this.cacheState(aggregate.evolve(before, event), event);
     this.folded.set(stream, { stream, revision, state: after });
     this.states.set(event, [before, after]);
     this.log.push(event);
@@ -240,13 +231,13 @@ export class World {
   /** Replaces the state by its snapshot after every command. If a snapshot lacks something, a test fails. */
   private replaceBySnapshot(stream: StreamId): void {
     const { snapshot } = aggregateOf(stream);
-    const { state, ...known } = this.at(stream);
+    const { state, ...known } = this.load(stream);
     if (!snapshot) return;
     const taken = JSON.parse(JSON.stringify(snapshot.toJson(state))) as JsonValue;
     this.folded.set(stream, { ...known, state: snapshot.fromJson(taken) });
   }
 
-  private at(stream: StreamId): StreamState {
+  private load(stream: StreamId): StreamState {
     return this.folded.get(stream) ?? { stream, revision: -1, state: aggregateOf(stream).initial };
   }
 }
@@ -254,20 +245,20 @@ export class World {
 /** A hash without a key, so that a test can know a command's id in advance. */
 export const unkeyedHash: KeyedHash = (text) => sha256(utf8ToBytes(text));
 
-type By = Partial<EventMetadata>;
+type PartialMetadata = Partial<EventMetadata>;
 
-/** A domain event with the metadata that the log adds. Its personal fields are not encrypted. */
+/** Builds an event with the metadata that the log adds. Its personal fields are not encrypted. */
 export function happened<E extends DomainEvent>(
   stream: StreamId,
   revision: number,
   event: E,
-  by: By = {},
+  metadata: PartialMetadata = {},
   at: Instant = morning,
 ): RecordedEvent<E> {
   // An event without a command counts as caused by a deadline, so it needs the name of one.
-  const { deadline = `${event.type}#${revision}` } = by;
+  const { deadline = `${event.type}#${revision}` } = metadata;
   const id = deadlineEventId(stream, deadline, at);
-  const caused = { correlationId: id, causationId: id, ...(!by.commandId && { deadline }) };
+  const causation = { correlationId: id, causationId: id, ...(!metadata.commandId && { deadline }) };
   return {
     type: event.type,
     data: event.data,
@@ -280,10 +271,10 @@ export function happened<E extends DomainEvent>(
     metadata: {
       actor: coordinator,
       authority: [],
-      ...caused,
+      ...causation,
       clock: 'controlled',
       salt: 'c2FsdHNhbHRzYWx0c2FsdA',
-      ...by,
+      ...metadata,
     },
   } as RecordedEvent<E>;
 }

@@ -71,7 +71,7 @@ class MemoryEventStore implements EventStore, EventFeed, SequenceReader {
 
   async *readAssociation(association: AssociationId, fromSequence = 1): AsyncGenerator<readonly SequencedEvent[]> {
     const rows = (this.associations.get(association) ?? []).slice(fromSequence - 1);
-    if (rows.length > 0) yield rows.map(sequenced);
+    if (rows.length > 0) yield rows.map(toSequencedEvent);
   }
 
   async head(): Promise<Position> {
@@ -98,7 +98,7 @@ class MemoryEventStore implements EventStore, EventFeed, SequenceReader {
     this.closing.abort();
   }
 
-  /** The last row of these very events, if the log holds them in this order. */
+  /** Finds the last row of an earlier append of the same events, in the same order. */
   private earlierTry({ stream, eventIds }: RecordedAppend): Row | undefined {
     const first = this.byId.get(eventIds[0]!);
     if (first?.stream !== stream) return undefined;
@@ -108,31 +108,31 @@ class MemoryEventStore implements EventStore, EventFeed, SequenceReader {
   }
 
   private insert({ stream, association, eventIds, bodies }: RecordedAppend): Row {
-    const ofStream = getOrCreateList(this.streams, stream);
-    const ofAssociation = getOrCreateList(this.associations, association);
+    const streamRows = getOrCreateList(this.streams, stream);
+    const associationRows = getOrCreateList(this.associations, association);
     bodies.forEach((body, index) => {
       const row: Row = {
         position: BigInt(this.rows.length + 1),
-        sequence: ofAssociation.length + 1,
+        sequence: associationRows.length + 1,
         stream,
-        revision: ofStream.length,
+        revision: streamRows.length,
         eventId: eventIds[index]!,
         body,
       };
-      for (const list of [this.rows, ofStream, ofAssociation]) list.push(row);
+      for (const list of [this.rows, streamRows, associationRows]) list.push(row);
       this.byId.set(row.eventId, row);
     });
-    return ofStream.at(-1)!;
+    return streamRows.at(-1)!;
   }
 
   private batch(after: Position, limit: number): FeedBatch {
-    const events = this.rows.slice(Number(after), Number(after) + limit).map(sequenced);
+    const events = this.rows.slice(Number(after), Number(after) + limit).map(toSequencedEvent);
     const through = events.at(-1)?.position ?? after;
     return { events, through, caughtUp: through >= BigInt(this.rows.length) };
   }
 }
 
-const sequenced = ({ body, sequence, position }: Row): SequencedEvent => ({
+const toSequencedEvent = ({ body, sequence, position }: Row): SequencedEvent => ({
   ...readLeafBody(body),
   sequence,
   position,
