@@ -39,7 +39,7 @@ const noteShape = defineDocument('FindingNote', 'An officer’s answer to a find
   text: described(sealedText, 'The answer. Null if its author was erased.'),
 });
 
-const figure = (says: string) => optional(Type.Integer(), `${says} Null for other rules.`);
+const figure = (description: string) => optional(Type.Integer(), `${description} Null for other rules.`);
 
 export const findingShape = defineDocument('Finding', 'An unusual pattern in the log. It may have a good reason.', {
   id,
@@ -106,7 +106,8 @@ export const warningShape = defineDocument(
     .properties,
 );
 
-/** `formerIds` are those of the findings that it stands for, which links and notes may still name. */
+/** A finding can combine several smaller ones. `formerIds` has their ids, which links and notes may still name. */
 export type Finding = DocumentOf<typeof findingShape> & { readonly formerIds: readonly string[] };
 
-export const hasId = ({ id, formerIds }: Finding, asked: string): boolean => id === asked || formerIds.includes(asked);
+export const hasId = ({ id, formerIds }: Finding, wantedId: string): boolean =>
+  id === wantedId || formerIds.includes(wantedId);

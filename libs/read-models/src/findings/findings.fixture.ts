@@ -57,4 +57,4 @@ export function awarded(association: Story, buying: Buying = {}): PurchaseStory 
 }
 
 export const foundBy = async (rule: FindingRule, story: Pick<Story, 'world'>, limits?: Limits) =>
-  (await lookAt(story, ({ findings }) => findings.all(limits))).filter((one) => one.rule === rule);
+  (await lookAt(story, ({ findings }) => findings.all(limits))).filter((finding) => finding.rule === rule);

@@ -10,7 +10,7 @@ function used(readings: readonly (readonly [string, string])[], story = new Asse
 }
 
 function correct(story: AssetStory, value: string, reading: string): void {
-  const readingId = story.asset.readings.find((one) => one.value === value)?.readingId ?? '';
+  const readingId = story.asset.readings.find((reading) => reading.value === value)?.readingId ?? '';
   const answer = story.does(domain.CorrectMeterReading, { readingId, reading, reason: 'Misread.' }, custodian);
   story.confirm(answer);
 }
@@ -23,7 +23,7 @@ describe('The finding UNBOOKED_USE', () => {
     ['100', '118', []],
     ['101', '119', []],
     ['102', '120', ['2 in 1']],
-  ])('for a use from %s to %s of a meter that stood at 100 is %j', async (out, back, expected) => {
+  ])('compares a use from %s to %s with a meter that stood at 100, and reports %j', async (out, back, expected) => {
     expect(await unbookedIn(used([[out, back]]))).toEqual(expected);
   });
 
@@ -76,7 +76,7 @@ describe('The finding UNBOOKED_USE', () => {
     expect(await unbookedIn(story)).toEqual([]);
   });
 
-  it('stays within a permit', async () => {
+  it('is shown to an auditor only within the limits of the permit', async () => {
     const story = used([
       ['110', '112'],
       ['115', '117'],

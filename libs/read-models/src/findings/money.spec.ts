@@ -70,16 +70,19 @@ describe('The finding CHANGE_BEFORE_PAYMENT', () => {
   it.each([
     [7, [{ variant: 'PAY_TO_ACCOUNT', count: 1, amount: etb(70) }]],
     [8, []],
-  ])('for a change of the account that members pay to, %i days before a payment, is %j', async (dayCount, expected) => {
-    const story = new Story();
-    setAccount(story);
-    story.pay(member, 5_000);
-    wait(story, 2);
-    setAccount(story);
-    wait(story, dayCount);
-    story.pay(member, 7_000);
-    expect(await foundBy('CHANGE_BEFORE_PAYMENT', story)).toMatchObject(expected);
-  });
+  ])(
+    'checks a payment %i days after the account for members’ payments changed, and reports %j',
+    async (dayCount, expected) => {
+      const story = new Story();
+      setAccount(story);
+      story.pay(member, 5_000);
+      wait(story, 2);
+      setAccount(story);
+      wait(story, dayCount);
+      story.pay(member, 7_000);
+      expect(await foundBy('CHANGE_BEFORE_PAYMENT', story)).toMatchObject(expected);
+    },
+  );
 
   it('reports a change of a supplier’s telephone number when the supplier is paid', async () => {
     const story = awarded(new Story()).charge().saves(10_000_000);

@@ -1,4 +1,5 @@
-// What the table `observed` keeps for the rules. It grows with purchases and with unusual events, and not with the log.
+// The types of observations. An observation is what the fold keeps of some events, so that the rules can later look
+// for unusual patterns. Their table grows with purchases and with unusual events, and not with the log.
 import type { UnitPrice } from '@jointly/domain';
 import type { Instant, Money } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
@@ -12,7 +13,7 @@ export interface Step {
 
 /** What a rule found. */
 export interface Found extends Partial<Finding> {
-  /** Makes its id. It stays the same when later events join the finding, so that its notes stay with it. */
+  /** The finding's id is made from this. It stays the same when later events join the finding, so notes stay too. */
   readonly key: string | number;
   readonly formerKeys?: readonly Found['key'][];
   readonly steps: readonly Step[];
@@ -23,8 +24,8 @@ export const mostSteps = 50;
 
 export const toStep = ({ sequence, recordedAt: at }: Recorded): Step => ({ sequence, at });
 
-/** The latest step is always kept, since it decides whether a note still answers a finding. */
-export const withStep = <One extends Step>(steps: readonly One[], step: One): readonly One[] => [
+/** Appends a step, up to `mostSteps`. The latest is always kept, since it decides whether a note still applies. */
+export const withStep = <AnyStep extends Step>(steps: readonly AnyStep[], step: AnyStep): readonly AnyStep[] => [
   ...steps.slice(0, mostSteps - 1),
   step,
 ];
@@ -39,13 +40,13 @@ export interface Priced extends Step {
 interface Offer extends Step {
   readonly offerId: string;
   readonly supplierId: string;
-  /** Of its first tier. */
+  /** The unit price of its first tier. */
   readonly price?: UnitPrice | undefined;
 }
 
 export interface Award extends Offer {
   readonly value: Money;
-  /** With freight and charges. */
+  /** The price of a unit, including freight and charges. */
   readonly unitPrice: number;
   readonly limits: LimitsKept;
   /** What the rules on its offers found. */
@@ -109,7 +110,7 @@ interface Relief extends Step {
 export interface PaperUse extends Step {
   readonly as: 'BILL' | 'OFFER' | 'BASELINE';
   readonly actionId: string;
-  /** Uses with the same `as` and the same `thing` are one. */
+  /** What the paper proves, such as one bill. Uses with the same `as` and the same `thing` count as one use. */
   readonly thing: string;
   /** The same for all parts of an invoice that covers several rounds. */
   readonly wholeId?: string;
@@ -134,7 +135,7 @@ export interface Meter {
   readonly wasUsed?: boolean;
 }
 
-/** What a meter ran up to a reading, since the one before. It has the id, the value and the event of that reading. */
+/** The stretch between two readings of a meter. It has the id, the value and the event of the later reading. */
 export interface Stretch extends Step {
   readonly id: string;
   readonly value: string;

@@ -22,8 +22,8 @@ import { allRules, applyRules } from './rules';
 import { tables, type Tables } from './tables';
 
 /**
- * The read model of findings and of the review of the money. It keeps what the rules need. The rules themselves run when somebody asks, since a reader
- * may see only a part of the log.
+ * The read model of findings, which are unusual patterns in the log, and of the review of the money. It keeps what the
+ * rules need. The rules themselves run when somebody asks, since a reader may see only a part of the log.
  */
 export const findings = defineProjection({
   name: 'findings',
@@ -33,6 +33,7 @@ export const findings = defineProjection({
   tables,
   fold(event: Recorded, tables, states: StreamStates) {
     const { category } = parseStreamId(event.stream);
+    // The casts are safe: each function gets the events of its category, or checks the event's type itself.
     if (category === 'association') observeRules(event, tables, states as StreamStates<AssociationState>);
     if (category === 'bulkPurchase') observePurchase(event as never, tables, states as StreamStates<BulkPurchaseState>);
     if (category === 'orderRound' || category === 'priceList') observeRound(event as never, tables);
@@ -49,13 +50,21 @@ export const findings = defineProjection({
 });
 
 /** The finding is kept with its note, since later events can make it disappear. */
-function addNote(event: Recorded<FindingEvent>, { notes, observed, observedIds }: Tables): void {
+function addNote(event: Recorded<FindingEvent>, tables: Tables): void {
   const { findingId, personId: writtenById, note: text } = dataWithSealPlaces(event);
-  const byKind = observedKinds.map((kind) => [kind, observedIds.get(kind)?.ids.map((id) => observed.get([kind, id]))]);
-  const finding =
-    applyRules(allRules, Object.fromEntries(byKind) as Observed).find((one) => hasId(one, findingId)) ??
-    notes.get(findingId);
+  const presentFindings = applyRules(allRules, readObservations(tables));
+  const finding = presentFindings.find((candidate) => hasId(candidate, findingId)) ?? tables.notes.get(findingId);
   if (!finding) return;
-  const all = [...(notes.get(finding.id)?.notes ?? []), { writtenById, writtenAt: event.recordedAt, text }];
-  notes.put(finding.id, { ...finding, notes: all.slice(-mostSteps), isStillFound: false, sequence: event.sequence });
+  const earlierNotes = tables.notes.get(finding.id)?.notes ?? [];
+  const notes = [...earlierNotes, { writtenById, writtenAt: event.recordedAt, text }].slice(-mostSteps);
+  tables.notes.put(finding.id, { ...finding, notes, isStillFound: false, sequence: event.sequence });
+}
+
+/** Reads all observations of the association, by their kind. */
+function readObservations({ observed, observedIds }: Tables): Observed {
+  const byKind = observedKinds.map((kind) => {
+    const ids = observedIds.get(kind)?.ids;
+    return [kind, ids?.map((id) => observed.get([kind, id]))];
+  });
+  return Object.fromEntries(byKind) as Observed;
 }

@@ -75,17 +75,17 @@ describe('The finding HIGH_BASELINE', () => {
 });
 
 describe('Offers', () => {
-  const withPrices = (chosen: string, other: string) => {
+  const withPrices = (chosen: string, rivalPrice: string) => {
     const story = new Story();
     return awarded(story, {
       offers: [
         [supplierId, chosen],
-        [newSupplier(story), other],
+        [newSupplier(story), rivalPrice],
       ],
     });
   };
 
-  it('of only one supplier give the finding SINGLE_OFFER, also if it made two', async () => {
+  it('give the finding SINGLE_OFFER if they all come from one supplier, also if it made two', async () => {
     const story = awarded(new Story(), {
       offers: [
         [supplierId, '90'],
@@ -108,7 +108,7 @@ describe('Offers', () => {
   });
 
   it.each(['SINGLE_OFFER', 'NOT_CHEAPEST', 'CORRECTED_OFFER', 'IDENTICAL_PRICES'] as const)(
-    'of two suppliers give no %s if the chosen one costs one cent less',
+    'give no %s if two suppliers compete and the chosen one costs one cent less',
     async (rule) => expect(await foundBy(rule, withPrices('90', '90.01'))).toEqual([]),
   );
 
@@ -118,7 +118,7 @@ describe('Offers', () => {
     ]);
   });
 
-  it('with the same price give the finding IDENTICAL_PRICES, but not before the award is proposed', async () => {
+  it('give the finding IDENTICAL_PRICES if their prices are equal, but not before the award is proposed', async () => {
     expect(await foundBy('IDENTICAL_PRICES', withPrices('90', '90'))).toMatchObject([{ count: 2 }]);
     const story = prepared(new Story());
     for (const supplier of [supplierId, newSupplier(story)]) offer(story, supplier, '90');
@@ -205,8 +205,8 @@ it('A finding with a note stays after its purchase is cancelled, for those who m
 
 it('Single offers are one finding for each supplier, with the notes that named one of its awards', async () => {
   const story = new Story();
-  const other = newSupplier(story);
-  for (const supplier of [other, supplierId, supplierId]) awarded(story, { offers: [[supplier, '99']] });
+  const otherSupplierId = newSupplier(story);
+  for (const supplier of [otherSupplierId, supplierId, supplierId]) awarded(story, { offers: [[supplier, '99']] });
   const award = story.types().lastIndexOf('AwardProposed') + 1;
   story.does(
     domain.AnswerFinding,
@@ -215,6 +215,6 @@ it('Single offers are one finding for each supplier, with the notes that named o
   );
   expect(await foundBy('SINGLE_OFFER', story)).toMatchObject([
     { supplierId, count: 2, amount: etb(198_000), isAnswered: true, isStillFound: true },
-    { supplierId: other, count: 1, notes: [] },
+    { supplierId: otherSupplierId, count: 1, notes: [] },
   ]);
 });

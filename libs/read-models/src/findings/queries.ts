@@ -1,7 +1,7 @@
 // Applies the rules to the part of the log that a reader may see.
 import { compact, orderBy } from 'es-toolkit';
 import { isWithin, type Permit } from '@jointly/domain';
-import { groupBy, indexBy } from '@jointly/kernel';
+import { groupBy, indexBy, orThrow } from '@jointly/kernel';
 import type { ReviewPeriod } from '../accounts';
 import type { Reader } from '../reader';
 import type { Finding } from './documents';
@@ -17,20 +17,21 @@ export type Limits = Pick<Permit['scope'], 'actions' | 'start' | 'end'>;
 export class FindingQueries {
   constructor(private readonly reader: Reader<typeof findings>) {}
 
-  /** The findings by rule, the latest first within each. One with a note stays when its rule does not find it any more. */
+  /** Returns the findings by rule, the latest first. A finding with a note stays even if its rule stops finding it. */
   async all(limits: Limits = {}): Promise<Finding[]> {
     // Nobody can tell from some purchases whether a supplier wins nearly all.
     const rules = allRules.filter((rule) => !limits.actions || rule !== 'DOMINANT_SUPPLIER');
     const present = applyRules(rules, await this.observed(observedKinds, limits));
     const noted = await this.reader.find('notes');
-    const answers = indexBy(noted, 'id');
-    const all = [...indexBy([...noted.filter((one) => isCovered(one, limits)), ...present], 'id').values()].map(
-      (finding) => {
-        const { notes = [], sequence = 0 } = answers.get(finding.id) ?? {};
-        return { ...finding, notes, isAnswered: sequence > finding.sequences.at(-1)! };
-      },
-    );
-    return orderBy(all, [({ rule }) => allRules.indexOf(rule), ({ sequences }) => sequences.at(-1)!], ['asc', 'desc']);
+    const notedById = indexBy(noted, 'id');
+    const visibleNoted = noted.filter((finding) => isCovered(finding, limits));
+    // A present finding replaces the version that was stored with its note.
+    const findingsById = indexBy([...visibleNoted, ...present], 'id');
+    const withNotes = [...findingsById.values()].map((finding) => {
+      const { notes = [], sequence: lastNoteSequence = 0 } = notedById.get(finding.id) ?? {};
+      return { ...finding, notes, isAnswered: lastNoteSequence > lastSequence(finding) };
+    });
+    return orderBy(withNotes, [({ rule }) => allRules.indexOf(rule), lastSequence], ['asc', 'desc']);
   }
 
   /** The findings about which people are warned before they approve a baseline or an award. */
@@ -38,7 +39,7 @@ export class FindingQueries {
     return applyRules(['SPLIT_PURCHASES', 'HIGH_BASELINE'], await this.observed(['purchase', 'round'])).reverse();
   }
 
-  /** What people entered in all books, in no order. `completeReview` adds what the books say has left. */
+  /** Lists what people entered in all books, in no order. `completeReview` adds the money that left the books. */
   review(period: ReviewPeriod, unseal: Unseal) {
     return this.reader.cached(['review', period.periodStartsAt, period.periodEndsAt], async () =>
       listReview(this.reader, period, await this.observed(['purchase', 'round']), unseal),
@@ -46,40 +47,53 @@ export class FindingQueries {
   }
 
   private async observed(kind: readonly Observation['kind'][], limits: Limits = {}): Promise<Observed> {
-    const all = await this.reader.find('observed', { kind });
-    return Object.fromEntries(
-      groupBy(
-        all.flatMap((one) => limitTo(one, limits)),
-        ({ kind }) => kind,
-      ),
-    );
+    const observations = await this.reader.find('observed', { kind });
+    const visible = compact(observations.map((observation) => applyLimits(observation, limits)));
+    return Object.fromEntries(groupBy(visible, (observation) => observation.kind));
   }
 }
 
-const isNamed = ({ actions }: Limits, id = ''): boolean => actions?.includes(id) ?? true;
+const lastSequence = ({ sequences }: Finding): number => orThrow(sequences.at(-1), 'the last event of a finding');
 
-/** What the limits leave of an observation. A purchase belongs to the period of its award. */
-function limitTo(one: Observation, limits: Limits): Observation | [] {
+/** Without an id, this is true only for a reader who may see all joint actions. */
+const allowsAction = ({ actions }: Limits, actionId = ''): boolean => actions?.includes(actionId) ?? true;
+
+/** Returns the part of an observation that the reader may see, or undefined if there is none. */
+function applyLimits(observation: Observation, limits: Limits): Observation | undefined {
   const isInPeriod = ({ at }: Step) => isWithin(limits, at);
-  if (one.kind === 'paper')
-    return { ...one, uses: one.uses.filter((use) => isNamed(limits, use.actionId) && isInPeriod(use)) };
-  if (one.kind === 'meter') {
-    const gaps = one.gaps
+  if (observation.kind === 'paper') {
+    const uses = observation.uses.filter((use) => allowsAction(limits, use.actionId) && isInPeriod(use));
+    return { ...observation, uses };
+  }
+  if (observation.kind === 'meter') {
+    // `from` is the reading with which a gap began. It is hidden if it is outside the period.
+    const gaps = observation.gaps
       .filter(isInPeriod)
       .map(({ from, ...gap }) => (from && isInPeriod(from) ? { ...gap, from } : gap));
-    return isNamed(limits, one.id) && (isInPeriod(one) || gaps.length > 0) ? { ...one, gaps } : [];
+    const touchesPeriod = isInPeriod(observation) || gaps.length > 0;
+    return touchesPeriod && allowsAction(limits, observation.id) ? { ...observation, gaps } : undefined;
   }
-  const steps =
-    'steps' in one
-      ? one.steps
-      : [one.kind === 'purchase' ? (one.award ?? one.opened) : one.kind === 'round' ? one.order?.step : one];
+  const steps = listDatingSteps(observation);
   // A total must not have money of another period.
-  const isInside = compact(steps)['amount' in one ? 'every' : 'some'](isInPeriod);
-  return isInside && isNamed(limits, 'id' in one ? one.id : '') ? one : [];
+  const isInside = 'amount' in observation ? steps.every(isInPeriod) : steps.some(isInPeriod);
+  const actionId = 'id' in observation ? observation.id : undefined;
+  return isInside && allowsAction(limits, actionId) ? observation : undefined;
 }
 
-/** The same for a finding that its rule does not find any more. */
-const isCovered = ({ parts, firstAt, lastAt, amount, price, quantity }: Finding, limits: Limits): boolean =>
-  isWithin(limits, lastAt) &&
-  isWithin(limits, (amount ?? price ?? quantity) ? firstAt : lastAt) &&
-  [parts[0], ...parts].every((part) => isNamed(limits, part?.actionId));
+/** Lists the events that decide to which period an observation belongs. A purchase belongs to that of its award. */
+function listDatingSteps(observation: Exclude<Observation, { kind: 'paper' | 'meter' }>): readonly Step[] {
+  if ('steps' in observation) return observation.steps;
+  if (observation.kind === 'purchase') return [observation.award ?? observation.opened];
+  if (observation.kind === 'round') return observation.order ? [observation.order.step] : [];
+  return [observation];
+}
+
+/** Whether the reader may see a finding that was stored with a note. */
+function isCovered({ parts, firstAt, lastAt, amount, price, quantity }: Finding, limits: Limits): boolean {
+  if (!isWithin(limits, lastAt)) return false;
+  // A figure must not come from another period.
+  const hasFigure = amount ?? price ?? quantity;
+  if (hasFigure && !isWithin(limits, firstAt)) return false;
+  if (parts.length === 0) return allowsAction(limits);
+  return parts.every((part) => allowsAction(limits, part.actionId));
+}

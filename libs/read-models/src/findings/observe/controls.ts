@@ -16,7 +16,7 @@ import { addMark } from '../review/mark-fold';
 import { observation, tally, type Tables } from '../tables';
 
 /** For each rule that controls something, a number that is higher when the rule is looser. */
-const looseness = (rules: AssociationRules): Record<string, number> => ({
+const measureLooseness = (rules: AssociationRules) => ({
   directAwardLimit: rules.directAwardLimit.minor,
   awardApprovals: -rules.awardApprovals,
   // Without a limit, or with zero, no purchase needs sealed bids.
@@ -25,7 +25,7 @@ const looseness = (rules: AssociationRules): Record<string, number> => ({
   costLimit: rules.costLimit.minor,
   paymentDueDays: rules.paymentDueDays,
   graceDays: rules.graceDays,
-  disclosure: Number(rules.disclosure === 'OPEN'),
+  disclosure: rules.disclosure === 'OPEN' ? 1 : 0,
 });
 
 /** The value of a rule as text. Undefined for a limit that is not set. */
@@ -39,24 +39,34 @@ export function observeRules(event: Recorded, tables: Tables, { before, after }:
   tables.associations.put(wholeAssociation, { rules: after.rules, grants: after.grants });
   if (before.status !== 'ACTIVE') return;
   if (event.type === 'PaymentAccountConfirmed') noteNewAccount(event, before, tables);
-  if (event.type !== 'RulesChanged') return;
-  const earlier = looseness(before.rules);
-  for (const [name, value] of Object.entries(looseness(after.rules))) {
-    if (value === earlier[name]) continue;
+  if (event.type === 'RulesChanged') noteRuleChanges(event, before.rules, after.rules, tables);
+}
+
+/** Stores an observation for each controlling rule whose value changed. */
+function noteRuleChanges(event: Recorded, before: AssociationRules, after: AssociationRules, tables: Tables): void {
+  const loosenessBefore = measureLooseness(before);
+  const loosenessAfter = measureLooseness(after);
+  const names = Object.keys(loosenessAfter) as (keyof typeof loosenessAfter)[];
+  for (const name of names) {
+    if (loosenessAfter[name] === loosenessBefore[name]) continue;
     const { put } = observation(tables, 'rule', `${event.sequence}/${name}`);
-    const values = ifSet({ valueBefore: readRule(before.rules, name), valueAfter: readRule(after.rules, name) });
-    put({ ...toStep(event), name, isLooser: value > earlier[name]!, values });
+    const values = ifSet({ valueBefore: readRule(before, name), valueAfter: readRule(after, name) });
+    put({ ...toStep(event), name, isLooser: loosenessAfter[name] > loosenessBefore[name], values });
   }
 }
 
 type ActiveAssociation = Extract<AssociationState, { status: 'ACTIVE' }>;
 
-/** What members pay to a false account is never entered, so no payment can give the change away. */
+/**
+ * Each new account for members' payments is a finding, even if no payment follows. Money that goes to a false account
+ * is never entered, so no payment would reveal the change.
+ */
 function noteNewAccount(event: Recorded, { paymentAccount, proposedAccount }: ActiveAssociation, tables: Tables): void {
   if (!paymentAccount || !proposedAccount) return;
-  const [valueBefore = '', valueAfter = ''] = [paymentAccount, proposedAccount].map(({ provider, number, holder }) =>
-    [provider, number, holder].join(', '),
-  );
+  const describeAccount = ({ provider, number, holder }: typeof paymentAccount) =>
+    [provider, number, holder].join(', ');
+  const valueBefore = describeAccount(paymentAccount);
+  const valueAfter = describeAccount(proposedAccount);
   if (valueBefore === valueAfter) return;
   const personIds = [proposedAccount.proposedBy, event.metadata.actor];
   tally(tables, 'PAY_TO_CHANGED', `${event.sequence}`, toStep(event), { valueBefore, valueAfter, personIds });
@@ -65,10 +75,13 @@ function noteNewAccount(event: Recorded, { paymentAccount, proposedAccount }: Ac
 const bookkeepingRoles: readonly Role[] = ['COORDINATOR', 'TREASURER'];
 const approvingRoles: readonly Role[] = [...bookkeepingRoles, 'AWARD_COMMITTEE', 'VERIFIER'];
 
+/** Stores what the event proposes as an entry of the review, and lets the entries that it approves take effect. */
 export function observeApprovals(event: Recorded, tables: Tables): void {
   const { actor } = event.metadata;
   noteEntry(event, lookUp(allProposals.opened, event), tables);
-  for (const approved of [lookUp(allProposals.approved, event) ?? []].flat()) {
+  // An approval is the id of a proposal, or `{ partly: id }` if more people still have to approve.
+  const approvals = [lookUp(allProposals.approved, event) ?? []].flat();
+  for (const approved of approvals) {
     const proposal = tables.entries.get(typeof approved === 'string' ? approved : approved.partly);
     if (!proposal?.isWaiting) continue;
     noteOwnMatter(event, proposal, tables);
@@ -77,6 +90,10 @@ export function observeApprovals(event: Recorded, tables: Tables): void {
   }
 }
 
+/**
+ * Notes a decision in which an officer had an interest, and for which there was no third officer. A payment with the
+ * bank's evidence is routine. Anything else gets a mark and counts towards a finding.
+ */
 function noteOwnMatter(event: Recorded, { id, by, ownMatter }: Entry, tables: Tables): void {
   const variant = event.metadata.lookups?.['withoutThirdOfficer'];
   if (variant !== 'INTERESTED_OFFICER' && variant !== 'DELEGATE') return;
@@ -89,13 +106,15 @@ function noteOwnMatter(event: Recorded, { id, by, ownMatter }: Entry, tables: Ta
   tally(tables, 'WITHOUT_THIRD_OFFICER', `${month} ${variant}`, toStep(event), { variant, personIds: [by, actor] });
 }
 
+/** Counts how often in a year the same two officers proposed and approved something. */
 function countApproval(event: Recorded, personIds: string[], tables: Tables): void {
   const grants = tables.associations.get(wholeAssociation)?.grants ?? [];
   const inOffice = grants.filter((grant) => isInForce(grant, event.recordedAt));
-  const holdersOf = (roles: readonly Role[]) =>
-    new Set<string>(inOffice.flatMap(({ role, personId }) => (roles.includes(role) ? personId : [])));
-  const officers = holdersOf(approvingRoles);
+  const findHolders = (roles: readonly Role[]) =>
+    new Set<string>(inOffice.filter(({ role }) => roles.includes(role)).map(({ personId }) => personId));
+  const officers = findHolders(approvingRoles);
   // Most approvals are of money. If only two people keep the books, they have to give them all. That is no finding.
-  if (holdersOf(bookkeepingRoles).size < 3 || !personIds.every((id) => officers.has(id))) return;
-  tally(tables, 'SAME_APPROVERS', [event.recordedAt.slice(0, 4), ...personIds].join(), toStep(event), { personIds });
+  if (findHolders(bookkeepingRoles).size < 3 || !personIds.every((id) => officers.has(id))) return;
+  const year = event.recordedAt.slice(0, 4);
+  tally(tables, 'SAME_APPROVERS', [year, ...personIds].join(), toStep(event), { personIds });
 }

@@ -1,4 +1,6 @@
-// Keeps how far the meter of each asset ran during uses, and how far between them.
+// Keeps how far the meter of each asset ran during uses, and how far between them. The distance from one reading to the
+// next is a "stretch". A stretch without a use is a "gap", for which nobody was billed. If a tractor comes back at
+// 100 hours and is next handed over at 104, there is a gap of 4 hours.
 import type { SharedAssetEvent } from '@jointly/domain';
 import { Decimal } from '@jointly/kernel';
 import type { Recorded, RecordedOfType } from '@jointly/projections';
@@ -41,21 +43,23 @@ function noteDetails({ stream, data }: EventOfType<'AssetRegistered' | 'AssetDet
   tables.meters.put(stream, { ...known, assetId: data.assetId, title, unit: isLent ? undefined : data.meterUnit });
 }
 
+/** Notes whether the asset is out. If the event has a reading, it also adds the stretch that ends with it. */
 function noteUse(event: ReadingEvent, tables: Tables): void {
   const { type, stream, data } = event;
   const meter = tables.meters.get(stream);
   if (!meter?.unit) return;
   const isOut = type === 'AssetHandedOver' || (type === 'MeterRead' && meter.isOut === true);
   if (data.reading === undefined) return tables.meters.update(stream, { isOut, wasUsed: meter.wasUsed || isOut });
-  const id = ('readingId' in data && data.readingId) || `reading_${event.eventId}`;
-  const before = tables.stretches.get(meter.lastId ?? '');
-  const from = before && { sequence: before.sequence, at: before.at };
+  const readingId = 'readingId' in data ? data.readingId : undefined;
+  const id = readingId || `reading_${event.eventId}`;
+  const previousStretch = tables.stretches.get(meter.lastId ?? '');
+  const from = previousStretch && { sequence: previousStretch.sequence, at: previousStretch.at };
   const stretch = { ...toStep(event), id, value: data.reading, isInUse: meter.wasUsed === true, from };
   tables.stretches.put(id, stretch);
   tables.meters.update(stream, { lastId: id, isOut, wasUsed: isOut });
-  if (!before) return;
-  tables.stretches.update(before.id, { nextId: id });
-  lengthen(stretch, new Decimal(data.reading).minus(before.value), meter, tables);
+  if (!previousStretch) return;
+  tables.stretches.update(previousStretch.id, { nextId: id });
+  addUnits(stretch, new Decimal(data.reading).minus(previousStretch.value), meter, tables);
 }
 
 /** A use from the logbook follows the last reading, or explains a part of a gap that is known already. */
@@ -67,17 +71,19 @@ function noteEnteredUse(event: EventOfType<'UseEntered'>, tables: Tables): void 
   const { first, last } = readings;
   const latest = tables.stretches.get(meter.lastId ?? '');
   if (!latest || new Decimal(latest.value).lte(first.value)) {
-    const asRead = (type: string, { readingId, value: reading }: typeof first) =>
+    // The use follows the last reading, so it counts like a hand-over and a return.
+    const toReadingEvent = (type: string, { readingId, value: reading }: typeof first) =>
       ({ ...event, type, data: { readingId, reading } }) as unknown as ReadingEvent;
-    noteUse(asRead('AssetHandedOver', first), tables);
-    return noteUse(asRead('AssetReturned', last), tables);
+    noteUse(toReadingEvent('AssetHandedOver', first), tables);
+    return noteUse(toReadingEvent('AssetReturned', last), tables);
   }
   const { known } = observation(tables, 'meter', `${meter.assetId} ${latest.at.slice(0, 7)}`);
   const gap = known?.gaps.find(({ at, from }) => at >= event.data.end && (from?.at ?? '') <= event.data.start);
   if (!gap) return;
+  // The use lies within this gap, so its units move from the gap to the used total.
   const units = new Decimal(last.value).minus(first.value);
-  lengthen({ ...latest, ...gap, isInUse: false }, units.negated(), meter, tables);
-  lengthen({ ...latest, isInUse: true }, units, meter, tables);
+  addUnits({ ...latest, ...gap, isInUse: false }, units.negated(), meter, tables);
+  addUnits({ ...latest, isInUse: true }, units, meter, tables);
 }
 
 /** What a correction takes from one stretch goes to the next. So a use that is corrected down leaves a gap. */
@@ -87,19 +93,23 @@ function correctReading({ stream, data }: EventOfType<'MeterReadingCorrected'>, 
   if (!meter || !stretch) return;
   const change = new Decimal(data.reading).minus(stretch.value);
   tables.stretches.update(stretch.id, { value: data.reading });
-  if (stretch.from) lengthen(stretch, change, meter, tables);
+  if (stretch.from) addUnits(stretch, change, meter, tables);
   const next = stretch.nextId && tables.stretches.get(stretch.nextId);
-  if (next) lengthen(next, change.negated(), meter, tables);
+  if (next) addUnits(next, change.negated(), meter, tables);
 }
 
-/** A stretch counts in the month in which its last reading was recorded. */
-function lengthen({ sequence, at, from, isInUse }: Stretch, units: Decimal, meter: Meter, tables: Tables): void {
+/**
+ * Adds units, which may be negative, to the used total or to the stretch's gap. A stretch counts in the month in which
+ * its last reading was recorded.
+ */
+function addUnits({ sequence, at, from, isInUse }: Stretch, units: Decimal, meter: Meter, tables: Tables): void {
   const { assetId: id, title, unit = '' } = meter;
   const { known, put } = observation(tables, 'meter', `${id} ${at.slice(0, 7)}`);
   const month = known ?? { id, title, unit, sequence, at, used: '0', gaps: [] };
   if (isInUse) return put({ ...month, used: units.plus(month.used).toFixed() });
-  const length = units.plus(month.gaps.find((gap) => gap.sequence === sequence)?.units ?? 0);
-  const others = month.gaps.filter((gap) => gap.sequence !== sequence);
-  const gaps = length.gt(0) ? [...others, { sequence, at, from, units: length.toFixed() }] : others;
+  const knownGap = month.gaps.find((gap) => gap.sequence === sequence);
+  const length = units.plus(knownGap?.units ?? 0);
+  const otherGaps = month.gaps.filter((gap) => gap.sequence !== sequence);
+  const gaps = length.gt(0) ? [...otherGaps, { sequence, at, from, units: length.toFixed() }] : otherGaps;
   put({ ...month, gaps: sortBy(gaps, ['sequence']) });
 }

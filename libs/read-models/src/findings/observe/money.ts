@@ -1,5 +1,5 @@
 // Keeps late payments, payments that follow a change of account or contact, write-offs and excuses.
-import { uniq, uniqBy } from 'es-toolkit';
+import { compact, uniq, uniqBy } from 'es-toolkit';
 import {
   absoluteAmount,
   type AccountEvent,
@@ -10,7 +10,7 @@ import {
   type SharedAssetEvent,
   type SupplierEvent,
 } from '@jointly/domain';
-import { daysAfter, daysBefore } from '@jointly/kernel';
+import { daysAfter, daysBefore, orThrow } from '@jointly/kernel';
 import type { Recorded, RecordedOfType } from '@jointly/projections';
 import { toStep, type Found } from '../observed';
 import type { Entry } from '../review/documents';
@@ -53,12 +53,11 @@ function noteIfLate(event: Posted, { sequence, at, datedAt, paper }: Entry, tabl
  * people who sent it. For money coming in, it is a new account that members pay to.
  */
 function noteIfAfterChange(event: Posted, { by, datedAt: paidAt }: Entry, tables: Tables): void {
-  const { party, amount, against, book } = event.data;
-  const isToAccount = against !== 'cash' && book === undefined;
-  const concernedIds = amount.minor > 0 ? [party.id, by, event.metadata.actor] : isToAccount ? [payTo] : [];
-  const changes = concernedIds.flatMap((id) => tables.changes.get(id)?.change ?? []);
-  for (const change of uniqBy(changes, ({ steps }) => steps[0]!.sequence)) {
-    const { sequence, at } = change.steps[0]!;
+  const { amount } = event.data;
+  const changes = compact(listConcernedIds(event, by).map((id) => tables.changes.get(id)?.change));
+  // One event can change the contact of both a person and their enterprise. It counts only once.
+  for (const change of uniqBy(changes, (candidate) => readChangeEvent(candidate).sequence)) {
+    const { sequence, at } = readChangeEvent(change);
     // People often give only the day of a payment, which is stored as its first moment.
     if (paidAt <= daysBefore(at, 1) || paidAt > daysAfter(at, daysAfterChange)) continue;
     tally(tables, 'CHANGE_BEFORE_PAYMENT', `${sequence} ${amount.currency}`, toStep(event), {
@@ -68,50 +67,70 @@ function noteIfAfterChange(event: Posted, { by, datedAt: paidAt }: Entry, tables
   }
 }
 
+/** Lists the keys in the table `changes` that matter for a payment. */
+function listConcernedIds({ data, metadata }: Posted, enteredBy: string): string[] {
+  const goesOut = data.amount.minor > 0;
+  if (goesOut) return [data.party.id, enteredBy, metadata.actor];
+  const isToAssociationAccount = data.against !== 'cash' && data.book === undefined;
+  return isToAssociationAccount ? [payTo] : [];
+}
+
+/** A change is always stored with one step, which is its event. */
+const readChangeEvent = ({ steps }: Pick<Found, 'steps'>) => orThrow(steps[0], 'the event of a change');
+
 type PartyEvent = Recorded<AssociationEvent | ContactEvent | EnterpriseEvent | SupplierEvent>;
 
+/** Stores the latest change of each party's contact, and of the account that members pay to. */
 export function observeChanges(event: PartyEvent, { changes, delegates }: Tables): void {
-  const enterprisesOf = (personId: string) => delegates.get(personId)?.enterpriseIds ?? [];
-  const noteChange = (id: string, about: Partial<Found>) =>
-    changes.put(id, { change: { variant: 'CONTACT', steps: [toStep(event)], ...about } });
+  const findEnterpriseIds = (personId: string) => delegates.get(personId)?.enterpriseIds ?? [];
+  const noteChange = (id: string, details: Partial<Found>) =>
+    changes.put(id, { change: { variant: 'CONTACT', steps: [toStep(event)], ...details } });
   if (event.type === 'DelegateAppointed' || event.type === 'MandateMoved') {
     const { personId, enterpriseId } = event.data;
-    delegates.put(personId, { enterpriseIds: uniq([...enterprisesOf(personId), enterpriseId]) });
+    delegates.put(personId, { enterpriseIds: uniq([...findEnterpriseIds(personId), enterpriseId]) });
   }
   // The first account is no change. It gets an empty document, so that the next one counts as a change.
-  if (event.type === 'PaymentAccountConfirmed')
-    return changes.get(payTo) ? noteChange(payTo, { variant: 'PAY_TO_ACCOUNT' }) : changes.put(payTo, {});
+  if (event.type === 'PaymentAccountConfirmed') {
+    if (changes.get(payTo)) noteChange(payTo, { variant: 'PAY_TO_ACCOUNT' });
+    else changes.put(payTo, {});
+    return;
+  }
   // Without a `contactId`, the contact from the person's registration is confirmed.
   if (event.type === 'ContactConfirmed' && event.data.contactId) {
     const { personId } = event.data;
-    for (const id of [personId, ...enterprisesOf(personId)]) noteChange(id, { personIds: [personId] });
+    for (const id of [personId, ...findEnterpriseIds(personId)]) noteChange(id, { personIds: [personId] });
   }
-  const supplierId = supplierWithNewContact(event);
+  const supplierId = findSupplierWithNewContact(event);
   if (supplierId) noteChange(supplierId, { supplierId });
 }
 
 /** Earlier versions of the program corrected a supplier's contact without a second person. */
-function supplierWithNewContact({ type, data, stream }: PartyEvent): string | undefined {
+function findSupplierWithNewContact({ type, data, stream }: PartyEvent): string | undefined {
   if (!stream.startsWith('supplier-')) return undefined;
   if (type === 'CorrectionConfirmed') return data.subjectId;
   return type === 'EntryCorrected' && (data.phone ?? data.email) ? data.subjectId : undefined;
 }
 
+/** Stores each relief of a member, which is a write-off or an excuse, and notes when one is undone. */
 export function observeRelief(event: Recorded<AccountEvent | SharedAssetEvent | JointSaleEvent>, tables: Tables): void {
-  const noteRelief = (id: string, enterpriseId: string, isUndone: boolean): void => {
-    const { known, put } = observation(tables, 'relief', id);
-    if (!isUndone) put({ ...toStep(event), enterpriseId });
-    else if (known) put({ ...known, isUndone });
+  const noteRelief = (id: string, enterpriseId: string): void => {
+    observation(tables, 'relief', id).put({ ...toStep(event), enterpriseId });
   };
-  if (event.type === 'BookingExcused') noteRelief(event.data.bookingId, event.data.enterpriseId, false);
+  const undoRelief = (id: string): void => {
+    const { known, put } = observation(tables, 'relief', id);
+    if (known) put({ ...known, isUndone: true });
+  };
+  if (event.type === 'BookingExcused') noteRelief(event.data.bookingId, event.data.enterpriseId);
   if (event.type === 'SalePromiseExcused') {
     const { saleId, enterpriseId, isExcused } = event.data;
-    noteRelief(`${saleId}/${enterpriseId}`, enterpriseId, !isExcused);
+    const promiseKey = `${saleId}/${enterpriseId}`;
+    if (isExcused) noteRelief(promiseKey, enterpriseId);
+    else undoRelief(promiseKey);
   }
   if (event.type !== 'ItemPosted' || event.data.party.kind !== 'MEMBER') return;
   const { kind, itemId, undoes, party, amount } = event.data;
-  if (undoes) return noteRelief(undoes, party.id, true);
+  if (undoes) return undoRelief(undoes);
   // A small difference of a payment is written off by itself. Nobody proposed it.
   const wasProposed = () => tables.entries.get(itemId) !== undefined;
-  if (kind === 'WRITE_OFF' && amount.minor < 0 && wasProposed()) noteRelief(itemId, party.id, false);
+  if (kind === 'WRITE_OFF' && amount.minor < 0 && wasProposed()) noteRelief(itemId, party.id);
 }

@@ -21,16 +21,20 @@ type Fields = Partial<Record<'number' | 'supplierId' | 'buyerId', string>> & {
 };
 
 export function observePapers(event: Recorded, tables: Tables): void {
-  const as = usesByEvent[event.type];
+  const purpose = usesByEvent[event.type];
   const { evidence, number = '', supplierId, buyerId } = event.data as Fields;
-  if (!as || !evidence) return;
+  if (!purpose || !evidence) return;
   const { id } = parseStreamId(event.stream);
-  // One price list serves a supplier's offers in many purchases.
-  const thing = { BILL: `${id} ${number}`, OFFER: supplierId ?? buyerId ?? '', BASELINE: id }[as];
+  // This names what the paper proves. An offer is named by its sender, since one price list serves many purchases.
+  const subject = { BILL: `${id} ${number}`, OFFER: supplierId ?? buyerId ?? '', BASELINE: id }[purpose];
   const { sha256 } = evidence;
   const { known, put } = observation(tables, 'paper', sha256);
   const uses = known?.uses ?? [];
-  if (uses.some((use) => use.as === as && use.thing === thing)) return;
-  const whole = event.type === 'RoundInvoiceRecorded' && { wholeId: event.metadata.correlationId };
-  put({ sha256, uses: withStep(uses, { ...toStep(event), as, thing, actionId: id, ...whole }) });
+  if (uses.some((use) => use.as === purpose && use.thing === subject)) return;
+  // An invoice for several rounds is recorded once for each round. Those events share their correlation id.
+  const wholeInvoice = event.type === 'RoundInvoiceRecorded' && { wholeId: event.metadata.correlationId };
+  put({
+    sha256,
+    uses: withStep(uses, { ...toStep(event), as: purpose, thing: subject, actionId: id, ...wholeInvoice }),
+  });
 }

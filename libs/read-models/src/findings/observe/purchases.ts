@@ -1,7 +1,8 @@
 // Keeps what the rules need to know of purchases and order rounds.
-import { maxBy } from 'es-toolkit';
+import { maxBy, partition } from 'es-toolkit';
 import {
   compareOffers,
+  getOrThrow,
   isBestOffer,
   minorAt,
   type AssociationRules,
@@ -12,8 +13,8 @@ import {
   type RecordedBulkPurchaseEvent,
   type RoundEvent,
 } from '@jointly/domain';
-import { canonicalJson, groupBy, ifSet, indexBy, money, parseStreamId, type Money } from '@jointly/kernel';
-import { wholeAssociation, type Recorded, type StreamStates } from '@jointly/projections';
+import { canonicalJson, groupBy, ifSet, indexBy, money, orThrow, parseStreamId, type Money } from '@jointly/kernel';
+import { wholeAssociation, type Recorded, type RecordedOfType, type StreamStates } from '@jointly/projections';
 import { dataWithSealPlaces } from '../../documents';
 import { toStep, type Award, type LimitsKept, type Purchase, type Step } from '../observed';
 import { observation, type Tables } from '../tables';
@@ -42,19 +43,14 @@ function findChange(event: PurchaseEvent, known: Purchase, state: PurchaseState,
     case 'BaselineRejected':
       return { baselines: known.baselines.filter(({ baselineId }) => baselineId !== event.data.baselineId) };
     case 'InvitationApproved':
-      return { bidding: { ...step, closesAt: state.tender!.closesAt } };
+      return { bidding: { ...step, closesAt: orThrow(state.tender, 'the approved tender').closesAt } };
     case 'BidDeadlineMoved':
       return { bidding: known.bidding && { ...known.bidding, closesAt: event.data.closesAt } };
     case 'InvitationWithdrawn':
       return { bidding: undefined };
     case 'OfferRecorded':
-    case 'PaperBidConfirmed': {
-      const { offerId, supplierId, corrects } = { corrects: undefined, ...event.data };
-      const added = { ...step, offerId, supplierId, price: state.offers.get(offerId)?.tiers[0]?.unitPrice };
-      const offers = [...known.offers.filter((offer) => offer.offerId !== corrects), added];
-      const wrongOffers = [...(known.wrongOffers ?? []), ...known.offers.filter((offer) => offer.offerId === corrects)];
-      return { offers, wrongOffers, award: known.award?.offerId === corrects ? undefined : known.award };
-    }
+    case 'PaperBidConfirmed':
+      return addOffer(event.data, step, known, state);
     case 'AwardProposed':
       return { award: toAward(event, known, state, tables) };
     case 'AwardRejected':
@@ -72,11 +68,28 @@ function findChange(event: PurchaseEvent, known: Purchase, state: PurchaseState,
   }
 }
 
+/** Adds an offer. If it corrects an earlier offer, that one moves to `wrongOffers` and loses its award. */
+function addOffer(
+  { offerId, supplierId, corrects }: RecordedBulkPurchaseEvent<'OfferRecorded' | 'PaperBidConfirmed'>['data'],
+  step: Step,
+  known: Purchase,
+  state: PurchaseState,
+) {
+  const price = state.offers.get(offerId)?.tiers[0]?.unitPrice;
+  const [corrected, unchanged] = partition(known.offers, (offer) => offer.offerId === corrects);
+  return {
+    offers: [...unchanged, { ...step, offerId, supplierId, price }],
+    wrongOffers: [...(known.wrongOffers ?? []), ...corrected],
+    award: known.award?.offerId === corrects ? undefined : known.award,
+  };
+}
+
 /** A baseline counts with its highest price. */
 function toBaseline({ data }: RecordedBulkPurchaseEvent<'BaselineDeclared'>, step: Step) {
   const prices = [...(data.schedule ?? []), ...(data.memberPrices ?? [])].map(({ unitPrice }) => unitPrice);
-  const price = maxBy(prices, (one) => Number(one.amount));
-  return price ? [{ ...step, baselineId: data.baselineId, price, ...ifSet({ isAfterOffer: data.isAfterOffer }) }] : [];
+  const price = maxBy(prices, ({ amount }) => Number(amount));
+  if (!price) return [];
+  return [{ ...step, baselineId: data.baselineId, price, ...ifSet({ isAfterOffer: data.isAfterOffer }) }];
 }
 
 function withoutCorrectedBaseline({ data }: RecordedBulkPurchaseEvent<'BaselineVerified'>, known: Purchase) {
@@ -88,6 +101,32 @@ function withoutCorrectedBaseline({ data }: RecordedBulkPurchaseEvent<'BaselineV
   return { baselines: baselines.filter((baseline) => baseline !== before), ...late };
 }
 
+const readRules = ({ associations }: Tables): AssociationRules => associations.getOrThrow(wholeAssociation).rules;
+
+/** Lists the valid offers with what each would cost, the cheapest first. */
+function listComparedOffers(offers: Purchase['offers'], state: PurchaseState) {
+  const comparisons = compareOffers(state)?.offers ?? [];
+  return comparisons.flatMap(({ offerId, total, unitPrice }) =>
+    offers.filter((offer) => offer.offerId === offerId).map((offer) => ({ ...offer, total, unitPrice })),
+  );
+}
+
+type ComparedOffer = ReturnType<typeof listComparedOffers>[number];
+
+/** Finds offers of different suppliers that have the same total, or the same price list with other charges. */
+function findIdenticalPrices(compared: readonly ComparedOffer[], state: PurchaseState) {
+  const byTotal = groupBy(compared, ({ total }) => `${total.minor}`);
+  const byTiers = groupBy(compared, ({ offerId }) => canonicalJson(getOrThrow(state.offers, offerId).tiers));
+  for (const offers of [...byTotal.values(), ...byTiers.values()]) {
+    const [first] = offers;
+    if (first && offers.some(({ supplierId }) => supplierId !== first.supplierId)) {
+      return { steps: offers, count: offers.length, price: first.unitPrice };
+    }
+  }
+  return false;
+}
+
+/** Describes a proposed award, with what the rules on competition find among its offers. */
 function toAward(
   event: PurchaseEvent & RecordedBulkPurchaseEvent<'AwardProposed'>,
   { offers, wrongOffers = [] }: Purchase,
@@ -95,37 +134,33 @@ function toAward(
   tables: Tables,
 ): Award {
   const { offerId, supplierId, estimatedValue: value, limit, reason } = dataWithSealPlaces(event);
-  const compared = (compareOffers(state)?.offers ?? []).flatMap(({ offerId: id, total, unitPrice }) =>
-    offers.filter((offer) => offer.offerId === id).map((offer) => ({ ...offer, total, unitPrice })),
-  );
-  const extra = money(value.minor - (compared[0]?.total ?? value).minor, value.currency);
-  // The same total, or the same price list with other charges.
-  const equal = [
-    groupBy(compared, ({ total }) => `${total.minor}`),
-    groupBy(compared, (one) => canonicalJson(state.offers.get(one.offerId)!.tiers)),
-  ]
-    .flatMap((byPrice) => [...byPrice.values()])
-    .find((group) => group.some((one) => one.supplierId !== group[0]!.supplierId));
+  const compared = listComparedOffers(offers, state);
+  const cheapestTotal = compared[0]?.total ?? value;
+  const extraCost = money(value.minor - cheapestTotal.minor, value.currency);
+
   // One person can correct an offer, and so make a rival dearer or let it vanish.
   const hasRivals = [...offers, ...wrongOffers].some((offer) => offer.supplierId !== supplierId);
+  const isCorrectedAmongRivals = hasRivals && wrongOffers.length > 0;
+  const hasSingleSupplier = offers.every((offer) => offer.supplierId === supplierId);
+  const isNotCheapest = !isBestOffer(state, offerId) && extraCost.minor > 0;
+  // Each rule has its details, or false if it finds nothing.
   const found = {
-    CORRECTED_OFFER: hasRivals &&
-      wrongOffers.length > 0 && { steps: [...wrongOffers, ...offers], ...describeCorrection(wrongOffers, offers) },
-    SINGLE_OFFER: offers.every((offer) => offer.supplierId === supplierId) && {
-      steps: offers,
-      supplierId,
-      amount: value,
+    CORRECTED_OFFER: isCorrectedAmongRivals && {
+      steps: [...wrongOffers, ...offers],
+      ...describeCorrection(wrongOffers, offers),
     },
-    NOT_CHEAPEST: !isBestOffer(state, offerId) &&
-      extra.minor > 0 && { steps: compared, supplierId, reason, amount: extra },
-    IDENTICAL_PRICES: equal !== undefined && { steps: equal, count: equal.length, price: equal[0]!.unitPrice },
-  };
-  const rules = tables.associations.get(wholeAssociation)!.rules;
+    SINGLE_OFFER: hasSingleSupplier && { steps: offers, supplierId, amount: value },
+    NOT_CHEAPEST: isNotCheapest && { steps: compared, supplierId, reason, amount: extraCost },
+    IDENTICAL_PRICES: findIdenticalPrices(compared, state),
+  } as const;
+
+  const rules = readRules(tables);
   const limits = ifSet({
-    SEALED_BIDS: state.tender ? undefined : limitsKept(value, rules).SEALED_BIDS,
+    SEALED_BIDS: state.tender ? undefined : findLimitsKept(value, rules).SEALED_BIDS,
     APPROVALS: limit,
   });
-  const unitPrice = Number(compared.find((one) => one.offerId === offerId)?.unitPrice.amount ?? 0);
+  const awardedOffer = compared.find((offer) => offer.offerId === offerId);
+  const unitPrice = Number(awardedOffer?.unitPrice.amount ?? 0);
   return { ...toStep(event), offerId, supplierId, value, unitPrice, limits, found };
 }
 
@@ -137,7 +172,10 @@ function describeCorrection(wrongOffers: Purchase['offers'], offers: Purchase['o
 }
 
 /** The limits that a value stays within, so that it needs no sealed bids or only one approval. */
-function limitsKept(value: Money, { sealedBidsAbove, directAwardLimit, awardApprovals }: AssociationRules): LimitsKept {
+function findLimitsKept(
+  value: Money,
+  { sealedBidsAbove, directAwardLimit, awardApprovals }: AssociationRules,
+): LimitsKept {
   const isKept = (limit: Money) => value.currency === limit.currency && value.minor <= limit.minor;
   return {
     ...(sealedBidsAbove && isKept(sealedBidsAbove) && { SEALED_BIDS: sealedBidsAbove }),
@@ -146,32 +184,33 @@ function limitsKept(value: Money, { sealedBidsAbove, directAwardLimit, awardAppr
 }
 
 export function observeRound(event: Recorded<RoundEvent | PriceListEvent>, tables: Tables): void {
-  const listedIn = (list: string) => tables.articles.get(list)?.listed ?? [];
-  if (event.type === 'ArticlesListed') {
-    const { priceListId, articles } = event.data;
-    const added = articles.map(({ code, name, tiers, priceAlone }) => ({
-      code,
-      name,
-      prices: [tiers[0]!.unitPrice, priceAlone].map((price) => Number(price?.amount ?? 0)),
-    }));
-    const currency = articles[0]?.tiers[0]?.unitPrice.currency ?? tables.articles.get(priceListId)?.currency;
-    return tables.articles.put(priceListId, { currency, listed: [...listedIn(priceListId), ...added] });
-  }
+  if (event.type === 'ArticlesListed') return addArticles(event, tables);
   const { id } = parseStreamId(event.stream);
   const { known, put } = observation(tables, 'round', id);
   if (event.type === 'OrderRoundOpened') {
     const { title, supplierId, priceListId, terms } = event.data;
-    const limits = limitsKept(terms.ceiling, tables.associations.get(wholeAssociation)!.rules);
+    const limits = findLimitsKept(terms.ceiling, readRules(tables));
     if (Object.keys(limits).length > 0) put({ id, title, supplierId, priceListId, limits });
   }
   if (known && event.type === 'RoundPricesChanged') put({ ...known, priceListId: event.data.priceListId });
   if (known && event.type === 'OrderRoundCancelled') put({ ...known, order: undefined });
   if (known && (event.type === 'RoundOrderPlaced' || event.type === 'RoundOrderCorrected')) {
-    const names = indexBy(listedIn(known.priceListId), 'code');
+    const articlesByCode = indexBy(tables.articles.get(known.priceListId)?.listed ?? [], 'code');
     const lines = event.data.lines.map(({ article, quantity, unitPrice }) => ({
-      goods: names.get(article)?.name ?? article,
+      goods: articlesByCode.get(article)?.name ?? article,
       value: money(minorAt(unitPrice, quantity), unitPrice.currency),
     }));
     put({ ...known, order: { step: known.order?.step ?? toStep(event), lines } });
   }
+}
+
+/** Adds articles to a price list, each with the price of its first tier and the price that a member pays alone. */
+function addArticles({ data }: RecordedOfType<PriceListEvent, 'ArticlesListed'>, tables: Tables): void {
+  const added = data.articles.map(({ code, name, tiers, priceAlone }) => {
+    const { unitPrice } = orThrow(tiers[0], 'the first price tier of an article');
+    return { code, name, prices: [unitPrice, priceAlone].map((price) => Number(price?.amount ?? 0)) };
+  });
+  const stored = tables.articles.get(data.priceListId);
+  const currency = data.articles[0]?.tiers[0]?.unitPrice.currency ?? stored?.currency;
+  tables.articles.put(data.priceListId, { currency, listed: [...(stored?.listed ?? []), ...added] });
 }

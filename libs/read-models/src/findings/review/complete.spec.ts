@@ -49,7 +49,7 @@ function closeYear(story: Story, birr: number): void {
 }
 
 describe('Money that goes out', () => {
-  it('by a transfer is listed, and marked if it goes to capital or has no paper', async () => {
+  it('is listed if it is a transfer, and marked if that goes to capital or has no paper', async () => {
     const story = new Story().saves(5_000_00);
     transfer(story, 900, 'LOAN', 'BANK');
     transfer(story, 700, 'BANK', 'EQUITY', { evidence: newPaper() });
@@ -64,7 +64,7 @@ describe('Money that goes out', () => {
     ]);
   });
 
-  it('for an approved bill is routine, until the bill is voided', async () => {
+  it('is routine if it pays an approved bill, until the bill is voided', async () => {
     const story = new PurchaseStory().charge();
     story.pay(supplierId, 400_00, { reference: 'TX-1' });
     story.pay(supplierId, 500_00, { reference: 'TX-2' });
@@ -76,7 +76,7 @@ describe('Money that goes out', () => {
     expect(await linesOf(story)).toEqual(['BILL_PAYMENT 400 out 400 NO_BILL', 'BILL_PAYMENT 500 out 500 NO_BILL']);
   });
 
-  it('as an advance is marked until a bill covers it, and also if it is written off', async () => {
+  it('is marked if it is an advance that no bill covers yet, and also if the advance is written off', async () => {
     const story = new PurchaseStory().order();
     const advanceFor = { kind: 'bulkPurchase', id: story.id };
     const stranger = newSupplier(story);
@@ -92,7 +92,7 @@ describe('Money that goes out', () => {
     expect(await linesOf(story)).toEqual(expect.arrayContaining([marked[1], 'WRITE_OFF 811 given up 811']));
   });
 
-  it('as a refund is marked once the payment that it gave back is reversed', async () => {
+  it('is marked if it refunds a payment that is reversed later', async () => {
     const story = new Story();
     const receiptId = idIn(story.pay(member, 600_00), 'itemId');
     story.pay(member, 500_00, { direction: 'OUT' });
@@ -111,7 +111,7 @@ describe('Money that goes out', () => {
     expect(details).toEqual([{ mark: 'NO_BILL', amount: etb(500), difference: etb(100) }]);
   });
 
-  it('to nobody is marked', async () => {
+  it('is marked if it names no recipient', async () => {
     const story = new Story();
     story.pay(member, 250_00, { party: { kind: 'BOOK', id: 'association' }, direction: 'OUT' } as never);
     expect(await linesOf(story)).toEqual(['PAY_OUT 250 out 250 NO_BILL']);
@@ -227,7 +227,7 @@ describe('What is given up without money', () => {
   });
 });
 
-describe('What posts nothing', () => {
+describe('An event that posts nothing to the books', () => {
   it.each([
     [300, ['CASH_COUNT 200 CASH_SHORT']],
     [500, []],

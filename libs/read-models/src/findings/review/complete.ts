@@ -14,29 +14,37 @@ interface Sources {
   readonly unseal?: Unseal;
 }
 
-/** The sources know an entry by the number of the event that entered it. So each entry is one line. */
+/** Merges the sources into one line for each entry. All know an entry by `since`, the number of its event. */
 export function completeReview({ entries, outflows, misdirected = [], unseal }: Sources): ReviewLine[] {
-  const entryAt = indexBy(entries, 'since');
-  const outflowAt = indexBy(outflows, 'since');
-  const misdirectedAt = indexBy(misdirected, 'since');
-  const sources = new Map([...misdirected, ...outflows].map((one) => [one.since, one]));
-  const others = [...sources.values()].filter(({ since }) => !entryAt.has(since)).map(asEntry);
-  return [...entries, ...others].map((entry) => {
-    const outflow = outflowAt.get(entry.since);
-    const marks = union(entry.marks, compact([misdirectedAt.has(entry.since) && ('NAMES_OTHER_MEMBER' as const)]));
-    const line = { ...entry, marks, group: entry.kind, book: null, moneyOut: 0, givenUp: 0 };
-    const whole = outflow ? withOutflow(line, outflow) : line;
-    const row = misdirectedAt.get(entry.since);
-    const subject = row && unseal?.(row.correctedFrom ?? row.reference ?? undefined);
-    const markDetails = explainAll(whole, {
-      NAMES_OTHER_MEMBER: ifSet({ subject, enterpriseId: row?.namedId }),
-      NO_BILL: ifSet({ difference: outflow?.uncovered }),
-    });
-    return { ...whole, markDetails, routine: whole.marks.length > 0 ? null : whole.routine };
-  });
+  const entryBySince = indexBy(entries, 'since');
+  const outflowBySince = indexBy(outflows, 'since');
+  const misdirectedBySince = indexBy(misdirected, 'since');
+  const postingBySince = new Map([...misdirected, ...outflows].map((posting) => [posting.since, posting]));
+  const onlyInBooks = [...postingBySince.values()].filter(({ since }) => !entryBySince.has(since)).map(asEntry);
+  return [...entries, ...onlyInBooks].map((entry) =>
+    toReviewLine(entry, outflowBySince.get(entry.since), misdirectedBySince.get(entry.since), unseal),
+  );
 }
 
-/** A line for something that `listReview` does not have. */
+function toReviewLine(
+  entry: EntryLine,
+  outflow: CountedOutflow | undefined,
+  misdirected: MisdirectedPayment | undefined,
+  unseal: Unseal | undefined,
+): ReviewLine {
+  const marks = union<ReviewMark>(entry.marks, misdirected ? ['NAMES_OTHER_MEMBER'] : []);
+  const lineWithoutMoney = { ...entry, marks, group: entry.kind, book: null, moneyOut: 0, givenUp: 0 };
+  const line = outflow ? withOutflow(lineWithoutMoney, outflow) : lineWithoutMoney;
+  const paymentText = misdirected && unseal?.(misdirected.correctedFrom ?? misdirected.reference ?? undefined);
+  const markDetails = explainAll(line, {
+    NAMES_OTHER_MEMBER: ifSet({ subject: paymentText, enterpriseId: misdirected?.namedId }),
+    NO_BILL: ifSet({ difference: outflow?.uncovered }),
+  });
+  // A line with a mark is never routine.
+  return { ...line, markDetails, routine: line.marks.length > 0 ? null : line.routine };
+}
+
+/** Makes a line for a posting that only the books have, and `listReview` does not. */
 function asEntry(source: CountedOutflow | MisdirectedPayment): EntryLine {
   const { since, amount, datedAt } = source;
   const isOutflow = 'group' in source;
@@ -65,19 +73,20 @@ function withOutflow(line: ReviewLine, outflow: CountedOutflow): ReviewLine {
     givenUp,
     isReversed: line.isOfLedgerOnly ? isReversed : line.isReversed,
     sealedPurpose: outflow.purpose,
-    marks: isReversed ? line.marks : union(line.marks, marksOfOutflow(outflow)),
+    marks: isReversed ? line.marks : union(line.marks, listOutflowMarks(outflow)),
     routine: isRoutine ? 'APPROVED_BILL' : line.routine,
   };
 }
 
-const marksOfOutflow = ({ group, paper, uncovered, isToCapital }: CountedOutflow): ReviewMark[] =>
-  compact([
-    uncovered && 'NO_BILL',
-    isToCapital && 'NO_RECEIVER',
-    group === 'TRANSFER_OUT' && !paper && 'NO_PAPER',
-    group === 'CASH_COUNT' && 'CASH_SHORT',
-    group === 'DISMISSED_NOTICE' && paper && 'RECEIPT_DISMISSED',
-  ] as const);
+function listOutflowMarks({ group, paper, uncovered, isToCapital }: CountedOutflow): ReviewMark[] {
+  const marks: ReviewMark[] = [];
+  if (uncovered) marks.push('NO_BILL');
+  if (isToCapital) marks.push('NO_RECEIVER');
+  if (group === 'TRANSFER_OUT' && !paper) marks.push('NO_PAPER');
+  if (group === 'CASH_COUNT') marks.push('CASH_SHORT');
+  if (group === 'DISMISSED_NOTICE' && paper) marks.push('RECEIPT_DISMISSED');
+  return marks;
+}
 
 /** The figures of some lines, in minor units. Amounts in another currency and reversed ones are left out of `amount`. */
 export const addUpLines = (lines: readonly ReviewLine[], currency: string) => ({
@@ -87,12 +96,13 @@ export const addUpLines = (lines: readonly ReviewLine[], currency: string) => ({
 });
 
 /** Each line is in one part: in that of its routine, or else in that of its group. Routine comes last. */
-export function splitIntoParts(all: readonly ReviewLine[]) {
-  const byPart = groupBy(all, ({ routine, group }): string => routine ?? group);
+export function splitIntoParts(reviewLines: readonly ReviewLine[]) {
+  const byPart = groupBy(reviewLines, ({ routine, group }): string => routine ?? group);
   const groups = (Object.keys(reviewGroupSchema.words) as ReviewGroup[]).map((group) => ({ group, routine: null }));
-  const routines = uniq(compact(all.map(({ routine }) => routine)))
+  const routines = uniq(compact(reviewLines.map(({ routine }) => routine)))
     .toSorted()
     .map((routine) => ({ group: null, routine }));
+  // Parts without lines are left out.
   return [...groups, ...routines].flatMap((part) => {
     const lines = byPart.get(part.routine ?? part.group);
     return lines ? { ...part, lines } : [];

@@ -1,4 +1,5 @@
-// Reads what the review needs from an event of any type.
+// Turns an event of any type into an entry for the review of the money, which lists what people entered and marks what
+// deserves a look.
 import {
   absoluteAmount,
   categoryOfAccount,
@@ -7,14 +8,14 @@ import {
   type Proposal,
   type RoundData,
 } from '@jointly/domain';
-import { daysAfter, type DataOfType, type Instant, type Money } from '@jointly/kernel';
+import { daysAfter, orThrow, type DataOfType, type Instant, type Money } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
-import { compact } from 'es-toolkit';
 import { withSealPlaces } from '../../documents';
 import { toStep } from '../observed';
 import { addUp } from '../rules/rule';
 import type { Tables } from '../tables';
 import type { Entry } from './documents';
+import type { ReviewMark } from './mark-documents';
 import { readMarkFacts } from './mark-facts';
 
 /** A bank's list comes once a month, and a year is closed some weeks after its end. */
@@ -28,15 +29,18 @@ function classifyItem({ kind, amount, undoes, replaces, against = '', to = again
   if (undoes) return { kind: 'REVERSAL' };
   if (kind === 'WRITE_OFF') return { kind };
   const category = categoryOfAccount(to);
-  const goesOut = amount.minor > 0 !== (kind === 'OBLIGATION');
-  if (goesOut && (category === 'SHORTFALL' || (isMoneyAccount(against) && /^(loss|reserve)$/.test(to))))
-    return { kind: 'SHORTFALL' };
+  // An obligation that costs money is not above zero. A payment or a transfer that costs money is.
+  const goesOut = kind === 'OBLIGATION' ? amount.minor <= 0 : amount.minor > 0;
+  const leavesTheBooks = isMoneyAccount(against) && (to === 'loss' || to === 'reserve');
+  if (goesOut && (category === 'SHORTFALL' || leavesTheBooks)) return { kind: 'SHORTFALL' };
   if (goesOut && category) return { kind: 'EXPENSE', comparedAs: 'BILL' };
   return { kind: replaces ? 'REVERSAL' : 'OTHER', comparedAs: 'PAYMENT' };
 }
 
+/** Free lines are charges beside the ordered goods. A round's invoice lists them apart, a purchase's among its lines. */
 function classifyInvoice({ lines, freeLines }: Partial<Record<string, Lines>>): Partial<Entry> {
-  const free = freeLines ?? lines!.filter(({ kind }) => kind === 'FEE' || kind === 'OTHER');
+  const free =
+    freeLines ?? orThrow(lines, 'the lines of an invoice').filter(({ kind }) => kind === 'FEE' || kind === 'OTHER');
   if (free.length === 0) return { comparedAs: 'BILL' };
   // A discount must not hide a charge.
   const amount = addUp(free.map((line) => absoluteAmount(line.amount)));
@@ -62,9 +66,12 @@ function classify(event: Recorded, opened: Proposal | undefined): Partial<Entry>
   if (type.endsWith('InvoiceRecorded')) return classifyInvoice(data as never);
   if (/Cost(Recorded|Stated)$/.test(type)) return { kind: 'EXPENSE', comparedAs: 'BILL' };
   if (/(Invoice|Cost)Voided$|BatchReversalProposed/.test(type)) return { kind: 'REVERSAL' };
-  if (opened?.kind === 'CREDITS' || (data['byDispute'] && (data as Item).amount.minor < 0)) return { kind: 'CREDIT' };
+  if (opened?.kind === 'CREDITS') return { kind: 'CREDIT' };
+  if (data['byDispute'] && (data as Item).amount.minor < 0) return { kind: 'CREDIT' };
   if (type === 'SupplyTermsProposed') return { kind: 'PURCHASE', amount: undefined };
-  return type === 'AwardProposed' || type === 'RoundOrderPlaced' ? { kind: 'PURCHASE' } : opened && {};
+  if (type === 'AwardProposed' || type === 'RoundOrderPlaced') return { kind: 'PURCHASE' };
+  // Any other proposal becomes an entry of the default kind.
+  return opened ? {} : undefined;
 }
 
 /** @param opened the proposal that the event opens */
@@ -72,40 +79,45 @@ export function describeEntry(event: Recorded, opened: Proposal | undefined, { e
   const classified = classify(event, opened);
   if (!classified) return undefined;
   // The kinds of joint action have different names for the same thing.
-  const firstOf = <Value = string>(...fields: string[]) =>
+  const readFirst = <Value = string>(...fields: string[]) =>
     withSealPlaces(fields.map((field) => event.data[field]).find(Boolean), event) as Value | undefined;
-  const ownId = firstOf('invoiceId', 'costId', 'itemId', 'roundId')!;
-  // A correction keeps the paper of the wrong entry.
+  const ownId = readFirst('invoiceId', 'costId', 'itemId', 'roundId');
   const entry: Entry = {
     ...toStep(event),
-    id: opened?.id ?? ownId,
+    id: orThrow(classified.id ?? opened?.id ?? ownId, 'the id of an entry'),
     kind: 'OTHER',
     by: opened?.proposedById ?? event.metadata.actor,
     isWaiting: opened !== undefined,
-    amount: firstOf<Money>('amount', 'total', 'cost') ?? opened?.amount,
-    datedAt: firstOf<Instant>('datedAt', 'paidAt', 'invoicedAt', 'incurredAt') ?? event.recordedAt,
-    partyId: firstOf('supplierId', 'partyId'),
-    purpose: firstOf('reason', 'title', 'what', 'line'),
-    paper: firstOf<Entry['paper']>('evidence') ?? entries.get(`${firstOf('replaces', 'costId')}`)?.paper,
-    reference: firstOf('reference', 'number'),
-    undoes: firstOf('undoes'),
-    priceListId: firstOf('priceListId'),
+    amount: readFirst<Money>('amount', 'total', 'cost') ?? opened?.amount,
+    datedAt: readFirst<Instant>('datedAt', 'paidAt', 'invoicedAt', 'incurredAt') ?? event.recordedAt,
+    partyId: readFirst('supplierId', 'partyId'),
+    purpose: readFirst('reason', 'title', 'what', 'line'),
+    // A correction keeps the paper of the wrong entry.
+    paper: readFirst<Entry['paper']>('evidence') ?? entries.get(`${readFirst('replaces', 'costId')}`)?.paper,
+    reference: readFirst('reference', 'number'),
+    undoes: readFirst('undoes'),
+    priceListId: readFirst('priceListId'),
     wholeId: event.type === 'RoundInvoiceRecorded' ? event.metadata.correlationId : undefined,
     marks: [],
     ...readMarkFacts(event),
     ...classified,
   };
   if (event.type.endsWith('Voided')) return { ...entry, id: event.eventId, undoes: ownId, datedAt: entry.at };
+  return { ...entry, marks: listFirstMarks(entry, event, opened) };
+}
+
+/** Lists the marks that follow from the entry alone, without comparing it with others. */
+function listFirstMarks(entry: Entry, { data }: Recorded, opened: Proposal | undefined): ReviewMark[] {
+  const marks: ReviewMark[] = [];
   // The cost of a joint run can't be entered with a paper.
-  const lacksPaper = !entry.paper && !firstOf('runId') && (entry.kind === 'EXPENSE' || entry.kind === 'SHORTFALL');
+  const needsPaper = (entry.kind === 'EXPENSE' || entry.kind === 'SHORTFALL') && !data['runId'];
+  if (needsPaper && !entry.paper) marks.push('NO_PAPER');
+
   const isBackdated = daysAfter(entry.datedAt, backdatedAfterDays) < entry.at;
   const mayBeOld = opened?.kind === 'OPENING_LIST' || opened?.kind === 'PAYMENT_EVIDENCE';
-  const isAboveLimit = 'aboveLimit' in event.data;
-  const marks = [
-    lacksPaper && 'NO_PAPER',
-    isBackdated && !mayBeOld && 'BACKDATED',
-    isAboveLimit && 'ABOVE_LIMIT',
-    entry.kind === 'OWN_PRICE' && entry.partyId !== undefined && 'OWN_FIRM',
-  ] as const;
-  return { ...entry, marks: compact(marks) };
+  if (isBackdated && !mayBeOld) marks.push('BACKDATED');
+
+  if ('aboveLimit' in data) marks.push('ABOVE_LIMIT');
+  if (entry.kind === 'OWN_PRICE' && entry.partyId !== undefined) marks.push('OWN_FIRM');
+  return marks;
 }

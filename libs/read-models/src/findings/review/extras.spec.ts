@@ -27,7 +27,7 @@ describe('The mark ONE_TOO_MANY', () => {
     },
   );
 
-  it('names the nearest regular payment, and goes with a reversal', async () => {
+  it('names the nearest regular payment, and disappears after a reversal', async () => {
     const { story, ids } = spent([...firstHalf, '03-29 OFFICE']);
     expect(await markedIn(story)).toMatchObject([{ markDetails: [{ subject: '03-20', amount: etb(2_500) }] }]);
     reverseOwn(story, ids[3] ?? '');

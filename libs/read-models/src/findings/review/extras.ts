@@ -7,34 +7,50 @@ import type { Entry, Unseal } from './documents';
 import type { Marked } from './mark-documents';
 import { findSeries } from './series';
 
-const ofContracts = /^expense:(rent|staff|interest)$/;
+/** Matches the accounts of expenses that are paid regularly under a contract. */
+const contractAccounts = /^expense:(rent|staff|interest)$/;
 
-/** Two guards with one wage, or a weekly rent, give more extras than one for each three regular payments. */
+/**
+ * An "extra" is a payment that does not fit the regular series. Extras are marked only if there are three regular
+ * payments for each. More extras have a harmless cause, such as two guards with the same wage, or a weekly rent.
+ */
 const regularPerExtra = 3;
 
-/** An extra is this close to a regular payment. */
+/** An extra is marked only if a regular payment is at most this many days away. */
 const nearDays = 25;
 
 /** @param bills those of all years that are still in the books */
 export function findExtras(bills: readonly Entry[], unseal: Unseal): Marked[] {
   const latestAt = bills.reduce((last, { at }) => latest(last, at), '' as Instant);
   const expenses = bills.filter(({ kind, account }) => kind === 'EXPENSE' && account?.startsWith('expense:'));
-  const alike = groupBy(expenses, ({ partyId, amount }) => [partyId, amount?.minor].join());
-  return [...alike.values()].flatMap((same) => markExtras(same, latestAt, unseal));
+  const byPartyAndAmount = groupBy(expenses, ({ partyId, amount }) => [partyId, amount?.minor].join());
+  return [...byPartyAndAmount.values()].flatMap((equalExpenses) => markExtras(equalExpenses, latestAt, unseal));
 }
 
-/** @param same the expenses of one party with one amount */
-function markExtras(same: readonly Entry[], latestAt: Instant, unseal: Unseal): Marked[] {
-  const contracts = [...groupBy(same, ({ account = '' }) => account)].filter(([account]) => ofContracts.test(account));
+/** @param equalExpenses the expenses of one party with one amount */
+function markExtras(equalExpenses: readonly Entry[], latestAt: Instant, unseal: Unseal): Marked[] {
+  const contracts = [...groupBy(equalExpenses, ({ account = '' }) => account)].filter(([account]) =>
+    contractAccounts.test(account),
+  );
   const allSeries = contracts.map(([, entries]) => findSeries(entries, latestAt));
-  const series = maxBy(allSeries, ({ length }) => length) ?? [];
-  const extras = difference(same, allSeries.filter(({ length }) => length >= regularPerExtra).flat());
-  if (series.length < regularPerExtra * extras.length) return [];
+  const longestSeries = maxBy(allSeries, ({ length }) => length) ?? [];
+  const regularPayments = allSeries.filter(({ length }) => length >= regularPerExtra).flat();
+  const extras = difference(equalExpenses, regularPayments);
+  if (longestSeries.length < regularPerExtra * extras.length) return [];
   return extras.flatMap(({ sequence, datedAt }) => {
-    const daysApart = (other: Entry) => Math.abs(daysBetween(other.datedAt, datedAt));
-    const near = minBy(series, daysApart);
-    if (!near || daysApart(near) > nearDays) return [];
-    const saw = { amount: near.amount && absoluteAmount(near.amount), subject: unseal(near.purpose) || undefined };
-    return { sequence, mark: 'ONE_TOO_MANY', earlier: near.sequence, comparedAt: near.datedAt, ...ifSet(saw) };
+    const daysApart = (regular: Entry) => Math.abs(daysBetween(regular.datedAt, datedAt));
+    const nearest = minBy(longestSeries, daysApart);
+    if (!nearest || daysApart(nearest) > nearDays) return [];
+    const details = {
+      amount: nearest.amount && absoluteAmount(nearest.amount),
+      subject: unseal(nearest.purpose) || undefined,
+    };
+    return {
+      sequence,
+      mark: 'ONE_TOO_MANY',
+      earlier: nearest.sequence,
+      comparedAt: nearest.datedAt,
+      ...ifSet(details),
+    };
   });
 }

@@ -1,6 +1,6 @@
 // Keeps the entries of the review, with the marks that are known when they take effect.
 import type { AccountEvent, Proposal } from '@jointly/domain';
-import type { Instant } from '@jointly/kernel';
+import { orThrow, type Instant } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import type { Tables } from '../tables';
 import { describeEntry } from './describe';
@@ -12,7 +12,7 @@ export function noteEntry(event: Recorded, opened: Proposal | undefined, tables:
   if (!entry) return;
   if (event.type.endsWith('Voided')) {
     // Voiding what still waits is a rejection.
-    if (tables.entries.get(entry.undoes!)?.isWaiting) return;
+    if (entry.undoes !== undefined && tables.entries.get(entry.undoes)?.isWaiting) return;
     undo(entry.undoes, entry.at, tables);
   }
   tables.entries.put(entry.id, entry);
@@ -20,18 +20,18 @@ export function noteEntry(event: Recorded, opened: Proposal | undefined, tables:
   if (!opened) letCount(entry, tables);
 }
 
-/** The entry takes effect. From now on, later ones are compared with it. */
+/** Lets an entry take effect, at once or at its approval. Later entries are compared with it. */
 export function letCount({ id, comparedAs, amount, partyId, priceListId }: Entry, tables: Tables): void {
-  const group = `${partyId} ${amount?.minor}`;
-  tables.entries.update(id, {
-    isWaiting: false,
-    earlierId: tables.latest.get(group)?.id,
-    rise: priceListId ? replacePrices(priceListId, partyId!, tables) : undefined,
-  });
-  if (comparedAs === 'PAYMENT') tables.latest.put(group, { id });
+  const partyAndAmount = `${partyId} ${amount?.minor}`;
+  const earlierId = tables.latest.get(partyAndAmount)?.id;
+  const rise = priceListId
+    ? replacePrices(priceListId, orThrow(partyId, 'the supplier of a price list'), tables)
+    : undefined;
+  tables.entries.update(id, { isWaiting: false, earlierId, rise });
+  if (comparedAs === 'PAYMENT') tables.latest.put(partyAndAmount, { id });
 }
 
-/** Reversing a reversal brings back what that had undone. */
+/** Marks an entry as undone. If that entry is itself a reversal, the entry that it had undone counts again. */
 function undo(id: string | undefined, at: Instant, tables: Tables): void {
   const entry = id && tables.entries.get(id);
   if (!entry) return;

@@ -6,7 +6,7 @@ describe('A supplier’s invoice', () => {
   it.each([
     ['one request', {}, []],
     ['two requests', { correlationId: 'later' }, ['OTHER 300 PAPER_REUSED REFERENCE_REUSED']],
-  ])('that is entered for two rounds in %s has the right marks', async (_, other, lines) => {
+  ])('has the right marks if it is entered for two rounds in %s', async (_, changedMetadata, lines) => {
     const story = new RoundStory()
       .agreed([article('SOAP', '100')])
       .opened()
@@ -16,7 +16,7 @@ describe('A supplier’s invoice', () => {
     story.invoice({ number: 'A-17' });
     const first = story.world.log.find(({ type }) => type === 'RoundInvoiceRecorded')!;
     story.world.tell(first.stream, { type: first.type, data: { ...first.data, invoiceId: 'invoice_other' } });
-    Object.assign(story.world.log.at(-1)!, { metadata: { ...first.metadata, ...other } });
+    Object.assign(story.world.log.at(-1)!, { metadata: { ...first.metadata, ...changedMetadata } });
     expect(await linesOf(story)).toEqual(lines);
   });
 

@@ -22,17 +22,19 @@ export async function listReview(
     sql`AND (at >= ${start} AND at < ${end} OR datedAt >= ${start} AND datedAt < ${end})`,
   );
   // What is reversed after the period is still in its books.
-  const stands = ({ undoneAt }: Entry) => !undoneAt || end <= undoneAt;
-  const markingOf = await markEntries(reader, entries, { stands, observed, unseal });
+  const isStillInBooks = ({ undoneAt }: Entry) => !undoneAt || end <= undoneAt;
+  const findMarking = await markEntries(reader, entries, { stands: isStillInBooks, observed, unseal });
   return entries.flatMap((entry) => {
     const { kind, amount, sequence: since } = entry;
-    const marking = markingOf(entry);
-    if (marking.marks.length === 0 && !marking.routine && (kind === 'OTHER' || kind === 'PURCHASE')) return [];
+    const marking = findMarking(entry);
+    const isListedOnlyIfNotable = kind === 'OTHER' || kind === 'PURCHASE';
+    const isNotable = marking.marks.length > 0 || marking.routine;
+    if (isListedOnlyIfNotable && !isNotable) return [];
     return {
       ...entry,
       since,
       ...marking,
-      isReversed: !stands(entry),
+      isReversed: !isStillInBooks(entry),
       purpose: unseal(entry.purpose) || null,
       amount: amount ? absoluteAmount(amount) : null,
     };

@@ -104,6 +104,6 @@ export interface MarkFacts {
   /** Why it would be no routine if an officer had an interest in it. Absent for a payment with the bank's evidence. */
   readonly ownMatter?: MarkDetail['ownMatter'] | undefined;
   readonly routine?: Routine | null | undefined;
-  /** What the marks saw that the fold gave. */
+  /** The details of the marks that the fold gave to the entry. */
   readonly seen?: readonly MarkDetail[] | undefined;
 }

@@ -8,7 +8,10 @@ type Item = DataOfType<AccountEvent, 'ItemEntered'>;
 
 const hasStatement = (account: string | undefined): boolean => account === 'bank' || account === 'mobile';
 
-/** A payout needs no further check here: an account pays out only what it owes, or an advance. */
+/**
+ * Returns why the item would be no routine if an officer had an interest in it. A payment with the bank's evidence has
+ * no such reason. A payout needs no further check here: an account pays out only what it owes, or an advance.
+ */
 function findOwnMatter(item: Item): MarkFacts['ownMatter'] {
   if (item.undoes ?? item.replaces ?? item.correctedFrom) return 'CORRECTION';
   if (item.kind !== 'PAYMENT') return 'OTHER';

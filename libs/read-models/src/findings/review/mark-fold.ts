@@ -1,37 +1,39 @@
 // Gives the marks that are known when an entry takes effect.
 import { absoluteAmount, type AccountEvent } from '@jointly/domain';
 import { indexBy, money } from '@jointly/kernel';
-import type { Recorded } from '@jointly/projections';
-import { compact, sumBy, union, unionBy, uniqBy } from 'es-toolkit';
+import type { Recorded, RecordedOfType } from '@jointly/projections';
+import { sumBy, union, unionBy, uniqBy } from 'es-toolkit';
 import { daysBetween } from '../rules/rule';
 import type { Tables } from '../tables';
 import type { Entry } from './documents';
-import type { MarkDetail, ReviewMark } from './mark-documents';
+import type { MarkDetail } from './mark-documents';
 import { findRise } from './rises';
 
-const addMarks = (id: string, marks: readonly (ReviewMark | false | undefined)[], { entries }: Tables): void =>
-  entries.update(id, (entry) => ({ marks: union(entry.marks, compact(marks)) }));
-
-/** Gives a mark together with what it saw. */
-export function addMark(id: string, detail: MarkDetail, tables: Tables): void {
-  addMarks(id, [detail.mark], tables);
-  tables.entries.update(id, ({ seen = [] }) => ({ seen: uniqBy([...seen, detail], ({ mark }) => mark) }));
+/** Gives an entry a mark, together with the details that explain it. */
+export function addMark(id: string, detail: MarkDetail, { entries }: Tables): void {
+  entries.update(id, ({ marks, seen = [] }) => ({
+    marks: union(marks, [detail.mark]),
+    seen: uniqBy([...seen, detail], ({ mark }) => mark),
+  }));
 }
 
 /** A mistake in a cash entry shows at the next count, within about a week. */
 const cashMistakeDays = 7;
 
-/** A bank can take a payment back, but cash does not bounce. Call this once the entry is stored. */
+/**
+ * Marks an entry that reverses or lowers a cash receipt after more than a week. A bank can take a payment back, but cash
+ * does not bounce. Call this once the entry is stored.
+ */
 export function markCashTakenBack(entry: Entry, replacedId: string | undefined, tables: Tables): void {
   const receipt = tables.entries.get(entry.undoes ?? replacedId ?? '');
   if (!receipt?.isCashIn || !receipt.amount || daysBetween(receipt.at, entry.at) <= cashMistakeDays) return;
   const amount = absoluteAmount(receipt.amount);
   // A correction keeps what it enters again as received, in cash or not.
-  const kept = entry.undoes ? 0 : Math.max(0, -(entry.amount?.minor ?? 0));
-  if (kept >= amount.minor) return;
-  const saw = { earlier: receipt.sequence, comparedAt: receipt.datedAt, days: daysBetween(receipt.at, entry.at) };
-  const difference = money(amount.minor - kept, amount.currency);
-  addMark(entry.id, { mark: 'CASH_TAKEN_BACK', ...saw, amount, difference }, tables);
+  const stillReceivedMinor = entry.undoes ? 0 : Math.max(0, -(entry.amount?.minor ?? 0));
+  if (stillReceivedMinor >= amount.minor) return;
+  const details = { earlier: receipt.sequence, comparedAt: receipt.datedAt, days: daysBetween(receipt.at, entry.at) };
+  const difference = money(amount.minor - stillReceivedMinor, amount.currency);
+  addMark(entry.id, { mark: 'CASH_TAKEN_BACK', ...details, amount, difference }, tables);
 }
 
 /** Compares an approved price list with the supplier's prices so far, article by article. */
@@ -45,35 +47,61 @@ export function replacePrices(priceListId: string, supplierId: string, { article
 }
 
 /** Follows what is said about the payment of each bill, and marks the write-off of a bill whose payment is in doubt. */
-export function followBills(
-  { type, data, stream, sequence, recordedAt }: Recorded<AccountEvent>,
-  tables: Tables,
-): void {
-  const { bills, entries } = tables;
-  const note = (id: string, change: object) => bills.put(id, { ...bills.get(id), ...change });
-  const unenteredOf = ({ itemId }: { readonly itemId: string }) => bills.get(itemId)?.unentered ?? 0;
-  if (type === 'PaymentReported') note(data.itemId, { unentered: unenteredOf(data) + data.amount.minor });
-  if (type === 'PaymentNoticeWithdrawn') note(data.itemId, { unentered: 0 });
-  if (type !== 'ItemPosted') return;
-  const { itemId, kind, undoes, standing, amount } = data;
-  if (kind === 'PAYMENT') {
-    // The payment may also go to other bills than the one that the member named.
-    const reported = sumBy(standing, unenteredOf);
-    for (const { itemId: id, open } of standing)
-      if (undoes && open > 0)
-        note(id, { reversal: { earlier: sequence, comparedAt: recordedAt, amount: absoluteAmount(amount) } });
-      else if (reported > 0) note(id, { unentered: open && Math.max(0, reported + amount.minor) });
-    // What these bills can't explain was meant for others on the account.
-    if (reported > 0)
-      note(stream, { unentered: Math.max(0, reported + amount.minor - sumBy(standing, ({ open }) => open)) });
+export function followBills(event: Recorded<AccountEvent>, tables: Tables): void {
+  if (event.type === 'PaymentReported') {
+    const { itemId, amount } = event.data;
+    updateBill(itemId, { unentered: readUnentered(itemId, tables) + amount.minor }, tables);
   }
-  const writeOff = kind === 'WRITE_OFF' && !undoes && entries.get(itemId);
+  if (event.type === 'PaymentNoticeWithdrawn') updateBill(event.data.itemId, { unentered: 0 }, tables);
+  if (event.type !== 'ItemPosted') return;
+  if (event.data.kind === 'PAYMENT') followPayment(event, tables);
+  if (event.data.kind === 'WRITE_OFF' && !event.data.undoes) markWriteOff(event, tables);
+}
+
+/** In this event, `standing` lists the bills that the posting changed, each with the amount that is still open. */
+type Posted = RecordedOfType<AccountEvent, 'ItemPosted'>;
+
+function updateBill(id: string, change: ReturnType<Tables['bills']['getOrThrow']>, { bills }: Tables): void {
+  bills.put(id, { ...bills.get(id), ...change });
+}
+
+/** Returns what the member reported as paid for a bill and nobody has entered, in minor units. */
+const readUnentered = (billId: string, { bills }: Tables): number => bills.get(billId)?.unentered ?? 0;
+
+/** Compares a payment with what the member reported. If it reported 1,000 and 700 are entered, 300 stay unentered. */
+function followPayment({ data, stream, sequence, recordedAt }: Posted, tables: Tables): void {
+  const { undoes, standing: bills, amount } = data;
+  // The payment may also go to other bills than the one that the member named.
+  const reported = sumBy(bills, ({ itemId }) => readUnentered(itemId, tables));
+  // A payment that comes in is below zero.
+  const stillUnentered = reported + amount.minor;
+  for (const { itemId, open } of bills) {
+    if (undoes && open > 0) {
+      const reversal = { earlier: sequence, comparedAt: recordedAt, amount: absoluteAmount(amount) };
+      updateBill(itemId, { reversal }, tables);
+    } else if (reported > 0) {
+      updateBill(itemId, { unentered: open === 0 ? 0 : Math.max(0, stillUnentered) }, tables);
+    }
+  }
+  if (reported > 0) {
+    // What these bills can't explain was meant for other bills. It is kept for the whole account, under its stream.
+    const stillOpen = sumBy(bills, ({ open }) => open);
+    updateBill(stream, { unentered: Math.max(0, stillUnentered - stillOpen) }, tables);
+  }
+}
+
+function markWriteOff({ data, stream }: Posted, tables: Tables): void {
+  const { itemId: writeOffId, standing: bills, amount } = data;
+  const writeOff = tables.entries.get(writeOffId);
   if (!writeOff) return;
-  for (const { itemId: id, dueAt } of standing) {
-    const { reversal, unentered = bills.get(stream)?.unentered } = bills.get(id) ?? {};
-    if (dueAt && writeOff.at < dueAt)
-      addMark(itemId, { mark: 'BEFORE_DUE', comparedAt: dueAt, days: daysBetween(writeOff.at, dueAt) }, tables);
-    if (reversal) addMark(itemId, { mark: 'AFTER_REVERSAL', ...reversal }, tables);
-    if (unentered) addMark(itemId, { mark: 'LESS_THAN_REPORTED', amount: money(unentered, amount.currency) }, tables);
+  const markWith = (detail: MarkDetail) => addMark(writeOffId, detail, tables);
+  for (const { itemId: billId, dueAt } of bills) {
+    const doubts = tables.bills.get(billId);
+    const unentered = doubts?.unentered ?? tables.bills.get(stream)?.unentered;
+    if (dueAt && writeOff.at < dueAt) {
+      markWith({ mark: 'BEFORE_DUE', comparedAt: dueAt, days: daysBetween(writeOff.at, dueAt) });
+    }
+    if (doubts?.reversal) markWith({ mark: 'AFTER_REVERSAL', ...doubts.reversal });
+    if (unentered) markWith({ mark: 'LESS_THAN_REPORTED', amount: money(unentered, amount.currency) });
   }
 }

@@ -6,8 +6,8 @@ import { review, reverseOwn, spend } from './review.fixture';
 
 const detailsIn = async (story: Story) => (await review(story)).flatMap(({ markDetails }) => markDetails);
 
-describe('The marks say what they saw', () => {
-  it('of an expense: the earlier entry, the reference, and the days by which it is dated back', async () => {
+describe('The details of marks', () => {
+  it('name the earlier entry, the reference, and the days by which an expense is backdated', async () => {
     const story = new Story();
     const evidence = newPaper();
     const paidAt = story.world.now;
@@ -24,14 +24,14 @@ describe('The marks say what they saw', () => {
     ]);
   });
 
-  it('of a consortium’s expense: that the bank took more than its officers may spend', async () => {
+  it('say that the bank took more for a consortium’s expense than its officers may spend', async () => {
     const story = new ConsortiumStory().seats();
     const fee = { account: 'expense:office', amount: etb(5), paidAt: story.world.now, reason: 'Bank fee.' };
     story.confirm(story.does(domain.EnterIncomeOrExpense, { ...fee, book: story.id, evidence: newPaper() }, treasurer));
     expect(await detailsIn(story)).toContainEqual(expect.objectContaining({ mark: 'ABOVE_LIMIT' }));
   });
 
-  it('of a write-off: the days until it was due, the reversed payment, and what was not entered', async () => {
+  it('name the days until a written-off bill was due, its reversed payment, and the amount that was not entered', async () => {
     const story = new Story();
     const { now: paidAt } = story.world;
     const bill = { party: { kind: 'MEMBER', id: memberId(1) }, itemId: 'bill_0' } as const;
@@ -57,18 +57,21 @@ describe('The mark CASH_TAKEN_BACK', () => {
     ['CASH', 8, [{ mark: 'CASH_TAKEN_BACK', days: 8, amount: etb(400), difference: etb(400) }]],
     ['CASH', 7, []],
     ['BANK', 8, []],
-  ] as const)('for a payment by %s that is reversed after %i days is %j', async (through, dayCount, expected) => {
-    const story = new Story();
-    const itemId = idIn(story.pay(member, 400_00, { through }), 'itemId');
-    wait(story, dayCount);
-    story.reverse(member, itemId);
-    expect(await detailsIn(story)).toMatchObject(expected);
-  });
+  ] as const)(
+    'checks a payment by %s that is reversed after %i days, with the result %j',
+    async (through, dayCount, expected) => {
+      const story = new Story();
+      const itemId = idIn(story.pay(member, 400_00, { through }), 'itemId');
+      wait(story, dayCount);
+      story.reverse(member, itemId);
+      expect(await detailsIn(story)).toMatchObject(expected);
+    },
+  );
 
   it.each([
     [300_00, [{ mark: 'CASH_TAKEN_BACK', amount: etb(400), difference: etb(100) }]],
     [450_00, []],
-  ])('for 400 in cash that are corrected to %i cents is %j', async (minor, expected) => {
+  ])('checks 400 in cash that are corrected to %i cents, with the result %j', async (minor, expected) => {
     const story = new Story();
     const replaces = idIn(story.pay(member, 400_00, { through: 'CASH' }), 'itemId');
     wait(story, 20);

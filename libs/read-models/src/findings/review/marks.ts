@@ -11,7 +11,13 @@ import { noMarking, type MarkDetail, type Marked, type Marking, type ReviewMark 
 import { markPurchases } from './prices';
 import { findRepeats, type Repeat } from './repeats';
 
-/** @param stands whether an entry is still in the books at the end of the period */
+/** The result of comparing an entry with others: a mark, or a repeat that is excused as routine. */
+type Comparison = Marked & Partial<Repeat>;
+
+/**
+ * Compares the entries with each other and with those of other periods. Returns a function that gives an entry's marks.
+ * @param stands whether an entry is still in the books at the end of the period
+ */
 export async function markEntries(
   reader: Reader<typeof findings>,
   entries: readonly Entry[],
@@ -22,39 +28,47 @@ export async function markEntries(
   const compared = await reader.find('entries', { isCompared: 1 });
   const repeats = findRepeats([...entries, ...earlier, ...compared].filter(stands), unseal);
   // An expense with a paper that was used before has its mark already.
-  const reused = new Set(repeats.flatMap(({ routine, sequence }) => (routine ? [] : sequence)));
+  const reused = new Set(repeats.filter(({ routine }) => !routine).map(({ sequence }) => sequence));
   const extras = findExtras(compared.filter(stands), unseal).filter(({ sequence }) => !reused.has(sequence));
-  const found = groupBy<Marked & Partial<Repeat>, string>(
+  const comparisonsBySequence = groupBy<Comparison, string>(
     [...repeats, ...extras, ...markPurchases(observed, compared)],
     ({ sequence }) => `${sequence}`,
   );
   return (entry) => {
     if (!stands(entry)) return noMarking;
-    const [excused, marked] = partition(found.get(`${entry.sequence}`) ?? [], ({ routine }) => routine !== undefined);
-    const all = [...entry.marks.map((mark) => explain(mark, entry, unseal)), ...marked];
-    const markDetails = uniqBy(all, (one) => [one.mark, one.priceAfter && one.subject, one.isPriceAlone].join());
-    return {
-      marks: uniq(all.map(({ mark }) => mark)),
-      markDetails,
-      repeats: marked.find(({ mark }) => mark.endsWith('_REUSED'))?.earlier ?? null,
-      routine: all.length > 0 ? null : (entry.routine ?? excused[0]?.routine ?? null),
-    };
+    return toMarking(entry, comparisonsBySequence.get(`${entry.sequence}`) ?? [], unseal);
+  };
+}
+
+/** Combines the marks that the fold gave to an entry with the results of comparing it. */
+function toMarking(entry: Entry, comparisons: readonly Comparison[], unseal: Unseal): Marking {
+  const [excused, marked] = partition(comparisons, ({ routine }) => routine !== undefined);
+  const details = [...entry.marks.map((mark) => explain(mark, entry, unseal)), ...marked];
+  // Each mark is explained once. A mark on prices is explained once for each price.
+  const toKey = ({ mark, priceAfter, subject, isPriceAlone }: MarkDetail) =>
+    [mark, priceAfter && subject, isPriceAlone].join();
+  const routine = entry.routine ?? excused[0]?.routine ?? null;
+  return {
+    marks: uniq(details.map(({ mark }) => mark)),
+    markDetails: uniqBy(details, toKey),
+    repeats: marked.find(({ mark }) => mark.endsWith('_REUSED'))?.earlier ?? null,
+    routine: details.length > 0 ? null : routine,
   };
 }
 
 /**
- * Adds what the marks saw that follow from the books: the amount of their line, and more for some.
- * @param more what these marks saw besides
+ * Adds details for the marks that follow from the books, which have none yet. Each gets the line's amount.
+ * @param extraDetails further details, by mark
  */
 export function explainAll(
   { marks, markDetails, amount }: EntryLine,
-  more: Partial<Record<ReviewMark, Omit<MarkDetail, 'mark'> | undefined>>,
+  extraDetails: Partial<Record<ReviewMark, Omit<MarkDetail, 'mark'> | undefined>>,
 ): MarkDetail[] {
   const unexplained = marks.filter((mark) => !markDetails.some((detail) => detail.mark === mark));
-  return [...markDetails, ...unexplained.map((mark) => ({ mark, ...ifSet({ amount }), ...more[mark] }))];
+  return [...markDetails, ...unexplained.map((mark) => ({ mark, ...ifSet({ amount }), ...extraDetails[mark] }))];
 }
 
-/** What a mark saw that the fold gave. */
+/** Returns the details of a mark that the fold gave. */
 function explain(mark: ReviewMark, { seen, reference, datedAt, at }: Entry, unseal: Unseal): MarkDetail {
   if (mark === 'BACKDATED') return { mark, days: daysBetween(datedAt, at) };
   if (mark === 'NO_PAPER') return { mark, ...ifSet({ subject: unseal(reference) || undefined }) };

@@ -3,7 +3,7 @@ import { article, etb, price, RoundStory, Story, supplierId } from '@jointly/dom
 import { awarded, newSupplier, wait } from '../findings.fixture';
 import { linesOf, review } from './review.fixture';
 
-describe('Prices', () => {
+describe('The review of prices', () => {
   const list = (soap: number, alone: number, rice = soap) => [
     article('SOAP', `${soap}`, { priceAlone: price(`${alone}`) }),
     article('RICE', `${rice}`),
@@ -17,13 +17,13 @@ describe('Prices', () => {
     ['60 % in the shops alone', list(100, 192), ['PURCHASE PRICE_JUMP']],
     ['60 % on one article', list(160, 170, 100), ['PURCHASE PRICE_JUMP']],
     ['10 % on everything', list(110, 132), []],
-  ])('of a list that rise by %s give %j', async (_, articles, expected) => {
+  ])('checks a price list that rises by %s, and gives the marks %j', async (_, articles, expected) => {
     const story = new RoundStory().agreed(list(100, 120));
     wait(story, 30);
     expect(await linesOf(story.agreed(articles))).toEqual(expected);
   });
 
-  it('name each article that jumped, with both prices and the rise', async () => {
+  it('names each article that jumped, with both prices and the rise', async () => {
     const story = new RoundStory().agreed(list(100, 120));
     const [line] = await review(story.agreed(list(160, 192, 110)));
     const priceBefore = price('100');
@@ -41,7 +41,7 @@ describe('Prices', () => {
     ]);
   });
 
-  it('of a sole supplier are compared with its first one', async () => {
+  it('compares a sole supplier’s price with its first one', async () => {
     const story = new Story();
     for (const unitPrice of [100, 108, 116]) buy(story, 'Maize', unitPrice);
     const saw = { mark: 'SOLE_SUPPLIER', subject: 'Maize', count: 3, priceBefore: price('100'), percent: 16 };
@@ -50,7 +50,7 @@ describe('Prices', () => {
     );
   });
 
-  it('that rise as much as those of other goods are not marked', async () => {
+  it('does not mark prices that rise as much as those of other goods', async () => {
     const story = new RoundStory().agreed(list(100, 120));
     buy(story, 'Maize', 100);
     wait(story, 60);
@@ -58,7 +58,7 @@ describe('Prices', () => {
     expect(await linesOf(story)).toEqual([]);
   });
 
-  it('of a purchase are compared with the last one that was not cancelled', async () => {
+  it('compares a purchase with the last one that was not cancelled', async () => {
     const story = new Story();
     buy(story, 'Maize', 100);
     buy(story, 'Maize', 100, 320).does(domain.CancelBulkPurchase, { reason: 'Entered twice.' });
@@ -70,7 +70,7 @@ describe('Prices', () => {
     ['rise with one supplier', [100, 108, 116], false, ['PURCHASE 116000 SOLE_SUPPLIER']],
     ['stay with one supplier', [100, 104, 102], false, []],
     ['rise with changing suppliers', [100, 108, 116], true, []],
-  ])('that %s give %j', async (_, prices, isChanging, expected) => {
+  ])('checks prices that %s, and gives the marks %j', async (_, prices, isChanging, expected) => {
     const story = new Story();
     for (const unitPrice of prices) {
       buy(story, 'Maize', unitPrice, 200, isChanging ? newSupplier(story) : supplierId);
@@ -79,7 +79,7 @@ describe('Prices', () => {
     expect(await linesOf(story)).toEqual(expected);
   });
 
-  it('within days from one supplier pass a limit together whatever the goods are, unless one is cancelled', async () => {
+  it('adds up purchases of any goods from one supplier within days against the limit, unless one is cancelled', async () => {
     const story = new Story({ rules: { sealedBidsAbove: etb(100_000) } });
     buy(story, 'Maize', 60);
     buy(story, 'Sacks', 70, 200, newSupplier(story));

@@ -1,6 +1,6 @@
 // Finds entries whose paper or reference an earlier entry has too. References are sealed, so the fold can't do it.
 import { absoluteAmount } from '@jointly/domain';
-import { groupBy, ifSet } from '@jointly/kernel';
+import { groupBy, ifSet, orThrow } from '@jointly/kernel';
 import { compact, uniqBy } from 'es-toolkit';
 import { daysBetween, hoursBetween, inOrder } from '../rules/rule';
 import { isOfSupplier, type Entry, type Unseal } from './documents';
@@ -10,47 +10,74 @@ import { isFromList, Routines, type Excuse } from './routines';
 /** A standing order has the same text each month, and a bank statement shows the payments of several months. */
 const monthlyAfterDays = 25;
 
-/** One paper proves one bill, but can prove many payments. These have to agree in their party and amount too. */
-function listUses(entry: Entry, unseal: Unseal) {
-  const { comparedAs, partyId, amount, paper, reference, datedAt } = entry;
-  const isBill = comparedAs === 'BILL';
-  const isListed = isFromList(entry, unseal);
-  const year = datedAt.slice(0, 4);
-  const text =
-    unseal(reference)
-      ?.normalize('NFKC')
-      .toLowerCase()
-      .replace(/[^\p{L}\p{N}]/gu, '') ?? '';
-  // "Cash" and "Rent" with the year name no single payment, and neither does the text of a row in a bank's list.
-  const isCode = !isListed && /\d/.test(text.replace(year, ''));
-  const goesOut = isBill || amount!.minor > 0;
-  const dayCount = goesOut ? Infinity : monthlyAfterDays;
-  const isOwnExpense = isBill && !isOfSupplier(entry);
-  // Vouchers such as "V-17" are numbered anew in each book and year.
-  const series = isOwnExpense && /^\D{0,2}0*\d{1,3}$/.test(text) && `${partyId} ${year}`;
-  // Two suppliers can give the same number to their invoices.
-  const owners = isBill ? compact([amount!.minor, isCode && partyId]) : [`${partyId} ${amount!.minor}`];
-  /** Two uses with one key are the same if their dates are less than `hours` apart. */
-  const use = (mark: ReviewMark, key: unknown[], mayRepeat = true, days = dayCount) => ({
-    mark,
-    key: key.join(),
-    cited: String(key.at(-1)),
-    hours: 24 * days,
-    series: mark === 'REFERENCE_REUSED' && series,
-    mayRepeat,
-    entry,
-  });
-  const file = !isListed && paper?.sha256;
-  return compact([
-    file && use('PAPER_REUSED', [isBill || owners, file]),
-    ...owners.map((owner) => text && use('REFERENCE_REUSED', [owner, text], true, isCode ? dayCount : 1)),
-    // An expense names no supplier, so it can repeat any bill, or any payment that went out.
-    goesOut && file && use('PAPER_REUSED', [file], isOwnExpense),
-    goesOut && isCode && /\D|\d{4}/.test(text) && use('REFERENCE_REUSED', [text], isOwnExpense),
-  ]);
+/** One way in which an entry cites a paper or a reference. Only uses with the same `key` can repeat each other. */
+interface Use {
+  readonly mark: ReviewMark;
+  readonly key: string;
+  /** The hash of the paper, or the normalized reference. */
+  readonly cited: string;
+  /** Two uses are the same only if their dates are less than so many hours apart. */
+  readonly hours: number;
+  /** For a voucher's number: the party and the year within which it is unique. */
+  readonly series: string | false;
+  /** If false, a later use can repeat this one, but this one is never a repeat itself. */
+  readonly mayRepeat: boolean;
+  readonly entry: Entry;
 }
 
-type Use = ReturnType<typeof listUses>[number];
+interface UseOptions {
+  /** What two entries must have in common besides what they cite. */
+  readonly scope?: string | number;
+  readonly mayRepeat?: boolean;
+  readonly days?: number;
+}
+
+const neitherLetterNorDigit = /[^\p{L}\p{N}]/gu;
+/** Matches a short running number, such as "v17". Such vouchers are numbered anew in each book and year. */
+const voucherNumber = /^\D{0,2}0*\d{1,3}$/;
+/** Matches a reference that is unlikely to recur by chance, since it has a letter or at least four digits. */
+const distinctiveCode = /\D|\d{4}/;
+
+/** "V-17" and "v 17" both become "v17". */
+const normalizeReference = (reference: string | null | undefined): string =>
+  reference?.normalize('NFKC').toLowerCase().replace(neitherLetterNorDigit, '') ?? '';
+
+/** One paper proves one bill, but can prove many payments. So payments have to agree in party and amount too. */
+function listUses(entry: Entry, unseal: Unseal): Use[] {
+  const { comparedAs, partyId, paper, datedAt } = entry;
+  const { minor } = orThrow(entry.amount, 'the amount of a compared entry');
+  const year = datedAt.slice(0, 4);
+  const isBill = comparedAs === 'BILL';
+  const isOwnExpense = isBill && !isOfSupplier(entry);
+  const isBankListRow = isFromList(entry, unseal);
+  const goesOut = isBill || minor > 0;
+  const usualDays = goesOut ? Infinity : monthlyAfterDays;
+
+  const fileHash = isBankListRow ? undefined : paper?.sha256;
+  const reference = normalizeReference(unseal(entry.reference));
+  // "Cash" and "Rent" with the year name no single payment, and neither does the text of a row in a bank's list.
+  const isCode = !isBankListRow && /\d/.test(reference.replace(year, ''));
+  const series = isOwnExpense && voucherNumber.test(reference) && `${partyId} ${year}`;
+
+  const uses: Use[] = [];
+  const addUse = (mark: ReviewMark, cited: string, { scope, mayRepeat = true, days = usualDays }: UseOptions) => {
+    const key = scope === undefined ? cited : `${scope},${cited}`;
+    uses.push({ mark, key, cited, hours: 24 * days, series: mark === 'REFERENCE_REUSED' && series, mayRepeat, entry });
+  };
+
+  const partyAndAmount = `${partyId} ${minor}`;
+  if (fileHash) addUse('PAPER_REUSED', fileHash, { scope: isBill ? 'any bill' : partyAndAmount });
+  if (reference) {
+    // Two suppliers can give the same number to their invoices, so bills have to agree in their amount or party.
+    const scopes = isBill ? compact([minor, isCode && partyId]) : [partyAndAmount];
+    for (const scope of scopes) addUse('REFERENCE_REUSED', reference, { scope, days: isCode ? usualDays : 1 });
+  }
+  if (!goesOut) return uses;
+  // An expense names no supplier, so it can repeat any bill, or any payment that went out.
+  if (fileHash) addUse('PAPER_REUSED', fileHash, { mayRepeat: isOwnExpense });
+  if (isCode && distinctiveCode.test(reference)) addUse('REFERENCE_REUSED', reference, { mayRepeat: isOwnExpense });
+  return uses;
+}
 
 /**
  * A slip can't show a payment that was made after the slip was entered. For other members that may be a standing order,
@@ -59,10 +86,12 @@ type Use = ReturnType<typeof listUses>[number];
 const outlivesPaper = ({ entry, mark }: Use, earlier: Use): boolean =>
   mark === 'PAPER_REUSED' && entry.routine === 'OWN_PAYMENT' && daysBetween(earlier.entry.at, entry.datedAt) > 1;
 
-const repeats = (use: Use, earlier: Use): boolean =>
-  (!earlier.series || !use.series || earlier.series === use.series) &&
-  (Math.abs(hoursBetween(earlier.entry.datedAt, use.entry.datedAt)) < Math.min(earlier.hours, use.hours) ||
-    outlivesPaper(use, earlier));
+function isRepeat(use: Use, earlier: Use): boolean {
+  const areOfDifferentSeries = earlier.series && use.series && earlier.series !== use.series;
+  if (areOfDifferentSeries) return false;
+  const hoursApart = Math.abs(hoursBetween(earlier.entry.datedAt, use.entry.datedAt));
+  return hoursApart < Math.min(earlier.hours, use.hours) || outlivesPaper(use, earlier);
+}
 
 /** An entry that has the paper or the reference of an earlier one. It is routine, or else it gets the mark. */
 export type Repeat = Marked & { readonly routine: Routine | undefined };
@@ -70,29 +99,32 @@ export type Repeat = Marked & { readonly routine: Routine | undefined };
 function toRepeat({ mark, entry }: Use, earlier: Entry, excuse: Excuse, unseal: Unseal): Repeat {
   const subject = unseal(mark === 'PAPER_REUSED' ? (earlier.purpose ?? earlier.reference) : entry.reference);
   const amount = earlier.billed ?? (earlier.amount && absoluteAmount(earlier.amount));
-  const saw = {
+  const details = {
     earlier: earlier.sequence,
     comparedAt: earlier.datedAt,
     ...ifSet({ amount, subject: subject || undefined }),
   };
-  return { sequence: entry.sequence, mark, ...saw, routine: excuse(entry, earlier) };
+  return { sequence: entry.sequence, mark, ...details, routine: excuse(entry, earlier) };
 }
 
 export function findRepeats(entries: readonly Entry[], unseal: Unseal): Repeat[] {
-  const compared = uniqBy(inOrder(entries), ({ wholeId, id }) => wholeId ?? id).filter(({ comparedAs }) => comparedAs);
+  // The parts of an invoice for several rounds count as one entry.
+  const distinctEntries = uniqBy(inOrder(entries), ({ wholeId, id }) => wholeId ?? id);
+  const compared = distinctEntries.filter(({ comparedAs }) => comparedAs);
   const routines = new Routines(compared, unseal);
   const uses = compared.flatMap((entry) => listUses(entry, unseal));
-  const ofBills = uses.filter(({ entry }) => entry.billed);
-  const billsByCitation = groupBy(ofBills, ({ cited }) => cited);
+  const usesByBills = uses.filter(({ entry }) => entry.billed);
+  const billsByCitation = groupBy(usesByBills, ({ cited }) => cited);
   const groups = [...groupBy(uses, ({ key }) => key).values()].filter(({ length }) => length > 1);
-  return groups.flatMap((alike) => {
-    const bills = billsByCitation.get(alike[0]?.cited ?? '') ?? [];
+  return groups.flatMap((usesWithSameKey) => {
+    const bills = billsByCitation.get(usesWithSameKey[0]?.cited ?? '') ?? [];
     const excuse = routines.among(
-      alike.map(({ entry }) => entry),
+      usesWithSameKey.map(({ entry }) => entry),
       bills.map(({ entry }) => entry),
     );
-    return alike.flatMap((use, place) => {
-      const earlier = use.mayRepeat && alike.slice(0, place).findLast((one) => repeats(use, one));
+    return usesWithSameKey.flatMap((use, index) => {
+      if (!use.mayRepeat) return [];
+      const earlier = usesWithSameKey.slice(0, index).findLast((candidate) => isRepeat(use, candidate));
       return earlier ? toRepeat(use, earlier.entry, excuse, unseal) : [];
     });
   });

@@ -16,7 +16,7 @@ export async function review(
   periodEndsAt: Instant | null = null,
 ) {
   const lines = await lookAt(story, ({ findings }) => findings.review({ periodStartsAt, periodEndsAt }, unseal));
-  return lines.toSorted((one, other) => one.since - other.since);
+  return lines.toSorted((first, second) => first.since - second.since);
 }
 
 /** Each line as its kind, its amount in birr and its marks. */
@@ -31,7 +31,7 @@ export async function fullReview(story: Pick<Story, 'world'>, asked: Partial<Rev
   return lookAt(story, async ({ accounts, findings }) => {
     const { outflows, books, isComplete } = await accounts.outflows(period, most);
     const lines = completeReview({ outflows, entries: await findings.review(period, unseal) });
-    return { lines: lines.toSorted((one, other) => one.since - other.since), books, isComplete };
+    return { lines: lines.toSorted((first, second) => first.since - second.since), books, isComplete };
   });
 }
 

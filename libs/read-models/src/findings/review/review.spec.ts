@@ -42,7 +42,7 @@ describe('An expense', () => {
     expect((await review(story))[0]).toMatchObject({ purpose: 'Paper and ink.' });
   });
 
-  it('that is invented with a supplier’s invoice of an earlier year names that invoice', async () => {
+  it('is marked with the earlier invoice if it reuses a supplier’s invoice of an earlier year', async () => {
     const story = awarded(new Story()).charge();
     const invoice = story.world.log.findIndex(({ type }) => type === 'InvoiceRecorded');
     const start = wait(story, 800);
@@ -97,7 +97,7 @@ describe('An expense', () => {
     expect(await linesOf(story)).toContain('EXPENSE 90 PAPER_REUSED');
   });
 
-  it('that is dated 300 days back is marked despite its paper, in the periods of its date and of its entry only', async () => {
+  it('is marked despite its paper if it is dated 300 days back, only in the periods of its date and of its entry', async () => {
     const story = new Story();
     const dated = wait(story, 1);
     const between = wait(story, 100);
@@ -111,7 +111,7 @@ describe('An expense', () => {
 });
 
 describe('A payment', () => {
-  it('that is entered twice is marked, by its reference in any spelling or by its receipt', async () => {
+  it('is marked if it is entered twice, with its reference in any spelling or with its receipt', async () => {
     const story = awarded(new Story()).charge().saves(1_000_000);
     const evidence = newPaper();
     story.pay(member, 5_000, { reference: 'QK7 1AB9' });
@@ -178,7 +178,7 @@ describe('A write-off', () => {
   }
   const writeOffsIn = async (story: Story) => (await linesOf(story)).filter((line) => line.startsWith('WRITE_OFF'));
 
-  it('of an overdue rest has no mark if all that the member reported was entered', async () => {
+  it('has no mark if the rest is overdue and all that the member reported was entered', async () => {
     const { story, report } = billed();
     report(700);
     story.pay(member, 70_000);
@@ -207,7 +207,7 @@ describe('A write-off', () => {
   });
 
   it.each([[[70_000]], [[40_000, 30_000]]])(
-    'of 300 is marked if 1,000 were reported and %j cents entered',
+    'is marked if it is for 300, the member reported 1,000, and %j cents were entered',
     async (parts) => {
       const { story, report } = billed();
       report(1_000);
@@ -227,7 +227,7 @@ describe('A write-off', () => {
     expect(await writeOffsIn(story)).toEqual(['WRITE_OFF 300 LESS_THAN_REPORTED']);
   });
 
-  it('in two parts is marked in both, if the reported payment was for two bills', async () => {
+  it('is marked in both of its parts, if the reported payment was for two bills', async () => {
     const { story, report } = billed(2);
     report(2_000);
     story.pay(member, 70_000);

@@ -2,7 +2,7 @@
 import type { Currency } from '@jointly/kernel';
 import { median, orderBy } from 'es-toolkit';
 
-/** The price and the price alone. One that is not known is zero. */
+/** Two unit prices: first what members pay together, then what a member would pay alone. An unknown price is zero. */
 export type Prices = readonly number[];
 
 export interface PriceChange {
@@ -12,7 +12,7 @@ export interface PriceChange {
   readonly isPriceAlone: boolean;
 }
 
-/** How some prices changed: those that rose most, and the factor of the middle one. */
+/** How some prices changed. `steepest` has those that rose most, and `usual` is the median factor of all. */
 export interface Rise {
   readonly steepest: readonly PriceChange[];
   readonly usual: number;
@@ -28,12 +28,13 @@ export function findRise(
   articles: readonly { readonly name: string; readonly before: Prices | undefined; readonly after: Prices }[],
   currency: Currency,
 ): Rise | undefined {
-  const changes = articles.flatMap(({ name, before: earlier, after: prices }) =>
-    prices.flatMap((after, place) => {
-      const before = earlier?.[place];
-      return after && before ? { name, before, after, isPriceAlone: place > 0 } : [];
-    }),
-  );
+  const changes: PriceChange[] = [];
+  for (const article of articles) {
+    for (const [index, after] of article.after.entries()) {
+      const before = article.before?.[index];
+      if (before && after) changes.push({ name: article.name, before, after, isPriceAlone: index > 0 });
+    }
+  }
   if (changes.length === 0) return undefined;
   const steepest = orderBy(changes, [factorOf], ['desc']).slice(0, mostNamed);
   return { steepest, usual: median(changes.map(factorOf)), currency };

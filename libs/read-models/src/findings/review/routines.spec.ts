@@ -14,7 +14,7 @@ const verdictsIn = async (story: Story) =>
 async function markedDays(category: string, days: string): Promise<string[]> {
   const story = new Story();
   const evidence = newPaper();
-  for (const [day = '', birr = '300'] of days.split(', ').map((one) => one.split(' '))) {
+  for (const [day = '', birr = '300'] of days.split(', ').map((payment) => payment.split(' '))) {
     on(story, day);
     spend(story, Number(birr), { category, evidence, reference: 'Lease 17' });
   }
@@ -109,7 +109,7 @@ describe('Equal instalments that cite their invoice', () => {
     ['stay within it', 3, 10, []],
     ['exceed it', 4, 10, ['PAPER_REUSED', 'REFERENCE_REUSED']],
     ['are paid on one day', 2, 0, ['PAPER_REUSED', 'REFERENCE_REUSED']],
-  ])('and %s have these marks', async (_, count, gapDays, expected) => {
+  ])('get the expected marks if they %s', async (_, count, gapDays, expected) => {
     const story = new Story().saves(1_000_000);
     const invoice = { reference: 'INV-77', evidence: newPaper() };
     const bill = { account: 'expense:office', amount: etb(900), reason: 'A desk.', isUnpaid: true, supplierId };
@@ -129,7 +129,7 @@ describe('A payment of an officer’s own firm', () => {
     Object.assign(story.world.log.at(-1)!.metadata, { lookups: { withoutThirdOfficer: 'INTERESTED_OFFICER' } });
   }
 
-  it.each(['BANK', 'MOBILE'])('through %s with evidence is routine, and no finding', async (through) => {
+  it.each(['BANK', 'MOBILE'])('is routine and no finding if it goes through %s with evidence', async (through) => {
     const story = new Story();
     paysOwn(story, { through, evidence: newPaper() });
     expect([await verdictsIn(story), await foundBy('WITHOUT_THIRD_OFFICER', story)]).toEqual([['OWN_PAYMENT'], []]);

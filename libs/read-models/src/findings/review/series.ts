@@ -10,18 +10,22 @@ const early = { days: 7, leastGapDays: 15 };
 /** Shorter gaps say nothing of the rhythm, since a late payment is soon followed by the next. */
 const leastGapDays = 20;
 
-const monthOf = (at: Instant): number => 12 * Number(at.slice(0, 4)) + Number(at.slice(5, 7));
+const averageDaysInMonth = 30.4;
+
+/** Numbers all months in a row, so that the difference of two numbers is the months between them. */
+const toMonthNumber = (at: Instant): number => 12 * Number(at.slice(0, 4)) + Number(at.slice(5, 7));
 
 /** People often give only a day, which is stored as its first moment in their time zone. This finds its month. */
-const monthOfDay = (at: Instant, daysLater = 0): number => monthOf(daysAfter(at, daysLater + 0.5));
+const monthOfDay = (at: Instant, daysLater = 0): number => toMonthNumber(daysAfter(at, daysLater + 0.5));
 
 export const lowerMedian = (values: readonly number[]): number | undefined =>
-  values.toSorted((one, other) => one - other)[Math.floor((values.length - 1) / 2)];
+  values.toSorted((first, second) => first - second)[Math.floor((values.length - 1) / 2)];
 
 /** The usual number of months from one payment to the next. */
 function findRhythm(dates: readonly Instant[]): number {
-  const gaps = dates.slice(1).map((at, place) => daysBetween(dates[place] ?? at, at));
-  return Math.max(1, Math.round((lowerMedian(gaps.filter((gap) => gap >= leastGapDays)) ?? 0) / 30.4));
+  const gaps = dates.slice(1).map((at, index) => daysBetween(dates[index] ?? at, at));
+  const usualGapDays = lowerMedian(gaps.filter((gap) => gap >= leastGapDays)) ?? 0;
+  return Math.max(1, Math.round(usualGapDays / averageDaysInMonth));
 }
 
 /** Whether a period has begun that the payments so far do not cover. So a late payment leaves room for the next. */
@@ -29,14 +33,14 @@ function isDue(at: Instant, paid: readonly Instant[], rhythm: number): boolean {
   const first = paid[0];
   const last = paid.at(-1);
   if (!first || !last) return true;
-  const hasBegun = (daysLater: number) =>
+  const hasNewPeriodBegun = (daysLater: number) =>
     monthOfDay(at, daysLater) - monthOfDay(first, daysLater) > (paid.length - 1) * rhythm;
-  return hasBegun(0) || (hasBegun(early.days) && daysBetween(last, at) >= early.leastGapDays);
+  return hasNewPeriodBegun(0) || (hasNewPeriodBegun(early.days) && daysBetween(last, at) >= early.leastGapDays);
 }
 
 /**
- * Of entries with one paper, category and amount: those that are at most one for each month, quarter or year, by date.
- * Two are a series only while the third can still come.
+ * Finds the regular series among entries with one paper, category and amount. It has at most one payment for each
+ * month, quarter or year, and is sorted by date. Two payments are a series only while a third can still come.
  * @param latestAt when the latest bill of the association was entered
  */
 export function findSeries(entries: readonly Entry[], latestAt: Instant): Entry[] {

@@ -5,8 +5,9 @@ import { sameGoods } from './goods';
 import { inOrder, toPart, standingPurchases, type Rule } from './rule';
 
 /**
- * A baseline is high above this multiple of the usual price. Buying together is meant to cost less than the baseline,
- * so prices paid have the higher factor.
+ * A baseline is what members would pay alone, so an inflated one overstates the savings. It counts as high if it is
+ * above this multiple of the usual price. Buying together is meant to cost less than the baseline, so prices paid have
+ * the higher factor.
  */
 const factors = { ABOVE_BASELINES: 1.5, ABOVE_PRICES_PAID: 2 } as const;
 const comparedDays = 365;
@@ -17,54 +18,65 @@ const unitAmount = ({ price }: Priced): number => Number(price.amount);
 /** The baselines of all purchases and the prices that were paid, each with its purchase. */
 const listPrices = (observed: Observed) =>
   standingPurchases(observed).flatMap((purchase) =>
-    compact([...purchase.baselines, purchase.paid]).map((one) => ({
+    compact([...purchase.baselines, purchase.paid]).map((priced) => ({
       ...purchase,
-      ...one,
-      isPaid: one === purchase.paid,
+      ...priced,
+      isPaid: priced === purchase.paid,
     })),
   );
 type Price = ReturnType<typeof listPrices>[number];
 
 /** The highest of the last prices of other purchases in the year before a baseline. */
-function highestBefore(baseline: Price, earlier: readonly Price[]): Price | undefined {
+function findHighestBefore(baseline: Price, earlier: readonly Price[]): Price | undefined {
   const since = daysBefore(baseline.at, comparedDays);
-  return maxBy(
-    earlier.slice(-mostCompared).filter(({ at, id }) => at >= since && id !== baseline.id),
-    unitAmount,
-  );
+  const comparable = earlier.slice(-mostCompared).filter(({ at, id }) => at >= since && id !== baseline.id);
+  return maxBy(comparable, unitAmount);
 }
 
-const variantOf = ({ isPaid }: Price) => (isPaid ? 'ABOVE_PRICES_PAID' : 'ABOVE_BASELINES');
+const chooseVariant = ({ isPaid }: Price) => (isPaid ? 'ABOVE_PRICES_PAID' : 'ABOVE_BASELINES');
+
+const isFarAbove = (baseline: Price, usual: Price): boolean =>
+  unitAmount(baseline) > factors[chooseVariant(usual)] * unitAmount(usual);
 
 /** The high baselines among the prices of the same goods. One that is too high is not compared with later ones. */
 function findHighBaselines(prices: readonly Price[]): Found[] {
   const [paid, declared] = partition(inOrder(prices), ({ isPaid }) => isPaid);
   const accepted: Price[] = [];
-  return declared.flatMap((baseline) => {
-    const { id, sequence: key, price, goods: subject } = baseline;
-    const compared = [
-      highestBefore(baseline, accepted),
-      highestBefore(
-        baseline,
-        paid.filter(({ sequence }) => sequence < key),
-      ),
-      paid.find((one) => one.id === id),
+  const findings: Found[] = [];
+  for (const baseline of declared) {
+    const paidEarlier = paid.filter(({ sequence }) => sequence < baseline.sequence);
+    const paidInSamePurchase = paid.find(({ id }) => id === baseline.id);
+    const candidates = [
+      findHighestBefore(baseline, accepted),
+      findHighestBefore(baseline, paidEarlier),
+      paidInSamePurchase,
     ];
-    const usual = compared.find((one) => one && unitAmount(baseline) > factors[variantOf(one)] * unitAmount(one));
-    if (!usual) {
-      accepted.push(baseline);
-      return [];
-    }
-    const parts = (usual.id === id ? [baseline] : [baseline, usual]).map(toPart);
-    return { key, steps: [usual, baseline], parts, variant: variantOf(usual), subject, price, usualPrice: usual.price };
-  });
+    const usual = compact(candidates).find((candidate) => isFarAbove(baseline, candidate));
+    if (usual) findings.push(describeHighBaseline(baseline, usual));
+    else accepted.push(baseline);
+  }
+  return findings;
+}
+
+function describeHighBaseline(baseline: Price, usual: Price): Found {
+  const purchases = usual.id === baseline.id ? [baseline] : [baseline, usual];
+  return {
+    key: baseline.sequence,
+    steps: [usual, baseline],
+    parts: purchases.map(toPart),
+    variant: chooseVariant(usual),
+    subject: baseline.goods,
+    price: baseline.price,
+    usualPrice: usual.price,
+  };
 }
 
 export const highBaseline: Rule = (observed) => {
-  const keyOf = ({ goods, unit, price }: Price) => [sameGoods(goods), sameGoods(unit), price.currency].join('/');
-  return [...groupBy(listPrices(observed), keyOf).values()].flatMap(findHighBaselines);
+  const toGoodsKey = ({ goods, unit, price }: Price) => [sameGoods(goods), sameGoods(unit), price.currency].join('/');
+  return [...groupBy(listPrices(observed), toGoodsKey).values()].flatMap(findHighBaselines);
 };
 
+/** Finds baselines that were corrected when an offer was known already. */
 export const lateBaseline: Rule = (observed) =>
   standingPurchases(observed).flatMap(({ lateBaselines = [], ...purchase }) =>
     lateBaselines.map(({ before, after }) => ({

@@ -1,40 +1,46 @@
 // Rules on how suppliers competed.
-import { groupBy } from '@jointly/kernel';
+import { groupBy, orThrow } from '@jointly/kernel';
 import { addUp, hoursBetween, inPeriods, listAwards, standingPurchases, toPart, type Rule } from './rule';
 
 const shortestBiddingHours = 72;
+/** A supplier is dominant if it wins at least 5 awards within a year, and at least 80% of all awards in that time. */
 const dominance = { leastAwards: 5, share: 0.8, days: 365 };
 
 /** The rule for what the fold found when it compared the offers of an award. */
 export const foundAtAward: Rule = (observed, name) =>
   listAwards(observed).flatMap((award) => {
-    const found = award.found[name];
-    return found ? { ...found, key: award.sequence, parts: [toPart(award)], steps: [...found.steps, award] } : [];
+    const result = award.found[name];
+    if (!result) return [];
+    return [{ ...result, key: award.sequence, parts: [toPart(award)], steps: [...result.steps, award] }];
   });
 
 /** The single offers of one supplier are one finding. */
-export const singleOffer: Rule = (observed, name) =>
-  [...groupBy(foundAtAward(observed, name), ({ supplierId }) => supplierId!)].map(([supplierId, all]) => ({
+export const singleOffer: Rule = (observed, name) => {
+  const bySupplier = groupBy(foundAtAward(observed, name), ({ supplierId }) =>
+    orThrow(supplierId, 'the supplier of a single offer'),
+  );
+  return [...bySupplier].map(([supplierId, awards]) => ({
     key: supplierId,
-    formerKeys: all.map(({ key }) => key),
-    steps: all.flatMap(({ steps }) => steps),
-    parts: all.flatMap(({ parts }) => parts!),
+    formerKeys: awards.map(({ key }) => key),
+    steps: awards.flatMap(({ steps }) => steps),
+    parts: awards.flatMap(({ parts }) => orThrow(parts, 'the purchase of a single offer')),
     supplierId,
-    count: all.length,
-    amount: addUp(all.map(({ amount }) => amount!)),
+    count: awards.length,
+    amount: addUp(awards.map(({ amount }) => orThrow(amount, 'the value of a single offer'))),
   }));
+};
 
 export const shortBidding: Rule = (observed) =>
   standingPurchases(observed).flatMap(({ bidding, ...purchase }) => {
     if (!bidding) return [];
     const hours = Math.max(0, hoursBetween(bidding.at, bidding.closesAt));
-    const found = { key: bidding.sequence, steps: [bidding], parts: [toPart({ ...purchase, ...bidding })], hours };
-    return hours < shortestBiddingHours ? [found] : [];
+    const finding = { key: bidding.sequence, steps: [bidding], parts: [toPart({ ...purchase, ...bidding })], hours };
+    return hours < shortestBiddingHours ? [finding] : [];
   });
 
 export const dominantSupplier: Rule = (observed) =>
-  inPeriods(listAwards(observed), dominance.days, (awards) => {
-    const { supplierId, sequence: key } = awards[0]!;
+  inPeriods(listAwards(observed), dominance.days, (awards, firstAward) => {
+    const { supplierId, sequence: key } = firstAward;
     const won = awards.filter((award) => award.supplierId === supplierId);
     if (won.length < dominance.leastAwards || won.length < dominance.share * awards.length) return undefined;
     return { key, steps: won, parts: won.map(toPart), supplierId, count: won.length, outOf: awards.length };

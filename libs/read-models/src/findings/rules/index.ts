@@ -1,6 +1,6 @@
-import { partId } from '@jointly/kernel';
+import { orThrow, partId } from '@jointly/kernel';
 import type { Finding, FindingRule } from '../documents';
-import { mostSteps, type Observed } from '../observed';
+import { mostSteps, type Found, type Observed } from '../observed';
 import { highBaseline, lateBaseline } from './baselines';
 import { dominantSupplier, foundAtAward, shortBidding, singleOffer } from './competition';
 import { rulePutBack, sameApprovers } from './controls';
@@ -10,7 +10,10 @@ import { reliefForOneMember } from './relief';
 import { inOrder, tallied, type Rule } from './rule';
 import { splitPurchases } from './split';
 
-/** In the order in which findings are listed. The texts `findings.rule.*` and docs/reference/findings.md state the thresholds of all rules. */
+/**
+ * All rules, in the order in which findings are listed. The texts `findings.rule.*` and docs/reference/findings.md state
+ * their thresholds.
+ */
 const rules: Readonly<Record<FindingRule, Rule>> = {
   SPLIT_PURCHASES: splitPurchases,
   HIGH_BASELINE: highBaseline,
@@ -36,23 +39,27 @@ export const allRules = Object.keys(rules) as FindingRule[];
 
 /** What these rules find, without notes. */
 export const applyRules = (names: readonly FindingRule[], observed: Observed): Finding[] =>
-  names.flatMap((rule) =>
-    rules[rule](observed, rule).map(({ key, formerKeys = [], steps, parts = [], ...details }) => {
-      const [id, ...formerIds] = [key, ...formerKeys].map((one) => partId('finding', rule, String(one)));
-      const ordered = inOrder(steps);
-      const times = { firstAt: ordered[0]!.at, lastAt: ordered.at(-1)!.at };
-      const sequences = ordered.slice(-mostSteps - 1).map(({ sequence }) => sequence);
-      const status = { notes: [], isAnswered: false, isStillFound: true };
-      return {
-        id: id!,
-        formerIds,
-        rule,
-        personIds: [],
-        ...times,
-        ...details,
-        parts: parts.slice(-mostSteps),
-        sequences,
-        ...status,
-      };
-    }),
-  );
+  names.flatMap((name) => {
+    const applyRule = rules[name];
+    return applyRule(observed, name).map((result) => toFinding(name, result));
+  });
+
+/** Completes the result of a rule with its id, its times and the numbers of its events. */
+function toFinding(rule: FindingRule, { key, formerKeys = [], steps, parts = [], ...details }: Found): Finding {
+  const toId = (findingKey: Found['key']) => partId('finding', rule, String(findingKey));
+  const ordered = inOrder(steps);
+  return {
+    id: toId(key),
+    formerIds: formerKeys.map(toId),
+    rule,
+    personIds: [],
+    firstAt: orThrow(ordered[0], 'the first event of a finding').at,
+    lastAt: orThrow(ordered.at(-1), 'the last event of a finding').at,
+    ...details,
+    parts: parts.slice(-mostSteps),
+    sequences: ordered.slice(-mostSteps - 1).map(({ sequence }) => sequence),
+    notes: [],
+    isAnswered: false,
+    isStillFound: true,
+  };
+}

@@ -2,16 +2,18 @@ import type { Paper, PaperUse } from '../observed';
 import type { Rule } from './rule';
 
 /**
- * Whether one paper can't be meant for both uses. An offer can serve as the bill of its purchase, and last year's bill or offer can be this year's baseline.
+ * Whether one paper can't be meant for both uses. An offer can serve as the bill of its purchase, and last year's bill
+ * or offer can be this year's baseline.
  */
-function conflict(one: PaperUse, other: PaperUse): boolean {
-  if (one.wholeId && one.wholeId === other.wholeId) return false;
-  if (one.as === other.as) return one.as !== 'BASELINE' && one.thing !== other.thing;
-  return one.actionId === other.actionId && [one.as, other.as].includes('BASELINE');
+function areInConflict(use: PaperUse, otherUse: PaperUse): boolean {
+  // The parts of one invoice for several rounds share their paper.
+  if (use.wholeId && use.wholeId === otherUse.wholeId) return false;
+  if (use.as === otherUse.as) return use.as !== 'BASELINE' && use.thing !== otherUse.thing;
+  return use.actionId === otherUse.actionId && [use.as, otherUse.as].includes('BASELINE');
 }
 
 export const conflictingUses = ({ uses }: Paper): PaperUse[] =>
-  uses.filter((use) => uses.some((other) => conflict(use, other)));
+  uses.filter((use) => uses.some((otherUse) => areInConflict(use, otherUse)));
 
 export const paperReused: Rule = ({ paper: papers = [] }) =>
   papers.flatMap((paper) => {

@@ -1,5 +1,4 @@
 // The rule on write-offs and excuses.
-import { sumBy } from 'es-toolkit';
 import { daysAfter, groupBy } from '@jointly/kernel';
 import { inPeriods, type Rule } from './rule';
 
@@ -9,14 +8,14 @@ const gathering = { least: 3, share: 0.5, days: 365 };
 /** After a drought many members are excused. That is no finding, so the member's share of all counts too. */
 export const reliefForOneMember: Rule = ({ relief = [] }) => {
   const reliefs = relief.filter(({ isUndone }) => !isUndone);
-  return [...groupBy(reliefs, ({ enterpriseId }) => enterpriseId)].flatMap(([enterpriseId, ofMember]) =>
-    inPeriods(ofMember, gathering.days, (steps) => {
+  return [...groupBy(reliefs, ({ enterpriseId }) => enterpriseId)].flatMap(([enterpriseId, reliefsOfMember]) =>
+    inPeriods(reliefsOfMember, gathering.days, (steps, firstStep) => {
       if (steps.length < gathering.least) return undefined;
-      const { at: start, sequence: key } = steps[0]!;
+      const { at: start, sequence: key } = firstStep;
       const end = daysAfter(start, gathering.days);
-      const outOf = sumBy(reliefs, ({ at }) => Number(start <= at && at <= end));
-      const found = { key, steps, enterpriseId, count: steps.length, outOf };
-      return steps.length >= gathering.share * outOf ? found : undefined;
+      const outOf = reliefs.filter(({ at }) => start <= at && at <= end).length;
+      const finding = { key, steps, enterpriseId, count: steps.length, outOf };
+      return steps.length >= gathering.share * outOf ? finding : undefined;
     }),
   );
 };

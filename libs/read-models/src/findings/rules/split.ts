@@ -1,5 +1,6 @@
-import { groupBy, type Money } from '@jointly/kernel';
-import { maxBy } from 'es-toolkit';
+// The rule on split purchases: goods that are bought in several pieces, so that each piece stays below a limit.
+import { groupBy, orThrow, type Money } from '@jointly/kernel';
+import { compact, maxBy } from 'es-toolkit';
 import type { Found, Observed, Step } from '../observed';
 import { likeGoods } from './goods';
 import { addUp, inPeriods, listAwards, toPart } from './rule';
@@ -12,32 +13,34 @@ type Piece = Step &
   Pick<ReturnType<typeof listAwards>[number], 'id' | 'title' | 'goods' | 'supplierId' | 'value' | 'limits'>;
 
 function listPieces(observed: Observed): Piece[] {
-  const rounds = (observed.round ?? []).flatMap(({ order, ...round }) =>
-    [...groupBy(order?.lines ?? [], ({ goods }) => likeGoods(goods)).values()].map((lines) => ({
-      ...round,
-      ...order!.step,
-      ...lines[0]!,
-      value: totalValue(lines),
-    })),
-  );
-  return [...listAwards(observed), ...rounds];
+  const piecesOfRounds = (observed.round ?? []).flatMap(splitRoundByGoods);
+  return [...listAwards(observed), ...piecesOfRounds];
+}
+
+/** An order has one piece for each kind of goods. The piece is named after its first line. */
+function splitRoundByGoods({ order, ...round }: NonNullable<Observed['round']>[number]): Piece[] {
+  if (!order) return [];
+  const linesByGoods = groupBy(order.lines, ({ goods }) => likeGoods(goods));
+  return [...linesByGoods.values()].map((lines) => {
+    const firstLine = orThrow(lines[0], 'the first line of some goods');
+    return { ...round, ...order.step, ...firstLine, value: totalValue(lines) };
+  });
 }
 
 const totalValue = (pieces: readonly { readonly value: Money }[]) => addUp(pieces.map(({ value }) => value));
 
 /** Finds pieces that each stay within a limit and together exceed it. The limit for sealed bids is tried first. */
-function findSplitPurchase(period: readonly Piece[]): Found | undefined {
+function findSplitPurchase(period: readonly Piece[], firstPiece: Piece): Found | undefined {
   for (const variant of ['SEALED_BIDS', 'APPROVALS'] as const) {
     const pieces = period.filter(({ limits }) => limits[variant]);
     // A finding has to begin with the period's first piece. Each later piece begins a period of its own.
-    if (pieces.length < 2 || pieces[0] !== period[0]) continue;
-    const limit = maxBy(
-      pieces.map(({ limits }) => limits[variant]!),
-      ({ minor }) => minor,
-    )!;
+    if (pieces.length < 2 || pieces[0] !== firstPiece) continue;
+    const keptLimits = compact(pieces.map(({ limits }) => limits[variant]));
+    const highestLimit = maxBy(keptLimits, ({ minor }) => minor);
+    const limit = orThrow(highestLimit, 'the limit of split purchases');
     const amount = totalValue(pieces);
     if (amount.minor <= limit.minor) continue;
-    const { sequence, goods, supplierId } = pieces[0]!;
+    const { sequence, goods, supplierId } = firstPiece;
     return {
       key: `${sequence} ${likeGoods(goods)}`,
       steps: pieces,
@@ -53,12 +56,13 @@ function findSplitPurchase(period: readonly Piece[]): Found | undefined {
   return undefined;
 }
 
-const splitBy = (keyOf: (piece: Piece) => string) => (observed: Observed) =>
-  [...groupBy(listPieces(observed), (piece) => `${keyOf(piece)} ${piece.value.currency}`).values()].flatMap((pieces) =>
-    inPeriods(pieces, withinDays, findSplitPurchase),
-  );
+/** Looks for splits within each group of pieces that have the same key and currency. */
+function findSplits(observed: Observed, toKey: (piece: Piece) => string): Found[] {
+  const groups = groupBy(listPieces(observed), (piece) => `${toKey(piece)} ${piece.value.currency}`);
+  return [...groups.values()].flatMap((pieces) => inPeriods(pieces, withinDays, findSplitPurchase));
+}
 
-export const splitPurchases = splitBy(({ goods }) => likeGoods(goods));
+export const splitPurchases = (observed: Observed): Found[] => findSplits(observed, ({ goods }) => likeGoods(goods));
 
-/** For the review: whatever the goods are called. */
-export const splitBySupplier = splitBy(({ supplierId }) => supplierId);
+/** The review also adds up what was bought from one supplier, whatever the goods are called. */
+export const splitBySupplier = (observed: Observed): Found[] => findSplits(observed, ({ supplierId }) => supplierId);
