@@ -28,7 +28,7 @@ export class ConsortiumQueries {
     return this.reader.mentioning('consortia', id);
   }
 
-  /** Returns the meetings that were called last first. */
+  /** Returns the meetings of a consortium, beginning with the one that was called last. */
   meetings(consortium: string, page: PageRequest): Promise<Page<MeetingDocument>> {
     return this.reader.newestFirst('meetings', page, { consortium });
   }
@@ -41,8 +41,8 @@ export class ConsortiumQueries {
   async meetingsUntil(time: Instant): Promise<MeetingDocument[]> {
     // The SQL names only the day, so that its answer can be cached all day. The exact time is applied afterwards.
     const day = time.slice(0, 10);
-    const found = await this.reader.find('meetings', {}, sql`AND endsAt > ${day} ORDER BY endsAt`);
-    return found.filter(({ endsAt }) => endsAt > time);
+    const meetings = await this.reader.find('meetings', {}, sql`AND endsAt > ${day} ORDER BY endsAt`);
+    return meetings.filter(({ endsAt }) => endsAt > time);
   }
 
   /** The shares of each holder, at a time or now. */
@@ -61,12 +61,13 @@ export class ConsortiumQueries {
   /** The present holders of shares, each with the time at which it first had any. */
   async holdersSince(consortium: string): Promise<Map<string, string>> {
     const holders = new Set<string>((await this.capTable(consortium)).map(({ enterpriseId }) => enterpriseId));
-    const found = await this.reader
+    const firstHoldings = await this.reader
       .from('holdings', { consortium })
       .select(({ fn }) => ['enterprise', fn.min('at').as('at')])
       .groupBy('enterprise')
       .execute();
-    return new Map(found.flatMap(({ enterprise, at }) => (holders.has(enterprise) ? [[enterprise, at]] : [])));
+    const ofPresentHolders = firstHoldings.filter(({ enterprise }) => holders.has(enterprise));
+    return new Map(ofPresentHolders.map(({ enterprise, at }) => [enterprise, at]));
   }
 
   /** The rule packs of the product, and the association's own. */
