@@ -46,7 +46,9 @@ export const batchShape = defineDocument(
   },
 );
 
-export interface BatchDocument extends ListedDocumentOf<typeof batchShape> {
+export interface BatchDocument extends Omit<ListedDocumentOf<typeof batchShape>, 'reason'> {
+  /** Undefined after a reversal that was not proposed first, since only its proposal has a reason. */
+  readonly reason: DocumentOf<typeof sealedText> | null | undefined;
   /** The reason of the reversal that waits. */
   readonly reasonToReverse?: DocumentOf<typeof sealedText> | undefined;
 }

@@ -1,4 +1,5 @@
-// Computes the read model of dues and opening lists from their events.
+// Computes the read model of batches from their events. A batch is a run of dues, a run of other charges, or the
+// opening list of a book. A second person approves all its lines together.
 import {
   asDebit,
   batchCategory,
@@ -31,28 +32,28 @@ type Tables = Writers<typeof tables>;
 function addBatch(
   event: RecordedOfType<BatchEvent, 'DuesProposed' | 'ChargesProposed' | 'OpeningListProposed'>,
   tables: Tables,
-  ofKind: Pick<BatchDocument, 'kind' | 'dues' | 'evidence'>,
+  kindFields: Pick<BatchDocument, 'kind' | 'dues' | 'evidence'>,
 ): void {
   const { batchId: id, book: bookId = null, datedAt, lines } = event.data;
-  const people = { proposedById: event.metadata.actor, decidedById: null, reason: null };
+  const deciders = { proposedById: event.metadata.actor, decidedById: null, reason: null };
   const waiting = { status: 'PROPOSED', proposalId: proposalOn(id), since: event.sequence } as const;
   tables.batches.put(id, {
     id,
     bookId,
     datedAt,
     total: totalOfLines(lines),
-    ...ofKind,
-    ...people,
+    ...kindFields,
+    ...deciders,
     ...waiting,
   });
   tables.lines.put(id, {
-    lines: lines.map(({ party, dueAt = ofKind.dues?.dueAt ?? null, document = null, ...line }) => {
+    lines: lines.map(({ party, dueAt = kindFields.dues?.dueAt ?? null, document = null, ...line }) => {
       return { ...line, partyId: party?.id ?? null, dueAt, document, isReversed: false };
     }),
   });
 }
 
-const update = (event: Recorded<BatchEvent>, { batches }: Tables, change: Change<BatchDocument>): void =>
+const updateBatch = (event: Recorded<BatchEvent>, { batches }: Tables, change: Change<BatchDocument>): void =>
   batches.update(event.data.batchId, change);
 
 /** The line as taken back, followed by the one that corrects it. */
@@ -65,10 +66,18 @@ function takeBack(line: BatchLineDocument, replacement: BatchLine | undefined, d
 /** The terms of a run after its due date or its amounts were corrected. The next run begins with these amounts. */
 function correctTerms(dues: NonNullable<BatchDocument['dues']>, reversed: DataOfType<BatchEvent, 'BatchReversed'>) {
   const { lines, replacements = [], dueAt = dues.dueAt } = reversed;
-  const corrected = (kind: BatchLine['kind'], amount: Money) =>
-    replacements[lines.findIndex((line) => line.kind === kind && line.amount.minor === amount.minor)]?.amount ?? amount;
-  const rates = dues.rates.map((rate) => ({ ...rate, amount: corrected('DUES', rate.amount) }));
-  return { ...dues, dueAt, rates, ...(dues.joiningFee && { joiningFee: corrected('JOINING_FEE', dues.joiningFee) }) };
+  // Each replacement has the same index as the line that it replaces.
+  const correctAmount = (kind: BatchLine['kind'], amount: Money) => {
+    const index = lines.findIndex((line) => line.kind === kind && line.amount.minor === amount.minor);
+    return replacements[index]?.amount ?? amount;
+  };
+  const rates = dues.rates.map((rate) => ({ ...rate, amount: correctAmount('DUES', rate.amount) }));
+  return {
+    ...dues,
+    dueAt,
+    rates,
+    ...(dues.joiningFee && { joiningFee: correctAmount('JOINING_FEE', dues.joiningFee) }),
+  };
 }
 
 /** No proposal to reverse the batch waits any longer. */
@@ -90,41 +99,45 @@ const folds: FoldsInto<Tables, BatchEvent> = {
       evidence: withSealPlaces(event.data.evidence ?? null, event),
     }),
   BatchApproved: (event, tables) =>
-    update(event, tables, { status: 'APPROVED', proposalId: null, decidedById: event.metadata.actor }),
+    updateBatch(event, tables, { status: 'APPROVED', proposalId: null, decidedById: event.metadata.actor }),
   BatchRejected: (event, tables) => {
     const { reversalId, reason } = event.data;
-    if (reversalId !== undefined) return update(event, tables, noReversal);
+    if (reversalId !== undefined) return updateBatch(event, tables, noReversal);
     const decidedById = event.metadata.actor;
-    update(event, tables, { status: 'REJECTED', proposalId: null, decidedById, reason: sealedAt(reason, event) });
+    updateBatch(event, tables, { status: 'REJECTED', proposalId: null, decidedById, reason: sealedAt(reason, event) });
   },
   BatchReversalProposed: (event, tables) =>
-    update(event, tables, {
+    updateBatch(event, tables, {
       proposalId: proposalOn(event.data.reversalId),
       reasonToReverse: sealedAt(event.data.reason, event),
     }),
   BatchTitleEdited: (event, tables) =>
-    update(event, tables, ({ dues }) => ({ dues: dues && { ...dues, title: event.data.title } })),
-  BatchReversed: (event, tables) => {
-    const reversed = new Set(event.data.lines.map(({ itemId }) => itemId));
-    const before = tables.lines.getOrThrow(event.data.batchId).lines;
-    const right = replacementsByItem(event.data);
-    const { dueAt } = event.data;
-    const lines = before.flatMap((line) =>
-      reversed.has(line.itemId) ? takeBack(line, right.get(line.itemId), dueAt) : line,
-    );
-    tables.lines.put(event.data.batchId, { lines });
-    update(event, tables, ({ total, dues, reasonToReverse }) => ({
-      ...noReversal,
-      dues: dues && correctTerms(dues, event.data),
-      status: lines.every(({ isReversed }) => isReversed) ? 'REVERSED' : 'APPROVED',
-      total: money(
-        sumBy(lines, (line) => (line.isReversed ? 0 : asDebit(line))),
-        total.currency,
-      ),
-      reason: reasonToReverse!,
-    }));
-  },
+    updateBatch(event, tables, ({ dues }) => ({ dues: dues && { ...dues, title: event.data.title } })),
+  BatchReversed: reverseLines,
 };
+
+/** Takes back some or all lines of a batch, adds the lines that correct them, and computes the total again. */
+function reverseLines(event: RecordedOfType<BatchEvent, 'BatchReversed'>, tables: Tables): void {
+  const { batchId, dueAt } = event.data;
+  const reversedItemIds = new Set(event.data.lines.map(({ itemId }) => itemId));
+  const linesBefore = tables.lines.getOrThrow(batchId).lines;
+  const replacements = replacementsByItem(event.data);
+  const lines = linesBefore.flatMap((line) => {
+    if (!reversedItemIds.has(line.itemId)) return [line];
+    return takeBack(line, replacements.get(line.itemId), dueAt);
+  });
+  tables.lines.put(batchId, { lines });
+
+  const remainingLines = lines.filter(({ isReversed }) => !isReversed);
+  const remainingMinor = sumBy(remainingLines, (line) => asDebit(line));
+  updateBatch(event, tables, ({ total, dues, reasonToReverse }) => ({
+    ...noReversal,
+    dues: dues && correctTerms(dues, event.data),
+    status: remainingLines.length === 0 ? 'REVERSED' : 'APPROVED',
+    total: money(remainingMinor, total.currency),
+    reason: reasonToReverse,
+  }));
+}
 
 /** The read model of runs of dues and opening lists. What was paid for their lines is in that of the accounts. */
 export const batches = defineProjection({

@@ -6,7 +6,7 @@ import type { batches } from './projection';
 export class BatchQueries {
   constructor(private readonly reader: Reader<typeof batches>) {}
 
-  /** The latest 500 of these kinds in a book, the latest first. Null is the association's own book. */
+  /** Returns the batches of these kinds in a book, the latest first. Null is the association's own book. */
   inBook(book: string | null, ...kind: BatchDocument['kind'][]): Promise<BatchDocument[]> {
     return this.reader.find('batches', { book, kind }, sql`ORDER BY since DESC`);
   }

@@ -1,4 +1,4 @@
-// A purchase as lists of joint actions show it.
+// Builds the entry of a purchase in the list of joint actions.
 import {
   committedPool,
   demandPool,
@@ -18,21 +18,14 @@ import type { ActionDocument, PurchaseDocument, Volume } from './documents';
 export function toAction(
   association: AssociationId,
   state: BulkPurchaseState,
-  { openedBy, phaseSince, since: firstEvent }: PurchaseDocument,
+  { openedBy, phaseSince, since }: PurchaseDocument,
 ): ActionDocument {
   // Entries are made only after an event of the purchase, so it exists.
   const purchase = state as Purchase;
   const { terms, item, progress } = purchase;
 
   const committed = committedPool(purchase);
-  const gap = {
-    quantity: inWholePacks(
-      purchase,
-      Decimal.max(0, new Decimal(terms.minimumQuantity.value).minus(committed.quantity)),
-    ),
-    members: Math.max(0, terms.minimumMembers - committed.members),
-  };
-  const volume = ({ quantity, members }: Pool): Volume => ({ quantity: quantityOf(quantity, item.unit), members });
+  const toVolume = ({ quantity, members }: Pool): Volume => ({ quantity: quantityOf(quantity, item.unit), members });
   return {
     kind: 'bulkPurchase',
     association,
@@ -55,12 +48,22 @@ export function toAction(
     packSize: packSizeOf(purchase) ?? null,
     collection: purchase.collection ?? null,
     deliveryAt: purchase.deliveryAt ?? null,
-    demanded: volume(demandPool(purchase)),
-    committed: volume(committed),
+    demanded: toVolume(demandPool(purchase)),
+    committed: toVolume(committed),
     // All participants see the same coarse step, so that it reveals no member's quantity.
     progress: progress.told,
     thresholdMet: purchase.thresholdMet ?? null,
-    gap: volume(gap),
-    since: firstEvent,
+    gap: toVolume(calculateGap(purchase, committed)),
+    since,
+  };
+}
+
+/** Calculates the quantity and the number of members that the commitments still lack to reach the threshold. */
+function calculateGap(purchase: Purchase, committed: Pool): Pool {
+  const { minimumQuantity, minimumMembers } = purchase.terms;
+  const missingQuantity = Decimal.max(0, new Decimal(minimumQuantity.value).minus(committed.quantity));
+  return {
+    quantity: inWholePacks(purchase, missingQuantity),
+    members: Math.max(0, minimumMembers - committed.members),
   };
 }

@@ -7,7 +7,7 @@ import { consentFieldsOf } from '../consent';
 import type { ParticipantDocument } from './participant-documents';
 import type { BulkPurchaseTables } from './tables';
 
-interface OfMember {
+interface MemberEventData {
   readonly purchaseId: string;
   readonly enterpriseId?: EnterpriseId;
 }
@@ -17,7 +17,7 @@ interface OfMember {
  * nothing.
  */
 function updateParticipant(
-  { data, sequence }: Recorded<BulkPurchaseEvent> & { readonly data: OfMember },
+  { data, sequence }: Recorded<BulkPurchaseEvent> & { readonly data: MemberEventData },
   { participants }: BulkPurchaseTables,
   change: Change<ParticipantDocument>,
 ): void {
@@ -55,21 +55,21 @@ const joinedFields = { response: 'JOINED', declineReason: null } as const;
 
 const withoutGoods = { confirmedCost: null, acceptedQuantity: null, isHandedOut: false } as const;
 
-const withStatus = ({ commitment }: ParticipantDocument, status: 'WITHDRAWN' | 'RELEASED') => ({
+const withCommitmentStatus = ({ commitment }: ParticipantDocument, status: 'WITHDRAWN' | 'RELEASED') => ({
   commitment: commitment && { ...commitment, status },
 });
 
-type OfPrepayment = Extract<
+type PrepaymentEvent = Extract<
   BulkPurchaseEvent,
   { type: 'PrepaymentChanged' | 'SettlementRecorded' | 'MemberCostAllocated' }
 >;
 
-export const changesPrepayment = (event: Recorded<BulkPurchaseEvent>): event is Recorded<OfPrepayment> =>
+export const changesPrepayment = (event: Recorded<BulkPurchaseEvent>): event is Recorded<PrepaymentEvent> =>
   event.type === 'PrepaymentChanged' || event.type === 'SettlementRecorded' || event.type === 'MemberCostAllocated';
 
 /** Stores what the member has to pay before the order, from the state that decisions are based on. */
 export function updatePrepayment(
-  event: Recorded<OfPrepayment>,
+  event: Recorded<PrepaymentEvent>,
   tables: BulkPurchaseTables,
   state: BulkPurchaseState,
 ): void {
@@ -81,12 +81,13 @@ export function updatePrepayment(
   const settled = charges.every((charge) => charge.settled || charge.enterpriseId !== enterpriseId);
   const newDueAt = event.type === 'PrepaymentChanged' ? event.data.dueAt : undefined;
   updateParticipant(event, tables, ({ prepayment }) => {
-    const due = ifSet({ dueAt: newDueAt ?? prepayment?.dueAt });
-    return { prepayment: requestedMinor > 0 ? { amount: money(requestedMinor, currency), settled, ...due } : null };
+    if (requestedMinor <= 0) return { prepayment: null };
+    const dueAt = newDueAt ?? prepayment?.dueAt;
+    return { prepayment: { amount: money(requestedMinor, currency), settled, ...ifSet({ dueAt }) } };
   });
 }
 
-/** Notes whether the member's quantity is that of a hand-out. */
+/** Stores whether the member's quantity is what it took at a hand-out, or else its planned part of the delivery. */
 export function updateHandOut(
   event: RecordedOfType<BulkPurchaseEvent, 'MemberDeliveryShared'>,
   tables: BulkPurchaseTables,
@@ -96,7 +97,10 @@ export function updateHandOut(
   updateParticipant(event, tables, { isHandedOut });
 }
 
-/** A member for which nothing is entered any more has not answered. */
+/**
+ * Updates the member for which an order was entered by mistake, after the order moved to the right member. If the
+ * wrong member has no demand and no binding commitment left, it counts as not having answered.
+ */
 export function updateWrongMember(
   { data, occurredAt: at }: RecordedOfType<BulkPurchaseEvent, 'PurchasePartMoved'>,
   { participants }: BulkPurchaseTables,
@@ -108,6 +112,39 @@ export function updateWrongMember(
   );
 }
 
+/** A commitment that is corrected to zero counts as withdrawn. */
+function correctCommitment(
+  { data, occurredAt: at }: RecordedOfType<BulkPurchaseEvent, 'CommitmentCorrected'>,
+  part: ParticipantDocument,
+): Partial<ParticipantDocument> {
+  const { quantity, estimatedCost } = data;
+  if (Number(quantity.value) === 0) {
+    return {
+      ...withCommitmentStatus(part, 'WITHDRAWN'),
+      ...withoutGoods,
+      isTakenOut: part.confirmedCost !== null,
+      mended: { how: 'REMOVED', at },
+    };
+  }
+  return {
+    commitment: part.commitment && { ...part.commitment, quantity, estimatedCost, status: 'BINDING' },
+    isTakenOut: false,
+    mended: { how: 'CORRECTED', at },
+  };
+}
+
+function addAllocation(
+  { data }: RecordedOfType<BulkPurchaseEvent, 'MemberCostAllocated'>,
+  { allocations }: ParticipantDocument,
+): Partial<ParticipantDocument> {
+  // The invoice has a read model of its own.
+  const { memberInvoice: _, ...allocation } = data;
+  const { amount, tax, prepaid } = allocation;
+  // The cost is settled at once if the member has paid all of it before the order.
+  const settled = amount.minor + (tax?.minor ?? 0) <= (prepaid?.minor ?? 0);
+  return { allocations: [...allocations, { ...allocation, settled }] };
+}
+
 /** The events that change a member's own part of a purchase. */
 export const participantFolds = changeFolds(updateParticipant)({
   EnterpriseInvited: () => ({ invited: true }),
@@ -116,40 +153,19 @@ export const participantFolds = changeFolds(updateParticipant)({
   DemandRevised: (event) => ({ ...joinedFields, demand: withConsent(event) }),
   DemandWithdrawn: () => ({ demand: null }),
   CommitmentMade: (event) => ({ ...joinedFields, commitment: { ...withConsent(event), status: 'BINDING' } }),
-  CommitmentCorrected: ({ data: { quantity, estimatedCost }, occurredAt: at }, part) =>
-    Number(quantity.value) === 0
-      ? {
-          ...withStatus(part, 'WITHDRAWN'),
-          ...withoutGoods,
-          isTakenOut: part.confirmedCost !== null,
-          mended: { how: 'REMOVED', at },
-        }
-      : {
-          commitment: part.commitment && { ...part.commitment, quantity, estimatedCost, status: 'BINDING' },
-          isTakenOut: false,
-          mended: { how: 'CORRECTED', at },
-        },
+  CommitmentCorrected: correctCommitment,
   PurchasePartMoved: ({ occurredAt: at }) => ({ isTakenOut: false, mended: { how: 'ADDED', at } }),
   LeftoverGoodsGiven: ({ occurredAt: at }) => ({ isTakenOut: false, mended: { how: 'OF_LEFTOVERS', at } }),
-  CommitmentWithdrawn: (_event, part) => withStatus(part, 'WITHDRAWN'),
+  CommitmentWithdrawn: (_event, part) => withCommitmentStatus(part, 'WITHDRAWN'),
   PurchasePartLapsed: (_event, part) => ({
-    ...withStatus(part, 'WITHDRAWN'),
+    ...withCommitmentStatus(part, 'WITHDRAWN'),
     response: 'DECLINED',
     demand: null,
   }),
-  CommitmentReleased: (_event, part) => withStatus(part, 'RELEASED'),
+  CommitmentReleased: (_event, part) => withCommitmentStatus(part, 'RELEASED'),
   MemberShareConfirmed: ({ data }) => ({ confirmedCost: data.cost }),
   MemberDeliveryShared: ({ data }) => ({ acceptedQuantity: data.quantity }),
-  MemberCostAllocated: ({ data }, { allocations }) => {
-    // The invoice has a read model of its own.
-    const { memberInvoice: _, ...allocation } = data;
-    const { amount, tax, prepaid } = allocation;
-    // It is settled at once if the member has paid all of it before the order.
-    const settled = amount.minor + (tax?.minor ?? 0) <= (prepaid?.minor ?? 0);
-    return {
-      allocations: [...allocations, { ...allocation, settled }],
-    };
-  },
+  MemberCostAllocated: addAllocation,
   // `itemId` is the id that the charge has in the member's account, too.
   SettlementRecorded: ({ data }, { allocations }) => ({
     allocations: withChangesWhere(allocations, { chargeId: data.itemId }, { settled: data.settled }),

@@ -1,4 +1,7 @@
-// Computes the read model of bulk purchases from their events.
+// Computes the read model of bulk purchases from their events. It stores three kinds of document:
+// - `purchases`: the details that all members share, such as offers, deliveries and invoices (purchase.ts)
+// - `participants`: one member's own part, such as its demand and its costs (participants.ts)
+// - `actions`: the purchase's entry in the list of joint actions (action.ts)
 import {
   bulkPurchase,
   isAboutConfirmation,
@@ -20,9 +23,11 @@ import {
 import { purchaseFolds } from './purchase';
 import { tables, type BulkPurchaseTables } from './tables';
 
+/** What each type of event changes directly. The compiler refuses this table if a type is missing. */
 const folds: FoldsInto<BulkPurchaseTables, BulkPurchaseEvent> = {
   ...purchaseFolds,
   ...participantFolds,
+  // These events need no fold of their own. What the read model shows of them is stored by the later steps of `fold`.
   ClusterCorrected: documentsUnchanged,
   TitleCorrected: documentsUnchanged,
   TextEdited: documentsUnchanged,

@@ -16,7 +16,7 @@ import type { BulkPurchaseTables } from './tables';
 
 type EventOfType<Type extends BulkPurchaseEvent['type']> = RecordedOfType<BulkPurchaseEvent, Type>;
 
-const update = (
+const updatePurchase = (
   { stream }: Recorded<BulkPurchaseEvent>,
   { purchases }: BulkPurchaseTables,
   change: Change<PurchaseDocument>,
@@ -31,82 +31,70 @@ function withOffer(event: EventOfType<'OfferRecorded' | 'PaperBidEntered'>, { of
   return { offers: [...offers, { id, ...offer, isOnPaper, expired: isOnPaper }] };
 }
 
-/** The purchase without an offer that is corrected, and without the award of that offer. */
-const withoutOffer = (purchase: PurchaseDocument, id = ''): PurchaseDocument => ({
+/** Marks an offer that was corrected as expired, and removes its award. Without an id, nothing changes. */
+const retireOffer = (purchase: PurchaseDocument, id = ''): PurchaseDocument => ({
   ...purchase,
   offers: withChangesWhere(purchase.offers, { id }, { expired: true }),
   award: purchase.award?.offerId === id ? null : purchase.award,
 });
 
-const setExpired =
-  (expired: boolean) =>
-  ({ data }: EventOfType<'OfferExpired' | 'PaperBidConfirmed'>, { offers }: PurchaseDocument) => ({
-    offers: withChangesWhere(offers, { id: data.offerId }, { expired }),
-  });
-
+/** Adds a delivery, or replaces the one that it corrects. A delivery that is corrected to zero is removed. */
 function withDelivery(event: EventOfType<'DeliveryRecorded'>, { deliveries, acceptedQuantity }: PurchaseDocument) {
-  const {
-    deliveryId: id,
-    quantity,
-    reference,
-    evidence,
-    corrects,
-    keepsInspection,
-    arrivedAt,
-  } = dataWithSealPlaces(event);
-  const corrected = deliveries.find((delivery) => delivery.id === corrects);
+  const data = dataWithSealPlaces(event);
+  const corrected = deliveries.find((delivery) => delivery.id === data.corrects);
+  const evidence = data.evidence ?? corrected?.evidence;
+  const originalId = corrected?.originalId ?? data.corrects;
   const delivery = {
-    id,
-    quantity,
-    ...ifSet({ reference, evidence: evidence ?? corrected?.evidence, originalId: corrected?.originalId ?? corrects }),
-    recordedAt: arrivedAt ?? event.occurredAt,
+    id: data.deliveryId,
+    quantity: data.quantity,
+    ...ifSet({ reference: data.reference, evidence, originalId }),
+    recordedAt: data.arrivedAt ?? event.occurredAt,
     recordedById: event.metadata.actor,
-    inspection: keepsInspection ? (corrected?.inspection ?? null) : null,
+    inspection: data.keepsInspection ? (corrected?.inspection ?? null) : null,
   };
-  const listed = corrected ? deliveries.with(deliveries.indexOf(corrected), delivery) : [...deliveries, delivery];
+  const updated = corrected ? deliveries.with(deliveries.indexOf(corrected), delivery) : [...deliveries, delivery];
   return {
-    deliveries: listed.filter((entry) => entry.quantity.value !== '0'),
+    deliveries: updated.filter(({ quantity }) => quantity.value !== '0'),
     // This is the total of all deliveries. It is unknown until the new one has been inspected too.
-    acceptedQuantity: keepsInspection ? acceptedQuantity : null,
+    acceptedQuantity: data.keepsInspection ? acceptedQuantity : null,
   };
 }
 
-const changeInvoice =
-  (change: Partial<Invoice>) =>
-  ({ data }: EventOfType<`Invoice${'Approved' | 'Questioned' | 'Voided'}`>, { invoices }: PurchaseDocument) => ({
-    invoices: withChangesWhere(invoices, { id: data.invoiceId }, change),
-  });
+function withInvoiceChange({ invoices }: PurchaseDocument, id: Invoice['id'], change: Partial<Invoice>) {
+  return { invoices: withChangesWhere(invoices, { id }, change) };
+}
 
-/** The changes, by event type. */
+/** Links the invoices to the allocation that shares them among the members. */
+function markInvoicesAllocated(event: EventOfType<'CostsAllocated'>, tables: BulkPurchaseTables): void {
+  const { allocationId, invoiceIds, again } = event.data;
+  // Invoices that are only shared again, by other quantities, keep their first allocation.
+  if (again) return;
+  const markAllocated = (invoice: Invoice): Invoice => {
+    if (!invoiceIds.includes(invoice.id)) return invoice;
+    return { ...invoice, awaitsApproval: false, allocationId: invoice.voided ? null : allocationId };
+  };
+  updatePurchase(event, tables, ({ invoices }) => ({ invoices: invoices.map(markAllocated) }));
+}
+
+/** The changes, by event type. A function inside `changeFolds` returns the fields of the purchase that change. */
 export const purchaseFolds = {
   BulkPurchaseOpened: (event, { purchases }) => purchases.put(event.data.purchaseId, newPurchase(event)),
   PaperBidRejected: documentsUnchanged,
   PurchaseOrderCorrected: (event, tables) => {
     const { purchaseId, quantity, unitPrice, landedCost, costs } = event.data;
-    update(event, tables, ({ confirmation }) => ({
+    updatePurchase(event, tables, ({ confirmation }) => ({
       confirmation: confirmation && { ...confirmation, quantity, unitPrice, landedCost },
     }));
     for (const { enterpriseId, minor } of costs)
       tables.participants.update([purchaseId, enterpriseId], { confirmedCost: money(minor, landedCost.currency) });
   },
-  CostsAllocated: (event, tables) => {
-    const { allocationId, invoiceIds, again } = event.data;
-    // Invoices that are only shared again, by other quantities, keep their first allocation.
-    if (again) return;
-    update(event, tables, ({ invoices }) => ({
-      invoices: invoices.map((invoice) =>
-        invoiceIds.includes(invoice.id)
-          ? { ...invoice, awaitsApproval: false, allocationId: invoice.voided ? null : allocationId }
-          : invoice,
-      ),
-    }));
-  },
-  ...changeFolds(update)({
-    TermsChanged: ({ data, occurredAt }, { terms, movedAt }) => ({
-      terms: data.terms,
-      ...(data.keepsAnswers &&
-        data.terms.demandClosesAt !== terms.demandClosesAt && { movedAt: { ...movedAt, demandClosesAt: occurredAt } }),
-    }),
+  CostsAllocated: markInvoicesAllocated,
+  ...changeFolds(updatePurchase)({
+    TermsChanged: ({ data, occurredAt }, { terms, movedAt }) => {
+      const isDeadlineMoved = data.keepsAnswers && data.terms.demandClosesAt !== terms.demandClosesAt;
+      if (!isDeadlineMoved) return { terms: data.terms };
+      return { terms: data.terms, movedAt: { ...movedAt, demandClosesAt: occurredAt } };
+    },
     PurchaseDatesMoved: ({ data, occurredAt }, { terms, movedAt }) => {
       const moved = pick(data, ['demandClosesAt', 'commitmentsCloseAt', 'deliveryAt']);
       return { terms: termsWithDates(terms, data), movedAt: { ...movedAt, ...mapValues(moved, () => occurredAt) } };
@@ -118,22 +106,25 @@ export const purchaseFolds = {
     },
     BaselineVerified: (event, { baselines }) => {
       const verification = { status: 'VERIFIED', verifiedById: event.metadata.actor } as const;
-      const standing = baselines.filter(({ id }) => id !== event.data.corrects);
-      return { baselines: withChangesWhere(standing, { id: event.data.baselineId }, verification) };
+      const remaining = baselines.filter(({ id }) => id !== event.data.corrects);
+      return { baselines: withChangesWhere(remaining, { id: event.data.baselineId }, verification) };
     },
     BaselineRejected: ({ data }, { baselines }) => ({
       baselines: baselines.filter(({ id }) => id !== data.baselineId),
     }),
     OfferRecorded: (event, purchase) => {
-      const corrected = withoutOffer(purchase, event.data.corrects);
+      const corrected = retireOffer(purchase, event.data.corrects);
       return { ...withOffer(event, corrected), award: corrected.award };
     },
     PaperBidEntered: withOffer,
     PaperBidConfirmed: (event, purchase) => {
-      const corrected = withoutOffer(purchase, event.data.corrects);
-      return { ...setExpired(false)(event, corrected), award: corrected.award };
+      const corrected = retireOffer(purchase, event.data.corrects);
+      const offers = withChangesWhere(corrected.offers, { id: event.data.offerId }, { expired: false });
+      return { offers, award: corrected.award };
     },
-    OfferExpired: setExpired(true),
+    OfferExpired: ({ data }, { offers }) => ({
+      offers: withChangesWhere(offers, { id: data.offerId }, { expired: true }),
+    }),
     AwardProposed: (event) => {
       const { approvalsNeeded: approvalsOutstanding, ...proposed } = dataWithSealPlaces(event);
       const decisions = { proposedById: event.metadata.actor, approvedByIds: [], approvalsOutstanding };
@@ -175,9 +166,9 @@ export const purchaseFolds = {
     }),
     DeliveryCompleted: ({ data }) => ({ acceptedQuantity: data.accepted }),
     InvoiceRecorded: (event, { invoices }) => ({ invoices: [...invoices, newInvoice(event)] }),
-    InvoiceApproved: changeInvoice({ awaitsApproval: false }),
-    InvoiceQuestioned: changeInvoice({ awaitsApproval: true }),
-    InvoiceVoided: changeInvoice({ voided: true }),
+    InvoiceApproved: ({ data }, purchase) => withInvoiceChange(purchase, data.invoiceId, { awaitsApproval: false }),
+    InvoiceQuestioned: ({ data }, purchase) => withInvoiceChange(purchase, data.invoiceId, { awaitsApproval: true }),
+    InvoiceVoided: ({ data }, purchase) => withInvoiceChange(purchase, data.invoiceId, { voided: true }),
   }),
 } satisfies Partial<FoldsInto<BulkPurchaseTables, BulkPurchaseEvent>>;
 

@@ -52,7 +52,7 @@ export class BulkPurchaseQueries {
 
   /** A member's parts in these purchases. Lists of joint actions use them to show the member's own status. */
   memberParts(enterprise: EnterpriseId, purchases: readonly string[]): Promise<ParticipantDocument[]> {
-    const parts = purchases.map((purchase) => [purchase, enterprise]);
-    return this.reader.byIds('participants', parts);
+    const keys = purchases.map((purchase) => [purchase, enterprise]);
+    return this.reader.byIds('participants', keys);
   }
 }

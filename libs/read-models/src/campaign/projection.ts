@@ -9,26 +9,34 @@ import {
   type FundingEvent,
 } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
-import { defineProjection, withChange, type Recorded, type Change, type RecordedOfType } from '@jointly/projections';
+import {
+  defineProjection,
+  withChange,
+  type Change,
+  type Documents,
+  type Recorded,
+  type RecordedOfType,
+} from '@jointly/projections';
 import { bookIdOf } from '../document';
 import { dataWithSealPlaces, listed, withChangesWhere } from '../documents';
 import type { CampaignDocument, CampaignPhase } from './documents';
 import { union } from 'es-toolkit';
 
-type LaterType = Exclude<CampaignEvent['type'], 'CampaignOpened'>;
+type LaterEventType = Exclude<CampaignEvent['type'], 'CampaignOpened'>;
 
-const folds: {
-  readonly [Type in LaterType]: (
+const changesByEvent: {
+  readonly [Type in LaterEventType]: (
     event: RecordedOfType<CampaignEvent, Type>,
     known: CampaignDocument,
   ) => Partial<CampaignDocument>;
 } = {
   ClusterCorrected: ({ data: { clusterId } }) => ({ clusterId }),
   TitleCorrected: ({ data: { title } }) => ({ title }),
-  TextEdited: ({ data: { edited, text }, occurredAt }, { phase }) =>
-    edited === 'PURPOSE'
-      ? { purpose: text }
-      : { salesRule: text, ...(phase !== 'PLANNED' && { salesRuleEditedAt: occurredAt }) },
+  TextEdited: ({ data: { edited, text }, occurredAt }, { phase }) => {
+    if (edited === 'PURPOSE') return { purpose: text };
+    if (phase === 'PLANNED') return { salesRule: text };
+    return { salesRule: text, salesRuleEditedAt: occurredAt };
+  },
   CampaignBudgetProposed: (event, { budget }) => {
     const { lines, assetIds, evidence, renamed, correctedAfterSpending: corrected = [] } = dataWithSealPlaces(event);
     const marked = budget?.correctedAfterSpending.map((line) => newNameOfLine(renamed, line));
@@ -53,10 +61,11 @@ const folds: {
   }),
   CampaignSalesReported: ({ data: { enterpriseId, amount } }, { sales }) => ({
     sales: [
-      ...sales.filter((other) => other.enterpriseId !== enterpriseId),
+      ...sales.filter((report) => report.enterpriseId !== enterpriseId),
       { enterpriseId, amount, isVerified: false },
     ],
   }),
+  // `restores` is the verified amount that the rejected report would have replaced.
   CampaignSalesRejected: ({ data: { enterpriseId, restores } }, { sales }) => ({
     sales: restores
       ? withChangesWhere(sales, { enterpriseId }, { amount: restores, isVerified: true })
@@ -73,7 +82,7 @@ const folds: {
 };
 
 /** Whether members are asked for money after an event of this type. */
-const fundingAfter: Readonly<Record<string, boolean>> = {
+const isFundingAfter: Readonly<Record<string, boolean>> = {
   FundingOpened: true,
   FundingClosed: false,
   FundingCancelled: false,
@@ -103,7 +112,7 @@ function newCampaign({
   };
 }
 
-function phaseOf({ ended, open, isFunding, budget }: CampaignDocument): CampaignPhase {
+function derivePhase({ ended, open, isFunding, budget }: CampaignDocument): CampaignPhase {
   if (ended) return open.length > 0 ? 'SETTLING' : ended;
   if (isFunding) return 'FUNDING';
   return budget ? 'UNDERWAY' : 'PLANNED';
@@ -119,25 +128,38 @@ export const campaigns = defineProjection({
   },
   fold(event: Recorded<CampaignEvent | FundingEvent | AccountEvent>, { campaigns }) {
     const { stream, data, type } = event;
-    /** The stream of a funding has the same id as the joint action that is funded. */
-    const update = (change: Change<CampaignDocument>, id = parseStreamId(stream).id) => {
-      // Fundings and accounts also have events about joint actions of other kinds.
-      if (!id.startsWith('campaign_')) return;
-      campaigns.update(id, (known) => {
-        const next = withChange(known, change);
-        return { ...next, phase: phaseOf(next) };
-      });
-    };
-    if (type === 'CampaignOpened') campaigns.put(data.campaignId, newCampaign(event));
-    else if (type in folds) update((known) => folds[type as LaterType](event as never, known));
-    else if (type in fundingAfter) update({ isFunding: fundingAfter[type]! });
+    if (type === 'CampaignOpened') return campaigns.put(data.campaignId, newCampaign(event));
+
+    if (type in changesByEvent) {
+      // TypeScript can't see that the function for this type fits the event.
+      const findChanges = changesByEvent[type as LaterEventType];
+      return updateCampaign(campaigns, parseStreamId(stream).id, (known) => findChanges(event as never, known));
+    }
+
+    // The stream of a funding has the same id as the joint action that is funded.
+    const isFunding = isFundingAfter[type];
+    if (isFunding !== undefined) return updateCampaign(campaigns, parseStreamId(stream).id, { isFunding });
+
     // Events of accounts list the open amount of each item that they changed.
-    else if ('standing' in data)
-      for (const { action, itemId, open } of data.standing)
-        if (action)
-          update(({ open: openItemIds }) => {
-            const others = openItemIds.filter((other) => other !== itemId);
-            return { open: open > 0 ? [...others, itemId] : others };
-          }, action.id);
+    if (!('standing' in data)) return;
+    for (const { action, itemId, open: openMinor } of data.standing) {
+      if (action) updateCampaign(campaigns, action.id, (known) => withOpenAmount(known, itemId, openMinor));
+    }
   },
 });
+
+/** Changes a campaign, and derives its phase again. */
+function updateCampaign(campaigns: Documents<CampaignDocument>, actionId: string, change: Change<CampaignDocument>) {
+  // Fundings and accounts also have events about joint actions of other kinds.
+  if (!actionId.startsWith('campaign_')) return;
+  campaigns.update(actionId, (known) => {
+    const changed = withChange(known, change);
+    return { ...changed, phase: derivePhase(changed) };
+  });
+}
+
+/** Lists an account item among the campaign's open items for as long as a part of it is unpaid. */
+function withOpenAmount(known: CampaignDocument, itemId: string, openMinor: number): Partial<CampaignDocument> {
+  const otherItemIds = known.open.filter((openItemId) => openItemId !== itemId);
+  return { open: openMinor > 0 ? [...otherItemIds, itemId] : otherItemIds };
+}

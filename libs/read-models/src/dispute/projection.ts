@@ -13,7 +13,7 @@ const tables = {
 };
 type Tables = Writers<typeof tables>;
 
-const update = ({ data }: Recorded<DisputeEvent>, { disputes }: Tables, change: Change<DisputeDocument>): void =>
+const updateDispute = ({ data }: Recorded<DisputeEvent>, { disputes }: Tables, change: Change<DisputeDocument>): void =>
   disputes.update(data.disputeId, change);
 
 const folds: FoldsInto<Tables, DisputeEvent> = {
@@ -43,7 +43,7 @@ const folds: FoldsInto<Tables, DisputeEvent> = {
       statements: [...statements, toStatement(event)],
     });
   },
-  ...changeFolds(update)({
+  ...changeFolds(updateDispute)({
     DisputeStatementAdded: (event, { statements }) => ({ statements: [...statements, toStatement(event)] }),
     DisputeWithdrawn: (_event, known) => endUndecided(known, 'WITHDRAWN'),
     DisputeOutcomeProposed: (event, { status, outcomes }) => {
@@ -59,29 +59,26 @@ const folds: FoldsInto<Tables, DisputeEvent> = {
       status: status === 'MEDIATION' ? 'OPENED' : status,
       outcomes: withDecision(event, outcomes, 'TURNED_DOWN'),
     }),
-    DisputeDecided: (event, { outcomes }) => ({
-      status: 'DECIDED',
-      outcomes: withDecision(
-        event,
-        withChangesWhere(outcomes, { status: 'DECIDED' }, { status: 'REPLACED' }),
-        'DECIDED',
-      ),
-    }),
+    DisputeDecided: (event, { outcomes }) => {
+      // The new decision replaces an earlier one.
+      const withoutEarlierDecision = withChangesWhere(outcomes, { status: 'DECIDED' }, { status: 'REPLACED' });
+      return { status: 'DECIDED', outcomes: withDecision(event, withoutEarlierDecision, 'DECIDED') };
+    },
     DisputeLapsed: (_event, known) => endUndecided(known, 'LAPSED'),
   }),
 };
 
 type Outcomes = DisputeDocument['outcomes'];
 
-const withDecision = (
-  {
-    data,
-    metadata: { actor: decidedById },
-    occurredAt: decidedAt,
-  }: RecordedOfType<DisputeEvent, 'DisputeOutcomeTurnedDown' | 'DisputeDecided'>,
+/** Gives the outcome that the event names its new status, with who decided on it and when. */
+function withDecision(
+  event: RecordedOfType<DisputeEvent, 'DisputeOutcomeTurnedDown' | 'DisputeDecided'>,
   outcomes: Outcomes,
   status: Outcomes[number]['status'],
-): Outcomes => withChangesWhere(outcomes, { id: data.outcomeId }, { status, decidedById, decidedAt });
+): Outcomes {
+  const decision = { status, decidedById: event.metadata.actor, decidedAt: event.occurredAt };
+  return withChangesWhere(outcomes, { id: event.data.outcomeId }, decision);
+}
 
 function toStatement(
   event: RecordedOfType<DisputeEvent, 'DisputeOpened' | 'DisputeStatementAdded'>,
@@ -90,6 +87,7 @@ function toStatement(
   return { saidById: event.metadata.actor, saidAt: event.occurredAt, statement, evidence };
 }
 
+/** Ends a dispute without a decision. An outcome that still waits counts as turned down. */
 const endUndecided = ({ outcomes }: DisputeDocument, status: DisputeDocument['status']): Partial<DisputeDocument> => ({
   status,
   outcomes: withChangesWhere(outcomes, { status: 'PROPOSED' }, { status: 'TURNED_DOWN' }),

@@ -7,8 +7,8 @@ export class DisputeQueries {
   constructor(private readonly reader: Reader<typeof disputes>) {}
 
   /** The disputes about a joint action, or those that wait for a mediator, the oldest first. */
-  disputes(only: { readonly action: string } | { readonly status: 'OPENED' }) {
-    return this.reader.find('disputes', only, sql`ORDER BY since`);
+  disputes(filter: { readonly action: string } | { readonly status: 'OPENED' }) {
+    return this.reader.find('disputes', filter, sql`ORDER BY since`);
   }
 
   /** The disputes about dues and opening items, the latest first. */

@@ -1,4 +1,5 @@
-// Computes the read model of fundings from their events.
+// Computes the read model of fundings from their events. A funding raises money for a joint action from members'
+// pledges and from outside grants. If it reaches its target, pledges are "called", which means that members owe them.
 import { funding, isAboutConfirmation, type FundingEvent } from '@jointly/domain';
 import { money, sumMoney, type Money } from '@jointly/kernel';
 import {
@@ -17,33 +18,35 @@ const tables = {
 };
 type Tables = Writers<typeof tables>;
 
-/** Changes a funding, and computes its totals from the pledges and grants that are in effect. */
-const update = ({ data }: Recorded<FundingEvent>, { fundings }: Tables, change: Change<FundingDocument>): void =>
-  fundings.update(data.fundingId, (known) => {
-    const funding = withChange(known, change);
-    const { target } = funding;
-    const sumOf = (parts: readonly { readonly amount: Money }[]) =>
-      sumMoney(
-        parts.map(({ amount }) => amount),
-        target.currency,
-      );
-    // A pledge that was corrected to nothing stays withdrawn, whatever happens to its charge.
-    const pledges = funding.pledges.map((one) =>
-      one.amount.minor === 0 ? { ...one, status: 'WITHDRAWN' as const } : one,
-    );
-    const validPledges = pledges.filter(({ status }) => status !== 'WITHDRAWN');
-    return {
-      ...funding,
-      pledges,
-      pledged: sumOf(validPledges),
-      granted: sumOf(funding.grants),
-      members: validPledges.length,
-    };
-  });
+type EventOfType<Type extends FundingEvent['type']> = RecordedOfType<FundingEvent, Type>;
+type GrantDocument = FundingDocument['grants'][number];
+type FundingChange = Partial<FundingDocument>;
+
+const updateFunding = ({ data }: Recorded<FundingEvent>, { fundings }: Tables, change: Change<FundingDocument>): void =>
+  fundings.update(data.fundingId, (known) => withTotals(withChange(known, change)));
+
+/** Computes the totals of a funding from the pledges and grants that are in effect. */
+function withTotals(funding: FundingDocument): FundingDocument {
+  const sumAmounts = (contributions: readonly { readonly amount: Money }[]) => {
+    const amounts = contributions.map(({ amount }) => amount);
+    return sumMoney(amounts, funding.target.currency);
+  };
+  // A pledge that was corrected to nothing stays withdrawn, whatever happens to its charge.
+  const pledges = funding.pledges.map((pledge) =>
+    pledge.amount.minor === 0 ? { ...pledge, status: 'WITHDRAWN' as const } : pledge,
+  );
+  const validPledges = pledges.filter(({ status }) => status !== 'WITHDRAWN');
+  return {
+    ...funding,
+    pledges,
+    pledged: sumAmounts(validPledges),
+    granted: sumAmounts(funding.grants),
+    members: validPledges.length,
+  };
+}
 
 const updatePledge = (
-  event: RecordedOfType<
-    FundingEvent,
+  event: EventOfType<
     | 'PledgeWithdrawn'
     | 'PledgeLapsed'
     | 'ContributionCalled'
@@ -54,74 +57,35 @@ const updatePledge = (
   tables: Tables,
   change: Change<PledgeDocument>,
 ): void =>
-  update(event, tables, ({ pledges }) => ({
+  updateFunding(event, tables, ({ pledges }) => ({
     pledges: withChangesWhere(pledges, { enterpriseId: event.data.enterpriseId }, change),
   }));
 
 const updateGrant = (
-  event: RecordedOfType<FundingEvent, 'GrantBridged' | 'GrantSettlementRecorded' | 'GrantReturned' | 'GrantCorrected'>,
+  event: EventOfType<'GrantBridged' | 'GrantSettlementRecorded' | 'GrantReturned' | 'GrantCorrected'>,
   tables: Tables,
-  change: Change<FundingDocument['grants'][number]>,
+  change: Change<GrantDocument>,
 ): void =>
-  update(event, tables, ({ grants }) => ({ grants: withChangesWhere(grants, { id: event.data.grantId }, change) }));
+  updateFunding(event, tables, ({ grants }) => ({
+    grants: withChangesWhere(grants, { id: event.data.grantId }, change),
+  }));
 
 const notCalledYet = { called: null, chargeId: null, dueAt: null, borne: null };
 
 const folds: FoldsInto<Tables, FundingEvent> = {
   FundingOpened: (event, { fundings }) => fundings.put(event.data.fundingId, newFunding(event)),
-  ...changeFolds(update)({
-    ContributionPledged: ({ data }, { pledges }) => {
-      const { enterpriseId, pledgeId: id, amount } = data;
-      const pledge = { id, enterpriseId, amount, status: 'PLEDGED', ...notCalledYet } as const;
-      return {
-        pledges: [...pledges.filter((other) => other.enterpriseId !== enterpriseId), pledge],
-      };
-    },
-    PledgeCorrected: ({ data: { pledgeId: id, enterpriseId, amount, inPlaceOf } }, { pledges }) => {
-      const added = { id, enterpriseId, amount, status: 'NOT_CALLED', ...notCalledYet } as const;
-      const all = pledges.some((pledge) => pledge.id === id) ? pledges : [...pledges, added];
-      const corrected = withChangesWhere(all, { id }, { amount });
-      const nothing = { amount: money(0, amount.currency) };
-      return { pledges: inPlaceOf ? withChangesWhere(corrected, { enterpriseId: inPlaceOf }, nothing) : corrected };
-    },
-    GrantRecorded: (event, { grants }) => {
-      const { grantId: id, grantor, amount, goesBack, party } = dataWithSealPlaces(event);
-      const grant = {
-        id,
-        grantor,
-        amount,
-        goesBack,
-        partyId: party?.id ?? null,
-        isPaid: false,
-        bridgeId: null,
-        borne: null,
-      };
-      return { grants: [...grants, grant] };
-    },
+  ...changeFolds(updateFunding)({
+    ContributionPledged: addPledge,
+    PledgeCorrected: correctPledge,
+    GrantRecorded: addGrant,
     FundingDeadlineMoved: ({ data: { closesAt }, recordedAt: movedAt }) => ({ closesAt, movedAt }),
     FundingTargetCorrected: ({ data, recordedAt: targetCorrectedAt }) => ({ target: data.amount, targetCorrectedAt }),
     GrantWithdrawn: ({ data }, { grants }) => ({ grants: grants.filter(({ id }) => id !== data.grantId) }),
     FundingClosed: (event, { pledges }) => {
       const outcome = event.data.reached ? 'REACHED' : 'FAILED';
-      return { outcome, closedAt: event.occurredAt, pledges: withoutCall(pledges) };
+      return { outcome, closedAt: event.occurredAt, pledges: markNotCalled(pledges) };
     },
-    FundingCancelled: (event, { closedAt, grants, pledges }) => {
-      const { lost, isSpent, reason } = dataWithSealPlaces(event);
-      const outcome = isSpent ? ('SPENT' as const) : ('CANCELLED' as const);
-      const ending = { outcome, lost, cancellationReason: reason ?? null };
-      // The part of a pledge or grant that was spent or lost is `borne` by its giver: here all of it. Separate events
-      // follow for each party that gets a part of it back.
-      return {
-        grants: grants.map((grant) =>
-          grant.goesBack === 'NEVER' ? grant : { ...grant, borne: grant.borne ?? grant.amount },
-        ),
-        ...ending,
-        closedAt: closedAt ?? event.occurredAt,
-        pledges: withoutCall(pledges).map((pledge) =>
-          pledge.called ? { ...pledge, status: 'RETURNED', borne: pledge.borne ?? pledge.called } : pledge,
-        ),
-      };
-    },
+    FundingCancelled: cancelFunding,
   }),
   ...changeFolds(updatePledge)({
     PledgeWithdrawn: () => ({ status: 'WITHDRAWN' }),
@@ -136,7 +100,8 @@ const folds: FoldsInto<Tables, FundingEvent> = {
     ContributionRecalculated: ({ data: { amount: called, difference, itemId: chargeId, dueAt } }, { borne }) => {
       // There is no difference if the money had gone back already.
       if (difference.minor === 0) return { status: 'RETURNED', called, borne: borne ?? difference };
-      return difference.minor > 0 ? { status: 'CALLED', called, chargeId, dueAt } : { called };
+      const owesMore = difference.minor > 0;
+      return owesMore ? { status: 'CALLED', called, chargeId, dueAt } : { called };
     },
     ContributionReturned: ({ data }) => ({ borne: data.borne }),
   }),
@@ -158,17 +123,17 @@ const folds: FoldsInto<Tables, FundingEvent> = {
   }),
 };
 
-const newFunding = ({ data, sequence: since }: RecordedOfType<FundingEvent, 'FundingOpened'>): FundingDocument => {
+const newFunding = ({ data, sequence: since }: EventOfType<'FundingOpened'>): FundingDocument => {
   const { fundingId: id, action, target, closesAt } = data;
-  const nothing = money(0, target.currency);
+  const zero = money(0, target.currency);
   return {
     id,
     action,
     since,
     target,
     closesAt,
-    pledged: nothing,
-    granted: nothing,
+    pledged: zero,
+    granted: zero,
     members: 0,
     outcome: null,
     closedAt: null,
@@ -179,8 +144,59 @@ const newFunding = ({ data, sequence: since }: RecordedOfType<FundingEvent, 'Fun
   };
 };
 
+/** A member's new pledge replaces its earlier one. */
+function addPledge({ data }: EventOfType<'ContributionPledged'>, { pledges }: FundingDocument): FundingChange {
+  const { enterpriseId, pledgeId: id, amount } = data;
+  const pledgesOfOthers = pledges.filter((pledge) => pledge.enterpriseId !== enterpriseId);
+  return { pledges: [...pledgesOfOthers, { id, enterpriseId, amount, status: 'PLEDGED', ...notCalledYet }] };
+}
+
+/**
+ * Sets the amount of a pledge, and adds the pledge if it is missing. `inPlaceOf` names a member for which the pledge
+ * was entered by mistake. That member's pledge becomes zero.
+ */
+function correctPledge({ data }: EventOfType<'PledgeCorrected'>, { pledges }: FundingDocument): FundingChange {
+  const { pledgeId: id, enterpriseId, amount, inPlaceOf } = data;
+  const newPledge = { id, enterpriseId, amount, status: 'NOT_CALLED', ...notCalledYet } as const;
+  const isListed = pledges.some((pledge) => pledge.id === id);
+  const corrected = isListed ? withChangesWhere(pledges, { id }, { amount }) : [...pledges, newPledge];
+  if (!inPlaceOf) return { pledges: corrected };
+  return { pledges: withChangesWhere(corrected, { enterpriseId: inPlaceOf }, { amount: money(0, amount.currency) }) };
+}
+
+function addGrant(event: EventOfType<'GrantRecorded'>, { grants }: FundingDocument): FundingChange {
+  const { grantId: id, grantor, amount, goesBack, party } = dataWithSealPlaces(event);
+  const partyId = party?.id ?? null;
+  const grant = { id, grantor, amount, goesBack, partyId, isPaid: false, bridgeId: null, borne: null };
+  return { grants: [...grants, grant] };
+}
+
+/**
+ * The part of a pledge or grant that was spent or lost is `borne` by its giver. This event counts all of it as borne.
+ * Separate events follow for each party that gets a part of it back.
+ */
+function cancelFunding(event: EventOfType<'FundingCancelled'>, funding: FundingDocument): FundingChange {
+  const { lost, isSpent, reason } = dataWithSealPlaces(event);
+  const grants = funding.grants.map((grant): GrantDocument => {
+    if (grant.goesBack === 'NEVER') return grant;
+    return { ...grant, borne: grant.borne ?? grant.amount };
+  });
+  const pledges = markNotCalled(funding.pledges).map((pledge): PledgeDocument => {
+    if (!pledge.called) return pledge;
+    return { ...pledge, status: 'RETURNED', borne: pledge.borne ?? pledge.called };
+  });
+  return {
+    grants,
+    outcome: isSpent ? 'SPENT' : 'CANCELLED',
+    lost,
+    cancellationReason: reason ?? null,
+    closedAt: funding.closedAt ?? event.occurredAt,
+    pledges,
+  };
+}
+
 /** Marks the open pledges as not called. Separate events follow for those that are called. */
-const withoutCall = (pledges: readonly PledgeDocument[]): readonly PledgeDocument[] =>
+const markNotCalled = (pledges: readonly PledgeDocument[]): readonly PledgeDocument[] =>
   withChangesWhere(pledges, { status: 'PLEDGED' }, { status: 'NOT_CALLED' });
 
 /** The read model of fundings, with an entry for each attempt to fund a joint action. */
@@ -189,7 +205,8 @@ export const fundings = defineProjection({
   foldVersion: 6,
   categories: [funding.category],
   tables,
-  // What waits for confirmation is shown as a proposal, and changes nothing here.
-  fold: (event: Recorded<FundingEvent>, tables) =>
-    isAboutConfirmation(event) ? undefined : applyFold(folds, event, tables),
+  fold(event: Recorded<FundingEvent>, tables) {
+    // What waits for confirmation is shown as a proposal, and changes nothing here.
+    if (!isAboutConfirmation(event)) applyFold(folds, event, tables);
+  },
 });

@@ -14,12 +14,12 @@ export class FundingQueries {
     );
   }
 
-  /** Those that take pledges. */
+  /** The fundings that still take pledges, the latest first. */
   open(): Promise<FundingDocument[]> {
     return this.reader.find('fundings', {}, sql`AND document ->> 'outcome' ISNULL ORDER BY since DESC`);
   }
 
-  /** Those that were reached, failed or were cancelled after this time, unless their money is spent. */
+  /** The fundings that were reached, failed or were cancelled after this time, unless their money is spent. */
   endedSince(at: Instant): Promise<FundingDocument[]> {
     return this.reader.find(
       'fundings',

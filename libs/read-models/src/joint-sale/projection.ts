@@ -1,7 +1,9 @@
-// Computes the read model of joint sales from their events.
+// Computes the read model of joint sales. After each event, the documents are built again from the sale's state, and
+// from some times and papers that the state does not keep.
 import {
   changesWhatMembersRelyOn,
   creditedTo,
+  getOrThrow,
   isAboutChange,
   isAboutConfirmation,
   jointSale,
@@ -12,8 +14,8 @@ import {
   type JointSaleState,
   type Sale,
 } from '@jointly/domain';
-import { ifSet, quantityOf, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
-import { defineProjection, documents, type Recorded, type StreamStates } from '@jointly/projections';
+import { ifSet, orThrow, quantityOf, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
+import { defineProjection, documents, type Recorded, type StreamStates, type Writers } from '@jointly/projections';
 import { bookIdOf } from '../document';
 import { listed, withSealPlaces } from '../documents';
 import type { JointSaleDocument, SaleDetails, SalePartDocument } from './documents';
@@ -38,6 +40,7 @@ const tables = {
   details: documents<SaleDetails>(),
   parts: listed<SalePartDocument, 'sale'>({ sale: 'saleId' }, [['sale']]),
 };
+type Tables = Writers<typeof tables>;
 
 /** The read model of joint sales: as lists show them, in full, and each member's own part. */
 export const jointSales = defineProjection({
@@ -49,41 +52,46 @@ export const jointSales = defineProjection({
   fold(event: Recorded<JointSaleEvent>, tables, { before, after }: StreamStates<JointSaleState>) {
     // What waits for confirmation is shown as a proposal, and changes nothing here.
     if (isAboutConfirmation(event) || isAboutChange(event)) return;
-    const { sequence } = event;
     const sale = after as Sale;
-    const known = tables.beside.get(sale.saleId) ?? { since: sequence, phaseSince: event.occurredAt, papers: {} };
-    const isSamePhase = event.type === 'JointSaleOpened' || salePhase(before as Sale) === salePhase(sale);
-    const phaseSince = isSamePhase ? known.phaseSince : event.occurredAt;
-    const extras = {
-      ...known,
-      ...timesOfNews(event, before as Sale, sale),
-      phaseSince,
-      papers: withPaper(known, event),
-    };
-    tables.beside.put(sale.saleId, extras);
+    const extras = updateExtras(event, tables, before as Sale, sale);
     tables.sales.putLazily(sale.saleId, () => toDocument(sale, extras));
     tables.details.putLazily(sale.saleId, () => toDetails(sale, extras));
-    for (const enterpriseId of listAffected(event, sale)) {
-      const partKey = [sale.saleId, enterpriseId];
-      const { since = sequence, correctedDelivery: earlier } = tables.parts.get(partKey) ?? {};
-      const correctedDelivery = findCorrectedDelivery(event) ?? earlier;
-      tables.parts.putLazily(partKey, () => ({
-        ...toPart(sale, enterpriseId),
-        since,
-        ...ifSet({ correctedDelivery }),
-      }));
-    }
+    for (const enterpriseId of listAffectedMembers(event, sale)) storePart(event, tables, sale, enterpriseId);
   },
 });
 
-function timesOfNews({ type, data, occurredAt }: Recorded<JointSaleEvent>, before: Sale, sale: Sale) {
+/** Stores the sale's extras as they are after the event, and returns them. */
+function updateExtras(event: Recorded<JointSaleEvent>, { beside }: Tables, before: Sale, sale: Sale): Extras {
+  const known = beside.get(sale.saleId) ?? { since: event.sequence, phaseSince: event.occurredAt, papers: {} };
+  const isSamePhase = event.type === 'JointSaleOpened' || salePhase(before) === salePhase(sale);
+  const extras = {
+    ...known,
+    ...findTimeOfChange(event, before, sale),
+    phaseSince: isSamePhase ? known.phaseSince : event.occurredAt,
+    papers: withPaper(known, event),
+  };
+  beside.put(sale.saleId, extras);
+  return extras;
+}
+
+function storePart(event: Recorded<JointSaleEvent>, { parts }: Tables, sale: Sale, enterpriseId: EnterpriseId): void {
+  const key = [sale.saleId, enterpriseId];
+  const stored = parts.get(key);
+  const since = stored?.since ?? event.sequence;
+  const correctedDelivery = findCorrectedDelivery(event) ?? stored?.correctedDelivery;
+  parts.putLazily(key, () => ({ ...toPart(sale, enterpriseId), since, ...ifSet({ correctedDelivery }) }));
+}
+
+/** If the event is a change that members are told of, this returns its time in the field for that kind of change. */
+function findTimeOfChange({ type, data, occurredAt }: Recorded<JointSaleEvent>, before: Sale, sale: Sale) {
+  // An event that moves the deadline lists the members that are asked to agree.
   if ('askedIds' in data) return { movedAt: occurredAt };
   if (type === 'SaleDelivered' && data.corrects !== undefined) return { deliveryCorrectedAt: occurredAt };
+  // The other changes matter only once a member has promised goods.
   if (sale.promises.isEmpty()) return {};
   if (type === 'TextEdited' && data.edited === 'SPECIFICATION') return { qualityEditedAt: occurredAt };
-  return type === 'SaleTermsCorrected' && changesWhatMembersRelyOn(before, sale)
-    ? { termsCorrectedAt: occurredAt }
-    : {};
+  if (type === 'SaleTermsCorrected' && changesWhatMembersRelyOn(before, sale)) return { termsCorrectedAt: occurredAt };
+  return {};
 }
 
 function findCorrectedDelivery({ type, data, occurredAt: at }: Recorded<JointSaleEvent>) {
@@ -92,7 +100,7 @@ function findCorrectedDelivery({ type, data, occurredAt: at }: Recorded<JointSal
 }
 
 /** The members whose part an event changes. */
-function listAffected(event: Recorded<JointSaleEvent>, { promises, credits }: Sale): Iterable<EnterpriseId> {
+function listAffectedMembers(event: Recorded<JointSaleEvent>, { promises, credits }: Sale): Iterable<EnterpriseId> {
   if (event.type === 'SaleTermsCorrected') return new Set([...promises.keys(), ...credits.keys()]);
   if ('askedIds' in event.data) return event.data.askedIds ?? [];
   return 'enterpriseId' in event.data ? [event.data.enterpriseId] : [];
@@ -111,8 +119,8 @@ function withPaper({ papers }: Extras, event: Recorded<JointSaleEvent>): Extras[
   }
 }
 
-const totalQuantity = ({ item }: Sale, all: readonly { readonly quantity: Quantity }[]): Quantity =>
-  quantityOf(totalOf(all), item.unit);
+const totalQuantity = ({ item }: Sale, entries: readonly { readonly quantity: Quantity }[]): Quantity =>
+  quantityOf(totalOf(entries), item.unit);
 
 function toDocument(sale: Sale, { papers: _, ...times }: Extras): JointSaleDocument {
   const { saleId: id, clusterId, title, item, terms, currency, openedAt, progress, promises, deliveries } = sale;
@@ -136,7 +144,7 @@ function toDocument(sale: Sale, { papers: _, ...times }: Extras): JointSaleDocum
 }
 
 function toDetails(sale: Sale, { papers }: Extras): SaleDetails {
-  const { gatePrices, offers, lots, costs, deliveries } = sale;
+  const { gatePrices, offers, lots, costs } = sale;
   return {
     gatePrices: gatePrices.map((noted) => ({
       isCorrectedAfterOffer: false,
@@ -146,20 +154,9 @@ function toDetails(sale: Sale, { papers }: Extras): SaleDetails {
     offers: [...offers.values()].map((offer) => ({
       ...offer,
       value: poolValue(sale, offer),
-      evidence: papers[offer.buyerId]!,
+      evidence: orThrow(papers[offer.buyerId], 'the evidence of a buyer’s offer'),
     })),
-    lots: [...lots].map(([id, { reference, grade, result = null, ...lot }]) => ({
-      id,
-      reference,
-      grade,
-      result: result && { ...result, ...ifSet({ evidence: papers[id] }) },
-      awaitsNewBill: lot.correctedContract !== undefined,
-      sentById: lot.sentBy,
-      deliveries: lot.deliveries.map(({ deliveryId, quantity }) => {
-        const { enterpriseId, plots } = deliveries.get(deliveryId)!;
-        return { id: deliveryId, enterpriseId, quantity, ...ifSet({ plots }) };
-      }),
-    })),
+    lots: [...lots.keys()].map((lotId) => toLot(sale, lotId, papers)),
     costs: [...costs.values()].map(({ costId: id, supplierId, what, amount, borneBy }) => ({
       id,
       what,
@@ -167,6 +164,22 @@ function toDetails(sale: Sale, { papers }: Extras): SaleDetails {
       borneBy,
       ...ifSet({ supplierId }),
     })),
+  };
+}
+
+function toLot(sale: Sale, lotId: string, papers: Extras['papers']): SaleDetails['lots'][number] {
+  const lot = getOrThrow(sale.lots, lotId);
+  return {
+    id: lotId,
+    reference: lot.reference,
+    grade: lot.grade,
+    result: lot.result ? { ...lot.result, ...ifSet({ evidence: papers[lotId] }) } : null,
+    awaitsNewBill: lot.correctedContract !== undefined,
+    sentById: lot.sentBy,
+    deliveries: lot.deliveries.map(({ deliveryId, quantity }) => {
+      const { enterpriseId, plots } = getOrThrow(sale.deliveries, deliveryId);
+      return { id: deliveryId, enterpriseId, quantity, ...ifSet({ plots }) };
+    }),
   };
 }
 

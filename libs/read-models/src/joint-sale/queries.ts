@@ -22,8 +22,8 @@ export class JointSaleQueries {
 
   /** The parts of these members, without members who have none. */
   memberParts(sale: string, enterprises: readonly string[]): Promise<SalePartDocument[]> {
-    const parts = enterprises.map((enterprise) => [sale, enterprise]);
-    return this.reader.byIds('parts', parts);
+    const keys = enterprises.map((enterprise) => [sale, enterprise]);
+    return this.reader.byIds('parts', keys);
   }
 
   /** All members' parts, in the order in which they appeared. */

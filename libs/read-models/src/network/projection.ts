@@ -14,7 +14,7 @@ type Tables = Writers<typeof tables>;
 
 const noLeader = { leaderId: null, leadershipEndsAt: null, scopes: [] };
 
-const update = ({ stream }: Recorded<NetworkEvent>, { networks }: Tables, change: Change<OwnNetwork>): void =>
+const updateNetwork = ({ stream }: Recorded<NetworkEvent>, { networks }: Tables, change: Change<OwnNetwork>): void =>
   networks.update(parseStreamId(stream).id, change);
 
 const folds: FoldsInto<Tables, NetworkEvent> = {
@@ -34,7 +34,7 @@ const folds: FoldsInto<Tables, NetworkEvent> = {
   // The event can also end an election that nobody had confirmed. The leader then stays.
   LeaderDismissed: (event, tables) =>
     replaceLeader(event, tables, (leader) => (leader.electionId === event.data.electionId ? noLeader : leader)),
-  ...changeFolds(update)({
+  ...changeFolds(updateNetwork)({
     TitleCorrected: ({ data }) => ({ name: data.title }),
     NetworkJoined: ({ data }, { enterpriseIds }) => ({ enterpriseIds: [...enterpriseIds, data.enterpriseId] }),
     NetworkListsRejected: ({ data }, { enterpriseIds }) => ({
@@ -48,15 +48,15 @@ const folds: FoldsInto<Tables, NetworkEvent> = {
 
 type Leader = Pick<OwnNetwork, 'leaderId' | 'leadershipEndsAt' | 'scopes' | 'most' | 'electionId'>;
 
-/** The limit of the previous leader, `most`, ends even if the next one has none. */
+/** Replaces the fields about the leader. The previous leader's spending limit (`most`) is not passed on to the next. */
 const replaceLeader = (
   { stream }: Recorded<NetworkEvent>,
   { networks }: Tables,
-  leaderAfter: (leader: Leader) => Leader,
+  chooseLeader: (leader: Leader) => Leader,
 ): void => {
   const { id } = parseStreamId(stream);
   const network = networks.getOrThrow(id);
-  networks.put(id, { ...omit(network, ['most', 'electionId']), ...leaderAfter(network) });
+  networks.put(id, { ...omit(network, ['most', 'electionId']), ...chooseLeader(network) });
 };
 
 /** The read model of networks and their leaders. */

@@ -8,11 +8,11 @@ export class NetworkQueries {
 
   /** All networks, in the order in which they were formed. */
   async networks(): Promise<NetworkDocument[]> {
-    const all = sortBy(await this.reader.find('networks'), ['since']);
-    const enterprisesWithin = ({ id, enterpriseIds }: OwnNetwork): string[] => [
+    const allNetworks = sortBy(await this.reader.find('networks'), ['since']);
+    const listEnterprisesWithin = ({ id, enterpriseIds }: OwnNetwork): string[] => [
       ...enterpriseIds,
-      ...all.filter(({ parentId }) => parentId === id).flatMap(enterprisesWithin),
+      ...allNetworks.filter(({ parentId }) => parentId === id).flatMap(listEnterprisesWithin),
     ];
-    return all.map((network) => ({ ...network, members: new Set(enterprisesWithin(network)).size }));
+    return allNetworks.map((network) => ({ ...network, members: new Set(listEnterprisesWithin(network)).size }));
   }
 }

@@ -1,13 +1,13 @@
 // How the events of price lists and supply agreements change their documents.
 import type { AgreementEvent, PriceListEvent } from '@jointly/domain';
 import { ifSet } from '@jointly/kernel';
-import type { Recorded, Change } from '@jointly/projections';
+import type { Change, Recorded, RecordedOfType } from '@jointly/projections';
 import { bookIdOf } from '../document';
 import { changeFolds, dataWithSealPlaces, documentsUnchanged, withChangesWhere, type FoldsInto } from '../documents';
 import type { SupplyAgreementDocument, SupplyVersionDocument } from './documents';
 import type { RoundTables } from './tables';
 
-const update = (
+const updateAgreement = (
   event: Recorded<AgreementEvent>,
   { agreements }: RoundTables,
   change: Change<SupplyAgreementDocument>,
@@ -21,62 +21,70 @@ const withVersion = (
   versions: withChangesWhere(versions, { version }, change),
 });
 
-const withoutCurrent = ({ versions }: SupplyAgreementDocument) => ({
+const markCurrentReplaced = ({ versions }: SupplyAgreementDocument) => ({
   versions: withChangesWhere(versions, { status: 'CURRENT' }, { status: 'REPLACED' }),
 });
 
+/** A price list is imported in one or more events. The first one creates its document. */
+function addArticles(event: RecordedOfType<PriceListEvent, 'ArticlesListed'>, { priceLists }: RoundTables): void {
+  const { sequence: since, occurredAt: importedAt } = event;
+  const { priceListId: id, supplierId, articles, isLast: isComplete, file } = dataWithSealPlaces(event);
+  const known = priceLists.get(id) ?? {
+    id,
+    bookId: bookIdOf(id),
+    supplierId,
+    since,
+    importedAt,
+    articleCount: 0,
+    hasPricesAlone: false,
+    ...(file && { file }),
+  };
+  priceLists.put(id, {
+    ...known,
+    isComplete,
+    articleCount: known.articleCount + articles.length,
+    hasPricesAlone: known.hasPricesAlone || articles.some(({ priceAlone }) => priceAlone),
+  });
+}
+
+/** Adds a version that waits for approval. The first version creates the agreement's document. */
+function addVersion(event: RecordedOfType<AgreementEvent, 'SupplyTermsProposed'>, { agreements }: RoundTables): void {
+  const { agreementId: id, supplierId, code, pricesAlone, earlierProof, ...terms } = dataWithSealPlaces(event);
+  const first = { id, supplierId, code, since: event.sequence, hasEnded: false, endReason: null, nextRoundNumber: 1 };
+  const known = agreements.get(id) ?? { ...first, bookId: bookIdOf(id), versions: [], interests: [] };
+  const lastApproved = known.versions.find(({ status }) => status === 'CURRENT' || status === 'REPLACED');
+  // "Prices alone" are what members would pay without the others. Their evidence can be that of an earlier version.
+  const proven = known.versions.find(({ version }) => version === earlierProof?.version);
+  const version: SupplyVersionDocument = {
+    ...terms,
+    ...(pricesAlone && { pricesAloneAt: pricesAlone.quotedAt, pricesAloneEvidence: pricesAlone.evidence }),
+    ...ifSet({ pricesAloneAt: proven?.pricesAloneAt, pricesAloneEvidence: proven?.pricesAloneEvidence }),
+    status: 'PROPOSED',
+    isWithdrawn: false,
+    replaces: lastApproved?.version ?? null,
+    proposedById: event.metadata.actor,
+    proposedAt: event.occurredAt,
+    approvedByIds: [],
+  };
+  agreements.put(id, { ...known, versions: [version, ...known.versions] });
+}
+
 export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEvent> = {
-  ArticlesListed: (event, { priceLists }) => {
-    const { sequence: since, occurredAt: importedAt } = event;
-    const { priceListId: id, supplierId, articles, isLast: isComplete, file } = dataWithSealPlaces(event);
-    const known = priceLists.get(id) ?? {
-      id,
-      bookId: bookIdOf(id),
-      supplierId,
-      since,
-      importedAt,
-      articleCount: 0,
-      hasPricesAlone: false,
-      ...(file && { file }),
-    };
-    priceLists.put(id, {
-      ...known,
-      isComplete,
-      articleCount: known.articleCount + articles.length,
-      hasPricesAlone: known.hasPricesAlone || articles.some(({ priceAlone }) => priceAlone),
-    });
-  },
-  SupplyTermsProposed: (event, { agreements }) => {
-    const { agreementId: id, supplierId, code, pricesAlone, earlierProof, ...terms } = dataWithSealPlaces(event);
-    const first = { id, supplierId, code, since: event.sequence, hasEnded: false, endReason: null, nextRoundNumber: 1 };
-    const known = agreements.get(id) ?? { ...first, bookId: bookIdOf(id), versions: [], interests: [] };
-    const proven = known.versions.find(({ version }) => version === earlierProof?.version);
-    const version: SupplyVersionDocument = {
-      ...terms,
-      ...(pricesAlone && { pricesAloneAt: pricesAlone.quotedAt, pricesAloneEvidence: pricesAlone.evidence }),
-      ...ifSet({ pricesAloneAt: proven?.pricesAloneAt, pricesAloneEvidence: proven?.pricesAloneEvidence }),
-      status: 'PROPOSED',
-      isWithdrawn: false,
-      replaces: known.versions.find(({ status }) => status === 'CURRENT' || status === 'REPLACED')?.version ?? null,
-      proposedById: event.metadata.actor,
-      proposedAt: event.occurredAt,
-      approvedByIds: [],
-    };
-    agreements.put(id, { ...known, versions: [version, ...known.versions] });
-  },
+  ArticlesListed: addArticles,
+  SupplyTermsProposed: addVersion,
   RoundOrderCounted: documentsUnchanged,
   RoundDateSkipped: documentsUnchanged,
   RoundDateRestored: documentsUnchanged,
   RoundFellDue: documentsUnchanged,
   DueRoundNumbered: documentsUnchanged,
   DueRoundDropped: documentsUnchanged,
-  ...changeFolds(update)({
+  ...changeFolds(updateAgreement)({
     RoundRhythmSet: () => ({ repeats: true }),
     RoundRhythmStopped: () => ({ repeats: false }),
     SupplyTermsApproved: (event, known) => {
       const { version, approvalsOutstanding } = event.data;
       const isInForce = approvalsOutstanding === 0;
-      const before = isInForce ? { ...known, ...withoutCurrent(known), hasEnded: false, endReason: null } : known;
+      const before = isInForce ? { ...known, ...markCurrentReplaced(known), hasEnded: false, endReason: null } : known;
       const approved = withVersion(before, version, ({ approvedByIds }) => ({
         approvedByIds: [...approvedByIds, event.metadata.actor],
         status: isInForce ? 'CURRENT' : 'PROPOSED',
@@ -94,7 +102,7 @@ export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEv
     SupplyTermsLapsed: ({ data }, known) => withVersion(known, data.version, { status: 'LAPSED' }),
     SupplyAgreementEnded: (event, known) => {
       const { reason: endReason } = dataWithSealPlaces(event);
-      return { ...withoutCurrent(known), hasEnded: true, endReason };
+      return { ...markCurrentReplaced(known), hasEnded: true, endReason };
     },
     SupplierInterestStated: (event, { interests }) => {
       const { personId, reason } = dataWithSealPlaces(event);

@@ -1,4 +1,4 @@
-// Who collects where. A round begins with the choices of the round before it.
+// Keeps the place at which each member collects its goods. A round begins with the choices of the round before it.
 import { isEqual, mapValues } from 'es-toolkit';
 import { findPlace, roundIdOf, type RoundEvent } from '@jointly/domain';
 import { ifSet } from '@jointly/kernel';
@@ -39,13 +39,17 @@ function storeChoice(
   const { roundId, enterpriseId, placeId, placeName: name, consent } = event.data;
   const members = placeChoices.get(id)?.members ?? {};
   const earlier = members[enterpriseId];
+  // A member is told if an officer chose another place for it. It is not told of its own delegate's choice.
   const byOfficer = earlier?.placeId === placeId ? earlier.changed : { at: event.occurredAt, sequence: event.sequence };
   const changed = consent?.how === 'DELEGATE' ? undefined : byOfficer;
   const choice: PlaceChoice = { placeId, name, ...ifSet({ changed }), ...(id !== roundId && { isCarried: true }) };
   placeChoices.put(id, { id, since, members: { ...members, [enterpriseId]: choice } });
 }
 
-/** The choice also holds in the later rounds that are open already, up to one with goods or with a choice of its own. */
+/**
+ * Stores a member's choice, and carries it into the later rounds that are open already. It stops at the first round that
+ * has received its goods, does not offer the place, or has a choice that was made for that round.
+ */
 export function choosePlace(event: Event<'RoundPlaceChosen'>, tables: RoundTables): void {
   const { roundId, enterpriseId, placeId } = event.data;
   const takesItOver = ({ id, receivedAt, places }: OrderRoundDocument): boolean => {

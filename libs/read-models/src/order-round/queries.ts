@@ -10,22 +10,22 @@ import type {
 } from './documents';
 import type { orderRounds } from './projection';
 
-type Only<Column extends string> = { readonly [Name in Column]?: string | readonly string[] | undefined };
+type Filter<Column extends string> = { readonly [Name in Column]?: string | readonly string[] | undefined };
 
 /** Lists have the newest first. */
 export class OrderRoundQueries {
   constructor(private readonly reader: Reader<typeof orderRounds>) {}
 
-  priceLists(page: PageRequest, only: Only<'supplier' | 'book'>): Promise<Page<PriceListDocument>> {
-    return this.reader.newestFirst('priceLists', page, only);
+  priceLists(page: PageRequest, filter: Filter<'supplier' | 'book'>): Promise<Page<PriceListDocument>> {
+    return this.reader.newestFirst('priceLists', page, filter);
   }
 
   priceListsById(ids: readonly string[]): Promise<PriceListDocument[]> {
     return this.reader.byIds('priceLists', ids);
   }
 
-  agreements(page: PageRequest, only: Only<'book'> = {}): Promise<Page<SupplyAgreementDocument>> {
-    return this.reader.newestFirst('agreements', page, only);
+  agreements(page: PageRequest, filter: Filter<'book'> = {}): Promise<Page<SupplyAgreementDocument>> {
+    return this.reader.newestFirst('agreements', page, filter);
   }
 
   agreementsWithCode(code: string, book: string): Promise<SupplyAgreementDocument[]> {
@@ -36,21 +36,21 @@ export class OrderRoundQueries {
     return this.reader.byIds('agreements', ids);
   }
 
-  rounds(page: PageRequest, only: Only<'agreement' | 'phase' | 'work'> = {}): Promise<Page<OrderRoundDocument>> {
-    return this.reader.newestFirst('rounds', page, only);
+  rounds(page: PageRequest, filter: Filter<'agreement' | 'phase' | 'work'> = {}): Promise<Page<OrderRoundDocument>> {
+    return this.reader.newestFirst('rounds', page, filter);
   }
 
   roundsById(ids: readonly string[]): Promise<OrderRoundDocument[]> {
     return this.reader.byIds('rounds', ids);
   }
 
-  /** A member's answers, that in the newest round first. */
+  /** Returns a member's answers, beginning with the newest round. */
   memberAnswers(
     enterprise: string,
     page: PageRequest,
-    only: Only<'agreement' | 'status'> = {},
+    filter: Filter<'agreement' | 'status'> = {},
   ): Promise<Page<AnswerDocument>> {
-    return this.reader.newestFirst('answers', page, { enterprise, ...only });
+    return this.reader.newestFirst('answers', page, { enterprise, ...filter });
   }
 
   memberHandOuts(enterprise: string, page: PageRequest): Promise<Page<HandOutDocument>> {

@@ -1,4 +1,5 @@
-// How the events of a round change its document, and the list of who has answered.
+// How the events of a round change its document, and the list of who has answered. A round's field `work` is 'WAITS'
+// while an officer has a step to take. An answer's field `mended` records a correction that its member is told of.
 import type { RoundEvent } from '@jointly/domain';
 import { parseStreamId, type EnterpriseId } from '@jointly/kernel';
 import type { Recorded, Change, RecordedOfType } from '@jointly/projections';
@@ -17,8 +18,11 @@ import type { RoundTables } from './tables';
 
 type Event<Type extends RoundEvent['type']> = RecordedOfType<RoundEvent, Type>;
 
-const update = ({ stream }: Recorded<RoundEvent>, { rounds }: RoundTables, change: Change<OrderRoundDocument>): void =>
-  rounds.update(parseStreamId(stream).id, change);
+const updateRound = (
+  { stream }: Recorded<RoundEvent>,
+  { rounds }: RoundTables,
+  change: Change<OrderRoundDocument>,
+): void => rounds.update(parseStreamId(stream).id, change);
 
 function storeAnswer(
   event: Recorded<RoundEvent> & { readonly data: { readonly enterpriseId: EnterpriseId } },
@@ -114,15 +118,13 @@ function newInvoice(event: Event<'RoundInvoiceRecorded'>): OrderRoundDocument['i
   };
 }
 
-const setInvoiceStatus =
-  (status: 'OWED' | 'VOIDED') =>
-  (
-    { data }: Event<'RoundInvoiceApproved' | 'RoundInvoiceVoided'>,
-    { invoices }: OrderRoundDocument,
-  ): Partial<OrderRoundDocument> => ({
-    invoices: withChangesWhere(invoices, { id: data.invoiceId }, { status }),
-    work: 'WAITS',
-  });
+function withInvoiceStatus(
+  { invoices }: OrderRoundDocument,
+  id: OrderRoundDocument['invoices'][number]['id'],
+  status: 'OWED' | 'VOIDED',
+): Partial<OrderRoundDocument> {
+  return { invoices: withChangesWhere(invoices, { id }, { status }), work: 'WAITS' };
+}
 
 export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
   OrderRoundOpened: (event, tables) => {
@@ -154,7 +156,7 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
   RoundMemberBilled: documentsUnchanged,
   RoundBillingFinished: documentsUnchanged,
   TextEdited: documentsUnchanged,
-  ...changeFolds(update)({
+  ...changeFolds(updateRound)({
     ClusterCorrected: ({ data: { clusterId } }) => ({ clusterId }),
     TitleCorrected: ({ data: { title } }) => ({ title }),
     RoundDeadlineChanged: ({ data: { closesAt }, occurredAt }) => ({
@@ -202,8 +204,8 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
       invoices: [...invoices, newInvoice(event)],
       work: 'WAITS',
     }),
-    RoundInvoiceApproved: setInvoiceStatus('OWED'),
-    RoundInvoiceVoided: setInvoiceStatus('VOIDED'),
+    RoundInvoiceApproved: ({ data }, round) => withInvoiceStatus(round, data.invoiceId, 'OWED'),
+    RoundInvoiceVoided: ({ data }, round) => withInvoiceStatus(round, data.invoiceId, 'VOIDED'),
     RoundBilled: ({ occurredAt, data }, { billedAt }) => ({
       phase: 'BILLED',
       work: data.awaited ? 'WAITS' : 'NONE',

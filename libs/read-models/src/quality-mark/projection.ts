@@ -17,10 +17,10 @@ import {
   type Writers,
 } from '@jointly/projections';
 import { ifSet, type EnterpriseId } from '@jointly/kernel';
-import { dataWithSealPlaces, listed } from '../documents';
+import { dataWithSealPlaces, listed, withChangesWhere } from '../documents';
 import type { MarkHolderDocument, QualityMarkDocument } from './documents';
 
-/** `since` is the number of the first event about a mark or a holder. */
+/** A holder is a member that has a licence or applied for one. `since` is the number of a document's first event. */
 const tables = {
   marks: listed<QualityMarkDocument>(),
   holders: documents<MarkHolderDocument, 'mark' | 'since' | 'code'>({
@@ -40,47 +40,62 @@ export const qualityMarks = defineProjection({
   tables,
   fold(event: Recorded<QualityMarkEvent>, tables, { after }: StreamStates<QualityMarkState>) {
     if (isAboutChange(event)) return;
-    const { sequence } = event;
     const mark = after as QualityMark;
-    const { markId, title } = mark;
-    if (event.type === 'QualityMarkSetUp' || event.type === 'MarkCriteriaChanged') {
-      const { since, criteria } = tables.marks.get(markId) ?? { since: sequence, criteria: [] };
-      tables.marks.put(markId, { id: markId, title, since, criteria: [...criteria, toCriteria(event, mark)] });
-      return;
+    switch (event.type) {
+      case 'QualityMarkSetUp':
+      case 'MarkCriteriaChanged':
+        return addCriteria(tables, mark, event);
+      case 'MarkRequirementsEdited':
+        return editRequirements(tables, event);
+      case 'TitleCorrected':
+      case 'TextEdited':
+        return tables.marks.update(mark.markId, { title: mark.title });
+      case 'QualityMarkCalledOff':
+        return callOffMark(tables, mark, event);
+      default:
+        // All other events are about one member's application or licence.
+        return putHolder(tables, mark, event.data.enterpriseId, event);
     }
-    if (event.type === 'MarkRequirementsEdited') return putRequirements(tables, event.data);
-    if (event.type === 'TitleCorrected' || event.type === 'TextEdited') return tables.marks.update(markId, { title });
-    if (event.type !== 'QualityMarkCalledOff') return putHolder(tables, mark, event.data.enterpriseId, event);
-    const { applicantIds } = event.data;
-    tables.marks.update(markId, { calledOffAt: event.occurredAt, applicantIds });
-    for (const enterpriseId of mark.holders.keys()) putHolder(tables, mark, enterpriseId, event);
   },
 });
 
-function putRequirements(
-  { marks }: Writers<typeof tables>,
-  { markId, criteriaVersion, requirements }: RecordedOfType<QualityMarkEvent, 'MarkRequirementsEdited'>['data'],
-): void {
-  const criteria = marks.get(markId)?.criteria ?? [];
-  marks.update(markId, {
-    criteria: criteria.map((criterion) =>
-      criterion.version === criteriaVersion ? { ...criterion, requirements } : criterion,
-    ),
-  });
+type Tables = Writers<typeof tables>;
+type EventOfType<Type extends QualityMarkEvent['type']> = RecordedOfType<QualityMarkEvent, Type>;
+type CriteriaEvent = EventOfType<'QualityMarkSetUp' | 'MarkCriteriaChanged'>;
+
+/** Adds a version of the criteria. The first version creates the mark's document. */
+function addCriteria({ marks }: Tables, mark: QualityMark, event: CriteriaEvent): void {
+  const { markId, title } = mark;
+  const { since, criteria } = marks.get(markId) ?? { since: event.sequence, criteria: [] };
+  marks.put(markId, { id: markId, title, since, criteria: [...criteria, toCriteria(event, mark)] });
 }
 
+function editRequirements({ marks }: Tables, event: EventOfType<'MarkRequirementsEdited'>): void {
+  const { markId, criteriaVersion, requirements } = event.data;
+  marks.update(markId, ({ criteria }) => ({
+    criteria: withChangesWhere(criteria, { version: criteriaVersion }, { requirements }),
+  }));
+}
+
+function callOffMark(tables: Tables, mark: QualityMark, event: EventOfType<'QualityMarkCalledOff'>): void {
+  tables.marks.update(mark.markId, { calledOffAt: event.occurredAt, applicantIds: event.data.applicantIds });
+  for (const enterpriseId of mark.holders.keys()) putHolder(tables, mark, enterpriseId, event);
+}
+
+/** Builds a holder's document from the mark's state. Its audits come from the events, since the state lacks them. */
 function putHolder(
-  { holders }: Writers<typeof tables>,
+  { holders }: Tables,
   mark: QualityMark,
   enterpriseId: EnterpriseId,
   event: Recorded<QualityMarkEvent>,
 ): void {
   const { association, sequence } = event;
   const holderKey = [mark.markId, enterpriseId];
-  const { since, audits: before } = holders.get(holderKey) ?? { since: sequence, audits: [] };
-  const { code, licences, pending, openAudit, application: applied } = holderIn(mark, enterpriseId);
+  const { since, audits: earlierAudits } = holders.get(holderKey) ?? { since: sequence, audits: [] };
+  const holder = holderIn(mark, enterpriseId);
+  const { code, licences, pending, openAudit, application: applied } = holder;
   const application = applied ? { ...applied, isChecked: pending.has('APPLICATION') } : null;
-  const audits = auditsAfter(before ?? [], event).map((audit) => ({
+  const audits = applyToAudits(earlierAudits ?? [], event).map((audit) => ({
     ...audit,
     isOpen: audit.id === openAudit?.auditId,
   }));
@@ -90,17 +105,14 @@ function putHolder(
     enterpriseId,
     since,
     licences,
-    isWithdrawable: canWithdrawLicence(holderIn(mark, enterpriseId)),
+    isWithdrawable: canWithdrawLicence(holder),
     application,
     ...ifSet({ code }),
     audits,
   });
 }
 
-function toCriteria(
-  event: RecordedOfType<QualityMarkEvent, 'QualityMarkSetUp' | 'MarkCriteriaChanged'>,
-  mark: QualityMark,
-) {
+function toCriteria(event: CriteriaEvent, mark: QualityMark) {
   const { requirements, years, evidence } = dataWithSealPlaces(event);
   // `mark.years` has one entry for each version of the criteria.
   return { version: mark.years.length, requirements, years, evidence, decidedAt: event.occurredAt };
@@ -108,7 +120,7 @@ function toCriteria(
 
 type Audits = NonNullable<MarkHolderDocument['audits']>;
 
-function auditsAfter(audits: Audits, event: Recorded<QualityMarkEvent>): Audits {
+function applyToAudits(audits: Audits, event: Recorded<QualityMarkEvent>): Audits {
   if (event.type === 'MarkAudited') return [...audits, toAudit(event)];
   if (event.type === 'MarkAuditVoided') return audits.filter(({ id }) => id !== event.data.auditId);
   if (event.type !== 'MarkNoticeAnswered') return audits;
@@ -118,7 +130,7 @@ function auditsAfter(audits: Audits, event: Recorded<QualityMarkEvent>): Audits 
   return audits.map((audit) => (audit === answeredAudit ? { ...audit, reply } : audit));
 }
 
-function toAudit(event: RecordedOfType<QualityMarkEvent, 'MarkAudited'>): Audits[number] {
+function toAudit(event: EventOfType<'MarkAudited'>): Audits[number] {
   const { auditId: id, subject, passed, findings, evidence, decision, decidableAt } = dataWithSealPlaces(event);
   return {
     id,

@@ -32,8 +32,8 @@ export class BookingQueries {
   }
 
   /** Returns bookings in the order of their start. Those with the same start are in the order of their requests. */
-  async bookings(page: PageRequest, only: BookingFilter): Promise<Page<BookingDocument>> {
-    const { asset, enterprise, statuses: status, period } = only;
+  async bookings(page: PageRequest, filter: BookingFilter): Promise<Page<BookingDocument>> {
+    const { asset, enterprise, statuses: status, period } = filter;
     const query = this.reader
       .from('bookings', { asset, enterprise, status })
       .select('document')
@@ -74,8 +74,8 @@ export class BookingQueries {
   /** The waiting list of an asset, in the order in which people joined it. */
   async waitlist(asset: string): Promise<WaitlistEntry[]> {
     const status: BookingStatus = 'WAITLISTED';
-    const found = await this.reader.find('bookings', { asset, status });
-    const waitingBookings = sortBy(found, ['since']);
+    const unsorted = await this.reader.find('bookings', { asset, status });
+    const waitingBookings = sortBy(unsorted, ['since']);
     return waitingBookings.map((booking, index) => ({
       booking,
       place: 1 + waitingBookings.slice(0, index).filter((earlier) => overlap(earlier, booking)).length,

@@ -105,7 +105,7 @@ describe('A booking in the read model', () => {
     });
   });
 
-  it('that was displaced shows the cause and alternative slots', async () => {
+  it('shows the cause and alternative slots if it was displaced', async () => {
     const { story, id } = booked();
     const down = { expectedEndAt: january(7, '10:00'), cause: 'BREAKDOWN' } as const;
     const causeId = idIn(story.does(commands.ReportDowntime, down, custodian), 'downtimeId');
@@ -118,7 +118,7 @@ describe('A booking in the read model', () => {
     expect(await bookingIn(story, instead)).toMatchObject({ status: 'CONFIRMED', insteadOf: id, displacement: null });
   });
 
-  it('that was displaced can be found by the id of the command that displaced it', async () => {
+  it('can be found by the id of the command that displaced it', async () => {
     const { story, id } = booked();
     const day = (number: number, member: number) =>
       story.book(member, january(number, '07:00'), january(number, '09:00'));
@@ -162,7 +162,7 @@ describe('A booking in the read model', () => {
       'RELEASED',
       { late: true, reason: null },
     ],
-  ])('that %s no longer blocks its slot', async (_, setting, before, ends, status, ending) => {
+  ])('no longer blocks its slot if it %s', async (_, setting, before, ends, status, ending) => {
     const { story, id } = booked(setting);
     expect(await bookingIn(story, id)).toMatchObject(before);
     ends(story, id);
@@ -171,14 +171,14 @@ describe('A booking in the read model', () => {
 
   const missedAt = january(7, '07:30');
 
-  it('that was missed blocks its time until the no-show is recorded, and shows the fee', async () => {
+  it('blocks its time until a no-show is recorded, and shows the fee', async () => {
     const { story, id } = booked();
     story.at(missedAt);
     const fee = { cause: 'NO_SHOW', amount: etb(100), waivedAt: null };
     expect(await bookingIn(story, id)).toMatchObject({ status: 'NO_SHOW', takenUntil: missedAt, fee });
   });
 
-  it('that is excused keeps its status, shows the reason, and has its fee refunded', async () => {
+  it('keeps its status if it is excused, shows the reason, and has its fee refunded', async () => {
     const { story, id } = booked();
     const at = january(8, '06:00');
     const reason = 'The road was flooded.';
@@ -191,7 +191,7 @@ describe('A booking in the read model', () => {
     });
   });
 
-  it('whose hand-over is recorded late is no longer a no-show, and its fee is waived', async () => {
+  it('is no longer a no-show if its hand-over is recorded late, and its fee is waived', async () => {
     const { story, id } = booked();
     const recordedAt = january(7, '18:00');
     story.at(recordedAt).handsOver(id, morning.start, { reading: '100' });
@@ -239,7 +239,7 @@ describe('Bookings', () => {
     onConflict: 'SKIP',
   } as const;
 
-  it('of a series are found by its id, with its recurrence and the skipped slots', async () => {
+  it('are found by the id of their series, with its recurrence and the skipped slots', async () => {
     const story = new AssetStory();
     const taken = slot(13, '06:00', '07:00');
     story.book(2, taken.start, taken.end);
@@ -259,7 +259,7 @@ describe('Bookings', () => {
     });
   });
 
-  it('of a released series all show the reason that was given for the series', async () => {
+  it('all show the reason that was given for releasing their series', async () => {
     const story = new AssetStory();
     const asked = story.does(commands.RequestRecurringBooking, everyWeek, delegateOf(first));
     const seriesId = idIn(asked, 'seriesId');

@@ -165,7 +165,7 @@ describe('A joint run', () => {
     });
   });
 
-  it('that is cancelled gives its time back', async () => {
+  it('gives its time back if it is cancelled', async () => {
     const { story, runId } = schedules({ minimum: kg(100) });
     const day = [january(8, '00:00'), january(9, '00:00')] as const;
     expect(await calendarOf(story, ...day)).toEqual([[runId, pressing.start, pressing.end]]);

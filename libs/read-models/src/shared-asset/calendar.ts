@@ -2,7 +2,7 @@
 import { sortBy } from 'es-toolkit';
 import type { Period } from '@jointly/indicators';
 import { emptyCalendar, withBlock, type Calendar, type Slot } from '@jointly/domain';
-import { instant, latest, type Instant } from '@jointly/kernel';
+import { instant, latest, orThrow, type Instant } from '@jointly/kernel';
 import { parseDocument } from '../documents';
 import type { Reader } from '../reader';
 import type { BlockDocument } from './block-documents';
@@ -27,22 +27,24 @@ export async function calendar(
 ): Promise<CalendarEntry[]> {
   const [bookings, blocks] = await Promise.all([
     selectBookings(reader, question).select('document').execute(),
-    blocksTaken(reader, question),
+    readBlockEntries(reader, question),
   ]);
-  const bookingEntries = bookings
-    .map(parseDocument<BookingDocument>)
-    .map((booking) => ({ ...booking, start: booking.takenFrom, end: booking.takenUntil! }));
+  const bookingEntries = bookings.map(parseDocument<BookingDocument>).map((booking) => ({
+    ...booking,
+    start: booking.takenFrom,
+    end: orThrow(booking.takenUntil, 'the end of a booking in the calendar'),
+  }));
   return sortBy([...bookingEntries, ...blocks], ['start']);
 }
 
 /**
- * The same as a calendar of the domain, which finds free time. Only the needed columns of bookings are read, since
- * there may be many.
+ * Reads the occupied times as the domain's `Calendar`, with which free time is found. Only the needed columns of
+ * bookings are read, since there may be many.
  */
 export async function takenTime(reader: Reader<typeof sharedAssets>, question: CalendarQuestion): Promise<Calendar> {
   const [bookings, blocks] = await Promise.all([
     selectBookings(reader, question).select(['key', 'takenFrom', 'takenUntil']).execute(),
-    blocksTaken(reader, question),
+    readBlockEntries(reader, question),
   ]);
   return [
     ...bookings.map(({ key, takenFrom, takenUntil }) => ({
@@ -61,9 +63,12 @@ const selectBookings = (reader: Reader<typeof sharedAssets>, question: CalendarQ
     .where('takenFrom', '<', question.period.until);
 
 /** A downtime without an end is found for any period, even if it is expected to end before that. */
-async function blocksTaken(reader: Reader<typeof sharedAssets>, question: CalendarQuestion): Promise<CalendarEntry[]> {
-  const found = await selectBlocks(reader, question).select('document').execute();
-  return found
+async function readBlockEntries(
+  reader: Reader<typeof sharedAssets>,
+  question: CalendarQuestion,
+): Promise<CalendarEntry[]> {
+  const rows = await selectBlocks(reader, question).select('document').execute();
+  return rows
     .map(parseDocument<BlockDocument>)
     .map((block) => ({ ...toCalendarEntry(block), ...occupiedSlot(block, question.now) }))
     .filter(({ end }) => end > question.period.from);

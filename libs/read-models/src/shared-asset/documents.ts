@@ -18,12 +18,13 @@ import {
   type AccessRules,
 } from '@jointly/domain';
 import {
-  named,
-  managersOnly,
-  optional,
-  nullable,
   described,
   enumSchema,
+  managersOnly,
+  named,
+  nullable,
+  optional,
+  orThrow,
   type AssociationId,
   type Instant,
 } from '@jointly/kernel';
@@ -53,7 +54,7 @@ export const assetShape = defineDocument(
     phase: assetPhases,
     bookId,
     disclosure: frozenDisclosure,
-    owner: named('AssetOwner', ownerSchema.description!, ownerSchema),
+    owner: named('AssetOwner', orThrow(ownerSchema.description, 'the description of an owner'), ownerSchema),
     custodianIds: described(Type.Array(personIdSchema), 'The people who hand it over and take it back.'),
     meter: managersOnly(nullable(readingSchema), 'Its latest meter reading, in `meterUnit`.'),
     acquisition: nullable(acquisition, 'Null until it is acquired.'),

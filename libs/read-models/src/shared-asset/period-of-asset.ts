@@ -46,8 +46,12 @@ export async function periodOfAsset(
     const { start, end } = occupiedSlot(block, question.now);
     return { from: start, until: end, of: block.of, completed: block.of === 'RUN' && block.status === 'COMPLETED' };
   });
-  const blocksOf = (kind: BlockDocument['of']) => takenTimes.filter((block) => block.of === kind);
-  const blocked = { maintenance: blocksOf('MAINTENANCE'), downtime: blocksOf('DOWNTIME'), runs: blocksOf('RUN') };
+  const timesOfKind = (kind: BlockDocument['of']) => takenTimes.filter((block) => block.of === kind);
+  const blocked = {
+    maintenance: timesOfKind('MAINTENANCE'),
+    downtime: timesOfKind('DOWNTIME'),
+    runs: timesOfKind('RUN'),
+  };
   return { period: question.period, bookings, ...blocked, ledger };
 }
 

@@ -41,15 +41,15 @@ export const sharedAssets = defineProjection({
     // What waits for confirmation is shown as a proposal, and changes nothing here.
     if (isAboutConfirmation(event)) return;
     if ('fundingId' in event.data) return markFundingBegun(event.data.action, tables);
-    // So does a change to a funding that waits for approval.
+    // The other events of a funding are about changes that wait for approval. They change nothing here either.
     if (parseStreamId(event.stream).category === funding.category) return;
     const assetEvent = event as Recorded<SharedAssetEvent>;
     applyFold(folds, assetEvent, tables);
-    const key = parseStreamId(assetEvent.stream).id;
+    const assetId = parseStreamId(assetEvent.stream).id;
     // `assets` contains what lists show, and `files` contains the details that lists do not need. What lists show is made
     // from these details and from the state after the event.
-    const details = tables.files.getOrThrow(key);
-    tables.assets.putLazily(key, () => toAsset(after, details, assetEvent));
+    const details = tables.files.getOrThrow(assetId);
+    tables.assets.putLazily(assetId, () => toAsset(after, details, assetEvent));
   },
 });
 

@@ -34,8 +34,8 @@ export class SharedAssetQueries {
   constructor(private readonly reader: Reader<typeof sharedAssets>) {}
 
   /** Returns the newest first. */
-  assets(page: PageRequest, only: AssetFilter = {}): Promise<Page<AssetDocument>> {
-    const { clusterId: cluster, kind, phases: phase } = only;
+  assets(page: PageRequest, filter: AssetFilter = {}): Promise<Page<AssetDocument>> {
+    const { clusterId: cluster, kind, phases: phase } = filter;
     return this.reader.cached(['assets', page, cluster, kind, phase], () =>
       this.reader.newestFirst('assets', page, { cluster, kind, phase }),
     );
@@ -84,7 +84,7 @@ export class SharedAssetQueries {
     const { rules, timeZone, downtime, dueBackAt } = asset;
     const { now } = search;
     const takenTimes = await takenTime(this.reader, questionAbout(details, search, now));
-    // An asset that should be back and is not is not offered for the rest of the day.
+    // An overdue asset is not offered for the rest of the day.
     const stillOut = { id, of: 'BOOKING', start: now, end: periodEnd('DAY', now, timeZone) } as const;
     return {
       rules,

@@ -84,7 +84,9 @@ describe('The records of an asset', () => {
       const terms = { basis: 'HOUR', member: price('90'), nonMember: price('90') } as const;
       return idIn(story.does(commands.SetTariff, { ...terms, startsAt: january(day, '00:00') }), 'tariffId');
     };
-    const [, sooner, instead] = [from(30), from(20), from(30)];
+    from(30);
+    const sooner = from(20);
+    const instead = from(30);
     const usual = story.asset.tariffs.first()!.tariffId;
     expect((await shownOf(story)).file.tariffs.map(({ id }) => id)).toEqual([usual, sooner, instead]);
   });

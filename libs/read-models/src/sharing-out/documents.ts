@@ -1,20 +1,24 @@
 // What the read model of distributions stores and the API shows. `memberTotal` and `perEnterprise` limit who may see a
 // field.
-import { Type } from '@sinclair/typebox';
+import { Type, type TSchema } from '@sinclair/typebox';
 import { distributionFields, idSchema, surplusPartSchema } from '@jointly/domain';
-import { memberTotal, perEnterprise, nullable, described, enumSchema } from '@jointly/kernel';
+import { described, enumSchema, memberTotal, nullable, orThrow, perEnterprise } from '@jointly/kernel';
 import { id, defineDocument, type ListedDocumentOf } from '../document';
 
-const { surplus, received, spent, carried, putAside, ...others } = distributionFields;
+const { surplus, received, spent, carried, putAside, ...publicFields } = distributionFields;
+
+/** Marks a field as a total of all members, and keeps its description. */
+const asMemberTotal = <Schema extends TSchema>(field: Schema): Schema =>
+  memberTotal(field, orThrow(field.says, 'the description of a distribution’s field'));
 
 export const distributionShape = defineDocument('Distribution', 'A distribution of a joint action’s surplus.', {
   id,
-  ...others,
-  received: memberTotal(received, received.says!),
-  spent: memberTotal(spent, spent.says!),
-  carried: memberTotal(carried, carried.says!),
-  surplus: memberTotal(surplus, surplus.says!),
-  putAside: memberTotal(putAside, putAside.says!),
+  ...publicFields,
+  received: asMemberTotal(received),
+  spent: asMemberTotal(spent),
+  carried: asMemberTotal(carried),
+  surplus: asMemberTotal(surplus),
+  putAside: asMemberTotal(putAside),
   status: enumSchema('DistributionStatus', 'Whether a distribution still waits for approval, and how that ended.', {
     PROPOSED: 'It waits for a second person.',
     APPROVED: 'It was approved, and each part is credited.',

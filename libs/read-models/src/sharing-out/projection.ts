@@ -19,10 +19,11 @@ const folds: FoldsInto<Tables, SharingOutEvent> = {
     distributions.put(id, { id, ...proposed, ...status, proposedById, since });
   },
   DistributionApproved: (event, tables) => {
-    const { undoes } = storeDecision(event, tables, 'APPROVED');
+    storeDecision(event, tables, 'APPROVED');
+    const { undoes } = tables.distributions.getOrThrow(event.data.distributionId);
     if (undoes !== undefined) tables.distributions.update(undoes, { status: 'TAKEN_BACK' });
   },
-  DistributionRejected: (event, tables) => void storeDecision(event, tables, 'REJECTED'),
+  DistributionRejected: (event, tables) => storeDecision(event, tables, 'REJECTED'),
   SurplusShared: documentsUnchanged,
 };
 
@@ -30,9 +31,8 @@ function storeDecision(
   { data, metadata }: Recorded<Extract<SharingOutEvent, { type: `Distribution${'Approved' | 'Rejected'}` }>>,
   { distributions }: Tables,
   status: DistributionDocument['status'],
-): DistributionDocument {
+): void {
   distributions.update(data.distributionId, { status, decidedById: metadata.actor });
-  return distributions.getOrThrow(data.distributionId);
 }
 
 /** The read model of distributions: how the surplus of joint actions was shared. */

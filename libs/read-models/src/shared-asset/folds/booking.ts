@@ -17,13 +17,16 @@ export const bookingFolds = {
   WaitlistJoined: (event, tables) =>
     addBooking(event, { status: 'WAITLISTED', takenUntil: null, expiresAt: null }, tables),
   BookingReleased: (event, tables) => {
-    const how = { late: event.data.late, reason: reasonOf(event, tables) };
-    updateBooking(event, tables, asEnded(event, 'RELEASED', how));
+    const ending = { late: event.data.late, reason: findReleaseReason(event, tables) };
+    updateBooking(event, tables, asEnded(event, 'RELEASED', ending));
   },
   BookingExtended: (event, tables) => {
     const { bookingId, end, expectedCharge, joins } = event.data;
-    if (joins)
-      updateBooking({ ...event, data: { ...event.data, bookingId: joins } }, tables, asEnded(event, 'RELEASED'));
+    // `joins` names the enterprise's next booking, if the use went on into it. That booking ends.
+    if (joins) {
+      const eventOfJoinedBooking = { ...event, data: { ...event.data, bookingId: joins } };
+      updateBooking(eventOfJoinedBooking, tables, asEnded(event, 'RELEASED'));
+    }
     updateBooking(event, tables, { end, takenUntil: end, expectedCharge });
     noteLength(event, tables.bookings.getOrThrow(bookingId).takenFrom, end, tables);
   },
@@ -67,8 +70,8 @@ export const bookingFolds = {
   }),
 } satisfies AssetFolds;
 
-/** If a booking was released with its whole series, the reason that was given for the series. */
-function reasonOf(event: EventOfType<'BookingReleased'>, { series }: AssetTables): SealedAt | null {
+/** A booking that was released with its whole series has the reason that was given for the series. */
+function findReleaseReason(event: EventOfType<'BookingReleased'>, { series }: AssetTables): SealedAt | null {
   const { seriesId, reason = null } = dataWithSealPlaces(event);
   return seriesId === undefined ? reason : series.getOrThrow(seriesId).releasedBecause;
 }

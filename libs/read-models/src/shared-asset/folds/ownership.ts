@@ -48,11 +48,17 @@ export const ownershipFolds = {
  * voiding it deducts nothing.
  */
 const enterCost = (
-  { assetId, costId, variable, incurredAt, ...more }: EventOfType<'AssetCostRecorded' | 'AssetCostApproved'>['data'],
+  {
+    assetId,
+    costId,
+    variable,
+    incurredAt,
+    ...otherFields
+  }: EventOfType<'AssetCostRecorded' | 'AssetCostApproved'>['data'],
   minor: number,
   { ledger }: AssetTables,
 ): void => {
-  if ('awaitsApproval' in more) return;
+  if ('awaitsApproval' in otherFields) return;
   ledger.append({
     asset: assetId,
     at: incurredAt,
@@ -66,9 +72,13 @@ const enterCost = (
   });
 };
 
-/** Adds shares to a holder's, or deducts them if `by` is negative. A holder without shares is left out. */
-function withShares(holdings: AssetDetails['shares'], enterpriseId: EnterpriseId, by: number): AssetDetails['shares'] {
+/** Adds shares to a holder's, or deducts them if `change` is negative. A holder without shares is left out. */
+function withShares(
+  holdings: AssetDetails['shares'],
+  enterpriseId: EnterpriseId,
+  change: number,
+): AssetDetails['shares'] {
   const sharesBefore = holdings.find((holding) => holding.enterpriseId === enterpriseId)?.shares ?? 0;
   const others = holdings.filter((holding) => holding.enterpriseId !== enterpriseId);
-  return sharesBefore + by === 0 ? others : [...others, { enterpriseId, shares: sharesBefore + by }];
+  return sharesBefore + change === 0 ? others : [...others, { enterpriseId, shares: sharesBefore + change }];
 }

@@ -14,7 +14,7 @@ export const usageFolds = {
     updateBooking(event, tables, ({ start, end }) => ({
       status: 'IN_USE',
       takenFrom: earliest(start, handOver.at),
-      // the booking may have counted as a no-show until its hand-over was recorded
+      // The booking may have counted as a no-show until its hand-over was recorded.
       takenUntil: end,
       ending: null,
       displacement: null,
@@ -27,7 +27,7 @@ export const usageFolds = {
     const returned = { ...dataWithSealPlaces(event), recordedById: event.metadata.actor };
     updateBooking(event, tables, ({ end, overdueAt }) => ({
       status: 'RETURNED',
-      // the asset was back in time, and only the record was late
+      // The booking is not overdue if the asset was back in time and only the record was late.
       overdueAt: overdueAt !== null && returned.at <= overdueAt ? null : overdueAt,
       takenUntil: earliest(end, returned.at),
       return: returned,
@@ -49,7 +49,7 @@ export const usageFolds = {
       bill: { ...billed, comparisons, billedAt: event.occurredAt, replaced: replaces?.amount ?? null },
     });
     // Only the difference is entered, at the time of the correction. So the sums of past periods do not change.
-    const units = unitsIn(billed.interval).minus(unitsIn(billBefore?.interval));
+    const units = countUnits(billed.interval).minus(countUnits(billBefore?.interval));
     appendToLedger(event, 'USE', billed.amount.minor - (replaces?.amount.minor ?? 0), units, tables);
   },
   UseComparedAgain: (event, tables) =>
@@ -114,7 +114,7 @@ function appendToLedger(
   });
 }
 
-const unitsIn = (interval: BillDocument['interval'] | undefined): Decimal =>
+const countUnits = (interval: BillDocument['interval'] | undefined): Decimal =>
   interval ? new Decimal(interval.to).minus(interval.from) : new Decimal(0);
 
 function correctTimes(event: EventOfType<'UseCorrected' | 'UseCorrectedFromLogbook'>, tables: AssetTables): void {
