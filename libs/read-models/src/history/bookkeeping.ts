@@ -1,4 +1,4 @@
-// Tells what people did from what followed by itself.
+// Separates what people did from "bookkeeping": the events that followed by themselves, which a history can hide.
 import { systemActor, type RecordedEvent } from '@jointly/kernel';
 import { isLinkFromCommandLine } from './topics';
 
@@ -42,7 +42,8 @@ const consequences = new Set([
 /** An entry that replaces another one reverses it first. No other event says so, and its item has the number 0. */
 const reversesReplacedEntry = ({ data }: RecordedEvent): boolean => /^item_[^_]+_0$/.test(data['itemId'] as string);
 
-export const isBookkeeping = (event: RecordedEvent): boolean =>
-  !reversesReplacedEntry(event) &&
-  !isLinkFromCommandLine(event) &&
-  (event.metadata.actor === systemActor ? !decidedByPeople.has(event.type) : consequences.has(event.type));
+export function isBookkeeping(event: RecordedEvent): boolean {
+  if (reversesReplacedEntry(event) || isLinkFromCommandLine(event)) return false;
+  if (event.metadata.actor === systemActor) return !decidedByPeople.has(event.type);
+  return consequences.has(event.type);
+}

@@ -10,14 +10,14 @@ interface Paper {
 
 /** The papers that the data of an event cites, at any depth. */
 export function papersIn(data: JsonValue | undefined): Paper[] {
-  const found: Paper[] = [];
+  const papers: Paper[] = [];
   const search = (value: JsonValue | undefined): void => {
     if (typeof value !== 'object' || value === null || isSealed(value)) return;
-    if ('sha256' in value && 'uri' in value) found.push(value as unknown as Paper);
+    if ('sha256' in value && 'uri' in value) papers.push(value as unknown as Paper);
     else Object.values(value).forEach(search);
   };
   search(data);
-  return found;
+  return papers;
 }
 
 const endings = [
@@ -26,17 +26,22 @@ const endings = [
   ['ENDS', allProposals.lapsed],
 ] as const;
 
-/** What the event opens, approves or ends of the things that need a second person. */
+/** Lists what the event does to proposals that need a second person: which it opens, checks, approves or ends. */
 export function decisionStepsOf(event: RecordedEvent): { readonly id: string; readonly as: DecisionStep }[] {
   const steps: { id: string; as: DecisionStep }[] = [];
-  const add = (id: string | undefined, as: DecisionStep): unknown => id !== undefined && steps.push({ id, as });
-  for (const [as, table] of endings) {
+  const add = (id: string | undefined, step: DecisionStep): void => {
+    if (id !== undefined) steps.push({ id, as: step });
+  };
+  for (const [step, table] of endings) {
     const ended = lookUp(table, event);
-    if (ended) for (const one of [ended].flat()) add(typeof one === 'string' ? one : one.partly, as);
+    if (!ended) continue;
+    // An ending is the id of a proposal, or `{ partly: id }` if more people still have to approve.
+    for (const ending of [ended].flat()) add(typeof ending === 'string' ? ending : ending.partly, step);
   }
-  for (const [first, second, field] of allProposals.byTwoPeople)
-    if (event.type === first || event.type === second)
-      add(event.data[field] as string | undefined, event.type === first ? 'OPENS' : 'CHECKS');
+  for (const [openingType, checkingType, idField] of allProposals.byTwoPeople) {
+    if (event.type === openingType) add(event.data[idField] as string | undefined, 'OPENS');
+    else if (event.type === checkingType) add(event.data[idField] as string | undefined, 'CHECKS');
+  }
   add(confirmedPaperCommandId(event), 'APPROVES');
   add(lookUp(allProposals.opened, event)?.id, 'OPENS');
   return steps;

@@ -33,12 +33,12 @@ export class EventQueries {
 
   /** The numbers of the events, in the order of their recording. */
   async find(filter: EventFilter, page: PageRequest): Promise<Page<number>> {
-    const found = await readPage(this.matching(filter).select('sequence'), page, { by: 'sequence' });
-    return mapPage(found, ({ sequence }) => sequence);
+    const rows = await readPage(this.matching(filter).select('sequence'), page, { by: 'sequence' });
+    return mapPage(rows, ({ sequence }) => sequence);
   }
 
   async count(filter: EventFilter): Promise<number> {
-    const counted = isOfAllTime(filter)
+    const counted = canUseCounts(filter)
       ? this.counts(filter).select(sql<number>`total(count)`.as('count'))
       : this.matching(filter).select(sql<number>`count(*)`.as('count'));
     return (await counted.executeTakeFirstOrThrow()).count;
@@ -46,7 +46,7 @@ export class EventQueries {
 
   /** The ids of all who have recorded something. */
   async actors(filter: EventFilter): Promise<string[]> {
-    const actors = isOfAllTime(filter) ? this.counts(filter).select('actor') : this.matching(filter).select('actor');
+    const actors = canUseCounts(filter) ? this.counts(filter).select('actor') : this.matching(filter).select('actor');
     return (await actors.distinct().execute()).map(({ actor }) => String(actor));
   }
 
@@ -71,14 +71,14 @@ export class EventQueries {
   }
 
   private counts(filter: EventFilter) {
-    return this.reader.from('eventCounts').where(isOfSort(filter));
+    return this.reader.from('eventCounts').where(buildSharedConditions(filter));
   }
 
   private matching(filter: EventFilter) {
     const { about, owner, forMember, hasPaper, start, end } = filter;
     const mentioned = (id: string) => this.reader.from('mentions', { id, as: 'THING' }).select('sequence');
     const conditions = [
-      isOfSort(filter),
+      buildSharedConditions(filter),
       about && sql`sequence IN ${mentioned(about)}`,
       forMember !== undefined && sql`(enterprise IS NULL OR enterprise = ${forMember})`,
       hasPaper && sql`"hasPaper" = 1`,
@@ -90,17 +90,19 @@ export class EventQueries {
 }
 
 /** Whether the table `eventCounts` can answer for this filter. */
-const isOfAllTime = ({ about, owner, forMember, hasPaper, start, end }: EventFilter): boolean =>
+const canUseCounts = ({ about, owner, forMember, hasPaper, start, end }: EventFilter): boolean =>
   [about, owner, forMember, hasPaper, start, end].every((condition) => condition === undefined);
 
 /** The conditions on the columns that events and their counts share. */
-function isOfSort({ actor, type, topic, owner, withoutBookkeeping }: EventFilter) {
+function buildSharedConditions({ actor, type, topic, owner, withoutBookkeeping }: EventFilter) {
   // The index of topics is the fastest way only to all events of one topic. With "+", SQLite does not use it.
   const topicColumn = topic?.length === 1 && owner === undefined ? sql`topic` : sql`+topic`;
+  // The postings of an actor are their approvals, so they are kept. No event has the empty type.
+  const keptType = actor ? 'ItemPosted' : '';
   return allOf([
     actor !== undefined && sql`actor = ${actor}`,
     type && sql`type IN (${sql.join(type)})`,
     topic && sql`${topicColumn} IN (${sql.join(topic)})`,
-    withoutBookkeeping && sql`("isBookkeeping" = 0 OR type = ${actor ? 'ItemPosted' : ''})`,
+    withoutBookkeeping && sql`("isBookkeeping" = 0 OR type = ${keptType})`,
   ]);
 }

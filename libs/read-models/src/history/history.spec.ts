@@ -42,7 +42,7 @@ it('The counts of events and their actors agree with the events themselves', asy
   });
 });
 
-it('an event is found by its id', async () => {
+it('An event is found by its id', async () => {
   const story = new PurchaseStory().open();
   const { eventId } = story.events.at(-1)!;
   const found = await lookAt(story, ({ history }) => history.mentions('EVENT', [eventId]));

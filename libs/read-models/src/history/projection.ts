@@ -74,7 +74,7 @@ function countEvent({ type, topic, actor, isBookkeeping }: EventRow, counts: Doc
   counts.put(id, { type, topic, actor, isBookkeeping, count: (counts.get(id)?.count ?? 0) + 1 });
 }
 
-/** The first event of a stream gives the title. */
+/** The first event of a stream gives the title. A correction changes only the title, and keeps the other fields. */
 function noteTitle(event: Recorded, titled: Documents<TitledDocument>): void {
   const { association, type, stream, revision, data, sequence: since, recordedAt: openedAt } = event;
   const title = data['title'] ?? data['name'];
@@ -89,19 +89,30 @@ function noteTitle(event: Recorded, titled: Documents<TitledDocument>): void {
  * ends in `Id` or `Ids`.
  */
 function findSubjects({ association, stream, data, metadata: { actor, onBehalfOf } }: Recorded): Set<string> {
-  const found = new Set<string>();
-  const add = (id: JsonValue | undefined): unknown => typeof id === 'string' && found.add(id);
-  const addNamedIn = (part: JsonValue): void => {
+  const ids = new Set<string>();
+  const add = (id: JsonValue | undefined): void => {
+    if (typeof id === 'string') ids.add(id);
+  };
+  const addIdFields = (part: JsonValue): void => {
     if (typeof part !== 'object' || Array.isArray(part)) return;
     const fields = part as JsonObject;
-    for (const field in fields) if (/Ids?$/.test(field)) asList(fields[field]!).forEach(add);
+    for (const field in fields) {
+      if (idFieldName.test(field)) asList(fields[field]).forEach(add);
+    }
   };
+
   const { party, action } = data as { readonly party?: JsonObject; readonly action?: JsonObject };
-  [parseStreamId(stream).id, actor, onBehalfOf, party?.['id'], action?.['id']].forEach(add);
-  addNamedIn(data);
-  for (const value of Object.values(data)) if (Array.isArray(value)) value.forEach(addNamedIn);
+  for (const id of [parseStreamId(stream).id, actor, onBehalfOf, party?.['id'], action?.['id']]) add(id);
+  addIdFields(data);
+  // The entries of lists, such as the lines of a batch, have ids too.
+  for (const value of Object.values(data)) {
+    if (Array.isArray(value)) value.forEach(addIdFields);
+  }
   if (stream === associationStream(association)) add(association);
-  return found;
+  return ids;
 }
 
-const asList = (value: JsonValue): readonly JsonValue[] => (Array.isArray(value) ? (value as JsonValue[]) : [value]);
+const idFieldName = /Ids?$/;
+
+const asList = (value: JsonValue | undefined): readonly (JsonValue | undefined)[] =>
+  Array.isArray(value) ? (value as JsonValue[]) : [value];

@@ -26,14 +26,14 @@ export class HistoryQueries {
 
   /** The types of all events about a thing or a person, each once. Those in the stream of `exceptOwner` are left out. */
   async typesAbout(id: string, exceptOwner = ''): Promise<string[]> {
-    const found = await this.reader
+    const rows = await this.reader
       .from('events')
       .select('type')
       .distinct()
       .where('sequence', 'in', this.sequencesAbout(id))
       .where('owner', '!=', exceptOwner)
       .execute();
-    return found.map(({ type }) => String(type));
+    return rows.map(({ type }) => String(type));
   }
 
   /** The number of the last event about a thing or a person. */
@@ -43,25 +43,25 @@ export class HistoryQueries {
   }
 
   /** The numbers of the first 200 events about both a thing and a person. */
-  async eventsAboutBoth(thing: string, person: string): Promise<number[]> {
-    const found = await this.sequencesAbout(person).intersect(this.sequencesAbout(thing)).limit(200).execute();
-    return found.map(({ sequence }) => sequence);
+  async eventsAboutBoth(subjectId: string, personId: string): Promise<number[]> {
+    const rows = await this.sequencesAbout(personId).intersect(this.sequencesAbout(subjectId)).limit(200).execute();
+    return rows.map(({ sequence }) => sequence);
   }
 
   /** Whether there is an event about both of these things or people, and not about the third one, if given. */
-  async hasEventAbout([one, other]: readonly [string, string], notAbout = '') {
+  async hasEventAbout([firstId, secondId]: readonly [string, string], notAbout = '') {
     const isAlsoAbout = (id: string) =>
       sql<boolean>`EXISTS (SELECT 1 FROM ${this.sequencesAbout(id)} AS also WHERE also.sequence = mentions.sequence)`;
-    const found = await this.sequencesAbout(other)
-      .where(sql<boolean>`${isAlsoAbout(one)} AND NOT ${isAlsoAbout(notAbout)}`)
+    const rows = await this.sequencesAbout(secondId)
+      .where(sql<boolean>`${isAlsoAbout(firstId)} AND NOT ${isAlsoAbout(notAbout)}`)
       .limit(1)
       .execute();
-    return found.length > 0;
+    return rows.length > 0;
   }
 
   /**
-   * The numbers of the events that contain one of these ids: as their own id, as their cause, or as their subject; at
-   * most 1,000.
+   * Returns the numbers of the events that contain one of these ids, the earliest first.
+   * @param as the role of the id, such as the event's own id, its cause or its subject
    */
   async mentions(as: Mention['as'], ids: readonly string[], after = 0, most = 1_000) {
     if (ids.length === 0) return [];

@@ -43,8 +43,8 @@ function translate(language: string, event: RecordedEvent, surroundings: Surroun
 const choicesOf = (schema: TSchema): unknown[] =>
   schema['type'] === 'boolean'
     ? [true, false]
-    : (((schema['enum'] ?? (schema['anyOf'] as TSchema[] | undefined)?.flatMap((one) => one['const'] as [])) as []) ??
-      []);
+    : (((schema['enum'] ??
+        (schema['anyOf'] as TSchema[] | undefined)?.flatMap((variant) => variant['const'] as [])) as []) ?? []);
 
 /** The event as it was recorded, without its optional fields, and with each choice of each field. */
 function listVariants(event: RecordedEvent): RecordedEvent[] {
@@ -58,8 +58,8 @@ function listVariants(event: RecordedEvent): RecordedEvent[] {
 /** A missing value or text, an id, a code or the name of a field. */
 const unreadable = /\bnone\b|…|NaN|undefined|\[object|[{}<>]|[a-z]_\w|[a-z][A-Z]|\b(?!ETB|REOP)[A-Z]{3,}(?![\w-])/;
 
-describe.each(['en', 'fr', 'es'])('In the language "%s", the sentence', (language) => {
-  it('of every type of event has no missing value, id, code or field name, also without its optional fields', () => {
+describe.each(['en', 'fr', 'es'])('In the language "%s", a sentence', (language) => {
+  it('has no missing value, id, code or field name for any type of event, also without its optional fields', () => {
     const wrong = [...golden.values()]
       .flatMap(listVariants)
       .flatMap((event) => [opened, named].map((around) => [event.type, translate(language, event, around)]))
@@ -67,7 +67,7 @@ describe.each(['en', 'fr', 'es'])('In the language "%s", the sentence', (languag
     expect([...new Set(wrong.map(String))]).toEqual([]);
   });
 
-  it('of an account item exists for each kind of item', () => {
+  it('exists for each kind of account item', () => {
     const kinds = Object.keys(itemKindSchema.words);
     expect(kinds.filter((kind) => !textsOf(language)[`event.entry_${kind}`])).toEqual([]);
   });
@@ -81,8 +81,8 @@ describe('The texts of events', () => {
   const placeholdersOf = (text: string): string[] => [
     ...[...text.matchAll(/\{(\w+)(?:\}(?<![ }]\{\w+\})|, (?:select|plural|number))/g)].map(([, name]) => name!),
     ...[...text.matchAll(/<t>(event\.\w+)(.)/g)].flatMap(([, key, next]) =>
-      Object.keys(texts).flatMap((one) =>
-        (next === '{' ? one.startsWith(key!) : one === key) ? placeholdersOf(texts[one]!) : [],
+      Object.keys(texts).flatMap((textKey) =>
+        (next === '{' ? textKey.startsWith(key!) : textKey === key) ? placeholdersOf(texts[textKey]!) : [],
       ),
     ),
   ];
@@ -101,7 +101,9 @@ describe('The texts of events', () => {
     const unknown = types.flatMap((type) =>
       placeholdersOf(texts[`event.${type}`] ?? '')
         .filter((name) => !derived.test(name))
-        .filter((name) => !types.some((one) => categoryOf(one) === categoryOf(type) && hasField(one, name)))
+        .filter(
+          (name) => !types.some((otherType) => categoryOf(otherType) === categoryOf(type) && hasField(otherType, name)),
+        )
         .map((name) => `${type}: ${name}`),
     );
     expect(unknown).toEqual([]);
@@ -131,19 +133,19 @@ describe('The sentence', () => {
     to: 'expense:rent',
   });
 
-  it('of an expense says who entered it, how much, and why', () => {
+  it('says who entered an expense, how much, and why', () => {
     expect(inEnglish(expense)).toBe(
       'Grace entered an expense of 300.00 ETB (Rent and utilities), in cash. Reason: “As agreed” Reference: “As agreed”',
     );
   });
 
-  it('of a rejection says what was rejected', () => {
+  it('says what was rejected', () => {
     expect(inEnglish(golden.get('ItemRejected')!, { proposal: expense })).toBe(
       'Grace rejected an expense of 300.00 ETB (Rent and utilities), in cash. Reason: “As agreed”',
     );
   });
 
-  it('leaves out a text that was erased, and says that a name was', () => {
+  it('leaves out an erased text, and says so if a name was erased', () => {
     const erased = { nameOf: () => null, open: () => null };
     expect(inEnglish(golden.get('MembershipEnded')!, erased)).toBe('(erased) ended the membership of (erased).');
   });
@@ -153,12 +155,12 @@ describe('The sentence', () => {
     expect(inEnglish(withData('TitleCorrected', { title }))).toContain(`“${title}”`);
   });
 
-  it('has no vote, and no figure that a firm reported', () => {
+  it('reveals no vote, and no figure that a firm reported', () => {
     const fields = (type: string) => writeSentence(golden.get(type)!, opened).values.map(({ field }) => field);
     expect([fields('BallotCast'), fields('FirmFiguresReported')]).toEqual([['enterpriseId'], ['enterpriseId', 'year']]);
   });
 
-  it('of changed rules has only these, each with its former value', () => {
+  it('names only the rules that changed, each with its former value', () => {
     const former = { ...defaultRules('ETB'), version: 1 };
     const rules = { ...former, version: 2, costLimit: amount, invoiceTolerance: '0.025' };
     const association = { formerRules: [{ rules: former }] } as unknown as ActiveAssociation;

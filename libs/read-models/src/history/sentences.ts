@@ -15,6 +15,7 @@ import {
   formatFigure,
   isSealed,
   LogRestored,
+  orThrow,
   systemActor,
   type RecordedEvent,
   type SealedField,
@@ -43,15 +44,15 @@ export interface Surroundings {
 /** The English sentence of an event, and the values with which it can be written in another language. */
 export function writeSentence(event: RecordedEvent, surroundings: Surroundings) {
   const t = translatorFor('en');
-  const found: TypedValue[] = [];
-  const contentOf = memoize((source: RecordedEvent) => listContent(source, surroundings));
+  const usedValues: TypedValue[] = [];
+  const readContent = memoize((source: RecordedEvent) => listContent(source, surroundings));
   // A message asks for the same value several times.
   const writeValue = memoize((name: string) => {
-    const values = findValues(name, event, surroundings, contentOf);
-    found.push(...values);
+    const values = findValues(name, event, surroundings, readContent);
+    usedValues.push(...values);
     return values.map(({ value }) => formatFigure((value ?? t('event.erased')) as never)).join(', ');
   });
-  return { summary: t.event(event.type, writeValue), values: found };
+  return { summary: t.event(event.type, writeValue), values: usedValues };
 }
 
 /** The English sentence, for places that don't show who recorded the event beside it. */
@@ -61,24 +62,37 @@ export function describeEvent(event: RecordedEvent, surroundings: Surroundings):
   return name && !summary.includes(name) ? `${summary} Recorded by ${name}.` : summary;
 }
 
-/** "scope_end" leads into an object, "lines_0" and "lines_length" into a list, and "has_undoes" asks if it is there. */
+/**
+ * Finds the values for one placeholder of a sentence, in the event or else in its proposal. The placeholder is a path:
+ * "scope_end" leads into an object, and "lines_0" and "lines_length" into a list. "has_undoes" asks if a field is there.
+ */
 function findValues(
   field: string,
   event: RecordedEvent,
   { nameOf, open, proposal }: Surroundings,
-  contentOf: (source: RecordedEvent) => object,
+  readContent: (source: RecordedEvent) => object,
 ): TypedValue[] {
   const path = field.replace(/^has_/, '').split('_');
-  const valueIn = (one: RecordedEvent) => path.reduce<unknown>((part, name) => (part as never)?.[name], contentOf(one));
-  const source = [event, proposal].find((one) => one && valueIn(one) !== undefined);
+  const readValue = (candidate: RecordedEvent) => followPath(readContent(candidate), path);
+  const source = [event, proposal].find((candidate) => candidate && readValue(candidate) !== undefined);
   if (!source) return [];
-  const given = field.startsWith('has_') || valueIn(source);
-  return listValues(field, given, eventSchemas.get(source.type)!).flatMap((one) => {
+
+  const rawValue = field.startsWith('has_') ? true : readValue(source);
+  const schemas = orThrow(eventSchemas.get(source.type), 'the schema of an event');
+  const lastName = orThrow(path.at(-1), 'the name of a field');
+  return listValues(field, rawValue, schemas).flatMap((typed) => {
     // A text that was erased is left out. A name that was erased stays, as null.
-    const text = isSealed(one.value) ? (open?.(path.at(-1)!, one.value, source) ?? undefined) : one.value;
-    const value = one.type === 'REFERENCE' ? nameOf(text as string) : text;
-    return value === undefined ? [] : { ...one, value };
+    const text = isSealed(typed.value) ? (open?.(lastName, typed.value, source) ?? undefined) : typed.value;
+    const value = typed.type === 'REFERENCE' ? nameOf(text as string) : text;
+    return value === undefined ? [] : { ...typed, value };
   });
+}
+
+/** Returns undefined if any step of the path is missing. */
+function followPath(content: object, path: readonly string[]): unknown {
+  let value: unknown = content;
+  for (const name of path) value = (value as Record<string, unknown> | null | undefined)?.[name];
+  return value;
 }
 
 /** The fields of an event, and what follows from them. */

@@ -41,14 +41,19 @@ function openingTexts({ title, name, item, purpose, salesRule, sector, territory
   };
 }
 
-/** The thing that an event gives texts, and those texts. */
-function enteredTexts({ association, stream, revision, type, data }: Recorded, owner: string): [string, object] {
-  if (type === 'CategorySet') return [categoryKey(owner, data['account'] as string), { TITLE: data['name'] ?? null }];
-  if (type === 'DeliveryRecorded') return [owner, { COLLECTION: data['collection'] }];
+/** Finds the texts that an event enters, by their kind, and the id of what they belong to. */
+function findEnteredTexts(
+  { association, stream, revision, type, data }: Recorded,
+  owner: string,
+): { subjectId: string; texts: object } {
+  if (type === 'CategorySet') {
+    return { subjectId: categoryKey(owner, data['account'] as string), texts: { TITLE: data['name'] ?? null } };
+  }
+  if (type === 'DeliveryRecorded') return { subjectId: owner, texts: { COLLECTION: data['collection'] } };
   const partIdField = partIdFields[type];
-  if (partIdField) return [data[partIdField] as string, { TITLE: data['title'] }];
+  if (partIdField) return { subjectId: data[partIdField] as string, texts: { TITLE: data['title'] } };
   const isOpening = revision === 0 && titledStream({ association, data: { id: owner } }) === stream;
-  return [owner, isOpening ? openingTexts(data) : {}];
+  return { subjectId: owner, texts: isOpening ? openingTexts(data) : {} };
 }
 
 export function textsIn(event: Recorded): TextRow[] {
@@ -60,8 +65,10 @@ export function textsIn(event: Recorded): TextRow[] {
     if ('title' in data) return [{ ...edit, id: data.subjectId, edited: 'TITLE', text: data.title }];
     return [{ ...edit, id: data.partId ?? data.subjectId, edited: data.edited, text: data.text }];
   }
-  const [subjectId, texts] = enteredTexts(event, common.owner);
-  return (Object.entries(texts) as [EditedText, string | null | undefined][]).flatMap(([edited, text]) =>
-    text === undefined ? [] : { ...common, id: subjectId, edited, text, formerText: null, isEdit: 0 },
-  );
+  const { subjectId, texts } = findEnteredTexts(event, common.owner);
+  const rows: TextRow[] = [];
+  for (const [edited, text] of Object.entries(texts) as [EditedText, string | null | undefined][]) {
+    if (text !== undefined) rows.push({ ...common, id: subjectId, edited, text, formerText: null, isEdit: 0 });
+  }
+  return rows;
 }

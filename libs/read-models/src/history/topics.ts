@@ -41,11 +41,13 @@ const categories: Readonly<Record<Exclude<EventTopic, 'OTHER'>, readonly string[
   ACCESS: ['identity', 'signIn', 'messages'],
 };
 
-const topics = new Map(
-  Object.entries(categories).flatMap(([topic, all]) => all.map((category) => [category, topic as EventTopic])),
+const topicByCategory = new Map(
+  Object.entries(categories).flatMap(([topic, categoriesOfTopic]) =>
+    categoriesOfTopic.map((category) => [category, topic as EventTopic]),
+  ),
 );
 
-export const topicOf = (stream: StreamId): EventTopic => topics.get(parseStreamId(stream).category) ?? 'OTHER';
+export const topicOf = (stream: StreamId): EventTopic => topicByCategory.get(parseStreamId(stream).category) ?? 'OTHER';
 
 /** A link from `jointly sign-in` lets somebody act as an officer, so it is not hidden among the daily sign-ins. */
 export const isLinkFromCommandLine = ({ type, data }: RecordedEvent): boolean =>

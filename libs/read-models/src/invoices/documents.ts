@@ -24,7 +24,7 @@ export interface BillingDetails extends Omit<DocumentOf<typeof billingDetailsSha
 
 /** What is known about an enterprise, or about the owner of a book. */
 export interface BilledParty {
-  readonly name?: SealedAt | string;
+  readonly name?: SealedAt | string | undefined;
   /** The name that waits for a second person. */
   readonly proposedName?: SealedAt | string;
   readonly legalName?: SealedAt | undefined;

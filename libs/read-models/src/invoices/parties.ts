@@ -1,6 +1,6 @@
 // Keeps the names, addresses and tax numbers that the next invoice would state. They stay sealed.
 import { associationBook, type AccountDetails } from '@jointly/domain';
-import { parseStreamId } from '@jointly/kernel';
+import { orThrow, parseStreamId } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { withSealPlaces } from '../documents';
 import type { BilledParty } from './documents';
@@ -8,21 +8,25 @@ import type { InvoiceTables } from './tables';
 
 export const partyCategories = ['association', 'enterprise', 'consortium', 'billingDetails'];
 
+/** The fields of all events below. Each event has only some of them. */
 type Data = BilledParty &
   AccountDetails & { readonly title: string; readonly enterpriseId: string; readonly detail: string };
 
 /** What an event changes, by the category of its stream and its type. */
 const changes: Readonly<Record<string, (data: Data, before?: BilledParty) => BilledParty>> = {
-  'association AssociationFounded': ({ name }) => ({ name: name! }),
+  'association AssociationFounded': ({ name }) => ({ name }),
   'association TitleCorrected': ({ title }) => ({ name: title }),
   'association PaymentAccountProposed': ({ provider, number, holder }) => ({
     proposedAccount: { provider, number, holder },
   }),
   'association PaymentAccountConfirmed': (_data, before) => ({ paymentAccount: before?.proposedAccount }),
-  'enterprise EnterpriseRegistered': ({ name }) => ({ name: name! }),
+  'enterprise EnterpriseRegistered': ({ name }) => ({ name }),
   'enterprise EntryCorrected': ({ name }) => (name ? { name } : {}),
   'enterprise CorrectionProposed': ({ name }) => (name ? { proposedName: name } : {}),
-  'enterprise CorrectionConfirmed': ({ detail }, before) => (detail === 'NAME' ? { name: before!.proposedName! } : {}),
+  'enterprise CorrectionConfirmed': ({ detail }, before) => {
+    if (detail !== 'NAME') return {};
+    return { name: orThrow(before, 'the enterprise whose name is corrected').proposedName };
+  },
   'consortium ConsortiumRegistered': ({ enterpriseId }) => ({ registeredAs: enterpriseId }),
   'billingDetails BillingDetailsSet': ({ legalName, address, taxNumber }) => ({ legalName, address, taxNumber }),
 };
@@ -33,5 +37,6 @@ export function updateParty(event: Recorded, { parties }: InvoiceTables): void {
   if (!change) return;
   const key = category === 'association' ? associationBook : id;
   const before = parties.get(key);
-  parties.put(key, { ...before, ...change(withSealPlaces<unknown>(event.data, event) as unknown as Data, before) });
+  const data = withSealPlaces<unknown>(event.data, event) as unknown as Data;
+  parties.put(key, { ...before, ...change(data, before) });
 }

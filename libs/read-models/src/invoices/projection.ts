@@ -12,7 +12,7 @@ import {
   type InvoicesNumberedEvent,
   type Posting,
 } from '@jointly/domain';
-import { defineProjection, type Recorded } from '@jointly/projections';
+import { defineProjection, type Recorded, type RecordedOfType } from '@jointly/projections';
 import { toBillingDetails, type MemberInvoiceDocument, type UnissuedInvoice } from './documents';
 import { noteDueDate } from './due-dates';
 import { partyCategories, updateParty } from './parties';
@@ -29,10 +29,12 @@ function issueInvoices(event: Recorded<InvoicesNumberedEvent>, tables: InvoiceTa
   const { invoices, billings, parties, items } = tables;
   const { action, billingId, series, first } = event.data;
   const book = parties.get(bookOf(action.id));
-  const seller = toBillingDetails(book, book?.registeredAs === undefined ? book : parties.get(book.registeredAs));
-  for (const [place, id] of billings.getOrThrow(billingId).invoiceIds.entries()) {
+  // The name of a consortium is in its record among the enterprises.
+  const registered = book?.registeredAs === undefined ? book : parties.get(book.registeredAs);
+  const seller = toBillingDetails(book, registered);
+  for (const [index, id] of billings.getOrThrow(billingId).invoiceIds.entries()) {
     const { replaces, ...content } = invoices.getOrThrow(id) as UnissuedInvoice;
-    const number = printedNumber(series, first + place);
+    const number = printedNumber(series, first + index);
     const corrected = content.corrects === undefined ? undefined : invoices.get(content.corrects);
     invoices.put(id, {
       seller,
@@ -49,6 +51,14 @@ function issueInvoices(event: Recorded<InvoicesNumberedEvent>, tables: InvoiceTa
   }
 }
 
+/** Adds a note that cancels an invoice, and a new invoice in its place. The next event gives both their numbers. */
+function replaceInvoice(event: RecordedOfType<InvoiceBookEvent, 'MemberInvoiceReplaced'>, tables: InvoiceTables): void {
+  const { invoiceId, billingId, enterpriseId } = event.data;
+  const replaced = tables.invoices.getOrThrow(invoiceId) as MemberInvoiceDocument;
+  const ids = { noteId: memberInvoiceId(billingId, invoiceId), newId: memberInvoiceId(billingId, enterpriseId) };
+  for (const invoice of toReplacements(replaced, ids, event.sequence)) addInvoice(billingId, invoice, tables);
+}
+
 /** The read model of members' invoices and credit notes. */
 export const memberInvoices = defineProjection({
   name: 'member-invoices',
@@ -62,11 +72,7 @@ export const memberInvoices = defineProjection({
     const event = recorded as Recorded<InvoiceBookEvent>;
     if (bill) addInvoice(bill.billingId, toUnissuedInvoice(bill, event, tables), tables);
     else if (event.type === 'InvoicesNumbered') issueInvoices(event, tables);
-    else if (event.type === 'MemberInvoiceReplaced') {
-      const { invoiceId, billingId, enterpriseId } = event.data;
-      const replaced = tables.invoices.getOrThrow(invoiceId) as MemberInvoiceDocument;
-      const ids = [memberInvoiceId(billingId, invoiceId), memberInvoiceId(billingId, enterpriseId)] as const;
-      for (const one of toReplacements(replaced, ids, event.sequence)) addInvoice(billingId, one, tables);
-    } else updateParty(recorded, tables);
+    else if (event.type === 'MemberInvoiceReplaced') replaceInvoice(event, tables);
+    else updateParty(recorded, tables);
   },
 });

@@ -26,26 +26,31 @@ export class InvoiceQueries {
   }
 
   async byIds(ids: readonly string[]): Promise<MemberInvoiceDocument[]> {
-    const found = await this.reader.byIds('invoices', ids);
-    return found.filter((invoice) => invoice.number !== undefined);
+    const invoices = await this.reader.byIds('invoices', ids);
+    return invoices.filter((invoice) => invoice.number !== undefined);
   }
 
   async ofItem(itemId: string): Promise<MemberInvoiceDocument | undefined> {
-    return (await this.byIds(compact(await this.idsOfItems([itemId]))))[0];
+    const invoiceIds = compact(await this.idsOfItems([itemId]));
+    const [invoice] = await this.byIds(invoiceIds);
+    return invoice;
   }
 
   /** The number of each item's invoice, without reading its lines. */
   async numbersOfItems(itemIds: readonly string[]): Promise<(string | undefined)[]> {
     const ids = await this.idsOfItems(itemIds);
-    const numberOf = await this.reader.textByIds('invoices', 'number', compact(ids));
-    return ids.map((id) => id && numberOf(id));
+    const findNumber = await this.reader.textByIds('invoices', 'number', compact(ids));
+    return ids.map((id) => id && findNumber(id));
   }
 
   /** An obligation that is posted as several items numbers all but the first, as in "item_ab_2". */
   private async idsOfItems(itemIds: readonly string[]): Promise<(string | undefined)[]> {
-    const firstOf = (id: string) => id.replace(/_\d+$/, '');
-    const invoiceOf = await this.reader.textByIds('items', 'invoiceId', [...itemIds, ...itemIds.map(firstOf)]);
-    return itemIds.map((id) => invoiceOf(id) ?? invoiceOf(firstOf(id)));
+    const withoutPartNumber = (id: string) => id.replace(/_\d+$/, '');
+    const findInvoiceId = await this.reader.textByIds('items', 'invoiceId', [
+      ...itemIds,
+      ...itemIds.map(withoutPartNumber),
+    ]);
+    return itemIds.map((id) => findInvoiceId(id) ?? findInvoiceId(withoutPartNumber(id)));
   }
 
   party(id: string): Promise<BilledParty | undefined> {

@@ -9,20 +9,22 @@ import type { InvoiceTables } from './tables';
 
 type Bill = NonNullable<ReturnType<typeof findMemberInvoice>>;
 
-const kindOf = ({ minor }: Money) => (minor < 0 ? 'CREDIT_NOTE' : 'INVOICE');
+const chooseKind = ({ minor }: Money) => (minor < 0 ? 'CREDIT_NOTE' : 'INVOICE');
 
 /** The joint action of an invoice, its item on the member's account, and the invoice that it corrects. */
 function findOrigin(bill: Bill, event: Recorded<InvoiceBookEvent>, { items, invoices }: InvoiceTables) {
   if (event.type === 'DecisionInvoiced') {
     const { action, itemId, undoes } = event.data;
     const corrects = items.get(undoes)?.invoiceId;
-    const { deliveredAt } = (corrects && invoices.get(corrects)) || bill;
+    const correctedInvoice = corrects ? invoices.get(corrects) : undefined;
+    const { deliveredAt } = correctedInvoice ?? bill;
     return { actionKind: action.kind, actionId: action.id, itemId, corrects, deliveredAt };
   }
   const { billingId, corrects, enterpriseId, total, prepaid } = bill;
   const { category: actionKind, id: actionId } = parseStreamId(event.stream);
   const itemId = partId(actionKind === 'orderRound' ? 'item' : 'charge', billingId, enterpriseId);
-  const toPay = total.minor > (prepaid?.minor ?? 0) && { paymentReference: makePaymentReference(itemId) };
+  const isLeftToPay = total.minor > (prepaid?.minor ?? 0);
+  const toPay = isLeftToPay && { paymentReference: makePaymentReference(itemId) };
   return { actionKind, actionId, itemId, corrects: corrects && memberInvoiceId(corrects, enterpriseId), ...toPay };
 }
 
@@ -38,7 +40,7 @@ export function toUnissuedInvoice(
     ...content,
     ...origin,
     id: memberInvoiceId(billingId, bill.enterpriseId),
-    kind: kindOf(bill.total),
+    kind: chooseKind(bill.total),
     bookId: bookIdOf(origin.actionId),
     lines: lines.map(({ minor, ...line }) => ({ ...line, amount: amount(minor) })),
     taxes: taxes.map(({ rate, net, tax }) => ({ rate, net: amount(net), tax: amount(tax) })),
@@ -46,17 +48,20 @@ export function toUnissuedInvoice(
   };
 }
 
-/** The note that cancels an invoice, with its old title and details of both parties, and the same invoice without them. */
+/**
+ * Makes the two documents that replace an invoice. The first is a note that cancels it, and keeps its title and the
+ * details of both parties. The second is the same invoice without these, so that it gets the present ones when issued.
+ */
 export function toReplacements(
   invoice: MemberInvoiceDocument,
-  [noteId, newId]: readonly [string, string],
+  { noteId, newId }: { readonly noteId: string; readonly newId: string },
   since: number,
 ): UnissuedInvoice[] {
   const content = omit(invoice, ['number', 'correctsNumber', 'issuedAt', 'paymentAccount', 'replacesNumber']);
   const note: UnissuedInvoice = {
     ...omit(content, ['itemId', 'paymentReference', 'prepaid']),
     id: noteId,
-    kind: kindOf(negateMoney(invoice.total)),
+    kind: chooseKind(negateMoney(invoice.total)),
     corrects: invoice.id,
     lines: invoice.lines.map((line) => ({
       ...line,

@@ -11,7 +11,7 @@ const updateCluster = (
   change: Change<ClusterDocument>,
 ): void => clusters.update(data.clusterId, change);
 
-/** Stores a firm's report. One that comes after the publishing of its year's totals in the log is ignored. */
+/** Stores a firm's report. The report is ignored if the totals of its year are published already. */
 function noteReport({ type, data }: Recorded<FirmReportEvent>, { clusters, firmReports }: DirectoryTables): void {
   const { consent: _, ...report } = data;
   const { clusterId, enterpriseId, year } = report;
@@ -23,7 +23,7 @@ function noteReport({ type, data }: Recorded<FirmReportEvent>, { clusters, firmR
 const withoutReadiness = (
   { data }: Extract<ClusterEvent, { type: `ClusterReadiness${string}` }>,
   { ready }: ClusterDocument,
-) => ({ ready: ready.filter((one) => readinessOf(one) !== readinessOf(data)) });
+) => ({ ready: ready.filter((readiness) => readinessOf(readiness) !== readinessOf(data)) });
 
 export const clusterFolds: FoldsInto<
   DirectoryTables,

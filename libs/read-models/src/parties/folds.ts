@@ -17,7 +17,7 @@ import {
   type SupplierEvent,
   type CorrectionEvent,
 } from '@jointly/domain';
-import { parseStreamId, type DataOfType, type Instant } from '@jointly/kernel';
+import { orThrow, parseStreamId, type DataOfType, type Instant } from '@jointly/kernel';
 import { wholeAssociation, type Change, type Recorded } from '@jointly/projections';
 import { changeFolds, dataWithSealPlaces, documentsUnchanged, type FoldsInto } from '../documents';
 import { consentFieldsOf } from '../consent';
@@ -43,15 +43,20 @@ const updateAssociation = (
 
 const toStatedRules = (rules: AssociationRules) => ({ version: rules.version, ...statedRulesOf(rules) });
 
-/** The roles with these grants. The term of a development agent (CDA) is kept after its grant is gone. */
+/**
+ * Replaces the grants of roles. It also keeps the terms of office of development agents (CDA): a term begins when its
+ * grant takes effect, and gets an end when its grant is gone.
+ */
 function withGrants({ agents: earlierTerms }: AssociationDocument, grants: readonly RoleGrant[], at: Instant) {
   const agentGrants = grants.filter(({ role, awaits }) => role === 'CDA' && awaits === undefined);
   const termKey = ({ personId, clusterIds, actionIds, end }: RoleGrant) =>
     JSON.stringify([personId, clusterIds, actionIds, end]);
   const running = new Set(earlierTerms.filter(({ endedAt }) => !endedAt).map(termKey));
-  const updatedTerms = earlierTerms.map((term) =>
-    term.endedAt || agentGrants.map(termKey).includes(termKey(term)) ? term : { ...term, endedAt: at },
-  );
+  const granted = new Set(agentGrants.map(termKey));
+  const updatedTerms = earlierTerms.map((term) => {
+    const endsNow = !term.endedAt && !granted.has(termKey(term));
+    return endsNow ? { ...term, endedAt: at } : term;
+  });
   const newTerms = agentGrants
     .filter((grant) => !running.has(termKey(grant)))
     .map((grant) => ({ ...grant, start: at }));
@@ -83,7 +88,11 @@ const associationFolds: FoldsInto<DirectoryTables, AssociationEvent> = {
     RoleRevoked: (event, known) => withGrants(known, withoutRole(known.grants, event.data), event.recordedAt),
     PaymentAccountProposed: ({ data }) => ({ proposedAccount: data }),
     PaymentAccountConfirmed: (event, { proposedAccount, paymentAccount }) => ({
-      paymentAccount: { ...proposedAccount!, confirmedAt: event.occurredAt, before: paymentAccount?.number ?? null },
+      paymentAccount: {
+        ...orThrow(proposedAccount, 'the proposed payment account'),
+        confirmedAt: event.occurredAt,
+        before: paymentAccount?.number ?? null,
+      },
       proposedAccount: null,
     }),
     PaymentAccountRejected: () => ({ proposedAccount: null }),
@@ -113,8 +122,8 @@ const enterpriseFolds: FoldsInto<
   EnterpriseRegistered: (event, { enterprises }) => {
     const { association, occurredAt: registeredAt, sequence: since } = event;
     const { enterpriseId: id, village = null, memberNumber = null, ...entered } = dataWithSealPlaces(event);
-    const nothingYet = { village, memberNumber, membership: 'NONE', memberships: [] } as const;
-    enterprises.put(id, { association, id, ...entered, ...nothingYet, registeredAt, since });
+    const initialFields = { village, memberNumber, membership: 'NONE', memberships: [] } as const;
+    enterprises.put(id, { association, id, ...entered, ...initialFields, registeredAt, since });
   },
   EnterpriseReclassified: ({ data: { enterpriseId, ...changed } }, { enterprises }) =>
     enterprises.update(enterpriseId, changed),
@@ -139,7 +148,7 @@ const enterpriseFolds: FoldsInto<
     const { latitude, longitude, plot } = dataWithSealPlaces(event);
     const located = latitude && longitude ? [{ plot, latitude, longitude }] : [];
     tables.enterprises.update(event.data.enterpriseId, ({ plots = [] }) => ({
-      plots: [...plots.filter((other) => other.plot !== plot), ...located],
+      plots: [...plots.filter((knownPlot) => knownPlot.plot !== plot), ...located],
     }));
   },
   MandateEnded: ({ data, occurredAt: endedAt }, { mandates }) => mandates.update(data.mandateId, { endedAt }),

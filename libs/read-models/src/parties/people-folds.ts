@@ -66,6 +66,7 @@ const contactFolds: FoldsInto<DirectoryTables, ContactEvent> = changeFolds(updat
   }),
 });
 
+/** Removes a correction that waited. If it was confirmed, its value replaces the present one. */
 const endCorrection = (event: Recorded<CorrectionEvent>, tables: DirectoryTables): void =>
   updateEntry(event, tables, (known) => {
     const field = fieldOfDetail[event.data.detail];
@@ -102,8 +103,8 @@ export const peopleFolds: FoldsInto<DirectoryTables, PersonEvent | SupplierEvent
   },
   EntryErased: (event, tables) => {
     const isPerson = parseStreamId(event.stream).category === 'person';
-    const known = isPerson ? { ...nothingKnown, erasedAt: event.occurredAt } : { village: null };
-    updateEntry(event, tables, () => ({ name: null, corrections: undefined, ...known }));
+    const erasedFields = isPerson ? { ...nothingKnown, erasedAt: event.occurredAt } : { village: null };
+    updateEntry(event, tables, () => ({ name: null, corrections: undefined, ...erasedFields }));
   },
   PersonRegistered: (event, { persons }) => {
     const { personId: id, identity: _, ...entered } = dataWithSealPlaces(event);

@@ -33,23 +33,23 @@ export class DirectoryQueries {
 
   /** The trainings and visits of a cluster, the earliest first. */
   async trainings(cluster: string): Promise<TrainingDocument[]> {
-    const all = await this.reader.find('trainings', { cluster });
-    const kept = all.filter(({ isRemoved }) => !isRemoved);
-    return sortBy(kept, ['heldAt']);
+    const trainings = await this.reader.find('trainings', { cluster });
+    const notRemoved = trainings.filter(({ isRemoved }) => !isRemoved);
+    return sortBy(notRemoved, ['heldAt']);
   }
 
   /** What the firms of a cluster reported about a year, and did not withdraw. */
   async firmReports(cluster: string, year: number): Promise<FirmReportDocument[]> {
-    const all = await this.reader.find('firmReports', { cluster, year });
-    return all.filter(({ isWithdrawn }) => !isWithdrawn);
+    const reports = await this.reader.find('firmReports', { cluster, year });
+    return reports.filter(({ isWithdrawn }) => !isWithdrawn);
   }
 
   /** Returns enterprises in the order of their registration, without duplicates that were joined to others. */
   enterprises(
     page: PageRequest,
-    only: { readonly clusterId?: string; readonly membership?: EnterpriseDocument['membership'] } = {},
+    filter: { readonly clusterId?: string; readonly membership?: EnterpriseDocument['membership'] } = {},
   ): Promise<Page<EnterpriseDocument>> {
-    const { clusterId: cluster, membership } = only;
+    const { clusterId: cluster, membership } = filter;
     const read = () => this.page('enterprises', page, { cluster, membership, isListed: 1 });
     // Each page in the order of names needs the whole list, which can be too long for the answers that a file keeps.
     return page === wholeList ? this.reader.cached(['enterprises', cluster, membership], read) : read();
@@ -102,8 +102,8 @@ export class DirectoryQueries {
 
   /** Everybody who was entered in the association. */
   async people(): Promise<PersonDocument[]> {
-    const found = await this.reader.fromKeys('persons').select('document').execute();
-    return found.map(parseShared<PersonDocument>);
+    const rows = await this.reader.fromKeys('persons').select('document').execute();
+    return rows.map(parseShared<PersonDocument>);
   }
 
   /** The people who never had a mandate. `since` is the number of the last event that changed them. */
@@ -121,7 +121,7 @@ export class DirectoryQueries {
     page: PageRequest,
     columns: Columns = {},
   ) {
-    const found = await this.reader.oldestFirst(table, page, columns);
-    return { ...found, total: await this.reader.count(table, columns) };
+    const rows = await this.reader.oldestFirst(table, page, columns);
+    return { ...rows, total: await this.reader.count(table, columns) };
   }
 }

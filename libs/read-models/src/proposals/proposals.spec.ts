@@ -84,7 +84,9 @@ it('A transfer says between which accounts the money moves, and its reversal mov
   const found = { from: 'RESERVE' as const, to: 'CASH' as const, amount: etb(50), reason: 'It was in the box.' };
   const termsAfter = async (entered: ReturnType<typeof story.tries>) => {
     const { entries } = await lookAt(story, ({ proposals }) => proposals.open(page));
-    const [terms] = entries.map((one) => Object.fromEntries(one.terms.map(({ field, value }) => [field, value])));
+    const [terms] = entries.map((proposal) =>
+      Object.fromEntries(proposal.terms.map(({ field, value }) => [field, value])),
+    );
     return { terms, itemId: idIn(story.confirm(entered), 'itemId') };
   };
   const { terms, itemId } = await termsAfter(story.tries(EnterTransfer, found, treasurer));

@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import type { CommandId, PersonId } from '@jointly/kernel';
+import { orThrow, type CommandId, type PersonId } from '@jointly/kernel';
 import { mapPage, readPage, reversed, type Page, type PageRequest } from '../paging';
 import { parseShared } from '../documents';
 import { allOf, type Columns, type Reader } from '../reader';
@@ -41,11 +41,11 @@ export class ProposalQueries {
   }
 
   /** Returns the newest first. With `naming`, only those in which one of these ids occurs. */
-  async list(page: PageRequest, only: Columns, naming?: readonly string[]): Promise<Page<ProposalDocument>> {
+  async list(page: PageRequest, filter: Columns, naming?: readonly string[]): Promise<Page<ProposalDocument>> {
     const isNamed =
       naming && sql`EXISTS (SELECT 1 FROM json_each(${JSON.stringify(naming)}) WHERE instr(document, value))`;
     const query = this.reader
-      .from('proposals', only)
+      .from('proposals', filter)
       .select('document')
       .where(allOf([isNamed]));
     return mapPage(await readPage(query, reversed(page), { by: 'since' }), parseShared<ProposalDocument>);
@@ -69,12 +69,12 @@ export class ProposalQueries {
   async sharedPapers(hashes: readonly string[]): Promise<ReadonlySet<string>> {
     if (hashes.length === 0) return new Set();
     const hashByKey = new Map(hashes.map((hash) => [this.reader.key(hash), hash]));
-    const found = await this.reader
+    const rows = await this.reader
       .from('papers', { key: [...hashByKey.keys()] })
       .select('key')
       .where(sql<boolean>`document ->> 'isShared'`)
       .execute();
-    return new Set(found.map(({ key }) => hashByKey.get(key)!));
+    return new Set(rows.map(({ key }) => orThrow(hashByKey.get(key), 'the hash of a paper')));
   }
 
   /** Returns the proposals with these ids, without those that a later proposal replaced. */
