@@ -13,13 +13,13 @@ export class AcrossAssociations {
   ) {}
 
   async associationIds(): Promise<AssociationId[]> {
-    const found = await this.parties.selectFrom('associations').select('key').orderBy('key').execute();
-    return found.map(({ key }) => key as AssociationId);
+    const rows = await this.parties.selectFrom('associations').select('key').orderBy('key').execute();
+    return rows.map(({ key }) => key as AssociationId);
   }
 
   /** A person who checks a licence knows only its code. */
   async markHolderByCode(code: string): Promise<MarkHolderDocument | undefined> {
-    const found = await this.marks.selectFrom('holders').select('document').where('code', '=', code).executeTakeFirst();
-    return found && parseDocument<MarkHolderDocument>(found);
+    const row = await this.marks.selectFrom('holders').select('document').where('code', '=', code).executeTakeFirst();
+    return row && parseDocument<MarkHolderDocument>(row);
   }
 }

@@ -1,4 +1,5 @@
-// For the search, which keeps something in memory about each item and invoice. It learns here what it has to read again.
+// The search keeps something in memory about each account item and invoice. These queries tell it which of them have
+// changed since it last asked. A bookmark records how far it has read.
 import { sql } from 'kysely';
 import type { accounts } from './accounts';
 import type { memberInvoices } from './invoices';
@@ -30,7 +31,10 @@ interface Row {
 
 const columns = ['key', 'sequence', sql<number>`since`.as('since'), 'status'] as const;
 
-/** @param rows those from the bookmark on, the earliest first */
+/**
+ * The next bookmark begins at the first row that still waits, since only such rows can change again.
+ * @param rows the rows from the bookmark on, the earliest first
+ */
 function toChanges(rows: readonly Row[], waitingStatus: string, keyPrefix: string, before: Bookmark): Changes {
   const changed = rows.filter(({ sequence }) => sequence > before.sequence);
   const { since } = rows.find(({ status }) => status === waitingStatus) ?? rows.at(-1) ?? before;
@@ -44,24 +48,26 @@ const isNewOrWaiting = ({ since, sequence }: Bookmark, waitingStatus: string) =>
 export class ItemChanges {
   constructor(private readonly reader: Reader<typeof accounts>) {}
 
-  /** The items that were entered or decided on since, or got another date. An item that they take back is not listed. */
+  /**
+   * Lists the items that were entered, decided on or given another date after the bookmark. An item that they take back
+   * is not listed.
+   */
   async after(bookmark: Bookmark): Promise<Changes> {
     const lastChange = this.reader.from('years').select(sql<number>`coalesce(max(sequence), 0)`.as('years'));
     const { years } = await lastChange.executeTakeFirstOrThrow();
     // Reopening a year moves the dates of items of any age.
-    const start =
-      years === bookmark.years
-        ? bookmark
-        : { ...bookmark, since: 0, sequence: Math.min(bookmark.sequence, years - 1), years };
+    const rewound = { ...bookmark, since: 0, sequence: Math.min(bookmark.sequence, years - 1), years };
+    const start = years === bookmark.years ? bookmark : rewound;
     const items = this.reader.from('items').where(isNewOrWaiting(start, 'ENTERED'));
-    return toChanges(await items.select(columns).orderBy('since').execute(), 'ENTERED', this.reader.key(''), start);
+    const rows = await items.select(columns).orderBy('since').execute();
+    return toChanges(rows, 'ENTERED', this.reader.key(''), start);
   }
 }
 
 export class InvoiceChanges {
   constructor(private readonly reader: Reader<typeof memberInvoices>) {}
 
-  /** The members' invoices that were made or got their numbers since. */
+  /** Lists the members' invoices that were made or got their numbers after the bookmark. */
   async after(bookmark: Bookmark): Promise<Changes> {
     const invoices = this.reader.from('invoices').where(isNewOrWaiting(bookmark, 'UNISSUED'));
     const rows = await invoices.select(columns).orderBy('since').execute();

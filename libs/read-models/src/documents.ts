@@ -41,8 +41,8 @@ export const parseDocument = <Document>(row: { readonly document: string }): Doc
   JSON.parse(row.document) as Document;
 
 /**
- * The same, parsed once for all callers, so nobody may change it. Until its file changes, a read model returns the same
- * row objects for the same query.
+ * Parses the document in a row once for all callers, so nobody may change it. This works because a read model returns
+ * the same row objects for the same query until its file changes.
  */
 export const parseShared = oncePerState(parseDocument) as typeof parseDocument;
 
@@ -81,11 +81,13 @@ export type FoldsInto<Tables, E extends DomainEvent> = {
 
 /** A document's new values after an event, by event type. */
 type Changes<Event, Document, Type extends string> = {
-  readonly [One in Type]: (event: Extract<Event, { type: One }>, known: Document) => Partial<Document>;
+  readonly [EachType in Type]: (event: Extract<Event, { type: EachType }>, known: Document) => Partial<Document>;
 };
 
 /**
- * Makes the folds of events that each change one document.
+ * Makes the folds of events that each change one document. For example,
+ * `changeFolds(updateRound)({ RoundOrderPlaced: () => ({ phase: 'ORDERED' }) })` makes a fold for `RoundOrderPlaced`
+ * that sets the phase of the event's round.
  * @param update finds the event's document and changes it
  */
 export const changeFolds =
@@ -100,14 +102,16 @@ export const changeFolds =
   };
 
 /** Applies the function for the event's type. TypeScript can't check such a table for all types at once. */
-export const applyFold = <Tables, E extends DomainEvent>(
+export function applyFold<Tables, E extends DomainEvent>(
   folds: FoldsInto<Tables, E>,
   event: Recorded<E>,
   tables: Tables,
-): void =>
-  isAboutChange(event)
-    ? undefined
-    : (folds[event.type as E['type']] as (event: Recorded<E>, tables: Tables) => void)(event, tables);
+): void {
+  // A change that only waits for approval changes no document.
+  if (isAboutChange(event)) return;
+  const fold = folds[event.type as E['type']] as (event: Recorded<E>, tables: Tables) => void;
+  fold(event, tables);
+}
 
 /**
  * For an event that changes no stored document. The read model does not show what it changes, or computes that from the

@@ -31,9 +31,9 @@ export const reversed = <Request extends Pick<PageRequest, 'backward'>>(page: Re
 export const wholeList: PageRequest = { first: 2 ** 40 };
 
 /** The first entries of a list. To know whether more follow, read one more than the page has. */
-export const firstPage = <Entry>(found: readonly Entry[], first: number): Page<Entry> => ({
-  entries: found.slice(0, first),
-  hasNextPage: found.length > first,
+export const firstPage = <Entry>(entries: readonly Entry[], first: number): Page<Entry> => ({
+  entries: entries.slice(0, first),
+  hasNextPage: entries.length > first,
 });
 
 export const mapPage = <Entry, Mapped>(page: Page<Entry>, map: (entry: Entry) => Mapped): Page<Mapped> => ({

@@ -1,5 +1,5 @@
 // The only way to the tables of a read model. A reader is bound to one association, and finds nothing of another.
-import { indexBy, type AssociationId } from '@jointly/kernel';
+import { indexBy, orThrow, type AssociationId } from '@jointly/kernel';
 import { documentKey, wholeAssociation, type AnswerCache, type SchemaOf, type DocumentId } from '@jointly/projections';
 import { CompiledQuery, sql, type AliasedExpression, type Kysely } from 'kysely';
 import type { RawBuilder, SelectQueryBuilder } from 'kysely';
@@ -64,11 +64,12 @@ export class Reader<Model extends ReadModel> {
     return this.documents(table, hasOneOfKeys, [this.keys(ids)]);
   }
 
-  /** Finds one text of each of these documents, without parsing them. */
+  /** Reads one text field of these documents without parsing them. Returns a function that gives the text for an id. */
   async textByIds(table: Table<Model>, field: string, ids: readonly string[]) {
     const query = `SELECT key, document ->> ? AS text FROM "${table}" WHERE ${hasOneOfKeys}`;
-    const found = indexBy(await this.rows<{ key: string; text: string | null }>(query, [field, this.keys(ids)]), 'key');
-    return (id: string): string | undefined => found.get(this.key(id))?.text ?? undefined;
+    const rows = await this.rows<{ key: string; text: string | null }>(query, [field, this.keys(ids)]);
+    const rowByKey = indexBy(rows, 'key');
+    return (id: string): string | undefined => rowByKey.get(this.key(id))?.text ?? undefined;
   }
 
   /** @param rest SQL that follows the conditions on the columns: `AND …`, `ORDER BY …` or `LIMIT …` */
@@ -96,8 +97,8 @@ export class Reader<Model extends ReadModel> {
     const { text, parameters } = this.conditions(columns);
     const rest = backward ? 'since < ? ORDER BY since DESC' : 'since > ? ORDER BY since';
     const start = after ?? (backward ? Number.MAX_SAFE_INTEGER : 0);
-    const found = await this.documents(table, `${text} AND ${rest} LIMIT ?`, [...parameters, start, first + 1]);
-    return firstPage(found, first);
+    const documents = await this.documents(table, `${text} AND ${rest} LIMIT ?`, [...parameters, start, first + 1]);
+    return firstPage(documents, first);
   }
 
   newestFirst<Name extends Table<Model>>(
@@ -111,7 +112,7 @@ export class Reader<Model extends ReadModel> {
   async count(table: Table<Model>, columns: Columns): Promise<number> {
     const { text, parameters } = this.conditions(columns);
     const [row] = await this.rows<{ n: number }>(`SELECT count(*) AS n FROM "${table}" WHERE ${text}`, parameters);
-    return row!.n;
+    return orThrow(row, 'the result of a count').n;
   }
 
   /** Begins any other query, on the association's rows whose columns have these values. */
