@@ -13,7 +13,7 @@ const headingsByLanguage = [
   'Código,Descripción,Unidad,Unidades por caja,Precio,Precio por caja,Precio con IVA,IVA,PVP,Depósito,Disponible',
   'Art.-Nr.,Bezeichnung,Einheit,Gebinde,Preis,Gebindepreis,Preis brutto,MwSt.,UVP,Pfand,Lieferbar',
   'Artikelcode,Omschrijving,Eenheid,Colli,Prijs,Prijs per colli,Prijs incl. btw,Btw,Adviesprijs,Statiegeld,Leverbaar',
-].map((all) => all.split(','));
+].map((joined) => joined.split(','));
 const names = [
   'Oats',
   'Beans, black',
@@ -38,7 +38,7 @@ function drawMeanings(dice: Dice): string[] {
   const hasDeposit = ofPrices[0] !== 'casePrice' && dice.has('a deposit');
   const more = [dice.has('codes') && 'code', dice.has('shop prices') && 'priceAlone', hasDeposit && 'deposit'];
   return ['name', 'unit', 'pack', 'tax', ...ofPrices, ...more, dice.hasUnclear('availability') && 'available'].filter(
-    (one) => one !== false,
+    (part) => part !== false,
   );
 }
 
@@ -100,8 +100,8 @@ it('A price list is read right, or a question or a problem names the place', () 
     {
       draw,
       async read(content, list, given) {
-        const all = { ...trueAnswers, DECIMAL_MARK: given?.decimalMark === ',' ? 'COMMA' : 'DOT' };
-        const answers = Object.entries(all).map(([question, answer]) => ({ question, answer }));
+        const joined = { ...trueAnswers, DECIMAL_MARK: given?.decimalMark === ',' ? 'COMMA' : 'DOT' };
+        const answers = Object.entries(joined).map(([question, answer]) => ({ question, answer }));
         // The person who names the columns says that one only counts the rows.
         const columns = given?.columns.map((column) =>
           column.meaning === 'code' && list.lines.some(({ cells }) => cells.includes('3'))
@@ -125,10 +125,10 @@ it('A price list is read right, or a question or a problem names the place', () 
           !given && read.some(({ heading, meaning }) => heading && meaning === 'none' && !match(heading)?.isWhole);
         const [asked] = [...faults, ...open, ...notes.filter(({ code }) => isUnknown && code === 'UNUSED_COLUMNS')];
         if (asked) return { asksAbout: Object.values(asked.values).join(' ') };
-        const results = rows.flatMap(({ value: one, remarks }) => {
-          if (!one || remarks.length > 0) return [];
-          const figures = [one.tiers[0]!.price, one.taxRate, one.priceAlone, one.deposit].map(inCents);
-          return [one.code, one.name, one.unit, one.caseSize, ...figures].join('|');
+        const results = rows.flatMap(({ value: part, remarks }) => {
+          if (!part || remarks.length > 0) return [];
+          const figures = [part.tiers[0]!.price, part.taxRate, part.priceAlone, part.deposit].map(inCents);
+          return [part.code, part.name, part.unit, part.caseSize, ...figures].join('|');
         });
         return { results, named: rows.filter(({ remarks }) => remarks.length > 0).map(({ place }) => Number(place)) };
       },

@@ -1,14 +1,13 @@
-// Reads the rows of a price list as articles.
+// Reads the rows of a price list as articles. Reading a row can ask a question, add a doubt, skip the row or refuse it.
 import { wordsOf } from '../headings';
 import { unlessUnanswered } from '../list/report';
-import { isMeasured, namesMeasure } from '../units';
-import { isBnn } from './bnn';
-import { codeColumnsOf, codeFromName, cut, longestCode } from './codes';
-import { decimal, Figures, isBlank, roughly } from './figures';
+import { isMeasured } from '../units';
+import { offerChecker } from './availability';
+import { codeColumnsOf, codeFromName, cut, longestCode, longestName } from './codes';
+import { decimal, Figures, isBlank, roughly, smallestFigure } from './figures';
 import {
   nameAt,
   priceColumnsOf,
-  unusedIn,
   type ListedArticle,
   type PriceLine,
   type PriceListKnown,
@@ -16,130 +15,140 @@ import {
 } from './meanings';
 import { amountIn, measureOf } from './packs';
 import { Prices } from './prices';
-import { Sales, type Sale } from './sale';
+import { Sales } from './sale';
+import type { Sale } from './sale-cost';
 import { longestSection } from './sections';
 import { inclusionAsker, rateReader } from './tax';
-import { means, mentions } from './words';
+import { means } from './words';
 
-const longest = { name: 120, unit: 20 };
+const longestUnit = 20;
+const mostUnitDecimals = 6;
 
-/** @param remarks the title, and the rows with one text */
-export function articleReader(table: PriceTable, known: PriceListKnown, remarks: readonly string[]) {
-  const [main = 0] = priceColumnsOf(table);
+/**
+ * Returns the function that reads a row as an article, given the heading of the section that the row stands in.
+ * @param notes the title, and the rows with one text, such as "All prices include VAT"
+ */
+export function articleReader(table: PriceTable, known: PriceListKnown, notes: readonly string[]) {
+  const [mainColumn = 0] = priceColumnsOf(table);
   const figures = new Figures(table, known.currency, known.isPreview);
-  const sales = new Sales(table, figures, main, remarks, known.isPreview);
-  const prices = new Prices(table, figures, known, main);
-  const hasTaxIn = inclusionAsker(table, main, remarks);
-  const rateIn = rateReader(table, figures, main, known);
-  const { codeAt } = codeColumnsOf(table);
-  const requireOffered = offerChecker(table, known, codeAt);
-  return (line: PriceLine, heading: string): ListedArticle => {
+  const sales = new Sales(table, figures, mainColumn, notes, known.isPreview);
+  const prices = new Prices(table, figures, known, mainColumn);
+  const askWhetherTaxed = inclusionAsker(table, mainColumn, notes);
+  const readTaxRate = rateReader(table, figures, mainColumn, known);
+  const { codeColumn } = codeColumnsOf(table);
+  const requireOffered = offerChecker(table, known, codeColumn);
+  return (line: PriceLine, sectionHeading: string): ListedArticle => {
     requireOffered(line);
-    // Without a price for one unit, that of the case counts.
-    if (means(line.text(main), 'soldOut')) throw line.skip('NO_PRICE', main);
-    const column = [main, ...(table.columns.casePrice ?? [])].find((one) => figures.moneyIn(line, one));
-    const price = figures.moneyIn(line, column);
-    if (column === undefined || !price) throw line.skip('NO_PRICE', main);
-    const name = nameIn(line);
-    const code = line.text(codeAt);
-    if (code.length > longestCode) throw line.refuse('CODE_TOO_LONG', codeAt);
-    // The questions about tax are asked together with those about the pack.
-    const hasTax = unlessUnanswered(() => hasTaxIn(line, column));
-    const rate = unlessUnanswered(() => rateIn(line));
+    const { column, price } = readListedPrice(line, mainColumn, figures);
+    const name = readName(line);
+    const code = line.text(codeColumn);
+    if (code.length > longestCode) throw line.refuse('CODE_TOO_LONG', codeColumn);
+    // An open question ends the reading of the row. The questions about tax are put first without ending it, so that
+    // the person sees them together with those about the pack. They are put again below if they are still open.
+    const answeredHasTax = unlessUnanswered(() => askWhetherTaxed(line, column));
+    const answeredRate = unlessUnanswered(() => readTaxRate(line));
     const sale = sales.read(line, column, price);
-    const taxRate = rate ?? rateIn(line);
-    // A heading says more than the number of a group.
-    const group = /\p{L}/u.test(line.text('section')) ? line.text('section') : heading || line.text('section');
-    const weight = weightOf(line, sale, figures) ?? 0;
+    const taxRate = answeredRate ?? readTaxRate(line);
+    const section = chooseSection(line.text('section'), sectionHeading);
+    const weight = readWeight(line, sale, figures) ?? 0;
     return {
       code: isBlank(code) ? codeFromName(line, name) : code,
-      ...namesOf(line, name, sale),
-      ...(group && { section: cut(group, longestSection) }),
-      ...sizesOf(line, sale, figures, known),
-      ...(weight >= 0.000_001 && { weight: decimal(weight) }),
+      ...fitNameAndUnit(line, name, sale),
+      ...(section && { section: cut(section, longestSection) }),
+      ...readSizes(line, sale, figures, known),
+      ...(weight >= smallestFigure && { weight: decimal(weight) }),
       taxRate: decimal(taxRate),
-      ...prices.read(line, price, sale, taxRate, hasTax ?? hasTaxIn(line, column)),
+      ...prices.read(line, price, sale, taxRate, answeredHasTax ?? askWhetherTaxed(line, column)),
     };
   };
 }
 
-/** "Shirt" does not have "S", and "1.5 l" does not have "5". */
-const hasWords = (text: string, words: string): boolean => {
-  const spaced = (one: string) => ` ${one.match(/(?:[\p{L}\p{N}]|(?<=\d)[.,/](?=\d))+|\S/gu)?.join(' ')} `;
-  return spaced(text).includes(spaced(words));
-};
+/** Reads the price in the main column, or else that of the case. A row without either is skipped. */
+function readListedPrice(line: PriceLine, mainColumn: number, figures: Figures) {
+  if (means(line.text(mainColumn), 'soldOut')) throw line.skip('NO_PRICE', mainColumn);
+  const candidates = [mainColumn, ...(line.table.columns.casePrice ?? [])];
+  const column = candidates.find((candidate) => figures.moneyIn(line, candidate));
+  const price = figures.moneyIn(line, column);
+  if (column === undefined || !price) throw line.skip('NO_PRICE', mainColumn);
+  return { column, price };
+}
 
-/** "Apples" with the variety "Gala". */
-function nameIn(line: PriceLine): string {
+/** A cell with words, such as "Dairy", names the section. The heading above says more than a number such as "12". */
+function chooseSection(cellText: string, heading: string): string {
+  if (/\p{L}/u.test(cellText)) return cellText;
+  return heading || cellText;
+}
+
+/** A word, a figure with its marks such as "1.5" or "1/2", or any other single sign. */
+const token = /(?:[\p{L}\p{N}]|(?<=\d)[.,/](?=\d))+|\S/gu;
+
+/** Compares whole words: "Shirt" does not contain "S", and "1.5 l" does not contain "5". */
+function containsWords(text: string, words: string): boolean {
+  const withSpaces = (phrase: string) => ` ${phrase.match(token)?.join(' ')} `;
+  return withSpaces(text).includes(withSpaces(words));
+}
+
+/** Adds the varieties that the name lacks: "Apples" with the variety "Gala" becomes "Apples Gala". */
+function readName(line: PriceLine): string {
   const name = line.text(nameAt(line));
   if (!/[\p{L}\p{N}]/u.test(name)) throw line.refuse('NOT_FILLED', nameAt(line), { subject: 'name' });
   const varieties = (line.table.columns.variety ?? []).map((index) => line.text(index));
-  return [name, ...varieties.filter((text) => /[\p{L}1-9]/u.test(text) && !hasWords(name, text))].join(' ');
+  const newVarieties = varieties.filter((variety) => /[\p{L}1-9]/u.test(variety) && !containsWords(name, variety));
+  return [name, ...newVarieties].join(' ');
 }
 
-/** Gives the function that skips what is not on offer, and doubts what may not be. */
-function offerChecker(table: PriceTable, known: PriceListKnown, codeAt: number | undefined) {
-  const unused = unusedIn(table);
-  // Foodsoft marks an article that is no longer listed with an x under "Status".
-  const isStatus = /status/i.test(table.headingOf(table.columns.available?.[0] ?? -1));
-  const needsMark = !isStatus && table.hasMostly('available', (text) => means(text, 'yes'));
-  const changesOffer = (text: string) => mentions(text, 'soldOut') || /^(?:per|par|por|pro|je) (?:\d|k)/i.test(text);
-  return (line: PriceLine): void => {
-    const available = line.text('available');
-    const unavailable = line.text('unavailable');
-    const name = line.text(nameAt(line));
-    const isArticle = name && (/\d/.test(name) || line.cell(codeAt) || line.cell('pack'));
-    if (line.isTotal && !isArticle) throw line.skip('TOTAL');
-    if (!isBlank(unavailable) && !means(unavailable, 'no')) throw line.skip('NOT_AVAILABLE', 'unavailable');
-    const isGone = means(available, 'no') || means(available, 'soldOut') || /^n\/?a$/i.test(available);
-    if (isStatus && /^[01]$/.test(available)) {
-      const offered = line.ask('STATUS_OFFERED', ['1', '0', 'BOTH'], 'available', known.isPreview ? undefined : '1');
-      if (offered !== available && offered !== 'BOTH') throw line.skip('NOT_AVAILABLE', 'available');
-    } else if (isGone || (isStatus && available === 'x') || roughly(available) === 0)
-      throw line.skip('NOT_AVAILABLE', 'available');
-    if (!namesMeasure(line.text('currency'), known))
-      throw line.refuse('NOT_OWN_CURRENCY', 'currency', { currency: known.currency });
-    const isClear = available ? means(available, 'yes') || /^[\d.,]+$/.test(available) : !needsMark;
-    if (!isClear && !isBnn(table)) line.doubt('AVAILABILITY_UNCLEAR', 'available');
-    const note = unused.find((index) => changesOffer(line.text(index)));
-    if (note !== undefined) line.doubt('UNUSED_NOTE', note);
+/**
+ * Fits the name and the unit into their lengths. The words for a weighed piece become part of the name, as in
+ * "Gouda (ca. 4 kg)". So does a unit that is too long.
+ */
+function fitNameAndUnit(line: PriceLine, name: string, { unit, piece }: Sale) {
+  const isUnitTooLong = unit.length > longestUnit;
+  const addition = piece?.words || (isUnitTooLong ? unit : '');
+  const suffix = addition ? ` (${cut(addition, 60)})` : '';
+  if (name.length + suffix.length > longestName) line.doubt('NAME_SHORTENED', nameAt(line));
+  return {
+    name: cut(name, longestName - suffix.length) + suffix,
+    unit: isUnitTooLong ? shortenUnit(line, unit) : unit || 'piece',
   };
 }
 
-/** The words for a weighed piece, and a unit that is too long, become part of the name. Such a unit keeps its first words. */
-function namesOf(line: PriceLine, name: string, { unit, piece }: Sale) {
-  const isLong = unit.length > longest.unit;
-  const words = piece?.words || (isLong && unit);
-  const end = words ? ` (${cut(words, 60)})` : '';
-  if (name.length + end.length > longest.name) line.doubt('NAME_SHORTENED', nameAt(line));
-  const own = line.text('unit');
-  const isOwn = own && own.length <= longest.unit && !amountIn(own, roughly);
-  const short = isOwn ? own : `${cut(unit, longest.unit).replace(/ \S*$|.$/u, '')}…`;
-  return { name: cut(name, longest.name - end.length) + end, unit: isLong ? short : unit || 'piece' };
+/** Takes the row's own word for the unit, such as "bag", or else the first words of the long unit. */
+function shortenUnit(line: PriceLine, longUnit: string): string {
+  const listedUnit = line.text('unit');
+  if (listedUnit && listedUnit.length <= longestUnit && !amountIn(listedUnit, roughly)) return listedUnit;
+  const withoutLastWord = cut(longUnit, longestUnit).replace(/ \S*$|.$/u, '');
+  return `${withoutLastWord}…`;
 }
 
-function sizesOf(line: PriceLine, { unit, caseSize, piece }: Sale, figures: Figures, { isPreview }: PriceListKnown) {
+const isWhole = (value: number): boolean => Number.isInteger(Number(decimal(value)));
+
+/** Reads the step in which members order, and the size of a case. A case of 2.5 kg fits steps of 0.5, but not of 1. */
+function readSizes(line: PriceLine, sale: Sale, figures: Figures, { isPreview }: PriceListKnown) {
+  const { unit, piece } = sale;
   const unitDecimals = figures.in(line, 'decimals') ?? (isMeasured(unit) ? 3 : 0);
-  if (!Number.isInteger(unitDecimals) || unitDecimals > 6) throw line.refuse('NOT_A_FIGURE', 'decimals');
-  const isWhole = (value: number) => Number.isInteger(Number(decimal(value)));
-  const isLoose = [measureOf('kg'), measureOf('l')].includes(measureOf(unit)) && unitDecimals > 0;
-  const takesTenths = () =>
-    isLoose &&
-    isWhole((caseSize ?? 1) * 10) &&
-    line.ask('STEP', ['TENTH', 'WHOLE'], 'unit', isPreview ? 'TENTH' : 'WHOLE') === 'TENTH';
-  const step =
-    figures.in(line, 'step', { unit }) ||
-    piece?.size ||
-    (takesTenths() ? 0.1 : isWhole(caseSize ?? 1) ? 1 : (caseSize ?? 1));
-  if (!isWhole(step * 10 ** unitDecimals) || !isWhole((caseSize ?? step) / step) || decimal(step) === '0')
+  if (!Number.isInteger(unitDecimals) || unitDecimals > mostUnitDecimals) throw line.refuse('NOT_A_FIGURE', 'decimals');
+  const step = figures.in(line, 'step', { unit }) || piece?.size || chooseStep(line, sale, unitDecimals, isPreview);
+  const caseSize = sale.caseSize ?? step;
+  const fitsDecimals = isWhole(step * 10 ** unitDecimals) && decimal(step) !== '0';
+  if (!fitsDecimals || !isWhole(caseSize / step))
     throw line.refuse('CASE_NOT_WHOLE_STEPS', line.cell('step') ? 'step' : 'pack', {
       code: line.text('code') || line.text(nameAt(line)),
     });
-  return { unitDecimals, step: decimal(step), caseSize: decimal(caseSize ?? step) };
+  return { unitDecimals, step: decimal(step), caseSize: decimal(caseSize) };
 }
 
-/** In kilograms. Without a weight of its own, an article has the one that its unit names. */
-function weightOf(line: PriceLine, { unit, piece }: Sale, figures: Figures): number | undefined {
+/** Chooses the step of a row that names none. The person says whether goods sold by "kg" or "l" come in tenths. */
+function chooseStep(line: PriceLine, { unit, caseSize = 1 }: Sale, unitDecimals: number, isPreview = false): number {
+  const isLoose = [measureOf('kg'), measureOf('l')].includes(measureOf(unit)) && unitDecimals > 0;
+  if (isLoose && isWhole(caseSize * 10)) {
+    const answer = line.ask('STEP', ['TENTH', 'WHOLE'], 'unit', isPreview ? 'TENTH' : 'WHOLE');
+    if (answer === 'TENTH') return 0.1;
+  }
+  return isWhole(caseSize) ? 1 : caseSize;
+}
+
+/** Reads the weight in kilograms. Without a weight of its own, an article has that of its unit, such as "500 g". */
+function readWeight(line: PriceLine, { unit, piece }: Sale, figures: Figures): number | undefined {
   const text = piece || isBlank(line.text('weight')) ? '' : line.text('weight');
   if (!text || /\p{L}/u.test(text)) {
     const amount = amountIn(text || unit, figures.inText);
@@ -147,7 +156,8 @@ function weightOf(line: PriceLine, { unit, piece }: Sale, figures: Figures): num
     if (text && text !== unit) line.doubt('UNUSED_NOTE', 'weight');
     return undefined;
   }
-  const heading = wordsOf(line.table.headingOf(line.table.columns.weight?.[0] ?? -1)).split(' ');
-  const measure = heading.find(measureOf) ?? line.ask('WEIGHT_IN', ['KG', 'G', 'LB'], 'weight', 'KG');
+  // A bare figure has its measure in the heading, as in "Weight (g)". Otherwise the person is asked.
+  const headingWords = wordsOf(line.table.headingOf(line.table.columns.weight?.[0] ?? -1)).split(' ');
+  const measure = headingWords.find(measureOf) ?? line.ask('WEIGHT_IN', ['KG', 'G', 'LB'], 'weight', 'KG');
   return (figures.in(line, 'weight') ?? 0) * (measureOf(measure)?.size ?? 1);
 }

@@ -25,7 +25,7 @@ describe('A BNN file', () => {
   it.each([
     ['REGULAR', '2'],
     ['PROMOTION', '1.7'],
-  ])('repeats an article in a promotion, and the answer %s counts', async (answer, price) => {
+  ])('lists a promoted article twice, and the answer %s chooses the row', async (answer, price) => {
     const list = bnn({}, { 37: '1,70', 61: 'A', 62: '20261103', 63: '20261116' });
     expect((await remarks(list))[0]).toBe('PROMOTION');
     expect(await taken(list, { answers: { PROMOTION: answer } })).toMatchObject([{ code: '70', tiers: [{ price }] }]);

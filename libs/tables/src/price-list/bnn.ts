@@ -1,4 +1,5 @@
-// BNN 3 is the price list of German organic wholesalers. It has no headings: each field has a fixed place.
+// BNN 3 is the price list of German organic wholesalers. It has no headings: each field has a fixed place. This file
+// rewrites it as a table with German headings, which is then read like any other price list.
 import { countBy, range } from 'es-toolkit';
 import type { Cell, Rows } from '../cell';
 import { withGermanUnitsInWords } from '../units';
@@ -7,73 +8,142 @@ import type { PriceLine, PriceTable } from './meanings';
 /** The keys stand for the reduced and the full rate. These are the German ones. */
 export const bnnTaxRates: Readonly<Record<string, string>> = { 1: '7', 2: '19' };
 
-export const isBnn = ({ heading }: PriceTable): boolean => heading.cells[33] === 'MwSt (BNN)';
+/** The places of an article's fields, counted from 0. */
+const field = {
+  code: 0,
+  status: 1,
+  name: 6,
+  secondName: 7,
+  caseSize: 22,
+  unit: 23,
+  priceFactor: 24,
+  isWeighed: 25,
+  deposit: 26,
+  caseDeposit: 27,
+  taxKey: 33,
+  fixedShopPrice: 34,
+  makersShopPrice: 35,
+  wholesalersShopPrice: 36,
+  price: 37,
+  articleKind: 60,
+  promotion: 61,
+  promotionStart: 62,
+  promotionEnd: 63,
+} as const;
 
-/** The fields that are read, by their places from 0. Four lower prices follow, each behind its quantity. */
-const headingsIn = (currency: Cell | undefined): Readonly<Record<number, string>> => ({
-  0: 'Artikelnummer',
-  1: 'Lieferbar',
-  6: 'Bezeichnung',
-  22: 'Gebinde',
-  23: 'Ladeneinheit',
-  24: 'Preiseinheit',
-  26: 'Pfand',
-  27: 'Gebindepfand',
-  33: 'MwSt (BNN)',
-  35: 'UVP brutto',
-  37: `Einzelpreis netto ${currency ?? ''}`.trim(),
-  ...Object.fromEntries(range(40, 54).flatMap((at) => (at % 4 < 2 ? [[at, at % 4 ? 'Preis' : 'Staffelmenge']] : []))),
-});
+/** The places of the quantities from which a lower price applies. Each is followed by its price. */
+const tierQuantityFields = [40, 44, 48, 52];
 
-const fieldOf = (cells: readonly Cell[], at: number): string => `${cells[at] ?? ''}`.trim();
+/** The rewritten table ends with the last of the lower prices. */
+const tableWidth = 54;
+
+/** The place of the currency in the file's first line. */
+const currencyField = 6;
+
+const taxHeading = 'MwSt (BNN)';
+
+export const isBnn = ({ heading }: PriceTable): boolean => heading.cells[field.taxKey] === taxHeading;
+
+/** Returns the headings of the fields that are read, by their places. */
+function buildHeadings(currency: Cell | undefined): Readonly<Record<number, string>> {
+  const headings: Record<number, string> = {
+    [field.code]: 'Artikelnummer',
+    [field.status]: 'Lieferbar',
+    [field.name]: 'Bezeichnung',
+    [field.caseSize]: 'Gebinde',
+    [field.unit]: 'Ladeneinheit',
+    [field.priceFactor]: 'Preiseinheit',
+    [field.deposit]: 'Pfand',
+    [field.caseDeposit]: 'Gebindepfand',
+    [field.taxKey]: taxHeading,
+    [field.makersShopPrice]: 'UVP brutto',
+    [field.price]: `Einzelpreis netto ${currency ?? ''}`.trim(),
+  };
+  for (const place of tierQuantityFields) {
+    headings[place] = 'Staffelmenge';
+    headings[place + 1] = 'Preis';
+  }
+  return headings;
+}
+
+const fieldText = (cells: readonly Cell[], place: number): string => `${cells[place] ?? ''}`.trim();
+
+/** A field that is not set is empty or has only zeros. */
 const isSet = (text: string): boolean => /[1-9]/.test(text);
 
-/** X and V mark what is no longer listed. Field 60 has P for a deposit, and field 61 marks a promotion. */
-function statusOf(cells: readonly Cell[], deposits: ReadonlySet<string>): string {
-  if (/^[XV]$/i.test(fieldOf(cells, 1))) return 'nein';
-  if (fieldOf(cells, 60) === 'P' || deposits.has(fieldOf(cells, 0))) return 'Pfand';
-  const days = [62, 63].map((at) => fieldOf(cells, at).replace(/^(\d{4})(\d\d)(\d\d)$/, '$3.$2.$1'));
-  return /[AJ1-9]/.test(fieldOf(cells, 61)) ? `Aktion ${days.filter(Boolean).join('–')}`.trim() : 'ja';
+/** Returns "nein" for a delisted article, "Pfand" for a deposit, "Aktion" and its days for a promotion, or "ja". */
+function describeStatus(cells: readonly Cell[], depositCodes: ReadonlySet<string>): string {
+  // X and V mark what is no longer listed.
+  if (/^[XV]$/i.test(fieldText(cells, field.status))) return 'nein';
+  if (fieldText(cells, field.articleKind) === 'P' || depositCodes.has(fieldText(cells, field.code))) return 'Pfand';
+  if (!/[AJ1-9]/.test(fieldText(cells, field.promotion))) return 'ja';
+  // "20270118" becomes "18.01.2027".
+  const days = [field.promotionStart, field.promotionEnd].map((place) =>
+    fieldText(cells, place).replace(/^(\d{4})(\d\d)(\d\d)$/, '$3.$2.$1'),
+  );
+  return `Aktion ${days.filter(Boolean).join('–')}`.trim();
+}
+
+/** Weighed goods are priced by the kilogram. A factor other than 0 or 1, such as "2,5", is left for a person to read. */
+function describePriceUnit(cells: readonly Cell[]): string {
+  if (fieldText(cells, field.isWeighed) === 'J') return 'kg';
+  const factor = fieldText(cells, field.priceFactor);
+  return /^(?:[01](?:,0+)?)?$/.test(factor) ? '' : `Faktor ${factor}`;
+}
+
+/** Returns the function that replaces the codes in an article's fields by words and amounts. */
+function fieldDecoder(articles: Rows): (cells: readonly Cell[]) => readonly Cell[] {
+  // An article has the code of its deposit, and the row with that code has the amount.
+  const depositFields = articles.flatMap((cells) => [
+    fieldText(cells, field.deposit),
+    fieldText(cells, field.caseDeposit),
+  ]);
+  const depositCodes = new Set(depositFields.filter(isSet));
+  const priceByCode = new Map(articles.map((cells) => [fieldText(cells, field.code), fieldText(cells, field.price)]));
+  const findDepositAmount = (code: string) => (isSet(code) ? priceByCode.get(code) || `Nr. ${code}` : '');
+  return (cells) => {
+    const text = (place: number) => fieldText(cells, place);
+    const shopPrices = [field.fixedShopPrice, field.makersShopPrice, field.wholesalersShopPrice].map(text);
+    const decoded = [...cells];
+    decoded[field.status] = describeStatus(cells, depositCodes);
+    decoded[field.name] = `${text(field.name)} ${text(field.secondName)}`.trim();
+    decoded[field.unit] = withGermanUnitsInWords(text(field.unit));
+    decoded[field.priceFactor] = describePriceUnit(cells);
+    decoded[field.deposit] = findDepositAmount(text(field.deposit));
+    decoded[field.caseDeposit] = findDepositAmount(text(field.caseDeposit));
+    decoded[field.makersShopPrice] = shopPrices.find(isSet) ?? '';
+    return decoded;
+  };
 }
 
 /** A BNN list gets headings in place of its first line, and loses its last line. Other rows are returned as they are. */
 export function withBnnHeadings(rows: Rows): Rows {
-  const [first = [], ...articles] = rows;
-  if (first[0] !== 'BNN' || `${first[1]}` !== '3') return rows;
-  const headings = headingsIn(first[6]);
-  // An article has the number of its deposit, and the row with that number has the amount.
-  const deposits = new Set(articles.flatMap((cells) => [fieldOf(cells, 26), fieldOf(cells, 27)]).filter(isSet));
-  const priceOf = new Map(articles.map((cells) => [fieldOf(cells, 0), fieldOf(cells, 37)]));
-  const amountOf = (number: string) => (isSet(number) ? priceOf.get(number) || `Nr. ${number}` : '');
-  const toRow = (cells: Readonly<Record<number, Cell>>) =>
-    range(54).map((at) => (headings[at] ? (cells[at] ?? '') : ''));
-  const withPlainFields = (cells: readonly Cell[]) => {
-    const field = (at: number) => fieldOf(cells, at);
-    return Object.assign([...cells], {
-      1: statusOf(cells, deposits),
-      6: `${field(6)} ${field(7)}`.trim(),
-      23: withGermanUnitsInWords(field(23)),
-      // Field 25 marks weighed goods. A factor other than 1 is left for a person to read.
-      24: field(25) === 'J' ? 'kg' : /^(?:[01](?:,0+)?)?$/.test(field(24)) ? '' : `Faktor ${field(24)}`,
-      26: amountOf(field(26)),
-      27: amountOf(field(27)),
-      // The fixed shop price, or else the one that the maker or the wholesaler recommends.
-      35: [field(34), field(35), field(36)].find(isSet) ?? '',
-    });
-  };
-  return [toRow(headings), ...articles.map((cells) => (cells[0] === '' ? [] : toRow(withPlainFields(cells))))];
+  const [firstLine = [], ...articles] = rows;
+  if (firstLine[0] !== 'BNN' || `${firstLine[1]}` !== '3') return rows;
+  const headings = buildHeadings(firstLine[currencyField]);
+  const decodeFields = fieldDecoder(articles);
+  const keepHeadedFields = (cells: Readonly<Record<number, Cell>>) =>
+    range(tableWidth).map((place) => (headings[place] ? (cells[place] ?? '') : ''));
+  const articleRows = articles.map((cells) => (cells[field.code] === '' ? [] : keepHeadedFields(decodeFields(cells))));
+  return [keepHeadedFields(headings), ...articleRows];
 }
 
-const isPromotion = (line: PriceLine): boolean => line.text(1).startsWith('Aktion');
+const isPromotion = (line: PriceLine): boolean => line.text(field.status).startsWith('Aktion');
 
-/** Gives the function that skips a deposit, and one of the two rows of an article that is in a promotion. */
+/** Returns the function that skips a deposit, and one of the two rows of an article that is in a promotion. */
 export function bnnFilter({ lines }: PriceTable) {
-  const counts = countBy(lines, (line) => `${line.text(0)} ${isPromotion(line) ? 'Aktion' : line.text(1)}`);
+  const rowsByCodeAndStatus = countBy(
+    lines,
+    (line) => `${line.text(field.code)} ${isPromotion(line) ? 'Aktion' : line.text(field.status)}`,
+  );
   return (line: PriceLine): void => {
-    if (line.text(1) === 'Pfand') throw line.skip('IS_DEPOSIT');
-    const hasBoth = counts[`${line.text(0)} ja`] && counts[`${line.text(0)} Aktion`];
-    if (hasBoth && (line.ask('PROMOTION', ['REGULAR', 'PROMOTION'], 6) === 'PROMOTION') !== isPromotion(line))
-      throw line.skip('OTHER_PRICE_COUNTS');
-    if (isPromotion(line)) line.doubt('IS_PROMOTION', 1);
+    if (line.text(field.status) === 'Pfand') throw line.skip('IS_DEPOSIT');
+    const code = line.text(field.code);
+    const hasBothRows = rowsByCodeAndStatus[`${code} ja`] && rowsByCodeAndStatus[`${code} Aktion`];
+    if (hasBothRows) {
+      const wantsPromotion = line.ask('PROMOTION', ['REGULAR', 'PROMOTION'], field.name) === 'PROMOTION';
+      if (wantsPromotion !== isPromotion(line)) throw line.skip('OTHER_PRICE_COUNTS');
+    }
+    if (isPromotion(line)) line.doubt('IS_PROMOTION', field.status);
   };
 }

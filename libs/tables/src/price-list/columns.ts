@@ -1,4 +1,5 @@
-// Checks by the cells what the headings of a price list propose. The preview shows the result.
+// Checks by the cells what the headings of a price list propose. Each step adds, changes or drops the meanings of some
+// columns, and the preview shows the result. A column in `table.chosen` has a meaning that a person gave it.
 import { uniq } from 'es-toolkit';
 import { wordsOf, type Columns } from '../headings';
 import { isContainer } from '../units';
@@ -39,19 +40,19 @@ class Meanings extends Map<number, Meaning> {
 
 export function decideColumns(table: PriceTable): Columns<Meaning> {
   const meanings = new Meanings(table);
-  for (const decide of [takeProposed, decideNames, decideUnit, decidePrices, decideTiers, keepOnePrice])
+  for (const decide of [takeProposed, decideNames, decideCode, decideUnit, decidePrices, decideTiers, keepOnePrice])
     decide(table, meanings);
-  return columnsOf(meanings);
+  return toColumns(meanings);
 }
 
 /** A person may call a lower price just a price. */
 export function decideChosenPrices(table: PriceTable): Columns<Meaning> {
   const meanings = new Meanings(table);
   decideTiers(table, meanings);
-  return columnsOf(meanings);
+  return toColumns(meanings);
 }
 
-const columnsOf = (meanings: Meanings): Columns<Meaning> =>
+const toColumns = (meanings: Meanings): Columns<Meaning> =>
   Object.fromEntries([...meanings.values()].map((meaning) => [meaning, meanings.of(meaning)]));
 
 const isStatus = (text: string): boolean => means(text, 'yes') || means(text, 'no') || means(text, 'soldOut');
@@ -72,22 +73,32 @@ const fittingCells: Partial<Record<Meaning, (text: string) => boolean>> = {
 };
 
 function takeProposed(table: PriceTable, meanings: Meanings): void {
-  for (const [meaning, fits] of Object.entries(fittingCells) as [Meaning, (text: string) => boolean][])
-    for (const index of meanings.of(meaning).length === 0 ? (table.proposed[meaning] ?? []) : [])
+  for (const [meaning, fits] of Object.entries(fittingCells) as [Meaning, (text: string) => boolean][]) {
+    if (meanings.of(meaning).length > 0) continue;
+    for (const index of table.proposed[meaning] ?? [])
       if (!meanings.has(index) && table.hasMostly(index, fits)) meanings.set(index, meaning);
-  // "Pieces per box" is the case. "Seeds per pack" and "Per tray" are neither the case nor what the price is for.
+  }
+  decideHeadingsWithPer(table, meanings);
+  // "Weight of a crate" is not that of one unit.
+  meanings.drop(
+    ['weight'],
+    (index, heading) => Boolean(table.proposed.weight?.includes(index)) && mentions(heading, 'case'),
+  );
+  meanings.drop(['available'], (index) => index !== meanings.of('available')[0]);
+  // Beside a column of counts, "Packaging" only says what the pack is made of.
+  meanings.dropWorse(['pack'], (index) => !table.hasMostly(index, (text) => /[1-9]/.test(text)));
+}
+
+/** "Pieces per box" is the case. "Seeds per pack" and "Per tray" are neither the case nor what the price is for. */
+function decideHeadingsWithPer(table: PriceTable, meanings: Meanings): void {
   const { pack = [], priceUnit = [] } = table.proposed;
-  for (const index of [...pack.filter((one) => meanings.has(one)), ...meanings.of('priceUnit'), ...priceUnit]) {
+  const takenPacks = pack.filter((index) => meanings.has(index));
+  for (const index of [...takenPacks, ...meanings.of('priceUnit'), ...priceUnit]) {
     const heading = ` ${wordsOf(table.headingOf(index))}`;
     if (!pricedPer.test(heading) || mentions(heading, 'price')) continue;
     if (mentions(heading, 'case') && countsUnits(table, heading)) meanings.set(index, 'pack');
     else meanings.delete(index);
   }
-  // "Weight of a crate" is not that of one unit.
-  meanings.drop(['weight'], (index, heading) => !!table.proposed.weight?.includes(index) && mentions(heading, 'case'));
-  meanings.drop(['available'], (index) => index !== meanings.of('available')[0]);
-  // Beside a column of counts, "Packaging" only says what the pack is made of.
-  meanings.dropWorse(['pack'], (index) => !table.hasMostly(index, (text) => /[1-9]/.test(text)));
 }
 
 /** "Bottles per crate" counts the units of a case, unless the crate itself is the unit. */
@@ -99,6 +110,7 @@ function countsUnits(table: PriceTable, heading: string): boolean {
 }
 
 function decideNames(table: PriceTable, meanings: Meanings): void {
+  // A single word with a digit, such as "OAT500", is a code.
   const hasWords = (index: number, word: RegExp) =>
     table.hasMostly(index, (text) => word.test(text) && !/^\S*\d\S*$/.test(text));
   // "Name 2" and "Description" give way to a column that has names.
@@ -106,10 +118,16 @@ function decideNames(table: PriceTable, meanings: Meanings): void {
   const hasNames = (index: number) => !isSideText(index, table.headingOf(index)) && hasWords(index, /\p{L}{3}/u);
   if (meanings.of('name').some(hasNames) || meanings.of('article').some((index) => hasWords(index, /\p{Ll}{3}/u)))
     meanings.drop(['name'], isSideText);
+}
+
+function decideCode(table: PriceTable, meanings: Meanings): void {
   // A code that many rows share is that of a group or a tariff.
   const isShared = (index: number) => uniq(table.cells(index)).length * 3 < table.cells(index).length;
   meanings.drop(['code', 'number'], (index, heading) => isShared(index) || mentions(heading, 'tax'));
-  const counting = meanings.of('code', 'article').filter((one) => !table.chosen.has(one) && countsRows(table, one));
+  // A column that only counts the rows 1, 2, 3 has numbers, and no codes.
+  const counting = meanings
+    .of('code', 'article')
+    .filter((index) => !table.chosen.has(index) && countsRows(table, index));
   if (counting.length > 0) meanings.drop(['code', 'article', 'number'], (index) => countsRows(table, index));
   if (meanings.of('number').length === 0) meanings.setAll(counting.slice(0, 1), 'number');
   // One column has the code: "Code", or else "Article" beside a name, or else "No."
@@ -124,32 +142,48 @@ function decideUnit(table: PriceTable, meanings: Meanings): void {
   meanings.drop(['unit'], (index) => table.hasMostly(index, isMoney));
   if (meanings.of('unit', 'content').length > 0 || table.constants['unit']) return;
   const isUnit = (text: string) =>
-    text.length <= 20 && (means(text, 'piece') || isContainer(text) || !!amountIn(text, roughly));
+    text.length <= 20 && (means(text, 'piece') || isContainer(text) || amountIn(text, roughly) !== undefined);
   const isFree = (index: number) =>
     (meanings.get(index) ?? 'priceUnit') === 'priceUnit' &&
     !table.chosen.has(index) &&
     !table.columns.name?.includes(index);
-  const index = [...table.heading.cells.keys()].find((one) => isFree(one) && table.hasMostly(one, isUnit));
-  if (index !== undefined && !(meanings.has(index) && meanings.of('pack', 'caseName').length > 0))
-    meanings.set(index, 'unit');
+  const unitColumn = [...table.heading.cells.keys()].find((index) => isFree(index) && table.hasMostly(index, isUnit));
+  if (unitColumn === undefined) return;
+  // Beside a pack or a case, the column "Price unit" keeps its meaning.
+  const staysPriceUnit = meanings.has(unitColumn) && meanings.of('pack', 'caseName').length > 0;
+  if (!staysPriceUnit) meanings.set(unitColumn, 'unit');
 }
+
+/** A column with one of these meanings keeps it, even if its heading has the word "price". */
+const neverPrices: readonly (Meaning | undefined)[] = ['other', 'from', 'deposit', 'discount', 'currency'];
+
+/** These say more than "price", so a heading without a further clue does not replace them. */
+const specificPrices: readonly (Meaning | undefined)[] = [
+  'unitPrice',
+  'casePrice',
+  'grossPrice',
+  'tierPrice',
+  'priceAlone',
+];
 
 /** Each heading with the word "price" is a candidate, such as "Case price incl. VAT". */
 function decidePrices(table: PriceTable, meanings: Meanings): void {
   for (const index of table.heading.cells.keys()) {
-    const [heading, meaning = ''] = [table.headingOf(index), meanings.get(index)];
+    const heading = table.headingOf(index);
+    const meaning = meanings.get(index);
     const isPrice = mentions(heading, 'price') || meanings.of(...listPrices).includes(index);
-    if (!isPrice || table.chosen.has(index) || /^(?:other|from|deposit|discount|currency)$/.test(meaning)) continue;
+    if (!isPrice || table.chosen.has(index) || neverPrices.includes(meaning)) continue;
     // "Price unit" can have "kg" or 100, and "Price/unit" has prices.
     const hasPrices = table.hasMostly(index, (text) => /\d/.test(text) && !/^10*( ?\p{L}+)?$/u.test(text));
     if (meaning === 'priceUnit' && !hasPrices) continue;
-    const byHeading = priceMeaningOf(heading);
-    if (table.isFilled(index) && !table.cells(index).some((cell) => /\d/.test(`${cell}`))) meanings.set(index, 'other');
-    else if (byHeading !== 'price' || !/Price|Alone/.test(meaning)) meanings.set(index, byHeading);
+    const byHeading = classifyPriceHeading(heading);
+    const hasOnlyWords = table.isFilled(index) && !table.cells(index).some((cell) => /\d/.test(`${cell}`));
+    if (hasOnlyWords) meanings.set(index, 'other');
+    else if (byHeading !== 'price' || !specificPrices.includes(meaning)) meanings.set(index, byHeading);
   }
 }
 
-function priceMeaningOf(heading: string): Meaning {
+function classifyPriceHeading(heading: string): Meaning {
   if (mentions(heading, 'shop')) return 'priceAlone';
   if (mentions(heading, 'case')) return 'casePrice';
   if (mentions(heading, 'piece')) return 'unitPrice';
@@ -162,13 +196,26 @@ export const quantityIn = (heading: string): string | undefined =>
 
 /** A lower price has its quantity in its heading, or in a column before it. */
 function decideTiers(table: PriceTable, meanings: Meanings): void {
-  const first = Math.min(...meanings.of(...listPrices));
-  const quantityOf = (index: number) => Number(quantityIn(table.headingOf(index)));
-  const hasOtherPrice = meanings.of(...listPrices).some((index) => !quantityOf(index));
-  const isTier = (index: number) =>
-    quantityOf(index) > 1 ? hasOtherPrice || index !== first : meanings.get(index - 1) === 'from' && index !== first;
+  const firstPriceColumn = Math.min(...meanings.of(...listPrices));
+  const readQuantity = (index: number) => Number(quantityIn(table.headingOf(index)));
+  const hasOtherPrice = meanings.of(...listPrices).some((index) => !readQuantity(index));
+  const isTier = (index: number) => {
+    if (readQuantity(index) > 1) return hasOtherPrice || index !== firstPriceColumn;
+    return meanings.get(index - 1) === 'from' && index !== firstPriceColumn;
+  };
   meanings.setAll(meanings.of('from', ...listPrices).filter(isTier), 'tierPrice');
   for (const index of meanings.of('from')) if (meanings.get(index + 1) !== 'tierPrice') meanings.set(index, 'other');
+}
+
+/** "Price" is that of the case if it is about the unit price times the pack: 24.00 beside 2.00 and a pack of 12. */
+function decideCasePrice(table: PriceTable, meanings: Meanings): void {
+  const [priceColumn] = meanings.of('price');
+  const [unitPriceColumn] = meanings.of('unitPrice');
+  const isOfCase = holdsMostly(table, (line) => {
+    const ratio = roughly(line.cell(priceColumn)) / roughly(line.cell(unitPriceColumn));
+    return ratio > 0 && countIn(line) > 1 ? Math.abs(ratio / countIn(line) - 1) < 0.1 : undefined;
+  });
+  if (isOfCase && meanings.of('casePrice').length === 0) meanings.set(priceColumn ?? -1, 'casePrice');
 }
 
 /** A price that a person chose counts, and else one without tax. The person is asked about the candidates that remain. */
@@ -176,15 +223,11 @@ function keepOnePrice(table: PriceTable, meanings: Meanings): void {
   meanings.dropWorse(listPrices, (index) => !table.isFilled(index));
   const [gross] = meanings.of('grossPrice');
   meanings.dropWorse(listPrices, (_, heading) => includesTax(heading));
+  // Beside a price that a person chose, all others are worse.
   meanings.dropWorse(['unitPrice', 'price', 'grossPrice'], () => true);
+  // Beside another price, "Price per kg" is only for comparison.
   meanings.dropWorse(['unitPrice', 'price'], (index, text) => meanings.get(index) === 'price' && pricedPer.test(text));
-  const [price] = meanings.of('price');
-  const [ofUnit] = meanings.of('unitPrice');
-  const isOfCase = holdsMostly(table, (line) => {
-    const ratio = roughly(line.cell(price)) / roughly(line.cell(ofUnit));
-    return ratio > 0 && countIn(line) > 1 ? Math.abs(ratio / countIn(line) - 1) < 0.1 : undefined;
-  });
-  if (isOfCase && meanings.of('casePrice').length === 0) meanings.set(price ?? -1, 'casePrice');
+  decideCasePrice(table, meanings);
   const net = meanings.of('unitPrice', 'price');
   if (net.length > 1) meanings.setAll(net, 'price');
   // Without a column for the rate, the price with tax shows it.

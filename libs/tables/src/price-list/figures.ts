@@ -11,6 +11,13 @@ import { pricedPer } from './words';
 /** Decimal text with at most six decimals. */
 export const decimal = (value: number): string => value.toFixed(6).replace(/\.?0+$/, '');
 
+/** The smallest figure that `decimal` can write. */
+export const smallestFigure = 0.000_001;
+
+/** An amount that is rounded to the cent differs from the exact one by less than this. */
+export const roundingTolerance = 0.0051;
+
+/** Matches an empty text, dashes and "n/a". */
 export const isBlank = (text: string): boolean => /^(?:[-–—]*|n\/?a)$/i.test(text);
 
 /** A figure to compare columns by. It asks nothing, and is NaN if the cell has none. */
@@ -19,13 +26,13 @@ export const roughly = (cell: Cell): number =>
     ? Number(`${cell}`.replace(',', '.'))
     : Number(writtenFigure(`${cell}`)?.values.at(-1)?.value);
 
-/** Whether most of the lines that have an opinion pass the test. */
+/** Whether most lines pass the test. Lines for which it returns undefined are not counted. */
 export function holdsMostly({ lines }: PriceTable, test: (line: PriceLine) => boolean | undefined): boolean {
   const results = lines.slice(0, 500).flatMap((line) => test(line) ?? []);
   return results.filter(Boolean).length * 2 > results.length;
 }
 
-const withFigures = [
+const meaningsWithFigures = [
   ...listPrices,
   'tierPrice',
   'priceAlone',
@@ -37,6 +44,12 @@ const withFigures = [
   'content',
 ] as const;
 
+/** Returns "4.00 €" for "4.00 €/kg". */
+function withoutBasis(price: string): string {
+  const end = price.search(pricedPer);
+  return end < 0 ? price : price.slice(0, end);
+}
+
 /** Each method throws if the row has to be corrected, or if the decimal mark has to be asked for. */
 export class Figures {
   private readonly read;
@@ -47,25 +60,27 @@ export class Figures {
     private readonly currency: string,
     private readonly isPreview = false,
   ) {
-    const cells = uniq(table.cells(...withFigures.flatMap((meaning) => table.columns[meaning] ?? [])));
+    const cells = uniq(table.cells(...meaningsWithFigures.flatMap((meaning) => table.columns[meaning] ?? [])));
     const { maximumFractionDigits } = new Intl.NumberFormat('en', { style: 'currency', currency }).resolvedOptions();
     // A price for one unit can have more decimals than its currency.
     this.read = memoize(figureReader(cells, 3, undefined, table.report));
-    const groupsAll = maximumFractionDigits === 0 && !table.report.answerTo('DECIMAL_MARK');
-    this.readMoney =
-      groupsAll && !cells.some((cell) => /[.,]\d\d?\b/.test(`${cell}`))
-        ? figureReader([], 0, undefined, table.report)
-        : this.read;
+    // In a currency without decimals, "1.250" is 1250, unless the person or a cell such as "2.50" shows a mark.
+    const isMoneyWhole =
+      maximumFractionDigits === 0 &&
+      !table.report.answerTo('DECIMAL_MARK') &&
+      !cells.some((cell) => /[.,]\d\d?\b/.test(`${cell}`));
+    this.readMoney = isMoneyWhole ? figureReader([], 0, undefined, table.report) : this.read;
   }
 
   /** A figure within a text, such as "1,5" of "1,5 kg". */
   readonly inText = (figure: string): number => Number(this.read(figure)?.value);
 
-  /** Undefined for an empty cell. */
+  /** Reads the figure in a cell, which may name the measure beside it. Undefined for an empty cell. */
   in(line: PriceLine, at: At<Meaning>, measure?: Measure): number | undefined {
     const cell = line.cell(at);
     const isMoney = measure && 'currency' in measure;
-    const text = isMoney ? line.text(at).split(pricedPer)[0]! : line.text(at).replace('%', '');
+    const text = isMoney ? withoutBasis(line.text(at)) : line.text(at).replace('%', '');
+    // Spreadsheets show an amount of zero as "€ -".
     if (isBlank(line.text(at)) || (isMoney && /^\p{Sc} ?-$/u.test(text))) return undefined;
     const figure = (isMoney ? this.readMoney : this.read)(typeof cell === 'number' ? cell : text);
     if (!figure || figure.isNegative || Number(figure.value) >= 1e12) throw line.refuse('NOT_A_FIGURE', at);

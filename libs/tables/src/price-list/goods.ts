@@ -1,9 +1,10 @@
-// What one unit of an article is, and how many make a case. Text outside the grammar of packs stays as it is written.
+// Finds out what one unit of an article is, and how many units make a case. Lists spread this over three columns:
+// the unit ("bottle"), its content ("1 l") and the pack ("12"). Any of them can also have all of it ("12 x 1 l").
 import { wordsOf } from '../headings';
 import { withUnitsInWords } from '../units';
 import { isBlank, roughly, type Figures } from './figures';
 import type { PriceLine } from './meanings';
-import { amountIn, measureOf, packIn } from './packs';
+import { amountIn, measureOf, packIn, type Pack } from './packs';
 import { means } from './words';
 
 export interface Goods {
@@ -11,87 +12,135 @@ export interface Goods {
   readonly unit: string;
   /** Absent if the list names none. */
   readonly caseSize?: number | undefined;
-  /** Whether one text names the case and its units. A bare price can then be for either. */
+  /** Whether one text names the case and its units, as "6 x 1 l" does. A bare price can then be for either. */
   readonly isMultipack?: boolean;
 }
 
 const isFigure = (text: string): boolean => /^[\d.,]+$/.test(text);
-const contains = (text: string, words: string): boolean => ` ${wordsOf(text)} `.includes(` ${wordsOf(words) || '?'} `);
-const joined = (unit: string, more: string): string => (contains(more, unit) ? more : `${unit} ${more}`.trim());
 
-/** The units in a row's case, to compare columns by. It asks nothing. */
+/** Whether the unit is a measure as small as "g" or "ml". */
+const isSmallMeasure = (unit: string): boolean => (measureOf(unit)?.size ?? 1) < 0.1;
+
+const containsWords = (text: string, words: string): boolean =>
+  ` ${wordsOf(text)} `.includes(` ${wordsOf(words) || '?'} `);
+
+/** "bag" and "25 kg" give "bag 25 kg". "bag" and "25 kg bag" give "25 kg bag". */
+const joinUnit = (unit: string, detail: string): string =>
+  containsWords(detail, unit) ? detail : `${unit} ${detail}`.trim();
+
+/** Estimates the number of units in a row's case, to compare columns by. It asks nothing. */
 export const countIn = (line: PriceLine): number =>
   roughly(packIn(line.text('pack') || line.text('content') || line.text('unit'))?.count ?? 1);
 
 export function goodsIn(line: PriceLine, figures: Figures): Goods {
-  const [listed = '', content = '', pack = ''] = (['unit', 'content', 'pack'] as const).map((meaning) => {
-    // One more zero shows that the number 1.125 has decimals.
-    const text =
-      typeof line.cell(meaning) === 'number' ? line.text(meaning).replace(/\.\d{3}$/, '$&0') : line.text(meaning);
-    return isBlank(text) ? '' : withUnitsInWords(text);
-  });
-  // With the unit "case", the pack says what is in it.
-  const unit =
-    means(listed, 'wholeCase') && countIn(line) > 1
-      ? ''
-      : listed || (pack ? '' : withUnitsInWords(line.text('caseName')));
-  const counting = (count: string, one: string, isMultipack = false): Goods => {
+  const content = readText(line, 'content');
+  const pack = readText(line, 'pack');
+  const unit = readUnit(line, pack);
+  const makeCase: MakeCase = (count, caseUnit, { isMultipack } = { isMultipack: false }) => {
     const caseSize = figures.inText(count);
     if (Number.isNaN(caseSize)) throw line.refuse('NOT_A_PACK', pack ? 'pack' : 'unit');
-    // A case of 0 stands for none, and one of 4.5 × 1 kg is weighed.
-    const loose = Number.isInteger(caseSize) ? one : one.replace(/^1 ?(?=kg$|l$)/i, '');
-    return { unit: loose, caseSize: caseSize || undefined, isMultipack };
+    // "4.5 x 1 kg" is weighed, so its unit is "kg". A case of 0 stands for none.
+    const soldUnit = Number.isInteger(caseSize) ? caseUnit : caseUnit.replace(/^1 ?(?=kg$|l$)/i, '');
+    return { unit: soldUnit, caseSize: caseSize || undefined, isMultipack };
   };
   // Nothing is sold by the single gram, so "450" beside "g" is the content of a packet.
-  if (!content && isFigure(pack) && (measureOf(unit)?.size ?? 1) < 0.1 && roughly(pack) >= 20)
-    return { unit: `${pack} ${unit}` };
-  if (!pack && (/\d/.test(unit) || packIn(content)?.unit)) return withPack(line, unit, content, counting);
-  return withPack(line, withContent(unit, content), pack, counting);
+  if (!content && isFigure(pack) && isSmallMeasure(unit) && roughly(pack) >= 20) return { unit: `${pack} ${unit}` };
+  // Without a pack, the content stands for it if it is one ("6 x 1 l"), or if the unit has its own size ("500 g").
+  const isContentPack = !pack && (/\d/.test(unit) || packIn(content)?.unit);
+  if (isContentPack) return withPack(line, unit, content, makeCase);
+  return withPack(line, withContent(unit, content), pack, makeCase);
 }
 
+function readText(line: PriceLine, meaning: 'unit' | 'content' | 'pack'): string {
+  const isNumber = typeof line.cell(meaning) === 'number';
+  // A workbook's number 1.125 is written as "1.1250", so that it can't be read as 1125.
+  const text = isNumber ? line.text(meaning).replace(/\.\d{3}$/, '$&0') : line.text(meaning);
+  return isBlank(text) ? '' : withUnitsInWords(text);
+}
+
+function readUnit(line: PriceLine, pack: string): string {
+  const unit = readText(line, 'unit');
+  // With the unit "case", the pack says what is in it.
+  if (means(unit, 'wholeCase') && countIn(line) > 1) return '';
+  if (unit || pack) return unit;
+  return withUnitsInWords(line.text('caseName'));
+}
+
+/** Joins a unit and its content: "g" and "500" give "500 g", and "bottle" and "1 l" give "bottle 1 l". */
 function withContent(unit: string, content: string): string {
   if (!content || content === unit) return unit;
   // As a size, L and M are no litres and metres.
   if (/^[LM]$/.test(content)) return `${unit || 'piece'} (${content})`;
-  if (isFigure(content) || (measureOf(unit) && /^[\d.,x×* ]+$/i.test(content))) return `${content} ${unit}`.trim();
-  return measureOf(unit) || means(unit, 'piece') ? content : `${unit} ${content}`.trim();
+  const hasOnlyFigures = /^[\d.,x×* ]+$/i.test(content);
+  if (isFigure(content) || (measureOf(unit) && hasOnlyFigures)) return `${content} ${unit}`.trim();
+  // Beside "500 g", neither "kg" nor "piece" adds anything.
+  if (measureOf(unit) || means(unit, 'piece')) return content;
+  return `${unit} ${content}`.trim();
 }
 
-type Counting = (count: string, unit: string, isMultipack?: boolean) => Goods;
+/** Makes the goods that come in a case of `count` units. It refuses the row if the count is no figure. */
+type MakeCase = (count: string, unit: string, options?: { readonly isMultipack: boolean }) => Goods;
 
-function withPack(line: PriceLine, unit: string, text: string, counting: Counting): Goods {
-  const pack = packIn(text);
-  const inUnit = packIn(unit);
-  const amount = amountIn(text, roughly);
-  if (pack?.unit) return counting(pack.count, pack.unit, true);
-  const hasNoCount = /^[\p{L} .]*$/u.test(text) && !/^(?:nan|inf(?:inity)?)$/i.test(text);
-  if (inUnit?.unit && (hasNoCount || amount || isSameCase(line, inUnit.count, pack?.count, unit)))
-    return counting(inUnit.count, inUnit.unit, true);
-  if (hasNoCount) return { unit: unit || text };
+/** Combines a unit with the text of its pack. The first rule that fits decides. */
+function withPack(line: PriceLine, unit: string, packText: string, makeCase: MakeCase): Goods {
+  // The pack names its own unit: "6 x 1 l".
+  const pack = packIn(packText);
+  if (pack?.unit) return makeCase(pack.count, pack.unit, { isMultipack: true });
+
+  // The pack is empty or has only words, such as "box". "NaN" and "inf" are counts that went wrong.
+  const hasNoCount = /^[\p{L} .]*$/u.test(packText) && !/^(?:nan|inf(?:inity)?)$/i.test(packText);
+
+  // The unit is "6 x 1 l", and the pack adds nothing to it, such as "box" or "6 l".
+  const packInUnit = packIn(unit);
+  if (packInUnit?.unit) {
+    const isWholeCase = hasNoCount || amountIn(packText, roughly) || isSameCase(line, unit, packInUnit, pack);
+    if (isWholeCase) return makeCase(packInUnit.count, packInUnit.unit, { isMultipack: true });
+  }
+  if (hasNoCount) return { unit: unit || packText };
+
   // "roll of 75" beside "roll" says what one roll is.
-  if (!measureOf(unit) && contains(text.replace(/\d.*/, ''), unit)) return { unit: text };
-  // Neither "12 pcs" beside "kg" nor "7.5" beside "ml" counts those.
-  if (pack && !(measureOf(unit) && (pack.counted || (measureOf(unit)?.size ?? 1) < 0.1)))
-    return counting(pack.count, unit || countedUnit(pack.counted), !unit && !isFigure(text));
-  const figures = text.match(/\d+(?:[.,]\d+)?/g) ?? [];
-  const [count] = figures;
-  if (!count || text.startsWith('-')) throw line.refuse('NOT_A_PACK', 'pack');
-  // "25 kg" is the case beside "kg", and says what one unit is beside "bag" or "25kg".
-  if (amount && measureOf(text.replace(/^\D*[\d.,]+ ?| .*/g, '')) === measureOf(unit) && measureOf(unit))
-    return counting(count, unit);
-  if (amount && !/\d/.test(unit)) return { unit: measureOf(unit) ? text : joined(unit, text) };
-  if (amount && amount.size === amountIn(unit, roughly)?.size) return { unit };
-  const answer = line.ask('PACK_IN_WORDS', ['KEEP', 'COUNT'], line.text('pack') ? 'pack' : 'content');
-  if (answer === 'COUNT') return counting(count, unit);
-  if (measureOf(unit) && !isFigure(text)) throw line.refuse('NOT_A_PACK', 'pack');
-  return { unit: isFigure(text) ? `${text} ${unit}` : joined(unit, text), caseSize: 1 };
+  const wordsBeforeFigure = packText.replace(/\d.*/, '');
+  if (!measureOf(unit) && containsWords(wordsBeforeFigure, unit)) return { unit: packText };
+
+  // The pack is a count, such as "12" or "24 tins".
+  if (pack && canCount(pack, unit))
+    return makeCase(pack.count, unit || toCountedUnit(pack.counted), { isMultipack: !unit && !isFigure(packText) });
+
+  return withUncountedPack(line, unit, packText, makeCase);
 }
 
-/** "6 x 30 g" beside a case of 6 is one case, or one of its six units. */
-const isSameCase = (line: PriceLine, inUnit: string, inCase: string | undefined, unit: string): boolean =>
-  inCase === '0' ||
-  inCase === '1' ||
-  (inCase === inUnit && line.ask('SAME_COUNT', ['UNIT', 'CASE'], 'pack', undefined, { unit }) === 'CASE');
+/** "12" beside "kg" counts kilograms. Neither "12 pcs" beside "kg" nor "7.5" beside "ml" counts its unit. */
+const canCount = (pack: Pack, unit: string): boolean => !measureOf(unit) || (!pack.counted && !isSmallMeasure(unit));
 
-/** Empty for "12 pcs" and "6 pack". */
-const countedUnit = (word = ''): string => (means(word, 'piece') || /^(?:x|count|ct|pk|pack)$/i.test(word) ? '' : word);
+/** Reads a pack that has a figure and is no plain count, such as "25 kg". If no rule fits, the person is asked. */
+function withUncountedPack(line: PriceLine, unit: string, packText: string, makeCase: MakeCase): Goods {
+  const firstFigure = /\d+(?:[.,]\d+)?/.exec(packText)?.[0];
+  if (!firstFigure || packText.startsWith('-')) throw line.refuse('NOT_A_PACK', 'pack');
+  const unitMeasure = measureOf(unit);
+  const amount = amountIn(packText, roughly);
+  if (amount) {
+    // "25 kg" beside "kg" is a case of 25.
+    const wordAfterFigure = packText.replace(/^\D*[\d.,]+ ?| .*/g, '');
+    if (unitMeasure && measureOf(wordAfterFigure) === unitMeasure) return makeCase(firstFigure, unit);
+    // "25 kg" beside "bag", and "500 g" beside "kg", say what one unit is.
+    if (!/\d/.test(unit)) return { unit: unitMeasure ? packText : joinUnit(unit, packText) };
+    // "25 kg" beside "25kg" only repeats the unit.
+    if (amount.size === amountIn(unit, roughly)?.size) return { unit };
+  }
+  const answer = line.ask('PACK_IN_WORDS', ['KEEP', 'COUNT'], line.text('pack') ? 'pack' : 'content');
+  if (answer === 'COUNT') return makeCase(firstFigure, unit);
+  if (isFigure(packText)) return { unit: `${packText} ${unit}`, caseSize: 1 };
+  if (unitMeasure) throw line.refuse('NOT_A_PACK', 'pack');
+  return { unit: joinUnit(unit, packText), caseSize: 1 };
+}
+
+/** The unit "6 x 30 g" beside a pack of 6 can be the whole case, or one of its six units. The person says which. */
+function isSameCase(line: PriceLine, unit: string, packInUnit: Pack, pack: Pack | undefined): boolean {
+  if (pack?.count === '0' || pack?.count === '1') return true;
+  if (pack?.count !== packInUnit.count) return false;
+  return line.ask('SAME_COUNT', ['UNIT', 'CASE'], 'pack', undefined, { unit }) === 'CASE';
+}
+
+/** Returns "tins" for "24 tins", and nothing for "12 pcs" and "6 pack". */
+const toCountedUnit = (word = ''): string =>
+  means(word, 'piece') || /^(?:x|count|ct|pk|pack)$/i.test(word) ? '' : word;

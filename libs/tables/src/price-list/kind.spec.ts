@@ -150,7 +150,7 @@ describe('reading a price list', () => {
   it('proposes steps of a tenth for loose goods in a preview only', async () => {
     const list = ['Name;Unit;Case;Unit price;VAT', 'Rice;kg;25;2;0', 'Oil;l;;4;0', 'Tea;500 g;6;3;0'];
     const sizes = async (options: Options) =>
-      (await articles(list, options)).map((one) => `${one.step} of ${one.caseSize}`);
+      (await articles(list, options)).map((article) => `${article.step} of ${article.caseSize}`);
     expect(await sizes({ isPreview: true })).toEqual(['0.1 of 25', '0.1 of 0.1', '1 of 6']);
     expect(await sizes({})).toEqual(['1 of 25', '1 of 1', '1 of 6']);
   });

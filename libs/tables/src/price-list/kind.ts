@@ -37,8 +37,9 @@ export const prices: ListKind<Meaning, ListedArticle, PriceListKnown> = {
   reshape: (rows) => asPlainTable(withBnnHeadings(rows)),
   decide: decideColumns,
   rowReader,
-  shapeOf,
+  shapeOf: describeShape,
   check(lines, { earlier = [] }, report) {
+    // If a list has several sheets, an article without a section gets the name of its sheet as one.
     if (new Set(lines.map(({ table }) => table.sheet)).size > 1)
       for (const line of lines) line.value = { section: line.table.sheet.slice(0, 60), ...line.value };
     settleCodes(lines, earlier, report);
@@ -48,7 +49,9 @@ export const prices: ListKind<Meaning, ListedArticle, PriceListKnown> = {
 function rowReader(table: PriceTable, known: PriceListKnown) {
   if (table.chosen.size > 0) table.columns = decideChosenPrices(table);
   const remarks = [...table.title.split(' \n '), ...table.lines.flatMap((line) => loneTextIn(line) ?? [])];
-  if (!hasClearPrices(table, known, remarks)) return () => undefined;
+  const hasFault = reportPriceFault(table, known.currency);
+  confirmCurrency(table, known.currency, remarks);
+  if (hasFault) return () => undefined;
   const read = articleReader(table, known, remarks);
   const sectionOf = sectionReader(table, known.isPreview);
   const askAboutHeading = newHeadingAsker(table, known.isPreview);
@@ -62,33 +65,45 @@ function rowReader(table: PriceTable, known: PriceListKnown) {
   };
 }
 
-/** Otherwise it reports why no row can be read. */
-function hasClearPrices(table: PriceTable, { currency }: PriceListKnown, remarks: readonly string[]): boolean {
+/** Matches a heading whose prices are in cents or in thousands, such as "Price (cents)" and "Price (in 1,000)". */
+const scaledPrices = /\b(?:cents?|centimes|céntimos|pence)\b|\(p\)|[('’] ?(?:in )?1?[.,]?000\b/i;
+
+/** Matches what may name a currency in a sentence: a sign, or three capitals after "in" or after a bracket. */
+const currencyInSentence = /\p{Sc}|(?<=\b(?:in|en|em|IN|EN) |\()[A-Z]{3}\b/gu;
+
+/** Reports why the columns with prices can't be read. Returns whether there is such a fault. */
+function reportPriceFault(table: PriceTable, currency: string): boolean {
   const { columns, report, heading, prefix } = table;
   const headings = priceColumnsOf(table).map((index) => table.headingOf(index));
   const place = prefix + heading.row;
-  const isScaled = (text: string) =>
-    /\b(?:cents?|centimes|céntimos|pence)\b|\(p\)|[('’] ?(?:in )?1?[.,]?000\b/i.test(text);
-  const foreign = headings.find((text) => isScaled(text) || namesOtherCurrency(text, currency));
-  const faults = report.faults.length;
-  const hasRivals = (columns.price?.length ?? 0) > 1;
-  if (hasRivals && (columns.name ?? columns.article ?? []).length > 1 && headings[0] === headings[1])
-    report.fail('SIDE_BY_SIDE', { place });
+  const foreign = headings.find((text) => scaledPrices.test(text) || namesOtherCurrency(text, currency));
+  const hasSeveralPrices = (columns.price?.length ?? 0) > 1;
+  const hasSeveralNames = (columns.name ?? columns.article ?? []).length > 1;
+  if (hasSeveralPrices && hasSeveralNames && headings[0] === headings[1]) report.fail('SIDE_BY_SIDE', { place });
   else if (columns.price && columns.unitPrice) report.fail('SEVERAL_PRICES', { place, text: headings.join(', ') });
-  else if (foreign && !hasRivals) report.fail('PRICES_IN_OTHER_CURRENCY', { place, text: foreign, currency });
-  const text = remarks.find(
-    (remark) =>
-      mentions(remark, 'price') &&
-      namesOtherCurrency(remark, currency, /\p{Sc}|(?<=\b(?:in|en|em|IN|EN) |\()[A-Z]{3}\b/gu),
-  );
-  if (text) report.require('CURRENCY', ['OWN'], { text: text.slice(0, 120), currency });
-  return report.faults.length === faults;
+  else if (foreign && !hasSeveralPrices) report.fail('PRICES_IN_OTHER_CURRENCY', { place, text: foreign, currency });
+  else return false;
+  return true;
 }
 
-/** "6 x 500 g" and "12x1 kg" are both "9x9m": a figure, a measure, and "a" for other words. "1.250" is "8". */
-const patternOf = (text: string): string =>
+/** If a remark such as "All prices in USD" names another currency, the person has to confirm the association's own. */
+function confirmCurrency({ report }: PriceTable, currency: string, remarks: readonly string[]): void {
+  const text = remarks.find(
+    (remark) => mentions(remark, 'price') && namesOtherCurrency(remark, currency, currencyInSentence),
+  );
+  if (text) report.require('CURRENCY', ['OWN'], { text: text.slice(0, 120), currency });
+}
+
+/** Returns "m" for a measure, "x" for the sign of multiplication, and "a" for any other word. */
+function classifyWord(word: string): string {
+  if (measureOf(word)) return 'm';
+  return word.toLowerCase() === 'x' ? 'x' : 'a';
+}
+
+/** "6 x 500 g" and "12x1 kg" are both "9x9m". A figure is "9", or "8" if it is ambiguous, as "1.250" is. */
+const toPattern = (text: string): string =>
   text
-    .replace(/\p{L}+/gu, (word) => (measureOf(word) ? 'm' : word.toLowerCase() === 'x' ? 'x' : 'a'))
+    .replace(/\p{L}+/gu, classifyWord)
     .replace(/\d+(?:[.,]\d+)*/g, (figure) => (/^[1-9]\d{0,2}[.,]\d{3}$/.test(figure) ? '8' : '9'))
     .replace(/[\s.]/g, '')
     .replace(/a+/g, 'a');
@@ -100,18 +115,20 @@ const namesPack = (name: string): boolean =>
   );
 
 /** What a case counts, and beside which unit. "100 pcs" is a case beside "piece", but may be the content of a "box". */
-function countedIn(line: PriceLine): string {
+function describeCounted(line: PriceLine): string {
   const counted = packIn(line.text('pack'))?.counted;
   return counted ? `${counted} ${line.text('unit').replace(/[\d.,]+ ?/g, '')}`.toLowerCase() : '';
 }
 
-/** How the pack and the price are written, and what was made of them. */
-function shapeOf(line: TakenLine<Meaning, ListedArticle>): string {
+/** Describes how the pack and the price are written, and how they were read. A person checks one row of each shape. */
+function describeShape(line: TakenLine<Meaning, ListedArticle>): string {
   const { name, unit, caseSize, step, taxRate, tiers, deposit, priceAlone } = line.value;
-  const written = (['unit', 'content', 'pack', 'priceUnit', ...listPrices] as const).map((one) => line.text(one));
+  const written = (['unit', 'content', 'pack', 'priceUnit', ...listPrices] as const).map((meaning) =>
+    line.text(meaning),
+  );
   return [
-    ...[...written, unit].map(patternOf),
-    countedIn(line),
+    ...[...written, unit].map(toPattern),
+    describeCounted(line),
     caseSize === step && namesPack(name),
     caseSize === step,
     taxRate,

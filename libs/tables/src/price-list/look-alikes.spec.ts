@@ -1,6 +1,6 @@
 import { articles, remarks, taken, untaxed } from './reading.fixture';
 
-describe('rows and columns that only look alike', () => {
+describe('Reading a price list with misleading rows and columns', () => {
   it.each([
     ['its number', ['No,Name,Price', '1,Oats,2', '2,Rye,', '3,Tea,4']],
     ['its category', ['Name,Category,Price', 'Oats,Grain,2', 'Rye,Grain,', 'Tea,,4']],
@@ -22,8 +22,10 @@ describe('rows and columns that only look alike', () => {
     expect(await articles(['Name,Price', ...aditi, ...nila], untaxed)).toEqual(found.toReversed());
   });
 
-  it('takes no code of a group, asks about a tax class, and reads a second column on stock', async () => {
-    const rows = ['A', 'B', 'C', 'D'].map((one) => `${one}7,Tea,902,2,reduced-rate,5,${one === 'B' ? 'sold out' : ''}`);
+  it('does not take a group’s code for the article’s, asks about a tax class, and reads a second stock column', async () => {
+    const rows = ['A', 'B', 'C', 'D'].map(
+      (letter) => `${letter}7,Tea,902,2,reduced-rate,5,${letter === 'B' ? 'sold out' : ''}`,
+    );
     const list = ['Item,Name,Tariff code,Price,Tax,Stock,Status', ...rows];
     expect(await remarks(list, { answers: { 'TAX_KEY:reduced-rate': '12' } })).toEqual(['3 TAKEN UNUSED_NOTE']);
   });

@@ -39,10 +39,11 @@ export type PriceLine = ListLine<Meaning>;
 
 export const listPrices = ['unitPrice', 'price', 'grossPrice', 'casePrice'] as const;
 
-/** The first has the list price. */
+/** Returns the indexes of the columns with prices. The first of them has the list price. */
 export const priceColumnsOf = ({ columns }: PriceTable): number[] =>
   listPrices.flatMap((listPrice) => columns[listPrice] ?? []);
 
+/** Returns the meaning of the column that has the names of the articles. */
 export const nameAt = ({ table }: PriceLine) => (table.columns.name ? 'name' : 'article');
 
 export const unusedIn = ({ columns, heading }: PriceTable): number[] =>

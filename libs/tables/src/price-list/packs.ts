@@ -32,9 +32,11 @@ const measures = sizesOfMeasures.map(([names, size, unit]) => ({
 export const measureOf = (text: string): Amount | undefined => measures.find(({ names }) => names.test(text));
 
 const figure = String.raw`\d+(?:[.,]\d+)?`;
+/** Matches a text with exactly one figure, and captures the figure and the word behind it. */
 const oneFigure = new RegExp(String.raw`^\D*?(${figure})[ -]?(\p{L}*)\D*$`, 'u');
 const words = String.raw`\p{L}[\p{L} ]*\.?`;
 const size = String.raw`${figure} ?${words}(?:\(${words}\))?`;
+/** Matches what may stand before a count, such as "case of ". */
 const caseOf = String.raw`(?:\p{L}+ (?:(?:of|de|da|van|à) )?)?`;
 
 const packForms = [
@@ -59,8 +61,9 @@ export interface Pack {
 
 /** Undefined for any text outside the grammar, such as "25 kg" or the size "50 x 90 cm". */
 export function packIn(written: string): Pack | undefined {
-  const text = written.replace(/(?: ?\/ ?| (?:per|par|por|pro|je) )(\p{L}+)\.?$/iu, (all, word: string) =>
-    means(word, 'case') ? '' : all,
+  // "12 per case" and "12/box" become "12".
+  const text = written.replace(/(?: ?\/ ?| (?:per|par|por|pro|je) )(\p{L}+)\.?$/iu, (ending, word: string) =>
+    means(word, 'case') ? '' : ending,
   );
   const pack = packForms.map((form) => form.exec(text)?.groups).find(Boolean) as Pack | undefined;
   const isSize = /^[\d.,x×* ]+(?:[cm]m|in|inch|ft)\b/i.test(pack?.unit ?? '') || measureOf(pack?.counted ?? '');
@@ -72,5 +75,7 @@ export function amountIn(text: string, read: (figure: string) => number): Amount
   const pack = packIn(text);
   const [, amount = '1', name = text] = oneFigure.exec(pack?.unit ?? text) ?? [];
   const measure = measureOf(name);
-  return measure && { unit: measure.unit, size: read(amount) * measure.size * (pack?.unit ? read(pack.count) : 1) };
+  if (!measure) return undefined;
+  const unitSize = read(amount) * measure.size;
+  return { unit: measure.unit, size: pack?.unit ? unitSize * read(pack.count) : unitSize };
 }

@@ -41,7 +41,7 @@ describe('What a price is for', () => {
     );
   });
 
-  it('has a proposal without a preview, wherever programs needed no answer before', async () => {
+  it('gets a proposed answer without a preview, so that a program need not answer', async () => {
     const list = ['Name;Unit;Case;Price', 'Figs;jar;6;4', 'Rye;10 kg;;12'];
     expect(await sales(list, untaxed)).toEqual(['6 × jar at 4', '1 × 10 kg at 12']);
   });
@@ -54,18 +54,18 @@ describe('What a price is for', () => {
 
   it('never changes by the order of sheets or tables', async () => {
     const list = ['Name;Case;Unit price', 'Figs;6;12', 'Product;Case;Case price', 'Tea;6;12'];
-    const answers = Object.fromEntries((await asked(list)).map((one) => one.split('=')));
+    const answers = Object.fromEntries((await asked(list)).map((question) => question.split('=')));
     expect(await sales(list, { ...untaxed, answers })).toEqual(['6 × piece at 12', '6 × piece at 2']);
   });
 });
 
-describe('Arithmetic', () => {
+describe('Comparing the figures within a row of a price list', () => {
   it.each([
     ['two prices that don’t fit', 'Case;Unit price;Case price', '6;12;2', 'TWO_PRICES'],
     ['a count that stands twice', 'Size;Case;Unit price;Case price', '4x100g;4;2;8', 'SAME_COUNT'],
     ['two amounts in one row', 'Size;Case;Price', '500 g;6 kg;2', 'PACK_IN_WORDS'],
     ['a count within words', 'Unit;Case;Price', 'bottle;12 in a crate;2', 'PACK_IN_WORDS'],
-  ])('does not repair %s', async (_, headings, cells, question) => {
+  ])('does not silently correct %s', async (_, headings, cells, question) => {
     const list = [`Name;${headings}`, `Figs;${cells}`];
     expect(await remarks(list, untaxed)).toEqual([question, `2 WAITING ${question}`]);
   });
@@ -77,7 +77,7 @@ describe('Arithmetic', () => {
     ['Size;Case;Unit price', '4x100g;4;2', { SAME_COUNT: 'CASE' }, '4 × 100g at 2'],
     ['Unit;Case;Price', 'tray;24 plants;18', { 'PRICE_PER:UNIT': 'WHOLE' }, '1 × tray (24) at 18'],
     ['Unit;Case;Unit price', 'bottle;12 in a crate;2', { PACK_IN_WORDS: 'COUNT' }, '12 × bottle at 2'],
-  ])('below "%s" with "%s" follows %j', async (headings, cells, answers, sale) => {
+  ])('reads the columns "%s" with the cells "%s" as the answers %j say', async (headings, cells, answers, sale) => {
     expect(await sales([`Name;${headings}`, `Figs;${cells}`], { ...untaxed, answers })).toEqual([sale]);
   });
 
@@ -135,7 +135,7 @@ describe('A column', () => {
     expect([confirmed.rows, confirmed.questions]).toEqual([found.rows, found.questions]);
   });
 
-  it('with the codes of units has them in words', async () => {
+  it('has its unit codes spelt out in words', async () => {
     const list = ['Name;Unit;Price', 'Rice;KGM;2', 'Juice;XBO;3'];
     expect(await sales(list, untaxed)).toEqual(['1 × kg at 2', '1 × bottle at 3']);
   });
@@ -147,7 +147,7 @@ describe('A figure behind a slash', () => {
     ['Price', '90 / 100'],
     ['Case price', '€ 6,50/7'],
     ['Price;Shop price', '5;6/7'],
-  ])('below "%s" in "%s" is a second price or a quantity, as the person says', async (headings, cells) => {
+  ])('is read below "%s" in "%s" as a second price or a quantity, as the person says', async (headings, cells) => {
     const list = [`Name;${headings}`, `Tile;${cells}`];
     expect(await asked(list)).toContain('SLASH_IN_PRICE=?');
     const answers = { SLASH_IN_PRICE: 'PRICES' };

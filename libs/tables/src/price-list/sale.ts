@@ -1,215 +1,200 @@
-// What a listed price is for. The person is asked, and headings and figures only propose the answer.
+// Finds out what a listed price is for. Beside "6 x 500 g", 12.00 can be for one unit, the case or a kilogram. The
+// person is asked, and headings and figures only propose the answer.
 import { wordsOf } from '../headings';
 import { isCurrencyCode, withUnitsInWords } from '../units';
 import { isBnn } from './bnn';
 import { decimal, holdsMostly, roughly, type Figures } from './figures';
 import { countIn, goodsIn, type Goods } from './goods';
-import { nameAt, type PriceLine, type PriceTable } from './meanings';
-import { amountIn, measureOf, packIn, type Amount } from './packs';
+import type { PriceLine, PriceTable } from './meanings';
+import { amountIn, measureOf } from './packs';
+import { describeExample, isApproximate, matchesCasePrice, saleByMeasure, withCasePrice, type Sale } from './sale-cost';
 import { means, mentions, pricedPer } from './words';
 
-export interface Sale extends Goods {
-  /** The price of one unit as a multiple of the listed one. */
-  readonly factor: number;
-  readonly isOfCase?: boolean;
-  /** For a piece that is billed by its weight: its usual weight, and the list's words for it. */
-  readonly piece?: { readonly size: number; readonly words: string };
-}
-
-/** The rows of a list are asked about in groups, each with the answers that fit it. The first one is proposed. */
-const answers = {
+/** Similar rows form a group, which is asked about once. These are the answers that fit each, the likeliest first. */
+const answersByGroup = {
+  /** The row has a case, and something shows that the price is for one unit, such as the heading "Unit price". */
   UNIT: ['UNIT', 'CASE', 'KILOGRAM', 'WHOLE'],
+  /** Something shows that the price is for the case, such as the heading "Case price". */
   CASE: ['CASE', 'UNIT', 'KILOGRAM', 'WHOLE'],
+  /** The row has a case, such as 12 beside "500 g", and nothing shows what the price is for. */
   COUNT: ['UNIT', 'CASE', 'KILOGRAM', 'WHOLE'],
+  /** The price seems to be for a kilogram, such as 4.00 beside "500 g" and 12.00 for a case of 6. */
   KILOGRAM: ['KILOGRAM', 'UNIT'],
+  /** The row has a unit, such as "jar", and no case. */
   SINGLE: ['UNIT', 'KILOGRAM'],
+  /** The row has neither a unit nor a case. */
   NO_UNIT: ['UNIT', 'KILOGRAM'],
+  /** The unit has 2 kg or 2 l or more, such as "25 kg bag". */
   SACK: ['UNIT', 'KILOGRAM'],
+  /** The row has a case of such large units. */
   SACKS: ['UNIT', 'CASE', 'KILOGRAM'],
 } as const;
-type Group = keyof typeof answers | 'MULTIPACK' | 'WEIGHED';
+
+/** Two groups have questions of their own: `MULTIPACK` is "6 x 1 l", and `WEIGHED` is a piece of "about 2 kg". */
+type Group = keyof typeof answersByGroup | 'MULTIPACK' | 'WEIGHED';
 
 /** The file says nothing about these, so a preview proposes nothing. */
 const openGroups: readonly Group[] = ['COUNT', 'SACK', 'SACKS'];
 
-const isApproximate = (text: string): boolean =>
-  /\d/.test(text) && (mentions(text, 'about') || /[~±]|\+\/-/.test(text));
-
-const costOf = (price: number, { caseSize = 1, factor }: Sale): number => price * factor * caseSize;
-
-/** The price of one unit is rounded to the cent. */
-const addsUp = (price: number, sale: Sale | undefined, casePrice: number): boolean =>
-  sale !== undefined && Math.abs(costOf(price, sale) - casePrice) <= 0.0051 * (1 + costOf(1, sale));
-
-/** In kilograms or litres, and 0 for any other unit. */
-function sizeOf(unit: string): number {
+/** Returns the size of a unit in kilograms or litres, and 0 for any other unit. */
+function measureUnit(unit: string): number {
   const amount = amountIn(unit, roughly);
   return amount?.unit === 'kg' || amount?.unit === 'l' ? amount.size : 0;
 }
 
-/** "100 g" for "Price per 100 g", and nothing for "Price/EUR". */
-function perInHeading(heading: string): string {
+/** Returns "100 g" for "Price per 100 g" and "Price (100 g)", and nothing for "Price/EUR". */
+function findBasisInHeading(heading: string): string {
   const inBrackets = /\(([^()]+)\)/.exec(heading)?.[1] ?? '';
-  const per = pricedPer.exec(heading)?.[1] ?? (amountIn(inBrackets, roughly) ? inBrackets : '');
-  return isCurrencyCode(per.toUpperCase()) || means(per, 'noUnit') || means(per, 'net') ? '' : per;
+  const basis = pricedPer.exec(heading)?.[1] ?? (amountIn(inBrackets, roughly) ? inBrackets : '');
+  const saysNothing = isCurrencyCode(basis.toUpperCase()) || means(basis, 'noUnit') || means(basis, 'net');
+  return saysNothing ? '' : basis;
 }
 
-export class Sales {
-  private readonly inTitle;
-  /** Shop prices are rarely below ours. If most are, ours are for the case. */
-  private readonly isAboveShop;
-  private readonly isBelowShop;
-
-  /** @param column that of the list price */
-  constructor(
-    private readonly table: PriceTable,
-    private readonly figures: Figures,
-    column: number,
-    remarks: readonly string[],
-    private readonly isPreview = false,
-  ) {
-    this.inTitle = remarks
-      .flatMap((text) => (mentions(text, 'price') && !/\d\//.test(text) && pricedPer.exec(text)?.[1]) || [])
-      .find((text) => /^(?:\d+|kg|kilo)\b/i.test(text));
-    const ratioIs = (test: (ratio: number, count: number) => boolean) =>
-      holdsMostly(table, (line) => {
-        const ratio = roughly(line.cell(column)) / roughly(line.cell('priceAlone'));
-        return ratio > 0 && ratio < Infinity && countIn(line) > 1 ? test(ratio, countIn(line)) : undefined;
-      });
-    this.isAboveShop = ratioIs((ratio, count) => ratio > 1.2 && ratio <= count);
-    this.isBelowShop = ratioIs((ratio) => ratio <= 1);
+/** Returns "kg" for "All prices per kg", and "100 g" for "Prices per 100 g". "Prices 2026/27" names no basis. */
+function findBasisInNotes(notes: readonly string[]): string | undefined {
+  for (const note of notes) {
+    if (!mentions(note, 'price') || /\d\//.test(note)) continue;
+    const basis = pricedPer.exec(note)?.[1];
+    if (basis && /^(?:\d+|kg|kilo)\b/i.test(basis)) return basis;
   }
-
-  /** @param column that of the row's price */
-  read(line: PriceLine, column: number, price: number): Sale {
-    const goods = goodsIn(line, this.figures);
-    const isOfCase = this.table.columns.casePrice?.includes(column);
-    const casePrice = isOfCase ? undefined : this.figures.moneyIn(line, 'casePrice');
-    const group = () => (isOfCase ? 'CASE' : this.groupOf(line, column, goods, casePrice));
-    const per = this.statedIn(line, column, goods, isOfCase) ?? this.ask(line, column, goods, group());
-    const sale = this.salePer(per, goods, line);
-    if (!sale) throw line.refuse('PRICE_UNIT_UNFIT', column, { per: per.replace('KILOGRAM', 'kg'), unit: goods.unit });
-    return casePrice ? withCasePrice(line, sale, price, casePrice) : sale;
-  }
-
-  /** What the row, the heading or the title says. A word that is neither the unit nor the case says nothing. */
-  private statedIn(line: PriceLine, column: number, goods: Goods, isOfCase = false): string | undefined {
-    const { unit, caseSize = 1 } = goods;
-    const isWord = (per: string) => per === unit || means(per, 'piece') || namesCase(line, per);
-    const isClear = (per: string) => /\d/.test(per) || measureOf(per) || (!isOfCase && (caseSize === 1 || isWord(per)));
-    const inRow = pricedPer.exec(line.text(column))?.[1] ?? withUnitsInWords(line.text('priceUnit'));
-    if (inRow && isClear(inRow) && !(isOfCase && line.text('priceUnit') && !/\d|^kg$/i.test(inRow))) return inRow;
-    const title = /\d/.test(this.inTitle ?? '') || !unit || isApproximate(unit) ? this.inTitle : undefined;
-    const per = perInHeading(this.table.headingOf(column)) || title;
-    if (!per || !isClear(per)) return undefined;
-    const values = { ...example(line, goods), per };
-    const answer = line.ask('PRICE_PER:STATED', ['STATED', 'UNIT', 'CASE'], column, 'STATED', values);
-    return answer === 'STATED' ? per : answer;
-  }
-
-  private groupOf(line: PriceLine, column: number, goods: Goods, casePrice: number | undefined): Group {
-    const { unit, caseSize = 1, isMultipack } = goods;
-    if (isApproximate(unit) && amountIn(unit, roughly)?.unit === 'kg')
-      return measureOf(line.text('unit')) ? 'KILOGRAM' : 'WEIGHED';
-    const fits = (per: string) => addsUp(roughly(line.cell(column)), this.salePer(per, goods, line), casePrice ?? 0);
-    if (casePrice) return !fits('UNIT') && fits('KILOGRAM') ? 'KILOGRAM' : caseSize === 1 ? 'SINGLE' : 'UNIT';
-    const isOpen = caseSize !== 1 && !this.table.columns.unitPrice?.includes(column) && !isBnn(this.table);
-    if ((caseSize !== 1 && means(line.text('unit'), 'wholeCase')) || (isOpen && this.isAboveShop)) return 'CASE';
-    if (isOpen && isMultipack) return 'MULTIPACK';
-    if (!measureOf(unit) && sizeOf(unit) >= 2 && !isBnn(this.table)) return caseSize === 1 ? 'SACK' : 'SACKS';
-    if (caseSize === 1) return unit ? 'SINGLE' : 'NO_UNIT';
-    // A list that sells by the "bag" has the price of a bag.
-    const isNamed = unit === line.text('unit') && /^\D+$/.test(unit) && !measureOf(unit);
-    return isOpen && !this.isBelowShop && !(isNamed && !perInHeading(this.table.headingOf(column))) ? 'COUNT' : 'UNIT';
-  }
-
-  private ask(line: PriceLine, column: number, goods: Goods, group: Group): string {
-    const ask = (code: string, options: readonly string[], proposed?: string) =>
-      line.ask(code, options, column, proposed, example(line, goods));
-    if (group === 'WEIGHED') return ask('PRICE_OF_PIECE', ['KILOGRAM', 'PIECE'], this.isPreview ? undefined : 'PIECE');
-    if (group === 'MULTIPACK') return ask('PRICE_PER', ['UNIT', 'CASE', 'KILOGRAM', 'WRITTEN']);
-    const options = answers[group];
-    const hasCase = (goods.caseSize ?? 1) !== 1;
-    const proposed = this.isPreview && openGroups.includes(group) ? undefined : options[0];
-    // A price for "kg" or "1 l" is that of a kilogram or a litre already.
-    const isKilogram = sizeOf(goods.unit) === 1 && group !== 'KILOGRAM';
-    if (!hasCase && (isKilogram || group === 'CASE')) return 'UNIT';
-    return isKilogram
-      ? ask(`PRICE_PER:${group}_OF_KG`, ['UNIT', 'CASE'], proposed)
-      : ask(`PRICE_PER:${group}`, options, proposed);
-  }
-
-  /** For an answer, or for words such as "kg", "100 g", "100" or "case". Undefined if they don't fit the unit. */
-  private salePer(per: string, goods: Goods, line: PriceLine): Sale | undefined {
-    const { unit, caseSize = 1 } = goods;
-    const measure = per === 'KILOGRAM' ? (amountIn(unit, roughly)?.unit === 'l' ? 'l' : 'kg') : per;
-    const priced = amountIn(measure, this.figures.inText);
-    if (priced) return saleByMeasure(priced, goods, line, this.figures);
-    if (/\d/.test(per))
-      return /^[1-9]\d*( ?\p{L}+\.?)?$/u.test(per) ? { ...goods, factor: 1 / parseInt(per) } : undefined;
-    // The count beside a tray may be that of its plants.
-    if (per === 'WHOLE') return { unit: `${unit || 'piece'} (${decimal(caseSize)})`, factor: 1 };
-    // "600 x 1200 matt" is a size.
-    if (per === 'WRITTEN') return { unit: `${decimal(caseSize)} x ${unit}`, factor: 1 };
-    if (per === 'CASE' || (namesCase(line, per) && wordsOf(per) !== wordsOf(unit)))
-      return { ...goods, factor: 1 / caseSize, isOfCase: caseSize !== 1 };
-    return { ...goods, unit: unit || (per === 'UNIT' || per === 'PIECE' ? '' : per), factor: 1 };
-  }
+  return undefined;
 }
 
 const namesCase = (line: PriceLine, text: string): boolean =>
   means(text, 'case') || text === withUnitsInWords(line.text('caseName'));
 
-const example = (line: PriceLine, { unit, caseSize = 1 }: Goods) => ({
-  name: line.text(nameAt(line)).slice(0, 60),
-  unit: unit.slice(0, 60) || 'piece',
-  count: decimal(caseSize),
-});
+/** Reads the sale of each row. A "basis" is what a price is for: words such as "100 g", or an answer such as `CASE`. */
+export class Sales {
+  private readonly basisInNotes;
+  /** Shop prices are rarely below the list's prices. If most are, the list's prices are for the case. */
+  private readonly isAboveShop;
+  private readonly isBelowShop;
 
-function saleByMeasure(priced: Amount, goods: Goods, line: PriceLine, figures: Figures): Sale | undefined {
-  const { unit, caseSize } = goods;
-  const content = amountIn(unit, figures.inText);
-  const loose = { unit: priced.unit, factor: 1 / priced.size };
-  if (content && !isApproximate(unit)) {
-    if (content.unit !== priced.unit) return undefined;
-    // A sack of 25 kg with a price for each kilogram is sold by the kilogram, in cases of 25.
-    const isSack = !measureOf(unit) && (caseSize ?? 1) === 1 && content.size >= 1 && priced.size === 1;
-    return isSack ? { ...loose, caseSize: content.size } : { ...goods, factor: content.size / priced.size };
+  constructor(
+    private readonly table: PriceTable,
+    private readonly figures: Figures,
+    priceColumn: number,
+    notes: readonly string[],
+    private readonly isPreview = false,
+  ) {
+    this.basisInNotes = findBasisInNotes(notes);
+    const isRatioToShopMostly = (test: (ratio: number, caseSize: number) => boolean) =>
+      holdsMostly(table, (line) => {
+        const ratio = roughly(line.cell(priceColumn)) / roughly(line.cell('priceAlone'));
+        const isComparable = ratio > 0 && ratio < Infinity && countIn(line) > 1;
+        return isComparable ? test(ratio, countIn(line)) : undefined;
+      });
+    this.isAboveShop = isRatioToShopMostly((ratio, caseSize) => ratio > 1.2 && ratio <= caseSize);
+    this.isBelowShop = isRatioToShopMostly((ratio) => ratio <= 1);
   }
-  // A piece has its usual weight in its unit, its weight or its name.
-  const weight = line.text('weight').replace(/^[\d.,]+$/, '$& kg');
-  const name = isApproximate(line.text('name')) ? line.text('name') : '';
-  const text = [unit, weight, name].find((one) => amountIn(one, figures.inText)?.unit === priced.unit) ?? '';
-  const size = amountIn(text, figures.inText)?.size;
-  if (!size) return unit === '' ? { ...loose, caseSize } : undefined;
-  const words = text === weight ? `${unit} ~${weight}`.trim() : text === unit ? unit : '';
-  return { ...loose, piece: { size, words }, caseSize: size * (caseSize ?? 1) };
-}
 
-/** Where both prices differ by more than rounding, the person says which one counts. */
-function withCasePrice(line: PriceLine, sale: Sale, price: number, casePrice: number): Sale {
-  if (Math.abs(costOf(price, sale) - casePrice) < 0.005) return sale;
-  const byCase = (one: Sale) => ({ ...one, factor: casePrice / price / (one.caseSize ?? 1) });
-  if (addsUp(price, sale, casePrice)) return byCase(sale);
-  const counted = withCaseOf(casePrice / price / sale.factor, sale, line);
-  if ((!sale.caseSize || counted.unit !== sale.unit) && counted.caseSize > 1 && addsUp(price, counted, casePrice)) {
-    const answer = line.ask('CASE_FROM_PRICES', ['YES', 'NO'], 'casePrice', 'YES', example(line, counted));
-    return byCase(answer === 'YES' ? counted : sale);
+  /** @param column that of the row's price */
+  read(line: PriceLine, column: number, price: number): Sale {
+    const goods = goodsIn(line, this.figures);
+    const isCaseColumn = this.isCaseColumn(column);
+    const casePrice = isCaseColumn ? undefined : this.figures.moneyIn(line, 'casePrice');
+    let basis = this.findBasisInRow(line, column, goods) ?? this.askAboutStatedBasis(line, column, goods);
+    if (basis === undefined) {
+      const group = isCaseColumn ? 'CASE' : this.chooseGroup(line, column, goods, casePrice);
+      basis = this.askAboutGroup(line, column, goods, group);
+    }
+    const sale = this.toSale(basis, goods, line);
+    if (!sale)
+      throw line.refuse('PRICE_UNIT_UNFIT', column, { per: basis.replace('KILOGRAM', 'kg'), unit: goods.unit });
+    return casePrice ? withCasePrice(line, sale, price, casePrice) : sale;
   }
-  const differing = { ...example(line, sale), expected: decimal(costOf(price, sale)) };
-  line.doubt('CASE_PRICE_DIFFERS', 'casePrice', differing);
-  const isNear = Math.abs(casePrice / costOf(price, sale) - 1) <= 0.25;
-  const code = isNear ? 'TWO_PRICES:NEAR' : 'TWO_PRICES';
-  const answer = line.ask(code, ['CASE', 'UNIT'], 'casePrice', isNear ? 'CASE' : undefined, differing);
-  return answer === 'CASE' ? byCase(sale) : sale;
+
+  private isCaseColumn(column: number): boolean {
+    return this.table.columns.casePrice?.includes(column) ?? false;
+  }
+
+  /** An amount such as "100 g" is clear. Beside a case, a word is clear only if it names the unit or the case. */
+  private isClearBasis(basis: string, line: PriceLine, column: number, { unit, caseSize = 1 }: Goods): boolean {
+    if (/\d/.test(basis) || measureOf(basis)) return true;
+    if (this.isCaseColumn(column)) return false;
+    return caseSize === 1 || basis === unit || means(basis, 'piece') || namesCase(line, basis);
+  }
+
+  /** Finds the basis behind the price, as in "4.00/kg", or in the column "Price unit". */
+  private findBasisInRow(line: PriceLine, column: number, goods: Goods): string | undefined {
+    const priceUnit = line.text('priceUnit');
+    const basis = pricedPer.exec(line.text(column))?.[1] ?? withUnitsInWords(priceUnit);
+    if (!basis || !this.isClearBasis(basis, line, column, goods)) return undefined;
+    // For the price of a case, a price unit counts only if it has a figure or is "kg".
+    if (this.isCaseColumn(column) && priceUnit && !/\d|^kg$/i.test(basis)) return undefined;
+    return basis;
+  }
+
+  /** Lets the person confirm the basis that the heading or a note states. Undefined if they state none. */
+  private askAboutStatedBasis(line: PriceLine, column: number, goods: Goods): string | undefined {
+    // "Prices per 100 g" is for all rows. "Prices per kg" is only for those without an exact unit.
+    const noteApplies = /\d/.test(this.basisInNotes ?? '') || !goods.unit || isApproximate(goods.unit);
+    const basis = findBasisInHeading(this.table.headingOf(column)) || (noteApplies ? this.basisInNotes : undefined);
+    if (!basis || !this.isClearBasis(basis, line, column, goods)) return undefined;
+    const values = { ...describeExample(line, goods), per: basis };
+    const answer = line.ask('PRICE_PER:STATED', ['STATED', 'UNIT', 'CASE'], column, 'STATED', values);
+    return answer === 'STATED' ? basis : answer;
+  }
+
+  private chooseGroup(line: PriceLine, column: number, goods: Goods, casePrice: number | undefined): Group {
+    const { unit, caseSize = 1, isMultipack } = goods;
+    const listedUnit = line.text('unit');
+    if (isApproximate(unit) && amountIn(unit, roughly)?.unit === 'kg')
+      return measureOf(listedUnit) ? 'KILOGRAM' : 'WEIGHED';
+    const hasCase = caseSize !== 1;
+    if (casePrice) {
+      const explainsCasePrice = (basis: string) =>
+        matchesCasePrice(roughly(line.cell(column)), this.toSale(basis, goods, line), casePrice);
+      if (!explainsCasePrice('UNIT') && explainsCasePrice('KILOGRAM')) return 'KILOGRAM';
+      return hasCase ? 'UNIT' : 'SINGLE';
+    }
+    if (hasCase && means(listedUnit, 'wholeCase')) return 'CASE';
+    const mayBeForCase = hasCase && !this.table.columns.unitPrice?.includes(column) && !isBnn(this.table);
+    if (mayBeForCase && this.isAboveShop) return 'CASE';
+    if (mayBeForCase && isMultipack) return 'MULTIPACK';
+    const isSack = !measureOf(unit) && measureUnit(unit) >= 2 && !isBnn(this.table);
+    if (isSack) return hasCase ? 'SACKS' : 'SACK';
+    if (!hasCase) return unit ? 'SINGLE' : 'NO_UNIT';
+    if (!mayBeForCase || this.isBelowShop) return 'UNIT';
+    // A list that sells by the "bag" has the price of a bag, unless its heading names another basis.
+    const isUnitPlainWord = unit === listedUnit && /^\D+$/.test(unit) && !measureOf(unit);
+    return isUnitPlainWord && !findBasisInHeading(this.table.headingOf(column)) ? 'UNIT' : 'COUNT';
+  }
+
+  private askAboutGroup(line: PriceLine, column: number, goods: Goods, group: Group): string {
+    const ask = (code: string, options: readonly string[], proposed?: string) =>
+      line.ask(code, options, column, proposed, describeExample(line, goods));
+    if (group === 'WEIGHED') return ask('PRICE_OF_PIECE', ['KILOGRAM', 'PIECE'], this.isPreview ? undefined : 'PIECE');
+    if (group === 'MULTIPACK') return ask('PRICE_PER', ['UNIT', 'CASE', 'KILOGRAM', 'WRITTEN']);
+    const options = answersByGroup[group];
+    const hasCase = (goods.caseSize ?? 1) !== 1;
+    const proposed = this.isPreview && openGroups.includes(group) ? undefined : options[0];
+    // A price for "kg" or "1 l" is that of a kilogram or a litre already.
+    const isUnitKilogram = measureUnit(goods.unit) === 1 && group !== 'KILOGRAM';
+    if (!hasCase && (isUnitKilogram || group === 'CASE')) return 'UNIT';
+    if (isUnitKilogram) return ask(`PRICE_PER:${group}_OF_KG`, ['UNIT', 'CASE'], proposed);
+    return ask(`PRICE_PER:${group}`, options, proposed);
+  }
+
+  /** Makes the sale for a basis. Undefined if the basis does not fit the unit, as "kg" does not fit "1 l". */
+  private toSale(basis: string, goods: Goods, line: PriceLine): Sale | undefined {
+    const { unit, caseSize = 1 } = goods;
+    const pricedAmount = amountIn(basis === 'KILOGRAM' ? chooseKilogramOrLitre(unit) : basis, this.figures.inText);
+    if (pricedAmount) return saleByMeasure(pricedAmount, goods, line, this.figures);
+    // The price is for a number of units, such as "100" or "100 pcs".
+    if (/^[1-9]\d*( ?\p{L}+\.?)?$/u.test(basis)) return { ...goods, factor: 1 / parseInt(basis) };
+    if (/\d/.test(basis)) return undefined;
+    // The count is no case: 40 beside "tray" may be its plants, which gives the unit "tray (40)".
+    if (basis === 'WHOLE') return { unit: `${unit || 'piece'} (${decimal(caseSize)})`, factor: 1 };
+    // The text is no multipack: "600 x 1200 matt" is a size.
+    if (basis === 'WRITTEN') return { unit: `${decimal(caseSize)} x ${unit}`, factor: 1 };
+    if (basis === 'CASE' || (namesCase(line, basis) && wordsOf(basis) !== wordsOf(unit)))
+      return { ...goods, factor: 1 / caseSize, isOfCase: caseSize !== 1 };
+    // Goods without a unit take it from a price such as "2.00/bunch".
+    const unitInBasis = basis === 'UNIT' || basis === 'PIECE' ? '' : basis;
+    return { ...goods, unit: unit || unitInBasis, factor: 1 };
+  }
 }
 
-/** At ten times the unit price, the unit "10 pcs" is a case of ten pieces, and "Potatoes 10 kg" one of ten kilograms. */
-function withCaseOf(ratio: number, sale: Sale, line: PriceLine) {
-  const { count = '', counted } = packIn(sale.unit) ?? {};
-  const inName = sale.unit || sale.caseSize ? undefined : amountIn(line.text(nameAt(line)), roughly);
-  const named = counted ? { unit: counted, size: roughly(count) * (sale.caseSize ?? 1) } : inName;
-  if (named && Math.abs(named.size / ratio - 1) < 0.02) return { ...sale, unit: named.unit, caseSize: named.size };
-  const parts = measureOf(sale.unit) ? 10 : 1;
-  return { ...sale, caseSize: Math.round(ratio * parts) / parts };
-}
+/** For liquids, the answer `KILOGRAM` means a litre. */
+const chooseKilogramOrLitre = (unit: string): string => (amountIn(unit, roughly)?.unit === 'l' ? 'l' : 'kg');

@@ -3,13 +3,13 @@ import { read, remarks, untaxed } from './reading.fixture';
 const countShapes = async (...list: Parameters<typeof read>) =>
   new Set((await read(...list)).rows.map(({ shape }) => shape)).size;
 
-describe('A row has a sample of its own', () => {
-  it('if another answer says what its price is for', async () => {
+describe('A row of a price list', () => {
+  it('is shown as a separate sample if another answer says what its price is for', async () => {
     const list = ['Name;Unit;Pack;Price', 'Foil;case;6 rolls;12.00', 'Film;roll;6 rolls;3.00'];
     expect(await countShapes(list, untaxed)).toBe(2);
   });
 
-  it('if one of its figures can be read in two ways', async () => {
+  it('is shown as a separate sample if one of its figures can be read in two ways', async () => {
     const list = ['Name;Unit;Price', 'Cod;1.5 kg;12,00', 'Hake;1.250 kg;11,00'];
     expect(await countShapes(list, { ...untaxed, answers: { DECIMAL_MARK: 'COMMA' } })).toBe(2);
   });
@@ -18,12 +18,15 @@ describe('A row has a sample of its own', () => {
     ['Hooks;pz;100PZ;0.70', 'Bolts;pz;50 pz;0.20', 'Staples;cf;5000PZ;9.00'],
     ['Hooks;pz;100PZ;0.70', 'Bolts;pz;50 pz;0.20', 'Board;pz;3MQ;9.00'],
     ['Tape;roll;6 rolls;0.70', 'Film;roll;12 rolls;0.20', 'Nails;tub;500 nails;9.00'],
-  ])('if its case counts something else, or beside another unit: %s, %s, %s', async (...rows) => {
-    expect(await countShapes(['Name;Unit;Pack;Price', ...rows], untaxed)).toBe(2);
-  });
+  ])(
+    'is shown as a separate sample if its case counts something else, or has another unit: %s, %s, %s',
+    async (...rows) => {
+      expect(await countShapes(['Name;Unit;Pack;Price', ...rows], untaxed)).toBe(2);
+    },
+  );
 
   it.each(['6 x 1 kg beans', 'Juice 12x0,75l', 'Yeast 500gr x 20', 'Yeast 500g×20 fresh'])(
-    'if its name has a pack: %s',
+    'is shown as a separate sample if its name has a pack: %s',
     async (name) => {
       const list = ['Name;Price', 'Tea 250 g;3.00', 'Box 2;1.00', 'Mat 50 x 90 cm;8.00', `${name};14.00`];
       const shapes = (await read(list, untaxed)).rows.map(({ shape }) => shape);

@@ -49,7 +49,7 @@ describe('The layout of a price list', () => {
     expect(await remarks(marked, untaxed)).toEqual([]);
   });
 
-  it('repeats what stands below the last article', async () => {
+  it('reports the texts below the last article as footnotes', async () => {
     const { notes } = await read(
       ['Name,Price', 'Greens,', 'Leek,2', 'Grey rows are sold out,', 'Ask for trays,'],
       untaxed,

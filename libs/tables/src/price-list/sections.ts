@@ -1,5 +1,6 @@
-// A row with one text and no price is the heading of a section. Several such rows in a row are its levels.
-import { uniq } from 'es-toolkit';
+// A row with one text and no price is the heading of a section. Several such rows below each other are its levels:
+// "Dairy" above "Cheese" gives the section "Dairy · Cheese".
+import { partition, uniq } from 'es-toolkit';
 import { textIn, type Cell } from '../cell';
 import { cut } from './codes';
 import { roughly } from './figures';
@@ -10,28 +11,33 @@ const mostLevels = 3;
 const longestNote = 600;
 
 /** Merged cells may repeat a text, and a spreadsheet's formulas may give 0 or -1. */
-const textsIn = (cells: readonly (Cell | undefined)[]): string[] =>
+const listDistinctTexts = (cells: readonly (Cell | undefined)[]): string[] =>
   uniq(cells.map(textIn)).filter((text) => /[\p{L}1-9]/u.test(text) && !/^[-−][\d.,]+$/.test(text));
 
-/** The text of a row that has no price and only one text. */
+/** Returns the text of a row that has no price and only one text, "" if it has no text either, and else undefined. */
 export function loneTextIn(line: PriceLine): string | undefined {
-  if (listPrices.some((listPrice) => roughly(line.cell(listPrice)) > 0 && !/^[-−]/.test(line.text(listPrice))))
-    return undefined;
-  const used = Object.entries(line.table.columns).flatMap(([meaning, indexes = []]) =>
-    /^(?:other|section|number)$/.test(meaning) ? [] : indexes,
+  const isPriced = listPrices.some(
+    (listPrice) => roughly(line.cell(listPrice)) > 0 && !/^[-−]/.test(line.text(listPrice)),
   );
-  const [text, other] = textsIn(used.map((index) => line.cells[index]));
-  if (other) return undefined;
-  return text ?? textsIn(line.cells).find((one) => /\p{L}/u.test(one) && !one.includes('://')) ?? '';
+  if (isPriced) return undefined;
+  const articleColumns = Object.entries(line.table.columns).flatMap(([meaning, indexes = []]) =>
+    ['other', 'section', 'number'].includes(meaning) ? [] : indexes,
+  );
+  const [text, secondText] = listDistinctTexts(articleColumns.map((index) => line.cells[index]));
+  if (secondText) return undefined;
+  // A heading may also stand in any other column. A link is no heading.
+  return (
+    text ?? listDistinctTexts(line.cells).find((cellText) => /\p{L}/u.test(cellText) && !cellText.includes('://')) ?? ''
+  );
 }
 
 /** A name with a price of 0, a number or a subtotal beside it may be an article too, so the person is asked. */
 function isHeading(line: PriceLine, text: string, isPreview: boolean): boolean {
   if (line.table.report.given('CATEGORIES') === 'NONE') return false;
   const isName = text === (line.text('name') || line.text('article'));
-  const beside = textsIn(line.cells).filter((one) => isName && one !== text);
-  if (beside.some((one) => /\p{L}/u.test(one)) || /\d[.,]\d\d\b/.test(text)) return false;
-  if (!hasFigure(line) && beside.every((one) => one === line.text('section'))) return true;
+  const beside = listDistinctTexts(line.cells).filter((cellText) => isName && cellText !== text);
+  if (beside.some((cellText) => /\p{L}/u.test(cellText)) || /\d[.,]\d\d\b/.test(text)) return false;
+  if (!hasFigure(line) && beside.every((cellText) => cellText === line.text('section'))) return true;
   if (line.isTotal) return false;
   const values = { row: line.place, name: cut(text, 60) };
   const proposed = isPreview ? undefined : 'ARTICLE';
@@ -48,13 +54,24 @@ interface Heading {
   readonly style: string;
 }
 
-/** New headings replace the last one in their style. In a list with one level, a text above a heading is an article. */
-function nextLevels(levels: readonly Heading[], waiting: readonly Heading[], isFirst: boolean): Heading[] {
+/**
+ * Returns the levels that apply below new headings. These replace the last heading in their style, or else the lowest
+ * levels. Below "Dairy · Cheese", the new heading "Milk" gives "Dairy · Milk".
+ * @param waiting the headings since the last article
+ */
+function nextLevels(
+  levels: readonly Heading[],
+  waiting: readonly Heading[],
+  { isFirst }: { isFirst: boolean },
+): Heading[] {
+  // In a list with one level, a text above a heading is an article without a price, so only the last text counts.
   const styles = uniq(waiting.map(({ style }) => style));
-  const found = waiting.slice(-Math.min(mostLevels, isFirst ? mostLevels : Math.max(levels.length, styles.length)));
-  const room = Math.max(0, levels.length - found.length);
-  const same = levels.slice(0, room + 1).findLastIndex(({ style }) => style === found[0]?.style);
-  return [...levels.slice(0, same < 0 ? room : same), ...found];
+  const depth = isFirst ? mostLevels : Math.min(mostLevels, Math.max(levels.length, styles.length));
+  const added = waiting.slice(-depth);
+  const mostKept = Math.max(0, levels.length - added.length);
+  const levelInSameStyle = levels.slice(0, mostKept + 1).findLastIndex(({ style }) => style === added[0]?.style);
+  const keptCount = levelInSameStyle < 0 ? mostKept : levelInSameStyle;
+  return [...levels.slice(0, keptCount), ...added];
 }
 
 /** A text that is too long for a section is a note, unless it stands directly above the articles. */
@@ -63,7 +80,7 @@ const withoutNotes = (headings: readonly Heading[]): Heading[] =>
 
 /** The headings above each article, by its row. */
 function findLevels({ lines, report }: PriceTable, isPreview: boolean): Map<number, Heading[]> {
-  const found = new Map<number, Heading[]>();
+  const levelsByRow = new Map<number, Heading[]>();
   let waiting: Heading[] = [];
   let levels: Heading[] = [];
   for (const line of lines) {
@@ -74,11 +91,12 @@ function findLevels({ lines, report }: PriceTable, isPreview: boolean): Map<numb
       waiting.push({ row: line.row, text, column, style: `${column} ${text === text.toUpperCase()}` });
       continue;
     }
-    if (waiting.length > 0) levels = nextLevels(levels, withoutNotes(waiting), levels.length + found.size === 0);
-    if (!text) found.set(line.row, report.given('LEVELS') === 'ONE' ? levels.slice(-1) : levels);
+    const isFirst = levels.length === 0 && levelsByRow.size === 0;
+    if (waiting.length > 0) levels = nextLevels(levels, withoutNotes(waiting), { isFirst });
+    if (!text) levelsByRow.set(line.row, report.given('LEVELS') === 'ONE' ? levels.slice(-1) : levels);
     waiting = [];
   }
-  return found;
+  return levelsByRow;
 }
 
 const shortened = (text: string, length: number): string => (text.length > length ? `${cut(text, length - 1)}…` : text);
@@ -91,9 +109,9 @@ function roomFor(levels: readonly Heading[]): number {
 }
 
 /** Gives the function that names a section. A heading is shortened alike wherever it stands, or it would become several. */
-function sectionNamer(all: readonly Heading[][]): (levels: readonly Heading[]) => string {
+function sectionNamer(sections: readonly Heading[][]): (levels: readonly Heading[]) => string {
   const lengths = new Map<number, number>();
-  for (const levels of all.filter(({ length }) => length > 1)) {
+  for (const levels of sections.filter(({ length }) => length > 1)) {
     const room = roomFor(levels);
     for (const { row } of levels) lengths.set(row, Math.min(room, lengths.get(row) ?? room));
   }
@@ -105,40 +123,50 @@ function sectionNamer(all: readonly Heading[][]): (levels: readonly Heading[]) =
 }
 
 /** Headings are a guess, so the person sees them and can refuse them. No levels are proposed if there are too many to show. */
-function showLevels({ report }: PriceTable, all: readonly Heading[][], others: readonly string[]): void {
-  const text = uniq(all.map(sectionNamer(all)))
+function showLevels({ report }: PriceTable, sections: readonly Heading[][], unusedTexts: readonly string[]): void {
+  const text = uniq(sections.map(sectionNamer(sections)))
     .filter(Boolean)
     .join('; ');
   const shown = (whole: string) => shortened(whole, longestNote);
   if (text || report.given('CATEGORIES')) report.ask('CATEGORIES', ['HEADINGS', 'NONE'], {}, 'HEADINGS');
   if (!text) return;
   report.note('SECTIONS', { text: shown(text) });
-  if (!report.given('LEVELS') && all.every(({ length }) => length < 2)) return;
+  if (!report.given('LEVELS') && sections.every(({ length }) => length < 2)) return;
   report.ask('LEVELS', ['ALL', 'ONE'], {}, text === shown(text) ? 'ALL' : undefined);
-  if (others.length > 0) report.note('UNUSED_HEADINGS', { text: shown(uniq(others).join('; ')) });
+  if (unusedTexts.length > 0) report.note('UNUSED_HEADINGS', { text: shown(uniq(unusedTexts).join('; ')) });
+}
+
+const listLoneTexts = (lines: readonly PriceLine[]): string[] => lines.flatMap((line) => loneTextIn(line) || []);
+
+/** In an unused column that is mostly empty, the next heading may stand beside an article. */
+function doubtOtherSection(line: PriceLine, levels: readonly Heading[], sparseColumns: readonly number[]): void {
+  for (const { column, text } of levels) {
+    if (!sparseColumns.includes(column)) continue;
+    const cellText = line.text(column);
+    if (/\p{L}{3}/u.test(cellText) && cellText !== text)
+      line.doubt('OTHER_SECTION', column, { section: cut(text, longestSection) });
+  }
 }
 
 /** Gives the function that reads the section of an article. It skips other rows, and gives undefined for a heading. */
 export function sectionReader(table: PriceTable, isPreview = false) {
   const levelsByRow = findLevels(table, isPreview);
-  const all = uniq([...levelsByRow.values()]);
-  const nameOf = sectionNamer(all);
-  const headingRows = new Set(all.flat().map(({ row }) => row));
-  const others = table.lines.filter((line) => !headingRows.has(line.row) && !line.isTotal && !hasFigure(line));
-  const lastRow = [...levelsByRow.keys()].at(-1) ?? 0;
-  const textsOf = (isBelow: boolean) =>
-    others.flatMap((line) => (line.row > lastRow === isBelow && loneTextIn(line)) || []);
+  const sections = uniq([...levelsByRow.values()]);
+  const nameSection = sectionNamer(sections);
+  const headingRows = new Set(sections.flat().map(({ row }) => row));
+  const otherLines = table.lines.filter((line) => !headingRows.has(line.row) && !line.isTotal && !hasFigure(line));
+  const lastArticleRow = [...levelsByRow.keys()].at(-1) ?? 0;
+  const [linesBelow, linesAbove] = partition(otherLines, ({ row }) => row > lastArticleRow);
   // What stands below the last article may concern all of them.
-  if (textsOf(true).length > 0) table.report.note('FOOTNOTES', { text: textsOf(true).join(' · ').slice(0, 1_000) });
-  if (isPreview && !table.columns.section) showLevels(table, all, textsOf(false));
-  // In an unused column that is mostly empty, the next heading may stand beside an article.
-  const sparse = unusedIn(table).filter((index) => table.cells(index).length * 2 <= table.lines.length);
+  const footnotes = listLoneTexts(linesBelow);
+  if (footnotes.length > 0) table.report.note('FOOTNOTES', { text: footnotes.join(' · ').slice(0, 1_000) });
+  if (isPreview && !table.columns.section) showLevels(table, sections, listLoneTexts(linesAbove));
+
+  const sparseColumns = unusedIn(table).filter((index) => table.cells(index).length * 2 <= table.lines.length);
   return (line: PriceLine): string | undefined => {
     const levels = levelsByRow.get(line.row);
     if (!levels && loneTextIn(line) && !headingRows.has(line.row)) throw line.skip('NO_PRICE');
-    for (const { column, text } of line.text('section') ? [] : (levels ?? []))
-      if (sparse.includes(column) && /\p{L}{3}/u.test(line.text(column)) && line.text(column) !== text)
-        line.doubt('OTHER_SECTION', column, { section: cut(text, longestSection) });
-    return levels && nameOf(levels);
+    if (levels && !line.text('section')) doubtOtherSection(line, levels, sparseColumns);
+    return levels && nameSection(levels);
   };
 }

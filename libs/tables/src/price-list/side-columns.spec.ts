@@ -29,7 +29,7 @@ it.each([
   ['Shipping weight (kg)', { weight: '2', step: '1' }],
   ['Minimum order step', { weight: undefined, step: '2' }],
   ['Weight of a crate (kg)', { weight: undefined, step: '1' }],
-])('A 2 below "%s" gives %j', async (heading, expected) => {
+])('A 2 in the column "%s" gives an article with %j', async (heading, expected) => {
   const [article] = await articles([`Name;Unit;Price;${heading}`, 'Oil;bottle;2.10;2'], untaxed);
   expect({ weight: article?.weight, step: article?.step }).toEqual(expected);
 });
@@ -61,7 +61,7 @@ describe('A status of 0 or 1', () => {
     [{}, ['Rice']],
     [{ STATUS_OFFERED: '0' }, ['Oats']],
     [{ STATUS_OFFERED: 'BOTH' }, ['Rice', 'Oats']],
-  ])('with the answers %j offers %j', async (answers, names) => {
+  ])('offers, with the answers %j, the articles %j', async (answers, names) => {
     expect((await taken(list, { ...untaxed, answers })).map(({ name }) => name)).toEqual(names);
   });
 });

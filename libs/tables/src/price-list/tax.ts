@@ -1,119 +1,174 @@
-// Whether prices have tax, and its rate. A column can have rates, keys such as 1 and 2, or amounts.
+// Finds out whether the prices of a list include tax, and at which rate. The column for tax can have rates ("7 %"),
+// keys that stand for rates ("1" and "2"), or amounts ("0.14" beside a price of 2.00).
 import { sortBy, uniq } from 'es-toolkit';
 import { textIn } from '../cell';
 import { bnnTaxRates, isBnn } from './bnn';
-import { decimal, isBlank, roughly, type Figures } from './figures';
+import { decimal, isBlank, roughly, roundingTolerance, type Figures } from './figures';
 import type { PriceLine, PriceListKnown, PriceTable } from './meanings';
 import { includesTax, means, mentions } from './words';
 
 /** A rate of 50 % or more is taken for a mistake. */
-const highestRate = 0.5;
-const mostKeys = 6;
+const impossibleRate = 0.5;
+/** No country has a higher rate than 27 %. */
+const highestUsualRate = 0.27;
+/** A list has at most this many different rates, or keys for them. */
+const mostRates = 6;
+/** A price with tax and one without can each be rounded by half a cent. */
+const toleranceOfTwoPrices = 0.011;
 
-/** Gives the function that asks whether the prices of a column include tax. A note that says so has no proposal. */
-export function inclusionAsker(table: PriceTable, price: number, remarks: readonly string[]) {
+/**
+ * Returns the function that asks whether the prices of a column include tax. The heading proposes the answer. If only a
+ * note such as "All prices include VAT" says so, the person has to answer.
+ */
+export function inclusionAsker(table: PriceTable, priceColumn: number, notes: readonly string[]) {
   const { columns, chosen } = table;
-  const heading = table.headingOf(price);
-  const isGross = columns.grossPrice?.includes(price) || (includesTax(heading) && chosen.get(price) !== 'price');
-  const note = [heading, table.headingOf(columns.tax?.[0] ?? -1), ...remarks].find(
-    (text) => includesTax(text) && !mentions(text, 'shop') && (mentions(text, 'price') || !mentions(heading, 'net')),
-  );
-  const usual = isGross ? 'YES' : 'NO';
-  // The last list said in a note that it has tax. This one may only lack the note.
-  const proposed = !isGross && table.report.earlier('WITH_TAX') === 'YES' ? undefined : usual;
-  return (line: PriceLine, column: number): boolean =>
-    (note && !isGross
-      ? line.ask('WITH_TAX', ['YES', 'NO'], column, undefined, { text: note.slice(0, 120) })
-      : line.ask(`TAX_INCLUDED:${usual}`, ['YES', 'NO'], column, proposed)) === 'YES';
+  const heading = table.headingOf(priceColumn);
+  const isGross =
+    columns.grossPrice?.includes(priceColumn) || (includesTax(heading) && chosen.get(priceColumn) !== 'price');
+  // A note on shop prices does not count. Against the heading "Net price", only a note that speaks of prices does.
+  const saysTaxIsIncluded = (text: string) =>
+    includesTax(text) && !mentions(text, 'shop') && (mentions(text, 'price') || !mentions(heading, 'net'));
+  const note = [heading, table.headingOf(columns.tax?.[0] ?? -1), ...notes].find(saysTaxIsIncluded);
+  const byHeading = isGross ? 'YES' : 'NO';
+  // If the last list said in a note that it has tax, this one may only lack the note.
+  const proposed = !isGross && table.report.earlier('WITH_TAX') === 'YES' ? undefined : byHeading;
+  return (line: PriceLine, column: number): boolean => {
+    if (note && !isGross)
+      return line.ask('WITH_TAX', ['YES', 'NO'], column, undefined, { text: note.slice(0, 120) }) === 'YES';
+    return line.ask(`TAX_INCLUDED:${byHeading}`, ['YES', 'NO'], column, proposed) === 'YES';
+  };
 }
 
-/** Gives the function that reads a row's rate, as a fraction. */
-export function rateReader(table: PriceTable, figures: Figures, price: number, known: PriceListKnown) {
-  const usualRate = known.taxRate === undefined ? undefined : Number(known.taxRate);
+/** Compares amounts of tax with the prices. An amount is the price with tax less the price, or else the tax cell. */
+class TaxAmounts {
+  constructor(
+    private readonly priceColumn: number,
+    private readonly grossColumn: number | undefined,
+  ) {}
+
+  price(line: PriceLine): number {
+    return roughly(line.cell(this.priceColumn));
+  }
+
+  amount(line: PriceLine): number {
+    if (this.grossColumn === undefined) return roughly(line.cell('tax'));
+    return roughly(line.cell(this.grossColumn)) - this.price(line);
+  }
+
+  /** How far the row's amount is from what this rate gives. NaN if the row lacks a figure. */
+  deviation(line: PriceLine, rate: number): number {
+    return Math.abs(this.price(line) * rate - this.amount(line));
+  }
+
+  fits(line: PriceLine, rate: number): boolean {
+    return this.deviation(line, rate) < roundingTolerance;
+  }
+}
+
+/** Returns the function that reads a row's rate, as a fraction such as 0.07. */
+export function rateReader(table: PriceTable, figures: Figures, priceColumn: number, known: PriceListKnown) {
+  const defaultRate = known.taxRate === undefined ? undefined : Number(known.taxRate);
   // Without a column, a preview asks for the value of all rows, which single rows can differ from.
-  const question = known.isPreview && !table.columns.tax && !table.report.given('TAX_RATE') ? 'ALL:tax' : 'TAX_RATE';
-  const texts = table.columns.tax
-    ? uniq(table.cells('tax').map(textIn)).filter((text) => !isBlank(text) && !means(text, 'exempt'))
-    : [];
-  const gross = table.columns.grossPrice?.find((index) => index !== price);
-  const amountIn = (line: PriceLine) =>
-    gross === undefined ? roughly(line.cell('tax')) : roughly(line.cell(gross)) - roughly(line.cell(price));
-  const fits = (line: PriceLine, rate: number) => Math.abs(roughly(line.cell(price)) * rate - amountIn(line)) < 0.0051;
-  const rates = texts.some((text) => text.includes('%')) ? [] : findRates(table, price, amountIn, fits);
-  const hasAmounts = gross === undefined && texts.length > 0 && areAmounts(table, price, rates);
-  const keys = hasAmounts ? [] : findKeys(table, texts);
-  const proposeFor = (line: PriceLine, at: number | 'tax') => {
-    const percent = rates.flatMap((rate) => (fits(line, rate) ? decimal(rate * 100) : []))[0];
-    return percent === undefined ? undefined : askRate(line, `TAX_FOUND:${percent}`, at, percent);
-  };
-  const read = (line: PriceLine): number | undefined => {
+  const asksForAllRows = known.isPreview && !table.columns.tax && !table.report.given('TAX_RATE');
+  const rateQuestion = asksForAllRows ? 'ALL:tax' : 'TAX_RATE';
+  const taxTexts = listTaxTexts(table);
+  const grossColumn = table.columns.grossPrice?.find((index) => index !== priceColumn);
+  const amounts = new TaxAmounts(priceColumn, grossColumn);
+  const impliedRates = taxTexts.some((text) => text.includes('%')) ? [] : findImpliedRates(table, amounts);
+  const hasAmounts = grossColumn === undefined && taxTexts.length > 0 && areAmounts(table, amounts, impliedRates);
+  const keys = hasAmounts ? [] : findKeys(table, taxTexts);
+  const areImpliedRatesPlausible =
+    impliedRates.every((rate) => rate <= highestUsualRate) &&
+    (defaultRate === undefined || impliedRates.includes(defaultRate));
+
+  function askAboutImpliedRate(line: PriceLine, column: number | 'tax'): number | undefined {
+    const rate = impliedRates.find((candidate) => amounts.fits(line, candidate));
+    if (rate === undefined) return undefined;
+    const percent = decimal(rate * 100);
+    return askRate(line, `TAX_FOUND:${percent}`, column, percent);
+  }
+
+  function readRate(line: PriceLine): number | undefined {
     const text = line.text('tax');
     if (means(text, 'exempt')) return 0;
     if (keys.includes(text))
       return askRate(line, `TAX_KEY:${text}`, 'tax', isBnn(table) ? bnnTaxRates[text] : undefined);
-    if (!isBlank(text)) return hasAmounts ? proposeFor(line, 'tax') : asFraction(figures.in(line, 'tax') ?? 0, text);
-    const mayFollow =
-      gross !== undefined && rates.every((rate) => rate <= 0.27) && [undefined, ...rates].includes(usualRate);
-    return (mayFollow ? proposeFor(line, gross) : undefined) ?? usualRate ?? askRate(line, question, 'tax');
-  };
+    if (!isBlank(text))
+      return hasAmounts ? askAboutImpliedRate(line, 'tax') : asFraction(figures.in(line, 'tax') ?? 0, text);
+    // The row names no tax. A price of 2.00 beside 2.14 with tax still shows a rate of 7 %.
+    const followsFromPrices = grossColumn !== undefined && areImpliedRatesPlausible;
+    const impliedRate = followsFromPrices ? askAboutImpliedRate(line, grossColumn) : undefined;
+    return impliedRate ?? defaultRate ?? askRate(line, rateQuestion, 'tax');
+  }
+
   return (line: PriceLine): number => {
-    const rate = read(line);
-    if (rate === undefined || rate >= highestRate) throw line.refuse('NOT_A_RATE', 'tax');
-    if (gross !== undefined && Math.abs(roughly(line.cell(price)) * rate - amountIn(line)) > 0.011)
-      line.doubt('TAX_DIFFERS', gross);
+    const rate = readRate(line);
+    if (rate === undefined || rate >= impossibleRate) throw line.refuse('NOT_A_RATE', 'tax');
+    if (grossColumn !== undefined && amounts.deviation(line, rate) > toleranceOfTwoPrices)
+      line.doubt('TAX_DIFFERS', grossColumn);
     return rate;
   };
+}
+
+/** Lists the different texts in the column for tax, except "-" and "exempt". */
+function listTaxTexts(table: PriceTable): string[] {
+  if (!table.columns.tax) return [];
+  return uniq(table.cells('tax').map(textIn)).filter((text) => !isBlank(text) && !means(text, 'exempt'));
 }
 
 /** "6 %", "6" and 0.06 are the same rate. */
 const asFraction = (figure: number, text: string): number =>
   text.includes('%') || figure >= 1 ? figure / 100 : figure;
 
-/** The answer is typed, in percent. */
-function askRate(line: PriceLine, question: string, at: number | 'tax', proposed?: string): number {
-  const text = line.ask<string>(question, [], at, proposed);
+/** Asks for a rate, which the person types in percent, and returns it as a fraction. */
+function askRate(line: PriceLine, question: string, column: number | 'tax', proposed?: string): number {
+  const text = line.ask<string>(question, [], column, proposed);
   const rate = roughly(text.replace('%', '')) / 100;
-  if (!(rate < highestRate)) throw line.refuse('NOT_A_RATE', undefined, { text });
+  if (Number.isNaN(rate) || rate >= impossibleRate) throw line.refuse('NOT_A_RATE', undefined, { text });
   return rate;
 }
 
-/** Short words such as "V" are keys. So are figures, if 2 occurs beside 1 or in most rows, or if 1 is the only one. */
+/** Short words such as "V" are keys. So are single digits, if both 1 and 2 occur, or if most rows have 0, 1 or 2. */
 function findKeys(table: PriceTable, texts: readonly string[]): string[] {
-  const numbers = texts.filter((text) => /^[1-9]$/.test(text));
-  // The rates of Turkey are 1, 10 and 20.
-  const areKeys =
-    (numbers.includes('2') && numbers.includes('1')) ||
-    (table.hasMostly('tax', (text) => /^[012]$/.test(text)) && !texts.some((text) => /^[12]0$/.test(text)));
-  const keys = [...texts.filter((text) => /^[\p{L}*][\p{L}\d* -]{0,19}$/u.test(text)), ...(areKeys ? numbers : [])];
-  return keys.length <= mostKeys ? keys : [];
+  const words = texts.filter((text) => /^[\p{L}*][\p{L}\d* -]{0,19}$/u.test(text));
+  const digits = texts.filter((text) => /^[1-9]$/.test(text));
+  // Beside 10 or 20, a 1 is a rate: those of Turkey are 1, 10 and 20.
+  const hasTenOrTwenty = texts.includes('10') || texts.includes('20');
+  const areDigitsKeys =
+    (digits.includes('1') && digits.includes('2')) ||
+    (table.hasMostly('tax', (text) => /^[012]$/.test(text)) && !hasTenOrTwenty);
+  const keys = areDigitsKeys ? [...words, ...digits] : words;
+  return keys.length <= mostRates ? keys : [];
 }
 
-/** The few rates that explain all amounts of tax, or none. Amounts are rounded, so the highest prices show them best. */
-function findRates(
-  { lines }: PriceTable,
-  price: number,
-  amountIn: (line: PriceLine) => number,
-  fits: (line: PriceLine, rate: number) => boolean,
-): number[] {
-  const taxed = lines.filter((line) => amountIn(line) > 0 && roughly(line.cell(price)) > 0);
+/** Finds the few rates that explain all amounts of tax, beginning with 0. Empty if there are no such rates. */
+function findImpliedRates({ lines }: PriceTable, amounts: TaxAmounts): number[] {
+  const taxedLines = lines.filter((line) => amounts.amount(line) > 0 && amounts.price(line) > 0);
+  // Amounts are rounded, so the highest prices show the rates best.
+  const dearestFirst = sortBy(taxedLines, [(line) => -amounts.price(line)]);
   const rates = [0];
-  for (const line of sortBy(taxed, [(one) => -roughly(one.cell(price))])) {
-    if (rates.some((rate) => fits(line, rate))) continue;
-    const exact = amountIn(line) / roughly(line.cell(price));
-    const rate = [100, 200, 1000].map((parts) => Math.round(exact * parts) / parts).find((one) => fits(line, one));
-    if (rate === undefined || rate >= highestRate || rates.push(rate) > mostKeys) return [];
+  for (const line of dearestFirst) {
+    if (rates.some((rate) => amounts.fits(line, rate))) continue;
+    const exactRate = amounts.amount(line) / amounts.price(line);
+    // The roundest rate that fits is taken: in whole percent, in halves, or in tenths.
+    const roundedRates = [100, 200, 1000].map((parts) => Math.round(exactRate * parts) / parts);
+    const rate = roundedRates.find((rounded) => amounts.fits(line, rounded));
+    if (rate === undefined || rate >= impossibleRate) return [];
+    rates.push(rate);
+    if (rates.length > mostRates) return [];
   }
   return rates;
 }
 
-/** Amounts follow the prices, have a total beside them, or are above any country's rate. */
-function areAmounts({ lines }: PriceTable, price: number, rates: readonly number[]): boolean {
-  const taxIn = (line: PriceLine) => roughly(line.cell('tax'));
-  const taxed = lines.filter((line) => taxIn(line) > 0);
-  const hasTotal = (line: PriceLine) =>
-    line.cells.some((cell) => Math.abs(roughly(cell) - roughly(line.cell(price)) - taxIn(line)) < 0.0051);
-  const follow = (rates.length - 1) * 2 < uniq(taxed.map(taxIn)).length;
-  return (
-    rates.length > 1 && (follow || taxed.every(hasTotal) || taxed.some((line) => taxIn(line) > 0.27 && taxIn(line) < 1))
-  );
+/** Whether the column for tax has amounts. Its "0.14" could also be a rate of 14 %. */
+function areAmounts({ lines }: PriceTable, amounts: TaxAmounts, impliedRates: readonly number[]): boolean {
+  const ratesAboveZero = impliedRates.length - 1;
+  if (ratesAboveZero < 1) return false;
+  const taxedLines = lines.filter((line) => amounts.amount(line) > 0);
+  const taxFigures = uniq(taxedLines.map((line) => amounts.amount(line)));
+  const followPrices = taxFigures.length > ratesAboveZero * 2;
+  const hasTotalBeside = (line: PriceLine) =>
+    line.cells.some((cell) => Math.abs(roughly(cell) - amounts.price(line) - amounts.amount(line)) < roundingTolerance);
+  const isTooHighForRate = (figure: number) => figure > highestUsualRate && figure < 1;
+  return followPrices || taxedLines.every(hasTotalBeside) || taxFigures.some(isTooHighForRate);
 }

@@ -23,15 +23,15 @@ type Word =
   | 'no'
   | 'soldOut';
 
-const patternsOf = memoize((word: Word) => {
+const getPatterns = memoize((word: Word) => {
   const names = headingsOf('price-words').flatMap(({ meaning, text }) => (meaning === word ? wordsOf(text) : []));
   return { whole: new Set(names), part: new RegExp(`\\b(?:${names.join('|')})\\b`) };
 });
 
 /** Whether the whole text is such a word. */
-export const means = (text: string, word: Word): boolean => patternsOf(word).whole.has(wordsOf(text));
+export const means = (text: string, word: Word): boolean => getPatterns(word).whole.has(wordsOf(text));
 
-export const mentions = (text: string, word: Word): boolean => patternsOf(word).part.test(wordsOf(text));
+export const mentions = (text: string, word: Word): boolean => getPatterns(word).part.test(wordsOf(text));
 
 /** Whether a heading or a sentence says that tax is included. */
 export const includesTax = (text: string): boolean =>

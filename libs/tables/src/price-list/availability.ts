@@ -1,0 +1,57 @@
+// Finds out whether a row of a price list is an article that can be ordered.
+import { namesMeasure } from '../units';
+import { isBnn } from './bnn';
+import { isBlank, roughly } from './figures';
+import { nameAt, unusedIn, type PriceLine, type PriceListKnown, type PriceTable } from './meanings';
+import { means, mentions } from './words';
+
+/** Returns the function that skips a row that is not on offer, and doubts one that may not be. */
+export function offerChecker(table: PriceTable, known: PriceListKnown, codeColumn: number | undefined) {
+  const unusedColumns = unusedIn(table);
+  const isStatusColumn = /status/i.test(table.headingOf(table.columns.available?.[0] ?? -1));
+  // If most filled cells say "yes", an empty one may mean "no".
+  const isEmptyUnclear = !isStatusColumn && table.hasMostly('available', (text) => means(text, 'yes'));
+  return (line: PriceLine): void => {
+    if (line.isTotal && !looksLikeArticle(line, codeColumn)) throw line.skip('TOTAL');
+    const unavailable = line.text('unavailable');
+    if (!isBlank(unavailable) && !means(unavailable, 'no')) throw line.skip('NOT_AVAILABLE', 'unavailable');
+    const available = line.text('available');
+    const isOffered = isStatusColumn ? readStatus(line, known) : !saysUnavailable(available);
+    if (!isOffered) throw line.skip('NOT_AVAILABLE', 'available');
+    if (!namesMeasure(line.text('currency'), known))
+      throw line.refuse('NOT_OWN_CURRENCY', 'currency', { currency: known.currency });
+    const isClear = available ? saysAvailable(available) : !isEmptyUnclear;
+    if (!isClear && !isBnn(table)) line.doubt('AVAILABILITY_UNCLEAR', 'available');
+    const noteColumn = unusedColumns.find((index) => changesOffer(line.text(index)));
+    if (noteColumn !== undefined) line.doubt('UNUSED_NOTE', noteColumn);
+  };
+}
+
+/** A name such as "Total yogurt" is an article if it has a figure in it, or a code or a pack beside it. */
+function looksLikeArticle(line: PriceLine, codeColumn: number | undefined): boolean {
+  const name = line.text(nameAt(line));
+  if (!name) return false;
+  return /\d/.test(name) || Boolean(line.cell(codeColumn) || line.cell('pack'));
+}
+
+/** Returns whether a cell below "Status" offers the article. The person says which of 0 and 1 does. */
+function readStatus(line: PriceLine, { isPreview }: PriceListKnown): boolean {
+  const status = line.text('available');
+  if (/^[01]$/.test(status)) {
+    const offered = line.ask('STATUS_OFFERED', ['1', '0', 'BOTH'], 'available', isPreview ? undefined : '1');
+    return offered === status || offered === 'BOTH';
+  }
+  // Foodsoft marks an article that is no longer listed with an x.
+  return status !== 'x' && !saysUnavailable(status);
+}
+
+/** Matches "yes", and a stock such as "24". */
+const saysAvailable = (text: string): boolean => means(text, 'yes') || /^[\d.,]+$/.test(text);
+
+/** Matches "no", "sold out", "n/a", and a stock of 0. */
+const saysUnavailable = (text: string): boolean =>
+  means(text, 'no') || means(text, 'soldOut') || /^n\/?a$/i.test(text) || roughly(text) === 0;
+
+/** Matches a note such as "sold out", "per kg" or "per 100 g". */
+const changesOffer = (text: string): boolean =>
+  mentions(text, 'soldOut') || /^(?:per|par|por|pro|je) (?:\d|k)/i.test(text);

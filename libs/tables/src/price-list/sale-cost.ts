@@ -1,0 +1,106 @@
+// Calculates how an article is sold if its price is for a measure, or if the list has a price for the case as well.
+import { decimal, roughly, roundingTolerance, type Figures } from './figures';
+import type { Goods } from './goods';
+import { nameAt, type PriceLine } from './meanings';
+import { amountIn, measureOf, packIn, type Amount } from './packs';
+import { mentions } from './words';
+
+/** The goods of a row, and how its listed price relates to one unit of them. */
+export interface Sale extends Goods {
+  /** The price of one unit as a multiple of the listed one. It is 1/6 if the listed price is for a case of 6. */
+  readonly factor: number;
+  /** Whether the listed price is for a case of several units. */
+  readonly isOfCase?: boolean;
+  /** For a piece that is billed by its weight: its usual weight, and the list's words for it. */
+  readonly piece?: { readonly size: number; readonly words: string };
+}
+
+/** Matches "about 2 kg", "~2 kg" and "2 kg +/-". */
+export const isApproximate = (text: string): boolean =>
+  /\d/.test(text) && (mentions(text, 'about') || /[~±]|\+\/-/.test(text));
+
+/** Returns the values with which a question shows a row as its example. */
+export const describeExample = (line: PriceLine, { unit, caseSize = 1 }: Goods) => ({
+  name: line.text(nameAt(line)).slice(0, 60),
+  unit: unit.slice(0, 60) || 'piece',
+  count: decimal(caseSize),
+});
+
+const calculateCaseCost = (price: number, { caseSize = 1, factor }: Sale): number => price * factor * caseSize;
+
+/** Whether both prices agree, if each is rounded to the cent. 12 units at 0.83 agree with 10.00 for the case. */
+export function matchesCasePrice(price: number, sale: Sale | undefined, casePrice: number): boolean {
+  if (!sale) return false;
+  const pricesPerCase = calculateCaseCost(1, sale);
+  return Math.abs(calculateCaseCost(price, sale) - casePrice) <= roundingTolerance * (1 + pricesPerCase);
+}
+
+/** Makes the sale for a price that is for an amount such as "100 g". Undefined if the goods have no such measure. */
+export function saleByMeasure(priced: Amount, goods: Goods, line: PriceLine, figures: Figures): Sale | undefined {
+  const { unit, caseSize } = goods;
+  const content = amountIn(unit, figures.inText);
+  const loose = { unit: priced.unit, factor: 1 / priced.size };
+  if (content && !isApproximate(unit)) {
+    if (content.unit !== priced.unit) return undefined;
+    // A sack of 25 kg with a price for each kilogram is sold by the kilogram, in cases of 25.
+    const isSack = !measureOf(unit) && (caseSize ?? 1) === 1 && content.size >= 1 && priced.size === 1;
+    if (isSack) return { ...loose, caseSize: content.size };
+    // A jar of 500 g costs five times the price for 100 g.
+    return { ...goods, factor: content.size / priced.size };
+  }
+  const piece = findWeighedPiece(line, unit, priced, figures);
+  if (piece) return { ...loose, piece, caseSize: piece.size * (caseSize ?? 1) };
+  return unit === '' ? { ...loose, caseSize } : undefined;
+}
+
+/** A piece has its usual weight in its unit ("about 2 kg"), in the column of weights, or in its name ("Gouda ~4 kg"). */
+function findWeighedPiece(line: PriceLine, unit: string, priced: Amount, figures: Figures): Sale['piece'] {
+  // A bare figure counts kilograms.
+  const weight = line.text('weight').replace(/^[\d.,]+$/, '$& kg');
+  const name = isApproximate(line.text('name')) ? line.text('name') : '';
+  const source = [unit, weight, name].find((text) => amountIn(text, figures.inText)?.unit === priced.unit) ?? '';
+  const size = amountIn(source, figures.inText)?.size;
+  if (!size) return undefined;
+  if (source === weight) return { size, words: `${unit} ~${weight}`.trim() };
+  return { size, words: source === unit ? unit : '' };
+}
+
+/** Reconciles the price of a unit with that of its case. If they differ by more than rounding, the person is asked. */
+export function withCasePrice(line: PriceLine, sale: Sale, price: number, casePrice: number): Sale {
+  const expectedCasePrice = calculateCaseCost(price, sale);
+  if (Math.abs(expectedCasePrice - casePrice) < 0.005) return sale;
+  const pricedByCase = (basis: Sale) => ({ ...basis, factor: casePrice / price / (basis.caseSize ?? 1) });
+  if (matchesCasePrice(price, sale, casePrice)) return pricedByCase(sale);
+
+  // The prices may show a case that the list does not name: 2.00 beside 24.00 is a case of 12.
+  const inferred = inferCase(casePrice / price / sale.factor, sale, line);
+  const isNewCase = (!sale.caseSize || inferred.unit !== sale.unit) && inferred.caseSize > 1;
+  if (isNewCase && matchesCasePrice(price, inferred, casePrice)) {
+    const answer = line.ask('CASE_FROM_PRICES', ['YES', 'NO'], 'casePrice', 'YES', describeExample(line, inferred));
+    return pricedByCase(answer === 'YES' ? inferred : sale);
+  }
+
+  const values = { ...describeExample(line, sale), expected: decimal(expectedCasePrice) };
+  line.doubt('CASE_PRICE_DIFFERS', 'casePrice', values);
+  // If the prices differ by a quarter at most, that of the case is proposed.
+  const isNear = Math.abs(casePrice / expectedCasePrice - 1) <= 0.25;
+  const code = isNear ? 'TWO_PRICES:NEAR' : 'TWO_PRICES';
+  const answer = line.ask(code, ['CASE', 'UNIT'], 'casePrice', isNear ? 'CASE' : undefined, values);
+  return answer === 'CASE' ? pricedByCase(sale) : sale;
+}
+
+/** Infers a case from the ratio of its price to that of a unit. Measured goods come in tenths, others in whole units. */
+function inferCase(priceRatio: number, sale: Sale, line: PriceLine) {
+  const namedCase = findNamedCase(sale, line);
+  if (namedCase && Math.abs(namedCase.size / priceRatio - 1) < 0.02)
+    return { ...sale, unit: namedCase.unit, caseSize: namedCase.size };
+  const partsOfUnit = measureOf(sale.unit) ? 10 : 1;
+  return { ...sale, caseSize: Math.round(priceRatio * partsOfUnit) / partsOfUnit };
+}
+
+/** The unit "10 pcs" can be a case of ten pieces, and the name "Potatoes 10 kg" one of ten kilograms. */
+function findNamedCase({ unit, caseSize }: Sale, line: PriceLine): Amount | undefined {
+  const pack = packIn(unit);
+  if (pack?.counted) return { unit: pack.counted, size: roughly(pack.count) * (caseSize ?? 1) };
+  return unit || caseSize ? undefined : amountIn(line.text(nameAt(line)), roughly);
+}
