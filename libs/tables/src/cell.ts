@@ -39,5 +39,8 @@ export interface Line {
   readonly cells: readonly Cell[];
 }
 
-/** The cells that are merged over several rows: the number of the last row, by the first row's number and the column's index, as in "2 0". */
+/**
+ * The cells that are merged over several rows. A key is the first row's number and the column's index, and its value is
+ * the last row's number. So A2 to A5 is "2 0" with the value 5.
+ */
 export type Merged = ReadonlyMap<string, number>;

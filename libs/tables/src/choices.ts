@@ -2,6 +2,7 @@
 import { intersection, sortBy } from 'es-toolkit';
 import { textIn, type Line, type Rows } from './cell';
 import { encodings, type EncodingName } from './decoded';
+import { withCell } from './with-cell';
 
 export interface ColumnChoice {
   /** Its letters in a spreadsheet, such as "C". */
@@ -39,6 +40,7 @@ export const columnName = (index: number): string =>
 export const columnIndex = (letters: string): number =>
   [...letters].reduce((index, letter) => index * 26 + letter.charCodeAt(0) - 64, 0) - 1;
 
+/** Matches the name of a cell, such as "C6" or "Seed!C6". */
 export const cellPattern = '^(.{1,60}!)?([A-Z]{1,2})([1-9][0-9]{0,4})$';
 
 /** The rows of a sheet with the person's corrections. @param prefix what stands before its cells' names */
@@ -46,18 +48,18 @@ export function corrected(rows: Rows, { cells = [] }: ListChoices, prefix = ''):
   const result = [...rows];
   for (const { cell, text } of cells) {
     const [, sheet = '', letters = '', number] = new RegExp(cellPattern).exec(cell) ?? [];
-    const row = result[Number(number) - 1];
+    const rowIndex = Number(number) - 1;
+    const row = result[rowIndex];
     const column = columnIndex(letters);
     if (!row || sheet !== prefix || textIn(row[column]) === text.trim()) continue;
-    const length = Math.max(row.length, column + 1);
-    result[Number(number) - 1] = Array.from({ length }, (_, at) => (at === column ? text.trim() : (row[at] ?? '')));
+    result[rowIndex] = withCell(row, column, text.trim());
   }
   return result;
 }
 
 /** Each column that is shown is an option of every field. The API takes no column beyond ZZ. */
 const mostColumns = 150;
-const widest = 702;
+const columnsUpToZz = 702;
 
 function firstValues(lines: readonly Line[], index: number): string[] {
   const values = new Set<string>();
@@ -68,18 +70,21 @@ function firstValues(lines: readonly Line[], index: number): string[] {
   return [...values];
 }
 
-/** The columns that have a heading or content, each with its first values. Of too many, the used and the filled ones. */
+/** Lists the columns with a heading or content. If there are too many, the used and the filled ones are preferred. */
 export function describeColumns(
   { heading, lines }: { readonly heading: Line; readonly lines: readonly Line[] },
   meaningOf: (index: number) => string | undefined,
 ): ListColumn[] {
   const width = lines.reduce((most, { cells }) => Math.max(most, cells.length), heading.cells.length);
-  const all = Array.from({ length: Math.min(width, widest) }, (_, index) => ({
+  const columns = Array.from({ length: Math.min(width, columnsUpToZz) }, (_, index) => ({
     column: columnName(index),
     heading: textIn(heading.cells[index]).slice(0, 60),
     examples: firstValues(lines, index),
     meaning: meaningOf(index) ?? 'none',
   })).filter(({ heading: text, examples }) => text !== '' || examples.length > 0);
-  const rank = ({ meaning, examples }: ListColumn) => (meaning === 'none' ? (examples.length > 0 ? 1 : 2) : 0);
-  return intersection(all, sortBy(all, [rank]).slice(0, mostColumns));
+  const rank = ({ meaning, examples }: ListColumn) => {
+    if (meaning !== 'none') return 0;
+    return examples.length > 0 ? 1 : 2;
+  };
+  return intersection(columns, sortBy(columns, [rank]).slice(0, mostColumns));
 }

@@ -20,24 +20,27 @@ const codePages: Readonly<Partial<Record<number, number>>> = {
 
 const fontRecord = 0x31;
 const endRecord = 0x0a;
-const characterSetAt = 12;
+const headerLength = 4;
+const characterSetOffset = 12;
 
 interface Container {
   read(bytes: Uint8Array, options: { type: 'buffer' }): unknown;
   find(container: unknown, path: string): { content: Uint8Array } | null;
 }
 
-/** That of the first font which is not Western. Undefined if there is none. */
+/** Returns the code page of the first font that is not Western, or undefined if there is none. */
 export function codePageOfFonts(bytes: Uint8Array): number | undefined {
   const container = CFB as Container;
   const file = container.read(Buffer.from(bytes), { type: 'buffer' });
   const records = Buffer.from((container.find(file, '/Workbook') ?? container.find(file, '/Book'))?.content ?? []);
   // A record begins with its type and its length, of two bytes each.
-  for (let at = 0; at + 4 <= records.length; at += 4 + records.readUInt16LE(at + 2)) {
-    const type = records.readUInt16LE(at);
-    const codePage = type === fontRecord && codePages[records[at + 4 + characterSetAt] ?? 0];
+  let offset = 0;
+  while (offset + headerLength <= records.length) {
+    const type = records.readUInt16LE(offset);
+    const codePage = type === fontRecord && codePages[records[offset + headerLength + characterSetOffset] ?? 0];
     if (codePage) return codePage;
     if (type === endRecord) break;
+    offset += headerLength + records.readUInt16LE(offset + 2);
   }
   return undefined;
 }

@@ -22,21 +22,21 @@ const namesByLanguage = new Map<string, MonthNames>();
 
 /** The names of the months as they stand in a date. In some languages, they have another ending there. */
 function getMonthNames(language: string): MonthNames {
-  if (!namesByLanguage.has(language)) {
-    const format = new Intl.DateTimeFormat(language, {
-      day: 'numeric',
-      month: 'long',
-      calendar: 'gregory',
-      timeZone: 'UTC',
-    });
-    const nameOf = (month: number) =>
-      format.formatToParts(Date.UTC(2027, month)).find(({ type }) => type === 'month')!.value;
-    namesByLanguage.set(
-      language,
-      Array.from({ length: 12 }, (_, month) => [plainLetters(nameOf(month)), month + 1]),
-    );
-  }
-  return namesByLanguage.get(language)!;
+  const cached = namesByLanguage.get(language);
+  if (cached) return cached;
+  const format = new Intl.DateTimeFormat(language, {
+    day: 'numeric',
+    month: 'long',
+    calendar: 'gregory',
+    timeZone: 'UTC',
+  });
+  const names: MonthNames = Array.from({ length: 12 }, (_, index) => {
+    const part = format.formatToParts(Date.UTC(2027, index)).find(({ type }) => type === 'month');
+    if (!part) throw new Error(`Dates in ${language} have no name of a month.`);
+    return [plainLetters(part.value), index + 1];
+  });
+  namesByLanguage.set(language, names);
+  return names;
 }
 
 /** The months of the usual languages and of the writer's. "setiembre" is usual in Spanish, beside "septiembre". */
@@ -56,6 +56,7 @@ const weekdays = new Set(
   ),
 );
 
+/** Matches a time at the end of a text, such as " at 3:15 pm" or "T10:30:00+02:00". */
 const time =
   /[\sT,]+(?:(?:at|à|a las)\s+)?\d{1,2}[:h.]\d{2}(?:[:.]\d{2})?(?:[.,]\d+)?\s*(?:[ap]\.?\s?m\.?)?\s*(?:Z|UTC|GMT|[+-]\d{2}:?\d{2})?$/i;
 
@@ -70,12 +71,13 @@ export function writtenDay(text: string, language?: Language): WrittenDay | unde
     .replace(time, '')
     .replace(/^(\d{8})[ T]\d{4}(\d\d)?$/, '$1')
     .replace(/(\d)\.$/, '$1');
-  // The year first: "2027-01-18", "2027/1/18" or "20270118". The mark between the numbers is left out of the result.
-  const [, year, month, day] =
-    /^(?!\d{5,7}$)(\d{4})([-/.]?)(\d{1,2})\2(\d{1,2})$/.exec(plain)?.filter((_, at) => at !== 2) ?? [];
-  if (year) return clearDay(toIsoDay(year, month!, day!));
-  const numbers = /^(\d{1,2})\s?([-/. ])\s?(\d{1,2})\s?\2\s?(\d{4}|\d{2})$/.exec(plain);
-  return numbers ? inEitherOrder(numbers) : withMonthName(plain, monthNames(language));
+  // The year is first in "2027-01-18", "2027/1/18" and "20270118".
+  const [, year, , month, day] = /^(?!\d{5,7}$)(\d{4})([-/.]?)(\d{1,2})\2(\d{1,2})$/.exec(plain) ?? [];
+  if (year && month && day) return clearDay(toIsoDay(year, month, day));
+  // Three numbers with the same mark between them, as in "18/01/2027" and "1-18-27".
+  const [, first, mark, second, third] = /^(\d{1,2})\s?([-/. ])\s?(\d{1,2})\s?\2\s?(\d{4}|\d{2})$/.exec(plain) ?? [];
+  if (first && mark && second && third) return inEitherOrder(first, second, third, mark);
+  return withMonthName(plain, monthNames(language));
 }
 
 /**
@@ -90,24 +92,24 @@ export function withDayForNumber(cell: Cell): Cell {
 const clearDay = (day: string | undefined): WrittenDay | undefined => (day === undefined ? undefined : { day });
 
 /** Reads three numbers. With dots between them, the day always comes first. */
-function inEitherOrder([, first, mark, second, year]: readonly string[]): WrittenDay | undefined {
-  const day = toIsoDay(year!, second!, first!);
-  const monthFirst = toIsoDay(year!, first!, second!);
+function inEitherOrder(first: string, second: string, third: string, mark: string): WrittenDay | undefined {
+  const day = toIsoDay(third, second, first);
+  const monthFirst = toIsoDay(third, first, second);
   // The first number is tried as a year only from 2020 on.
-  const yearFirst = year!.length === 2 && Number(first) > 19 ? toIsoDay(first!, second!, year!) : undefined;
+  const yearFirst = third.length === 2 && Number(first) > 19 ? toIsoDay(first, second, third) : undefined;
   if (day && yearFirst && yearFirst !== day) return { day, yearFirst, order: 'DAY_FIRST' };
   if (mark === '.' || day === monthFirst) return clearDay(day);
-  if (day && monthFirst) return { day, monthFirst };
-  return day ? { day, order: 'DAY_FIRST' } : { monthFirst: monthFirst!, order: 'MONTH_FIRST' };
+  if (!monthFirst) return day ? { day, order: 'DAY_FIRST' } : undefined;
+  return day ? { day, monthFirst } : { monthFirst, order: 'MONTH_FIRST' };
 }
 
 /** "18 janv. 2025", "Jan 18, 2025", "5 de abril de 2025". */
 function withMonthName(text: string, names: MonthNames): WrittenDay | undefined {
   const parts = text.match(/\p{L}[\p{L}\p{M}]*|\d+/gu) ?? [];
-  const [first, second, more] = parts.filter((part) => /\d/.test(part));
+  const [first, second, another] = parts.filter((part) => /\d/.test(part));
   const words = parts.filter((part) => /\p{L}/u.test(part)).map(plainLetters);
   const month = findMonthInWords(words, names);
-  if (!first || !second || more || !month) return undefined;
+  if (!first || !second || another || !month) return undefined;
   const [year, day] = first.length === 4 ? [first, second] : [second, first];
   return clearDay(toIsoDay(year, `${month}`, day));
 }
@@ -115,17 +117,17 @@ function withMonthName(text: string, names: MonthNames): WrittenDay | undefined 
 /** "mar" can be March or Tuesday (mardi, martes). It is a weekday if another word is the month. */
 function findMonthInWords(words: readonly string[], names: MonthNames): number | undefined {
   const months = words.filter((word) => findMonthByName(word, names));
-  const [month, more] = months.length > 1 ? months.filter((word) => !weekdays.has(word)) : months;
+  const [month, another] = months.length > 1 ? months.filter((word) => !weekdays.has(word)) : months;
   const isDay = words.every((word) => months.includes(word) || fillers.has(word) || weekdays.has(word));
-  return month && !more && isDay ? findMonthByName(month, names) : undefined;
+  return month && !another && isDay ? findMonthByName(month, names) : undefined;
 }
 
 /** Finds a month by its name or by its first letters, at least three: "janv", "sept", "dic". */
 function findMonthByName(word: string, names: MonthNames): number | undefined {
-  const found = new Set(
+  const months = new Set(
     names.filter(([name]) => name === word || (word.length > 2 && name.startsWith(word))).map(([, month]) => month),
   );
-  return found.size === 1 ? [...found][0] : undefined;
+  return months.size === 1 ? [...months][0] : undefined;
 }
 
 export const isMonthName = (word: string): boolean => findMonthByName(word, monthNames(undefined)) !== undefined;

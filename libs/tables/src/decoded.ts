@@ -66,7 +66,8 @@ function detectUtf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
   if (first === 0xff && second === 0xfe) return 'utf-16le';
   if (first === 0xfe && second === 0xff) return 'utf-16be';
   const start = bytes.subarray(0, 1_000);
-  const zerosAtEvenAndOdd = [0, 1].map((odd) => start.filter((byte, index) => byte === 0 && index % 2 === odd).length);
-  if (zerosAtEvenAndOdd[1]! * 5 > start.length) return 'utf-16le';
-  return zerosAtEvenAndOdd[0]! * 5 > start.length ? 'utf-16be' : undefined;
+  const hasManyZeros = (parity: 0 | 1) =>
+    start.filter((byte, index) => byte === 0 && index % 2 === parity).length * 5 > start.length;
+  if (hasManyZeros(1)) return 'utf-16le';
+  return hasManyZeros(0) ? 'utf-16be' : undefined;
 }

@@ -5,7 +5,8 @@ import { attribute, tagsIn } from './xml';
 /** The indexes of such columns, by the number of their row. */
 export type Faded = ReadonlyMap<number, readonly number[]>;
 
-const within = (xml: string, name: string): string =>
+/** Returns the XML between the opening and the closing tag of the first element with this name. */
+const innerXml = (xml: string, name: string): string =>
   xml.split(new RegExp(`</?(?:[\\w.-]+:)?${name}(?=[\\s>])`), 2)[1] ?? '';
 
 /** The light grey of striped tables does not count. Colour 0 of a theme is white, and colour 1 is black. */
@@ -13,6 +14,7 @@ function isGrey(color: string): boolean {
   const theme = attribute(color, 'theme');
   const tint = Number(attribute(color, 'tint'));
   if (theme) return (theme === '0' && tint < -0.2) || (theme === '1' && tint > 0.4);
+  // A middle grey has equal parts of red, green and blue, as in "FF808080", or is one of three colours of the palette.
   return /^(?:..)?([7-9a-c].)\1\1$/i.test(attribute(color, 'rgb')) || /^(22|23|55)$/.test(attribute(color, 'indexed'));
 }
 
@@ -21,25 +23,28 @@ const isFaded = (font: string): boolean =>
   tagsIn(font, 'color').some(isGrey);
 
 /** The children of an element, such as each font of `fonts`. */
-const eachIn = (xml: string, name: string): string[] =>
-  within(xml, `${name}s`)
+const listChildren = (xml: string, name: string): string[] =>
+  innerXml(xml, `${name}s`)
     .split(new RegExp(`<(?:[\\w.-]+:)?${name}(?=[\\s/>])`))
     .slice(1);
 
 /** The numbers of the styles with such a font, or with a grey background. */
 export function fadedStylesIn(styles = ''): Set<string> {
-  const fonts = eachIn(styles, 'font').map(isFaded);
-  const fills = eachIn(styles, 'fill').map(
+  const fonts = listChildren(styles, 'font').map(isFaded);
+  const fills = listChildren(styles, 'fill').map(
     (fill) => /["']solid["']/.test(fill) && tagsIn(fill, 'fgColor').some(isGrey),
   );
   const fades = (tag: string) => fonts[Number(attribute(tag, 'fontId'))] || fills[Number(attribute(tag, 'fillId'))];
-  return new Set(tagsIn(within(styles, 'cellXfs'), 'xf').flatMap((tag, index) => (fades(tag) ? `${index}` : [])));
+  return new Set(tagsIn(innerXml(styles, 'cellXfs'), 'xf').flatMap((tag, index) => (fades(tag) ? `${index}` : [])));
 }
 
 export function fadedIn(sheet: string | undefined, styles: ReadonlySet<string>): Faded {
   const faded = new Map<number, number[]>();
-  for (const tag of styles.size > 0 ? tagsIn(sheet, 'c') : []) {
-    const [, letters, row] = (styles.has(attribute(tag, 's')) && /^([A-Z]{1,2})(\d+)$/.exec(attribute(tag, 'r'))) || [];
+  if (styles.size === 0) return faded;
+  for (const tag of tagsIn(sheet, 'c')) {
+    // A cell has the number of its style in `s`, and its address, such as "C6", in `r`.
+    if (!styles.has(attribute(tag, 's'))) continue;
+    const [, letters, row] = /^([A-Z]{1,2})(\d+)$/.exec(attribute(tag, 'r')) ?? [];
     if (!letters) continue;
     const columns = faded.get(Number(row)) ?? [];
     columns.push(columnIndex(letters));

@@ -17,7 +17,7 @@ export interface FigureValue {
 export interface WrittenFigure {
   readonly isNegative: boolean;
   /** One value, or two if a single mark is followed by three digits: first read as a group, then as decimals. */
-  readonly values: readonly FigureValue[];
+  readonly values: readonly [FigureValue, ...FigureValue[]];
   /** The text beside the figure, such as a unit or a currency. */
   readonly words: string;
 }
@@ -37,17 +37,18 @@ export function writtenFigure(text: string): WrittenFigure | undefined {
     .replace(/(\d)[.,][-\u2010-\u2015]+/g, '$1')
     // ".5" becomes "0.5": `$10` is the first group and a zero.
     .replace(/(^|[^\p{L}\d.,])([.,]\d)/u, '$10$2');
-  const found = /^([^\d]*)(\d(?:[\d.,\s'’`´]*\d)?)([^\d]*)$/u.exec(plain);
-  if (!found) return undefined;
-  const [, before = '', body = '', behind = ''] = found;
-  const values = possibleValues(body);
-  if (values.length === 0) return undefined;
+  // Splits the text into the digits with their marks, and what stands before and behind them.
+  const match = /^([^\d]*)(\d(?:[\d.,\s'’`´]*\d)?)([^\d]*)$/u.exec(plain);
+  if (!match) return undefined;
+  const [, before = '', body = '', behind = ''] = match;
+  const [value, ...furtherValues] = possibleValues(body);
+  if (!value) return undefined;
   const isBracketed = before.includes('(') && behind.includes(')');
   const beside = `${before} ${behind}`;
   const words = isBracketed ? beside.replace(/[()]/g, ' ') : beside;
   return {
     isNegative: isBracketed || minus.test(beside),
-    values,
+    values: [value, ...furtherValues],
     words: words.replace(new RegExp(minus, 'g'), ' ').trim(),
   };
 }
@@ -72,8 +73,9 @@ function possibleValues(body: string): FigureValue[] {
 function isGrouped(parts: readonly string[], marks: readonly string[]): boolean {
   if (marks.some((mark) => mark !== marks[0])) return false;
   const [first = '', ...groups] = parts;
-  if (groups.length === 0) return true;
-  if (!/^[1-9]\d{0,2}$/.test(first) || groups.at(-1)!.length !== 3) return false;
+  const lastGroup = groups.at(-1);
+  if (lastGroup === undefined) return true;
+  if (!/^[1-9]\d{0,2}$/.test(first) || lastGroup.length !== 3) return false;
   const isIndian = marks[0] === ',' && first.length < 3 && groups.slice(0, -1).every(({ length }) => length === 2);
   return isIndian || groups.every(({ length }) => length === 3);
 }
@@ -87,10 +89,12 @@ const trimmed = (value: string): string => {
 export const decimalsIn = ({ value }: FigureValue): number => value.split('.')[1]?.length ?? 0;
 
 /**
- * The intended value of a figure, given the usual number of decimals; undefined if the person has to be asked. If there
- * are usually no decimals, the mark in "1.250" or "1,250" separates groups. With one or two, it does so too, but the
- * person is asked if it can be the language's decimal mark. With three, both marks are clear in a
- * language with a decimal point, such as English, and a comma is clear in one that groups by blanks, such as French.
+ * Chooses the value that a figure such as "1.250" or "1,250" is meant to have, by the usual number of decimals.
+ * Undefined if the person has to be asked.
+ * - With no decimals, the mark separates groups.
+ * - With one or two, it does so too, unless it can be the language's decimal mark.
+ * - With three, both marks are clear in a language with a decimal point, such as English. A comma is clear in a
+ *   language that groups by blanks, such as French.
  */
 export function intendedValue(
   { values }: WrittenFigure,
@@ -101,7 +105,7 @@ export function intendedValue(
   if (!fraction) return grouped;
   if (decimals === 0) return grouped;
   const { decimal, hasBlanks } = marksOf(language);
-  const canBeDecimal = decimal.includes(fraction.mark!);
+  const canBeDecimal = decimal.some((mark) => mark === fraction.mark);
   if (decimals < 3) return canBeDecimal ? undefined : grouped;
   if (decimal.every((mark) => mark === '.')) return canBeDecimal ? fraction : grouped;
   return hasBlanks && fraction.mark === ',' ? fraction : undefined;

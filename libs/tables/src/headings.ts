@@ -1,5 +1,5 @@
 // Tells what a heading means. The headings of each kind of list are data in libs/languages/headings.
-import { countBy, maxBy, orderBy, sortBy, uniq } from 'es-toolkit';
+import { countBy, maxBy, orderBy, partition, uniq } from 'es-toolkit';
 import { headingsOf } from '@jointly/languages';
 import type { Cell } from './cell';
 import { isContainer, isCurrencyCode, isMeasured, usualDecimals } from './units';
@@ -42,7 +42,7 @@ const isHarmless = (word: string): boolean =>
  * words: "Name of owner" is the owner's name. Letter case, accents, blanks and punctuation are ignored.
  */
 export function headingMatcher(kind: string): (cell: Cell) => Match | undefined {
-  const known = headingsOf(kind).map(({ language, meaning, text }) => {
+  const knownHeadings = headingsOf(kind).map(({ language, meaning, text }) => {
     const words = wordsOf(text);
     return { language, meaning, words: ` ${words} `, letters: words.replaceAll(' ', '') };
   });
@@ -50,11 +50,11 @@ export function headingMatcher(kind: string): (cell: Cell) => Match | undefined 
     if (`${cell}`.length > 60) return undefined;
     const words = ` ${wordsOf(`${cell}`)} `;
     const letters = words.replaceAll(' ', '');
-    const equal = known.filter((one) => one.letters === letters);
-    const contained = known.filter((one) => words.includes(one.words));
-    const best = equal[0] ?? maxBy(contained, (one) => one.words.length);
+    const equal = knownHeadings.filter((heading) => heading.letters === letters);
+    const contained = knownHeadings.filter((heading) => words.includes(heading.words));
+    const best = equal[0] ?? maxBy(contained, (heading) => heading.words.length);
     if (!best) return undefined;
-    const knownWords = new Set(contained.flatMap((one) => one.words.split(' ')));
+    const knownWords = new Set(contained.flatMap((heading) => heading.words.split(' ')));
     const isWhole = equal.length > 0 || words.split(' ').every((word) => knownWords.has(word) || isHarmless(word));
     return { meaning: best.meaning, languages: uniq(equal.map(({ language }) => language)), isWhole };
   };
@@ -62,14 +62,23 @@ export function headingMatcher(kind: string): (cell: Cell) => Match | undefined 
 
 const isExact = (match: Match | undefined): boolean => Boolean(match?.languages.length);
 
-export const countMeanings = (matches: Matches, isExactOnly = false): number =>
-  new Set(matches.flatMap((match) => (match && (!isExactOnly || isExact(match)) ? match.meaning : []))).size;
+/** Counts the different meanings among the matches of a row's cells. */
+export const countMeanings = (matches: Matches): number =>
+  new Set(matches.flatMap((match) => match?.meaning ?? [])).size;
+
+/** Counts only the meanings of cells that equal a known heading. */
+export const countExactMeanings = (matches: Matches): number => countMeanings(matches.filter(isExact));
 
 /** "Phone 1" and "Phone 2" are both phones. A column with the very heading that is known comes first. */
 export function columnsOf<Meaning extends string>(matches: Matches): Columns<Meaning> {
   const columns: Partial<Record<Meaning, number[]>> = {};
-  for (const [index, match] of sortBy([...matches.entries()], [([, one]) => Number(!isExact(one))]))
-    if (match) (columns[match.meaning as Meaning] ??= []).push(index);
+  const [exact, inexact] = partition([...matches.entries()], ([, match]) => isExact(match));
+  for (const [index, match] of [...exact, ...inexact]) {
+    if (!match) continue;
+    const meaning = match.meaning as Meaning;
+    columns[meaning] ??= [];
+    columns[meaning].push(index);
+  }
   return columns;
 }
 

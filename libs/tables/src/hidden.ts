@@ -22,7 +22,7 @@ export interface SheetValues extends Partial<Hiding> {
   readonly data: readonly (readonly unknown[])[] | undefined;
 }
 
-function hiddenRowsIn(xml: string | undefined): number[] {
+function findHiddenRows(xml: string | undefined): number[] {
   let row = 0;
   return tagsIn(xml, 'row').flatMap((tag) => {
     // A row without a number follows the one before it.
@@ -31,13 +31,15 @@ function hiddenRowsIn(xml: string | undefined): number[] {
   });
 }
 
-const mergedIn = (xml: string | undefined): Merged =>
-  new Map(
-    tagsIn(xml, 'mergeCell').flatMap((tag) => {
-      const [, letters = '', first, last] = /^([A-Z]{1,3})(\d+):[A-Z]+(\d+)$/.exec(attribute(tag, 'ref')) ?? [];
-      return Number(last) > Number(first) ? [[`${first} ${columnIndex(letters)}`, Number(last)] as const] : [];
-    }),
-  );
+function findMergedCells(xml: string | undefined): Merged {
+  const merged = new Map<string, number>();
+  for (const tag of tagsIn(xml, 'mergeCell')) {
+    // `ref` is a range such as "A2:A5".
+    const [, letters = '', firstRow, lastRow] = /^([A-Z]{1,3})(\d+):[A-Z]+(\d+)$/.exec(attribute(tag, 'ref')) ?? [];
+    if (Number(lastRow) > Number(firstRow)) merged.set(`${firstRow} ${columnIndex(letters)}`, Number(lastRow));
+  }
+  return merged;
+}
 
 /** What each sheet of an .xlsx workbook hides, merges and fades, in their order. */
 export function hiddenIn(parts: Parts): (Hiding & Pick<SheetValues, 'merged' | 'faded'>)[] {
@@ -46,8 +48,8 @@ export function hiddenIn(parts: Parts): (Hiding & Pick<SheetValues, 'merged' | '
   const fadedStyles = fadedStylesIn(parts.get('xl/styles.xml'));
   // Several sheets can point to the same file, which is searched once.
   const search = memoize((path: string) => ({
-    hiddenRows: hiddenRowsIn(parts.get(path)),
-    merged: mergedIn(parts.get(path)),
+    hiddenRows: findHiddenRows(parts.get(path)),
+    merged: findMergedCells(parts.get(path)),
     faded: fadedIn(parts.get(path), fadedStyles),
   }));
   return tagsIn(parts.get('xl/workbook.xml'), 'sheet').map((tag) => {
@@ -71,6 +73,8 @@ export function hiddenInOds(xml: string): Hiding[] {
       const isHidden = /collapse|filter/.test(attribute(tag, 'visibility')) && first < 100_000;
       return isHidden ? range(first, Math.min(next, 100_000)) : [];
     });
-    return { isHidden: hidingStyles.has(attribute(tagsIn(sheet, 'table')[0]!, 'style-name')), hiddenRows };
+    // The text of a sheet begins with its own tag.
+    const [sheetTag = ''] = tagsIn(sheet, 'table');
+    return { isHidden: hidingStyles.has(attribute(sheetTag, 'style-name')), hiddenRows };
   });
 }

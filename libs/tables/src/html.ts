@@ -3,8 +3,12 @@ import { decodeHTMLStrict } from 'entities';
 import { maxCells } from './sheet-size';
 import { UnreadableTable } from './unreadable';
 
-const spanIn = (attributes: string, name: string): number =>
+/** Reads an attribute such as `colspan="3"`. Without it, a cell spans one column and one row. */
+const readSpan = (attributes: string, name: 'colspan' | 'rowspan'): number =>
   Number(new RegExp(`${name}=["']?([1-9]\\d{0,2})`, 'i').exec(attributes)?.[1] ?? 1);
+
+/** Matches a tag with its name, its attributes and the text up to the next tag. */
+const tagWithText = /<(\/?\w*)([^<>]*)>?([^<]*)/g;
 
 /** The rows of all tables; undefined if the text is no web page with a table. @param merged gets its merged cells */
 export function rowsOfHtml(text: string, merged?: Map<string, number>): string[][] | undefined {
@@ -15,23 +19,28 @@ export function rowsOfHtml(text: string, merged?: Map<string, number>): string[]
   let cellCount = 0;
   // For each column, the last row that a cell from above reaches. The rows below it leave that cell out.
   let coveredTo: number[] = [];
-  for (const [, tag = '', attributes = '', content = ''] of text.matchAll(/<(\/?\w*)([^<>]*)>?([^<]*)/g)) {
+  for (const [, tag = '', attributes = '', content = ''] of text.matchAll(tagWithText)) {
     const name = tag.toLowerCase();
     if (name === 'tr') rows.push([]);
     if (name === '/table') coveredTo = [];
     const row = rows.at(-1);
     if (/^(\/t[dhr]|\/table|tr)$/.test(name)) openCell = -1;
     if (row && /^t[dh]$/.test(name)) {
-      const before = row.length;
-      const span = spanIn(attributes, 'colspan');
-      const lastRow = rows.length + spanIn(attributes, 'rowspan') - 1;
+      const lengthBefore = row.length;
+      const width = readSpan(attributes, 'colspan');
+      const lastRow = rows.length + readSpan(attributes, 'rowspan') - 1;
       while ((coveredTo[row.length] ?? 0) >= rows.length) row.push('');
-      openCell = row.push(...Array<string>(span).fill('')) - span;
-      for (let at = openCell; at < row.length; at++) coveredTo[at] = lastRow;
+      openCell = row.length;
+      row.push(...Array<string>(width).fill(''));
+      for (let column = openCell; column < row.length; column++) coveredTo[column] = lastRow;
       if (lastRow > rows.length) merged?.set(`${rows.length} ${openCell}`, lastRow);
-      if ((cellCount += row.length - before) > maxCells) throw new UnreadableTable('TOO_MANY_CELLS');
+      cellCount += row.length - lengthBefore;
+      if (cellCount > maxCells) throw new UnreadableTable('TOO_MANY_CELLS');
     }
-    if (row && openCell >= 0) row[openCell] += `${/^(br|p|div)$/.test(name) ? ' ' : ''}${content}`;
+    if (row && openCell >= 0) {
+      const breaksLine = /^(br|p|div)$/.test(name);
+      row[openCell] += breaksLine ? ` ${content}` : content;
+    }
   }
   return rows.map((row) => row.map((content) => decodeHTMLStrict(content).replace(/\s+/g, ' ')));
 }

@@ -10,9 +10,9 @@ interface Marks {
 }
 
 const unknown: Marks = { decimal: ['.', ','], hasBlanks: false };
-const known = new Map<string, Marks>();
+const marksByLanguage = new Map<string, Marks>();
 
-function markOf(tag: string, type: 'decimal' | 'group'): string {
+function findMark(tag: string, type: 'decimal' | 'group'): string {
   const parts = new Intl.NumberFormat(tag, { numberingSystem: 'latn' }).formatToParts(1_234_567.5);
   return parts.find((part) => part.type === type)?.value ?? '';
 }
@@ -22,13 +22,14 @@ function askIntl(language: string): Marks {
   if (Intl.NumberFormat.supportedLocalesOf(language).length === 0) return unknown;
   const tags = [language, new Intl.Locale(language).language];
   return {
-    decimal: tags.map((tag) => markOf(tag, 'decimal')),
-    hasBlanks: tags.every((tag) => /\s/.test(markOf(tag, 'group'))),
+    decimal: tags.map((tag) => findMark(tag, 'decimal')),
+    hasBlanks: tags.every((tag) => /\s/.test(findMark(tag, 'group'))),
   };
 }
 
 export function marksOf(language: Language): Marks {
   if (!language) return unknown;
-  if (!known.has(language)) known.set(language, askIntl(language));
-  return known.get(language)!;
+  const marks = marksByLanguage.get(language) ?? askIntl(language);
+  marksByLanguage.set(language, marks);
+  return marks;
 }

@@ -15,15 +15,19 @@ export function readOtherWorkbook(bytes: Uint8Array): SheetValues[] {
   const date1904 = Workbook?.WBProps?.date1904 ?? false;
   return SheetNames.map((sheet, index) => ({
     sheet,
-    data: valuesIn(Sheets[sheet] ?? {}, date1904),
-    merged: new Map(
-      (Sheets[sheet]?.['!merges'] ?? []).flatMap(({ s: first, e: last }) =>
-        last.r > first.r ? [[`${first.r + 1} ${first.c}`, last.r + 1] as const] : [],
-      ),
-    ),
+    data: readValues(Sheets[sheet] ?? {}, date1904),
+    merged: findMergedCells(Sheets[sheet] ?? {}),
     isHidden: Boolean(Workbook?.Sheets?.[index]?.Hidden),
     hiddenRows: Sheets[sheet]?.['!rows']?.flatMap(({ hidden }, row) => (hidden ? [row + 1] : [])) ?? [],
   }));
+}
+
+/** The library counts rows (`r`) and columns (`c`) from 0. */
+function findMergedCells(sheet: WorkSheet): Map<string, number> {
+  const merged = new Map<string, number>();
+  for (const { s: first, e: last } of sheet['!merges'] ?? [])
+    if (last.r > first.r) merged.set(`${first.r + 1} ${first.c}`, last.r + 1);
+  return merged;
 }
 
 function open(bytes: Uint8Array) {
@@ -38,7 +42,7 @@ function open(bytes: Uint8Array) {
 }
 
 /** The rectangle from A1 to the farthest cell with content. */
-function valuesIn(sheet: WorkSheet, date1904: boolean): unknown[][] {
+function readValues(sheet: WorkSheet, date1904: boolean): unknown[][] {
   const cells = Object.entries(sheet as Record<string, CellObject>)
     .filter(([address, cell]) => !address.startsWith('!') && cell.v !== undefined && cell.v !== '')
     .map(([address, cell]) => ({ ...utils.decode_cell(address), cell }));
@@ -46,11 +50,16 @@ function valuesIn(sheet: WorkSheet, date1904: boolean): unknown[][] {
   const width = cells.reduce((most, { c }) => Math.max(most, c + 1), 0);
   if (height * width > maxCells) throw new UnreadableTable('TOO_MANY_CELLS');
   const rows = Array.from({ length: height }, () => Array<unknown>(width).fill(null));
-  for (const { r, c, cell } of cells) rows[r]![c] = valueOf(cell, date1904);
+  for (const { r: rowIndex, c: column, cell } of cells) {
+    const row = rows[rowIndex];
+    if (!row) throw new Error(`The sheet has a cell in a row with the index ${rowIndex}.`);
+    row[column] = readValue(cell, date1904);
+  }
   return rows;
 }
 
-function valueOf({ t: type, v: value, z: format, w: shown }: CellObject, date1904: boolean): unknown {
+/** A failed formula (type "e") becomes its text. A number with the format of a date counts days, and becomes a date. */
+function readValue({ t: type, v: value, z: format, w: shown }: CellObject, date1904: boolean): unknown {
   if (type === 'e') return shown ?? '#ERROR';
   if (typeof value !== 'number' || !(SSF as { is_date(format: unknown): boolean }).is_date(format ?? '')) return value;
   const firstDay = date1904 ? Date.UTC(1904, 0, 1) : Date.UTC(1899, 11, 30);

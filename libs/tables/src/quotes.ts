@@ -9,8 +9,11 @@ function looseLength(rest: string, delimiter: string): number {
   const [line = ''] = rest.split('\n', 1);
   const nextCell = line.indexOf(`${delimiter}"`, 1);
   const ends: number[] = [];
-  for (let at = line.indexOf('"', 1); at > 0 && (nextCell < 0 || at < nextCell); at = line.indexOf('"', at + 1))
-    if (at + 1 === line.length || line[at + 1] === delimiter) ends.push(at + 1);
+  let quote = line.indexOf('"', 1);
+  while (quote > 0 && (nextCell < 0 || quote < nextCell)) {
+    if (quote + 1 === line.length || line[quote + 1] === delimiter) ends.push(quote + 1);
+    quote = line.indexOf('"', quote + 1);
+  }
   // In "Inn "Oaks", Ltd", the first quote before a comma only closes the inner pair.
   return ends.find((end) => line.slice(0, end).split('"').length % 2 === 1) ?? ends[0] ?? 0;
 }
@@ -18,10 +21,12 @@ function looseLength(rest: string, delimiter: string): number {
 /** A quote without a closing one is part of the text. Otherwise a cell like 12" pipe would include the rows below. */
 export function splitLoosely(text: string, delimiter: string): string[][] {
   const end = escapeRegExp(delimiter);
+  // A properly quoted cell doubles each quote within it. A plain cell ends at the next delimiter.
   const proper = new RegExp(`"([^"]{0,2000}(?:""[^"]{0,2000}){0,50})"(?=${end}|\\n|$)`, 'y');
   const plain = new RegExp(`[^\\n${end}]*`, 'y');
-  const cellAt = (start: number): [cell: string, length: number] => {
-    proper.lastIndex = plain.lastIndex = start;
+  const readCell = (start: number): [cell: string, length: number] => {
+    proper.lastIndex = start;
+    plain.lastIndex = start;
     const [quoted, content = ''] = proper.exec(text) ?? [];
     if (quoted) return [content.replaceAll('""', '"'), quoted.length];
     const length = text[start] === '"' ? looseLength(text.slice(start, start + longestCell), delimiter) : 0;
@@ -29,11 +34,12 @@ export function splitLoosely(text: string, delimiter: string): string[][] {
     return [cell, length || cell.length];
   };
   const rows: string[][] = [];
-  for (let at = 0; at <= text.length;) {
-    if (at === 0 || text[at - 1] === '\n') rows.push([]);
-    const [cell, length] = cellAt(at);
+  let position = 0;
+  while (position <= text.length) {
+    if (position === 0 || text[position - 1] === '\n') rows.push([]);
+    const [cell, length] = readCell(position);
     rows.at(-1)?.push(cell);
-    at += length + 1;
+    position += length + 1;
   }
   return rows;
 }

@@ -17,13 +17,13 @@ export function cellsIn(xml: string): number {
   let filledRows = 0;
   let filledColumns = 0;
   let row = 0;
-  for (const [, tag, rest] of xml.matchAll(rowOrCell)) {
-    const place = placeOf(address.exec(rest!)?.[1]);
+  for (const [, tag, rest = ''] of xml.matchAll(rowOrCell)) {
+    const place = parseAddress(address.exec(rest)?.[1]);
     if (!place) continue;
     row = tag === 'row' ? place.row : Math.max(row, place.row);
     rows = Math.max(rows, row);
     // A cell that has only a format closes itself.
-    if (tag === 'row' || rest!.trimEnd().endsWith('/>')) continue;
+    if (tag === 'row' || rest.trimEnd().endsWith('/>')) continue;
     filledRows = Math.max(filledRows, row);
     filledColumns = Math.max(filledColumns, place.column);
   }
@@ -31,7 +31,7 @@ export function cellsIn(xml: string): number {
 }
 
 /** Reads "B7", or "7" for a row. @throws UnreadableTable for a place that no spreadsheet has */
-function placeOf(text: string | undefined): { readonly row: number; readonly column: number } | undefined {
+function parseAddress(text: string | undefined): { readonly row: number; readonly column: number } | undefined {
   if (text === undefined) return undefined;
   const [, letters = '', digits] = /^([A-Z]{0,3})(\d{1,7})$/.exec(text) ?? [];
   const row = Number(digits);

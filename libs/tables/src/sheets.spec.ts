@@ -23,7 +23,7 @@ describe('An uploaded text table', () => {
     expect(await rowsIn(bytes)).toEqual(rows);
   });
 
-  it('in windows-1252 keeps the euro sign and curly quotes', async () => {
+  it('keeps the euro sign and curly quotes in windows-1252', async () => {
     expect(await rowsIn(Uint8Array.from([0x80, 0x3b, 0x93, 0x41, 0x94]))).toEqual([['€', '“A”']]);
   });
 

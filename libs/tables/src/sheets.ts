@@ -25,11 +25,11 @@ interface SheetOptions {
  * The sheets of a workbook. A text with any separator and ordinary encoding is one sheet, unless `ownFormat` reads it.
  * @throws UnreadableTable
  */
-export async function readSheets<Own = never>(
+export async function readSheets<OwnReading = never>(
   content: Uint8Array | string,
-  ownFormat?: (text: string) => Own | undefined,
+  ownFormat?: (text: string) => OwnReading | undefined,
   { keepsTabs = false, takesHiddenRows = false, encoding }: SheetOptions = {},
-): Promise<Sheets | Own> {
+): Promise<Sheets | OwnReading> {
   if (content.length > limits.bytes) throw new UnreadableTable('TOO_LARGE');
   if (isWorkbook(content)) return withinLimit(await sheetsOf(content, takesHiddenRows));
   const text = typeof content === 'string' ? content : decodeText(content, encoding);

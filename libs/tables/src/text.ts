@@ -11,15 +11,18 @@ const separators = ['\t', ';', '|', ','];
 /** Whether columns are aligned with spaces. Cells between commas may be padded with them. */
 const isSpaced = /[^\s,] {2,}[^\s,]/;
 
-/** The rows of a text. Empty rows are kept, so that row numbers are those of a spreadsheet. @param merged gets the merged cells of a web page */
+/**
+ * Splits a text into rows. Empty rows are kept, so that row numbers are those of a spreadsheet.
+ * @param merged gets the merged cells of a web page
+ */
 export function rowsOfText(text: string, merged?: Map<string, number>): Cell[][] {
   const lines = text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
   // For Excel, the first line can name the separator, as in "sep=;".
-  const declaration = /^sep=(.)\n/i.exec(lines);
-  const rest = declaration ? lines.slice(declaration[0].length) : lines;
-  const rows = declaration
-    ? split(rest, declaration[1]!)
-    : (rowsOfHtml(rest, merged) ?? bookingsIn(rest) ?? splitBySeparator(rest));
+  const [declaration = '', separator] = /^sep=(.)\n/i.exec(lines) ?? [];
+  const rest = lines.slice(declaration.length);
+  const rows = separator
+    ? split(rest, separator)
+    : (rowsOfHtml(rest, merged) ?? splitCopiedBookings(rest) ?? splitBySeparator(rest));
   return rows.map((row) => row.map(cellText));
 }
 
@@ -32,23 +35,26 @@ export function withoutPaddingTabs(text: string): string | undefined {
 
 function splitBySeparator(text: string): string[][] {
   const unwrapped = withoutQuotesAroundLines(text);
-  const inner = unwrapped && separatorOf(unwrapped);
+  const inner = unwrapped && findSeparator(unwrapped);
   // Names in quotes, one in each line, can have commas too. Their heading then has none.
   if (unwrapped && inner && unwrapped.trimStart().split('\n', 1)[0]?.includes(inner)) return split(unwrapped, inner);
-  const separator = separatorOf(text);
+  const separator = findSeparator(text);
   return separator ? split(text, separator) : columnsBySpaces(text.split('\n'));
 }
 
 /** A day, words and an amount with single blanks between them, as they are copied from a PDF. */
 const booking = /^(\d[\d./-]{5,9}) (\p{L}(?:[^\s;|,]| (?! )){0,200}?) ([-+−]?\d{1,3}(?:[ .,]?\d{3})*[.,]\d\d)$/u;
 
-function bookingsIn(text: string): string[][] | undefined {
+function splitCopiedBookings(text: string): string[][] | undefined {
   const lines = text.split('\n').map((line) => line.trim());
   const first = lines.filter(Boolean).slice(0, 100);
   if (first.filter((line) => booking.test(line)).length <= first.length * 0.7) return undefined;
   // In "Order 12 318,40", the amount may be 318,40 or 12 318,40. Such a row is not split, so it is reported.
-  const cellsOf = (line: string) => booking.exec(line)?.slice(1) ?? [line];
-  return lines.map((line) => (cellsOf(line)[2]?.includes(' ') ? [cellsOf(line)[0]!, line] : cellsOf(line)));
+  return lines.map((line) => {
+    const [, day, words, amount] = booking.exec(line) ?? [];
+    if (!day || !words || !amount) return [line];
+    return amount.includes(' ') ? [day, line] : [day, words, amount];
+  });
 }
 
 function split(text: string, delimiter: string): string[][] {
@@ -60,18 +66,18 @@ function split(text: string, delimiter: string): string[][] {
  * The first separator that gives most rows the same number of cells, or else the one that does so for the most rows.
  * Returns undefined if there is none, or if the columns are aligned with spaces.
  */
-function separatorOf(text: string): string | undefined {
+function findSeparator(text: string): string | undefined {
   const start = text.slice(0, 100_000);
-  const found = separators.map((separator) => ({ separator, share: evenness(split(start, separator)) }));
+  const candidates = separators.map((separator) => ({ separator, share: evenness(split(start, separator)) }));
   const filledLines = start.split('\n').filter((line) => line.trim());
   const mostHave = (pattern: RegExp) =>
     filledLines.filter((line) => pattern.test(line)).length >= filledLines.length * 0.7;
   // Commas that only stand between digits are decimal marks, if another separator makes a table too.
   const neededShare = /(?<!\d),|,(?!\d)/.test(start) ? 0.7 : 0.5;
-  const clearSeparator = found.find(({ separator, share }) => share >= (separator === ',' ? 0.7 : neededShare));
+  const clearSeparator = candidates.find(({ separator, share }) => share >= (separator === ',' ? 0.7 : neededShare));
   const isSure = clearSeparator && (clearSeparator.separator !== ',' || mostHave(/,["\p{L}]/u));
   if (!isSure && mostHave(isSpaced)) return undefined;
-  const frequent = found.filter(({ share }) => share >= 0.2);
+  const frequent = candidates.filter(({ share }) => share >= 0.2);
   return (clearSeparator ?? orderBy(frequent, ['share'], ['desc'])[0])?.separator;
 }
 
@@ -89,11 +95,11 @@ function evenness(rows: readonly string[][]): number {
  */
 function columnsBySpaces(lines: readonly string[]): string[][] {
   const table = lines.filter((line) => isSpaced.test(line));
-  const columnStarts = [...overlayLines(table).matchAll(/ {2,}/g)].map(({ index, 0: { length } }) => index + length);
+  const columnStarts = [...overlayLines(table).matchAll(/ {2,}/g)].map((gap) => gap.index + gap[0].length);
   if (table.length * columnStarts.length > maxCells) throw new UnreadableTable('TOO_MANY_CELLS');
   return lines.map((line) => {
     if (columnStarts.length === 0 || !isSpaced.test(line)) return line.trim().split(/ {2,}/);
-    return [0, ...columnStarts].map((start, at) => line.slice(start, columnStarts[at]));
+    return [0, ...columnStarts].map((start, index) => line.slice(start, columnStarts[index]));
   });
 }
 
@@ -102,7 +108,8 @@ function overlayLines(lines: readonly string[]): string {
   const width = lines.reduce((widest, { length }) => Math.max(widest, length), 0);
   // 0x20 is a space, and 0x78 an "x".
   const marks = new Uint8Array(width).fill(0x20);
-  for (const line of lines) for (let at = 0; at < line.length; at++) if (line[at] !== ' ') marks[at] = 0x78;
+  for (const line of lines)
+    for (let index = 0; index < line.length; index++) if (line[index] !== ' ') marks[index] = 0x78;
   return new TextDecoder().decode(marks);
 }
 

@@ -27,17 +27,20 @@ export type TypedFigure =
  * person has to be asked.
  */
 export function typedFigure(text: string, field: FigureField): TypedFigure {
-  const { of, language } = field;
+  const { of: measure, language } = field;
   // A number without a unit is read like a measured quantity, which usually has three decimals.
-  const decimals = field.decimals ?? (of && 'unit' in of ? usualDecimals(of.unit) : 3);
+  const decimals = field.decimals ?? (measure && 'unit' in measure ? usualDecimals(measure.unit) : 3);
   const figure = writtenFigure(text);
-  if (!figure || !namesMeasure(figure.words, of)) return { wrong: 'NOT_A_FIGURE' };
+  if (!figure || !namesMeasure(figure.words, measure)) return { wrong: 'NOT_A_FIGURE' };
   if (figure.isNegative) return { wrong: 'NEGATIVE' };
-  const unit = field.decimals === undefined && of && 'unit' in of ? of.unit : undefined;
+  const unit = field.decimals === undefined && measure && 'unit' in measure ? measure.unit : undefined;
   const value = intendedValue(figure, unit && isContainer(unit) ? 0 : decimals, language);
+  const [grouped, fraction] = figure.values;
   // Few people write 2 kg as "2.000", and many write 2,000 kg so.
-  const isWholeWithZeros = unit && value && value === figure.values[1] && decimalsIn(value) === 0;
-  if (!value || isWholeWithZeros) return { either: [figure.values[0]!.value, figure.values[1]!.value] };
+  const isWholeWithZeros = unit && value && value === fraction && decimalsIn(value) === 0;
+  if (fraction && (!value || isWholeWithZeros)) return { either: [grouped.value, fraction.value] };
+  // A figure that can be read in one way only has just the first value.
+  const clearValue = value ?? grouped;
   const mostDecimals = field.mostDecimals ?? decimals;
-  return decimalsIn(value) > mostDecimals ? { mostDecimals } : { value: value.value };
+  return decimalsIn(clearValue) > mostDecimals ? { mostDecimals } : { value: clearValue.value };
 }

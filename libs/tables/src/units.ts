@@ -12,7 +12,9 @@ const measuredUnits = [
   'm metre metres meter meters mètre mètres metro metros',
   'h hour hours heure heures hora horas',
 ];
-const namesOfUnits = [countedUnits, ...measuredUnits].map((names) => new Set(names.split(' ').map(plainLetters)));
+const toNameSet = (names: string) => new Set(names.split(' ').map(plainLetters));
+const namesOfPieces = toNameSet(countedUnits);
+const namesOfUnits = [namesOfPieces, ...measuredUnits.map(toNameSet)];
 
 /** Gives the function that writes out these codes, wherever they are whole words. */
 function spellingOut(codes: string) {
@@ -37,7 +39,7 @@ export const withGermanUnitsInWords = spellingOut(
 export type Measure = { readonly unit: string } | { readonly currency: string } | undefined;
 
 /** The usual number of decimals: none for pieces, and three for everything that is weighed or measured. */
-export const usualDecimals = (unit: string): number => (namesOfUnits[0]!.has(plainLetters(unit)) ? 0 : 3);
+export const usualDecimals = (unit: string): number => (namesOfPieces.has(plainLetters(unit)) ? 0 : 3);
 
 const containers =
   'bag sack box carton case crate bottle can tin tray bale bundle roll sac caisse boite bouteille bidon saco bolsa caja botella lata rollo';
@@ -111,9 +113,9 @@ const namesByCurrency = new Map<string, ReadonlySet<string>>();
  * The code, the symbols and each word of the name of a currency, in three languages and as written in its own country.
  */
 function currencyNames(currency: string): ReadonlySet<string> {
-  const found = namesByCurrency.get(currency) ?? new Set(writtenNames(currency));
-  namesByCurrency.set(currency, found);
-  return found;
+  const names = namesByCurrency.get(currency) ?? new Set(writtenNames(currency));
+  namesByCurrency.set(currency, names);
+  return names;
 }
 
 function writtenNames(currency: string): string[] {

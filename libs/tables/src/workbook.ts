@@ -21,7 +21,8 @@ export interface Sheet {
 export type Hidden = readonly { readonly sheet: string; readonly rows: readonly number[] }[];
 
 /** Whether it is a ZIP file, as .xlsx and .ods workbooks are. It begins with "PK" and a byte that no text contains. */
-const isPacked = (bytes: Uint8Array): boolean => bytes[0] === 0x50 && bytes[1] === 0x4b && bytes[2]! <= 8;
+const isPacked = ([first, second, third]: Uint8Array): boolean =>
+  first === 0x50 && second === 0x4b && third !== undefined && third <= 8;
 
 export const isWorkbook = (content: Uint8Array | string): content is Uint8Array =>
   typeof content !== 'string' && (isPacked(content) || isXls(content));
@@ -34,32 +35,38 @@ export async function sheetsOf(
   const read = isXls(bytes) ? readOtherWorkbook(bytes) : await readPacked(bytes);
   // Several names can point to the same sheet, which is read once.
   const seen = new Set<unknown>();
-  const [sheets, hidden]: [Sheet[], Hidden[number][]] = [[], []];
+  const sheets: Sheet[] = [];
+  const hidden: Hidden[number][] = [];
   for (const { sheet, data = [], isHidden = false, hiddenRows = [], merged, faded } of read) {
     if (seen.has(data) || data.length === 0) continue;
     seen.add(data);
-    const rows = isHidden ? [] : data.map((row) => row.map(cellOf));
-    const filled = hiddenRows.filter((number) => rows[number - 1]?.some((cell) => cell !== ''));
-    if (!takesHiddenRows) for (const number of filled) rows[number - 1]!.fill('');
-    if (isHidden || filled.length > 0) hidden.push({ sheet, rows: filled });
+    const rows = isHidden ? [] : data.map((row) => row.map(toCell));
+    const filledHiddenRows = hiddenRows.filter((number) => rows[number - 1]?.some((cell) => cell !== ''));
+    if (!takesHiddenRows) emptyRows(rows, new Set(filledHiddenRows));
+    if (isHidden || filledHiddenRows.length > 0) hidden.push({ sheet, rows: filledHiddenRows });
     if (!isHidden) sheets.push({ name: sheet, rows, ...(merged?.size && { merged }), ...(faded?.size && { faded }) });
   }
   return { sheets, hidden };
 }
 
-async function readPacked(bytes: Uint8Array): Promise<SheetValues[]> {
-  const parts = partsOf(bytes);
-  const [read, hiddenBySheet] = parts.has('xl/workbook.xml')
-    ? [await readXlsx(parts), hiddenIn(parts)]
-    : [readOds(parts), hiddenInOds(parts.get('content.xml')!)];
-  return read.map((sheet, index) => ({ ...sheet, ...hiddenBySheet[index] }));
+/** Empties the cells of the rows with these numbers, which count from 1. */
+function emptyRows(rows: readonly Cell[][], numbers: ReadonlySet<number>): void {
+  if (numbers.size === 0) return;
+  for (const [index, cells] of rows.entries()) if (numbers.has(index + 1)) cells.fill('');
 }
 
-function readOds(parts: Parts): SheetValues[] {
+async function readPacked(bytes: Uint8Array): Promise<SheetValues[]> {
+  const parts = unpackParts(bytes);
+  if (parts.has('xl/workbook.xml')) return withHidden(await readXlsx(parts), hiddenIn(parts));
   const content = parts.get('content.xml');
   if (!content?.includes('<office:spreadsheet')) throw new UnreadableTable('OTHER_FORMAT');
   if (cellsInOds(content) > maxCells) throw new UnreadableTable('TOO_MANY_CELLS');
-  return readOtherWorkbook(repack(parts));
+  return withHidden(readOtherWorkbook(repack(parts)), hiddenInOds(content));
+}
+
+/** Adds to each sheet what the XML says about it and the libraries do not report. */
+function withHidden(sheets: readonly SheetValues[], hiddenBySheet: readonly Partial<SheetValues>[]): SheetValues[] {
+  return sheets.map((sheet, index) => ({ ...sheet, ...hiddenBySheet[index] }));
 }
 
 function readXlsx(parts: Parts): Promise<SheetValues[]> {
@@ -87,7 +94,7 @@ function requireFewCells(parts: Parts): void {
 }
 
 /** A part is measured before it is unpacked, and is never unpacked beyond that size. @throws UnreadableTable */
-function partsOf(bytes: Uint8Array): Parts {
+function unpackParts(bytes: Uint8Array): Parts {
   let total = 0;
   const filter = ({ name, size, originalSize }: UnzipFileInfo): boolean => {
     total += Math.max(size, originalSize);
@@ -101,13 +108,13 @@ function partsOf(bytes: Uint8Array): Parts {
   }
 }
 
-function cellOf(value: unknown): Cell {
+function toCell(value: unknown): Cell {
   // A spreadsheet shows 15 digits. Further digits come from binary fractions.
   if (typeof value === 'number') return Number(value.toPrecision(15));
-  if (value instanceof Date) return dayOf(value);
+  if (value instanceof Date) return formatDay(value);
   return value === null ? '' : visibleText(`${value as string | boolean}`);
 }
 
 /** A number that is too large for the format of a day is shown as spreadsheets show it. */
-const dayOf = (date: Date): string =>
+const formatDay = (date: Date): string =>
   date.getUTCFullYear() <= 9999 ? date.toISOString().slice(0, 19).replace('T00:00:00', '').replace('T', ' ') : '###';

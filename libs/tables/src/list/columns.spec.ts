@@ -26,7 +26,7 @@ const read = async (...list: Parameters<typeof reading>) => {
   ];
 };
 
-describe('Two candidates for one meaning', () => {
+describe('Two columns whose headings have the same meaning', () => {
   const list = 'Name;Opening balance;Closing balance\nAda;300;45';
 
   it.each([list, 'Name;Balance 2025;Balance 2026\nAda;300;45', 'Name;Balance;Outstanding\nAda;300;45'])(
@@ -53,18 +53,19 @@ describe('Two candidates for one meaning', () => {
 });
 
 describe('A heading', () => {
-  it.each(['Paid', 'Paid in EUR', 'Paid 2026 (€)'])('decides if it is whole, as "%s" is', async (heading) =>
-    expect(await read(`Name;Balance;${heading}\nAda;45;5`)).toEqual(['Ada 45 5']),
+  it.each(['Paid', 'Paid in EUR', 'Paid 2026 (€)'])(
+    'decides the meaning of its column if all its words are known, as in "%s"',
+    async (heading) => expect(await read(`Name;Balance;${heading}\nAda;45;5`)).toEqual(['Ada 45 5']),
   );
 
-  it('changes no figure by one known word among unknown ones', async () =>
+  it('does not make its column a figure if it has one known word among unknown ones', async () =>
     expect(await read('Name;Balance;Times paid late\nAda;45;5')).toEqual(['Ada 45', 'UNUSED_COLUMNS Times paid late']));
 
   it('is taken for its known word if a needed field has no other candidate', async () =>
     expect(await read('Name;Final balance\nAda;45')).toEqual(['Ada 45']));
 });
 
-describe('A constant', () => {
+describe('A value that the person gives for all rows', () => {
   const answers = [{ question: 'ALL:currency', answer: 'EUR' }];
 
   it('stands for a meaning without a column', async () =>

@@ -10,16 +10,17 @@ import type { Report } from './report';
 export function dayReader(cells: readonly Cell[], title: string, report: Report) {
   const datesInText = [...cells.map(String), ...(title.match(/\b\d{1,2}[-/]\d{1,2}[-/]\d{2,4}\b/g) ?? [])];
   const orders = new Set(datesInText.map((text) => writtenDay(text)?.order).filter(Boolean));
-  const answered = ['DAY_FIRST', 'MONTH_FIRST', 'YEAR_FIRST'].find((one) => one === report.answerTo('DAY_ORDER'));
+  const answered = ['DAY_FIRST', 'MONTH_FIRST', 'YEAR_FIRST'].find((option) => option === report.answerTo('DAY_ORDER'));
   const order = answered ?? (orders.size === 1 ? [...orders][0] : undefined);
-  const year = answered ? (answered === 'YEAR_FIRST' ? 'FIRST' : 'LAST') : placeOfYear(cells.map(String));
+  const answeredYear = answered === 'YEAR_FIRST' ? 'FIRST' : 'LAST';
+  const yearPlace = answered ? answeredYear : placeOfYear(cells.map(String));
   return (cell: Cell): string | undefined => {
     const text = String(withDayForNumber(cell));
     // The possible readings of the text. `day` has the day first, or is the only one.
-    const { day, monthFirst, yearFirst } = writtenDay(year === 'FIRST' ? withCentury(text) : text) ?? {};
+    const { day, monthFirst, yearFirst } = writtenDay(yearPlace === 'FIRST' ? withCentury(text) : text) ?? {};
     const readings = { DAY_FIRST: day, MONTH_FIRST: monthFirst, YEAR_FIRST: yearFirst };
-    const options = (Object.keys(readings) as (keyof typeof readings)[]).filter((one) => readings[one]);
-    if ((yearFirst && year === 'UNCLEAR') || (day && monthFirst && !order))
+    const options = (Object.keys(readings) as (keyof typeof readings)[]).filter((option) => readings[option]);
+    if ((yearFirst && yearPlace === 'UNCLEAR') || (day && monthFirst && !order))
       return readings[report.require('DAY_ORDER', options, { text })];
     return order === 'MONTH_FIRST' ? (monthFirst ?? day) : (day ?? monthFirst);
   };

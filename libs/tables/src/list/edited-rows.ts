@@ -7,18 +7,18 @@ export const rowText = (cells: readonly Cell[]): string => cells.map(textIn).fil
 
 const isWide = (cells: readonly Cell[]): boolean => cells.filter(textIn).length > 6 || rowText(cells).length > 200;
 
-/** A corrected row before and after. Of a wide one, only its longest other text and the cells that differ. */
+/** Returns a corrected row before and after. A wide row keeps only its longest other text and the changed cells. */
 function beforeAndAfter({ cells, original = cells, headings = [] }: ListRow<unknown>): (readonly Cell[])[] {
-  const both = [original, cells];
-  if (!both.some(isWide)) return both;
+  const versions = [original, cells];
+  if (!versions.some(isWide)) return versions;
   const changed = range(Math.max(cells.length, original.length)).filter(
-    (at) => textIn(cells[at]) !== textIn(original[at]),
+    (index) => textIn(cells[index]) !== textIn(original[index]),
   );
-  const kept = cells.filter((_, at) => !changed.includes(at)).map(textIn);
-  const name = maxBy(kept, ({ length }) => length)?.slice(0, 50) ?? '';
-  const withHeading = (at: number, cell?: Cell) =>
-    [textIn(headings[at]), textIn(cell) || '–'].filter(Boolean).join(': ');
-  return both.map((some) => [name, ...changed.map((at) => withHeading(at, some[at]))]);
+  const unchanged = cells.filter((_, index) => !changed.includes(index)).map(textIn);
+  const name = maxBy(unchanged, ({ length }) => length)?.slice(0, 50) ?? '';
+  const withHeading = (index: number, cell?: Cell) =>
+    [textIn(headings[index]), textIn(cell) || '–'].filter(Boolean).join(': ');
+  return versions.map((version) => [name, ...changed.map((index) => withHeading(index, version[index]))]);
 }
 
 const write = (cells: readonly Cell[] = []): string => rowText(cells).slice(0, 200) || '–';

@@ -25,7 +25,7 @@ export function describeEncoding(list: ListToRead<unknown>, reshape: Reshape): E
   const guessed = guessEncoding(content);
   if (!guessed) return undefined;
   const chosen = encodingIn(choices) ?? recallEncoding(content, list, reshape);
-  const options = encodings.map((name) => ({ name, sample: sampleOf(content, name) }));
+  const options = encodings.map((name) => ({ name, sample: extractSample(content, name) }));
   return { chosen, guessed, options };
 }
 
@@ -51,7 +51,7 @@ function recallEncoding(bytes: Uint8Array, { remembered = [] }: ListToRead<unkno
 }
 
 /** Words with other than English letters, since only these differ between the encodings. Each adds a new letter. */
-function sampleOf(bytes: Uint8Array, encoding: EncodingName): string {
+function extractSample(bytes: Uint8Array, encoding: EncodingName): string {
   const firstOther = bytes.findIndex((byte) => byte > 0x7f);
   const start = Math.max(0, firstOther - 20);
   const words = decode(bytes.subarray(start, start + bytesSearched), encoding).split(/[\s;,|"]+/);

@@ -5,9 +5,9 @@ import type { ListLine, ListTable } from './table';
 export function doubtFaded<Meaning extends string>(table: ListTable<Meaning>, used: readonly number[], faded: Faded) {
   const taken = table.lines.filter(({ value }) => value !== undefined);
   const isFaded = (line: ListLine<Meaning>, index: number) => faded.get(line.row)?.includes(index);
-  const marking = used.filter((index) => taken.some((line) => line.text(index) && !isFaded(line, index)));
+  const partlyFadedColumns = used.filter((index) => taken.some((line) => line.text(index) && !isFaded(line, index)));
   for (const line of taken) {
-    const index = marking.find((one) => line.text(one) && isFaded(line, one));
+    const index = partlyFadedColumns.find((column) => line.text(column) && isFaded(line, column));
     if (index !== undefined) line.doubt('FADED', index);
   }
 }

@@ -21,7 +21,7 @@ export function figureReader(cells: readonly Cell[], decimals: number, language:
   const written = cells.flatMap((cell) => (typeof cell === 'string' ? (writtenFigure(cell) ?? []) : []));
   const mark = marks[report.answerTo('DECIMAL_MARK') ?? ''] ?? findDecimalMark(written, decimals);
   // A figure can be a part of a cell, such as a weight in a list whose prices have the other mark.
-  const ambiguity = once((text: string) => {
+  const describeFirstAmbiguity = once((text: string) => {
     const whole = cells.find((cell) => typeof cell === 'string' && cell.includes(text)) ?? text;
     return { text, cell: textIn(whole).slice(0, 80) };
   });
@@ -31,10 +31,10 @@ export function figureReader(cells: readonly Cell[], decimals: number, language:
     if (!figure) return undefined;
     // "1.250" has two possible values: 1250 and 1.25.
     const [first, second] = figure.values;
-    const valueBy = (decimalMark?: string) => (second && second.mark === decimalMark ? second : first!);
-    const { value } =
-      (decimals > 0 && mark ? valueBy(mark) : intendedValue(figure, decimals, language)) ??
-      valueBy(marks[report.require('DECIMAL_MARK', ['DOT', 'COMMA'], ambiguity(cell))]);
+    const valueBy = (decimalMark?: string) => (second && second.mark === decimalMark ? second : first);
+    const askForMark = () => marks[report.require('DECIMAL_MARK', ['DOT', 'COMMA'], describeFirstAmbiguity(cell))];
+    const clearValue = decimals > 0 && mark ? valueBy(mark) : intendedValue(figure, decimals, language);
+    const { value } = clearValue ?? valueBy(askForMark());
     return { isNegative: figure.isNegative, value, words: figure.words };
   };
 }
@@ -43,20 +43,24 @@ export function figureReader(cells: readonly Cell[], decimals: number, language:
 const decimalText = (value: number): string =>
   /e/.test(`${value}`) ? value.toFixed(6).replace(/\.?0+$/, '') : `${value}`;
 
-/** The decimal mark, if the figures show it. */
-function findDecimalMark(all: readonly WrittenFigure[], decimals: number): '.' | ',' | undefined {
-  const otherMark = (mark: '.' | ',') => (mark === '.' ? ',' : '.');
-  const shown = all.flatMap<'.' | ','>(({ values: [first, second] }) => {
-    if (!first) return [];
-    // A figure with one meaning shows the decimal mark, or else the separator of thousands, which is the other one.
-    if (!second) return first.mark ? [first.mark] : first.groupedBy ? [otherMark(first.groupedBy)] : [];
-    // 1.255 has more decimals than the currency, so the mark separates groups.
-    return decimalsIn(second) > decimals ? [otherMark(second.mark!)] : [];
-  });
-  const found = new Set(shown);
-  if (found.size > 0) return found.size === 1 ? [...found][0] : undefined;
+type Mark = '.' | ',';
+
+const oppositeMarks = { '.': ',', ',': '.' } as const;
+
+/** Returns the decimal mark that a single figure proves, if it proves one. */
+function inferDecimalMark({ values: [first, second] }: WrittenFigure, decimals: number): Mark | undefined {
+  // A figure with one meaning shows the decimal mark, or else the separator of thousands, which is the other one.
+  if (!second) return first.mark ?? (first.groupedBy && oppositeMarks[first.groupedBy]);
+  // 1.255 has more decimals than the currency, so the mark separates groups.
+  return second.mark && decimalsIn(second) > decimals ? oppositeMarks[second.mark] : undefined;
+}
+
+/** Finds the decimal mark of a list, if its figures show one and do not contradict each other. */
+function findDecimalMark(figures: readonly WrittenFigure[], decimals: number): Mark | undefined {
+  const provenMarks = new Set(figures.flatMap((figure) => inferDecimalMark(figure, decimals) ?? []));
+  if (provenMarks.size > 0) return provenMarks.size === 1 ? [...provenMarks][0] : undefined;
   // Somebody who writes 250 without decimals does not write 1.25 as 1.250.
-  const isPlain = decimals < 3 && all.some(({ values }) => values.length === 1 && Number(values[0]!.value) > 0);
-  const ambiguous = all.find(({ values }) => values.length === 2)?.values[1];
-  return isPlain && ambiguous ? otherMark(ambiguous.mark!) : undefined;
+  const isPlain = decimals < 3 && figures.some(({ values }) => values.length === 1 && Number(values[0].value) > 0);
+  const ambiguousMark = figures.find(({ values }) => values.length === 2)?.values[1]?.mark;
+  return isPlain && ambiguousMark ? oppositeMarks[ambiguousMark] : undefined;
 }

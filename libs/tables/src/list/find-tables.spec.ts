@@ -14,7 +14,7 @@ describe('The headings of a list', () => {
     });
   });
 
-  it('match longer headings by the longest known name, and only propose by a word among unknown ones', () => {
+  it('are matched by the longest known name in them, and only propose a meaning if other words are unknown', () => {
     const rows = [['Name of the responsible person', 'Short name', 'Name', 'Phone 1', 'Phone 2']];
     expect(tableIn(rows).columns).toEqual({ person: [0], name: [2], phone: [3, 4] });
     expect(tableIn(rows).proposed).toEqual({ name: [1] });

@@ -2,7 +2,7 @@
 import { maxBy, memoize } from 'es-toolkit';
 import { isFilled, type Cell, type Line, type Rows } from '../cell';
 import { writtenDay } from '../day';
-import { columnsOf, countMeanings, headingMatcher, languageOf, type Match } from '../headings';
+import { columnsOf, countExactMeanings, countMeanings, headingMatcher, languageOf, type Match } from '../headings';
 import type { FoundTable } from './table';
 
 type MatchRow = (cells: readonly Cell[]) => readonly (Match | undefined)[];
@@ -16,73 +16,88 @@ export type TableFinder<Meaning extends string> = (
 
 /** Gives the function that finds the tables of one sheet. There is always one, even if no heading is known. */
 export function tableFinder<Meaning extends string>(kind: string): TableFinder<Meaning> {
-  const match = memoize(headingMatcher(kind));
-  const matchRow: MatchRow = (cells) => (cells.some(isNumberOrDay) ? [] : cells.map(match));
+  const matchCell = memoize(headingMatcher(kind));
+  const matchRow: MatchRow = (cells) => (cells.some(isNumberOrDay) ? [] : cells.map(matchCell));
   return (sheet, rows, headingRow) => {
-    const all = rows.map((cells, index) => ({ row: index + 1, cells }));
+    const sheetLines = rows.map((cells, index) => ({ row: index + 1, cells }));
     const titles: Cell[] = [];
     return findStarts(rows, matchRow, headingRow).map((start, index, starts) => {
-      const own = all.slice(start, starts[index + 1]);
+      const tableLines = sheetLines.slice(start, starts[index + 1]);
       const isChosen = index === 0 && headingRow !== undefined;
-      const at = isChosen ? headingRow - 1 : (findKnownHeadings(own, matchRow) ?? findOtherHeadings(own));
-      const heading = own[at] ?? { row: 0, cells: [] };
-      const above = own.slice(0, Math.max(0, at));
+      // The index is -1 if the table has no headings.
+      const headingIndex = isChosen
+        ? headingRow - 1
+        : (findKnownHeadings(tableLines, matchRow) ?? findOtherHeadings(tableLines));
+      const heading = tableLines[headingIndex] ?? { row: 0, cells: [] };
+      const above = tableLines.slice(0, Math.max(0, headingIndex));
       titles.push(...above.flatMap(({ cells }) => cells.filter(isFilled)).slice(0, 200));
-      // Headings may be repeated on each page.
-      const lines = own
-        .slice(at + 1)
-        .filter(
-          ({ cells }) => cells.some((cell, column) => cell !== (heading.cells[column] ?? '')) && cells.some(isFilled),
-        );
+      const lines = tableLines.slice(headingIndex + 1).filter((line) => hasOwnContent(line, heading));
       const matches = matchRow(heading.cells);
       const title = titles.slice(0, 200).join(' \n ');
-      const columns = columnsOf<Meaning>(matches.map((one) => (one?.isWhole ? one : undefined)));
-      const proposed = columnsOf<Meaning>(matches.map((one) => (one?.isWhole ? undefined : one)));
+      const columns = columnsOf<Meaning>(matches.map((cellMatch) => (cellMatch?.isWhole ? cellMatch : undefined)));
+      const proposed = columnsOf<Meaning>(matches.map((cellMatch) => (cellMatch?.isWhole ? undefined : cellMatch)));
       return { sheet, title, above, heading, isChosen, lines, language: languageOf(matches), columns, proposed };
     });
   };
 }
 
+/** Whether a line is neither empty nor a copy of the headings, which may be repeated on each page. */
+const hasOwnContent = ({ cells }: Line, heading: Line): boolean =>
+  cells.some((cell, column) => cell !== (heading.cells[column] ?? '')) && cells.some(isFilled);
+
 /** A row with a telephone number, a day or another long number has no headings. */
 const isNumberOrDay = (cell: Cell) => typeof cell === 'number' || /\d(?:\D?\d){6}/.test(cell) || writtenDay(cell);
 
-const widthOf = (cells: readonly Cell[]): number => cells.filter(isFilled).length;
+const countFilled = (cells: readonly Cell[]): number => cells.filter(isFilled).length;
 
 /** Where the tables begin, such as one for each month. A row with other headings than before begins a new one. */
 function findStarts(rows: Rows, matchRow: MatchRow, headingRow: number | undefined): number[] {
-  // A table without headings has at least its first row.
-  const below = headingRow === undefined ? 0 : headingRow || rows.findIndex((cells) => cells.some(isFilled)) + 1;
-  let lastHeadings = rows[below - 1]?.join('|') ?? '';
-  const withHeadings = [...rows.keys()].slice(below).filter((index) => {
-    const text = rows[index]!.join('|');
-    if (text === lastHeadings || /(^|\|)[\d+-]|\d{3}/.test(text)) return false;
-    // Below the first headings, and in a row with digits, it takes two whole ones to begin a table.
-    if (countMeanings(matchRow(rows[index]!), lastHeadings !== '' || /\d/.test(text)) < 2) return false;
+  const firstSearched = countChosenRows(rows, headingRow);
+  let lastHeadings = rows[firstSearched - 1]?.join('|') ?? '';
+  const headingIndexes: number[] = [];
+  for (const [index, cells] of rows.entries()) {
+    if (index < firstSearched) continue;
+    const text = cells.join('|');
+    // A heading neither begins with a digit or a sign, nor has three digits in a row.
+    if (text === lastHeadings || /(^|\|)[\d+-]|\d{3}/.test(text)) continue;
+    // Below the first headings, and in a row with digits, it takes two exact ones to begin a table.
+    const count = lastHeadings !== '' || /\d/.test(text) ? countExactMeanings : countMeanings;
+    if (count(matchRow(cells)) < 2) continue;
     lastHeadings = text;
-    return true;
-  });
-  // What stands alone above headings is their title.
-  const later = withHeadings.slice(below > 0 ? 0 : 1).map((start) => {
-    while (start > below && widthOf(rows[start - 1]!) < 2) start--;
+    headingIndexes.push(index);
+  }
+  const laterHeadings = firstSearched > 0 ? headingIndexes : headingIndexes.slice(1);
+  // What stands alone above headings is their title, and belongs to their table.
+  const laterStarts = laterHeadings.map((headingIndex) => {
+    let start = headingIndex;
+    while (start > firstSearched && countFilled(rows[start - 1] ?? []) < 2) start--;
     return start;
   });
-  return [0, ...later];
+  return [0, ...laterStarts];
+}
+
+/** Counts the rows up to the chosen headings. If the person chose none (0), it counts up to the first filled row. */
+function countChosenRows(rows: Rows, headingRow: number | undefined): number {
+  if (headingRow === undefined) return 0;
+  return headingRow || rows.findIndex((cells) => cells.some(isFilled)) + 1;
 }
 
 /** The index of the row with the most known headings, at least two, among the first 100. */
 function findKnownHeadings(lines: readonly Line[], matchRow: MatchRow): number | undefined {
-  const known = lines.slice(0, 100).flatMap(({ cells }, index) => {
-    const found = matchRow(cells);
+  const candidates = lines.slice(0, 100).flatMap(({ cells }, index) => {
+    const matches = matchRow(cells);
     // A row of names, such as "Village Mill", can contain as many known words. Whole headings count more.
-    return countMeanings(found) < 2 ? [] : { index, score: countMeanings(found) + countMeanings(found, true) / 2 };
+    return countMeanings(matches) < 2 ? [] : { index, score: countMeanings(matches) + countExactMeanings(matches) / 2 };
   });
-  return maxBy(known, ({ score }) => score)?.index;
+  return maxBy(candidates, ({ score }) => score)?.index;
 }
 
 /** The index of the first row that is about as wide as the table, since a letterhead is narrower. -1 if it has figures. */
 function findOtherHeadings(lines: readonly Line[]): number {
-  const widths = lines.slice(0, 200).map(({ cells }) => widthOf(cells));
-  const wide = widths.filter((width) => width > 1).sort((one, other) => one - other);
-  const first = widths.findIndex((width) => width >= Math.max(2, wide[wide.length >> 1]! * 0.7));
+  const widths = lines.slice(0, 200).map(({ cells }) => countFilled(cells));
+  const wide = widths.filter((width) => width > 1).sort((left, right) => left - right);
+  const medianWidth = wide[Math.floor(wide.length / 2)];
+  if (medianWidth === undefined) return -1;
+  const first = widths.findIndex((width) => width >= Math.max(2, medianWidth * 0.7));
   return lines[first]?.cells.some((cell) => isNumberOrDay(cell) || /^[\d.,\s-]+$/.test(`${cell}`)) ? -1 : first;
 }

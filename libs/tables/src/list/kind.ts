@@ -1,4 +1,5 @@
-// What a kind of list declares.
+// All lists are read by the same steps. A kind of list, such as price lists or bank statements, declares here what its
+// columns can mean and how a row becomes a value.
 import type { Rows } from '../cell';
 import type { Columns } from '../headings';
 import type { Reading } from './reading';

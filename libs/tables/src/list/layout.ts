@@ -8,5 +8,5 @@ export const layoutOfCells = (cells: readonly Cell[]): string | undefined =>
 /** Identifies the headings of a table, and the columns in which they stand. */
 export const layoutOf = ({ heading }: FoundTable<string>): string | undefined => layoutOfCells(heading.cells);
 
-export const haveSameHeadings = (one: FoundTable<string>, other: FoundTable<string>): boolean =>
-  one === other || (layoutOf(one) !== undefined && layoutOf(one) === layoutOf(other));
+export const haveSameHeadings = (first: FoundTable<string>, second: FoundTable<string>): boolean =>
+  first === second || (layoutOf(first) !== undefined && layoutOf(first) === layoutOf(second));

@@ -1,6 +1,7 @@
 // A cell that is merged over several rows counts for each of them. One that is merged sideways stays in its first column.
 import { sortBy } from 'es-toolkit';
 import { textIn, type Cell, type Merged } from '../cell';
+import { withCell } from '../with-cell';
 import { usedIn } from './columns';
 import type { ListKind } from './kind';
 import type { ListLine, ListTable } from './table';
@@ -13,13 +14,13 @@ const isFigure = (cell: Cell): boolean => /^\P{L}?\s?[\d.,]+\s?\D{0,4}$/u.test(t
 export function fillMerged<Meaning extends string>(kind: Kind<Meaning>, table: ListTable<Meaning>, merged: Merged) {
   const columnsFor = (meanings: readonly Meaning[] = []) => meanings.flatMap((meaning) => table.columns[meaning] ?? []);
   const used = usedIn(kind, table);
-  const once = columnsFor(kind.countsOnce);
+  const countedOnce = columnsFor(kind.countsOnce);
   const needed = columnsFor(kind.needs.flat());
   const isEntry = (line: ListLine<Meaning>) =>
-    !line.isTotal && (once.length > 0 ? once : used).some((index) => line.text(index) !== '');
+    !line.isTotal && (countedOnce.length > 0 ? countedOnce : used).some((index) => line.text(index) !== '');
   const lines = sortBy([...table.lines, ...table.leftOut], ['row']);
   const entries = new Set(lines.filter(isEntry));
-  for (const index of used.filter((one) => !once.includes(one))) {
+  for (const index of used.filter((column) => !countedOnce.includes(column))) {
     let above: { readonly cell: Cell; readonly lastRow: number } = { cell: '', lastRow: 0 };
     for (const line of lines) {
       const lastRow = merged.get(`${line.row} ${index}`);
@@ -32,6 +33,3 @@ export function fillMerged<Meaning extends string>(kind: Kind<Meaning>, table: L
     }
   }
 }
-
-const withCell = (cells: readonly Cell[], index: number, cell: Cell): Cell[] =>
-  Array.from({ length: Math.max(cells.length, index + 1) }, (_, at) => (at === index ? cell : (cells[at] ?? '')));

@@ -39,13 +39,19 @@ export function readLines<Meaning extends string, Value, Known>(
  */
 function widthChecker<Meaning extends string>(table: ListTable<Meaning>, used: readonly number[]) {
   const { heading, lines, chosen } = table;
-  const lengths = lines.map(({ cells }) => cells.length).sort((one, other) => one - other);
-  const width = heading.cells.length || lengths[(lengths.length - 1) >> 1]!;
-  const last = Math.max(heading.row > 0 ? heading.cells.findLastIndex(textIn) : width - 1, ...used, ...chosen.keys());
-  const extraIn = ({ cells }: ListLine<Meaning>) => cells.findIndex((cell, index) => index > last && cell !== '');
-  const isRare = lines.filter((line) => extraIn(line) >= 0).length * 2 <= lines.length;
+  const lengths = lines.map(({ cells }) => cells.length).sort((left, right) => left - right);
+  // Without headings, the table is as wide as its median line. It may have no lines either.
+  const width = heading.cells.length || (lengths[Math.floor((lengths.length - 1) / 2)] ?? 0);
+  const lastColumn = Math.max(
+    heading.row > 0 ? heading.cells.findLastIndex(textIn) : width - 1,
+    ...used,
+    ...chosen.keys(),
+  );
+  const findExtraCell = ({ cells }: ListLine<Meaning>) =>
+    cells.findIndex((cell, index) => index > lastColumn && cell !== '');
+  const isRare = lines.filter((line) => findExtraCell(line) >= 0).length * 2 <= lines.length;
   return (line: ListLine<Meaning>): void => {
-    const extra = extraIn(line);
+    const extra = findExtraCell(line);
     if (extra < 0) return;
     const mayBeSplit = line.cells.length > width || (isRare && /^[\d.,]+$/.test(line.text(extra)));
     if (mayBeSplit && line.ask('EXTRA_CELL', ['IGNORE', 'CORRECT'], extra) !== 'IGNORE')

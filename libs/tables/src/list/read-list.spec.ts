@@ -30,7 +30,7 @@ const read = async (...list: Parameters<typeof reading>) =>
   );
 
 describe('A list of any kind', () => {
-  it('accounts for each row, and names its title', async () => {
+  it('gives each row a status, and reports the title above the table', async () => {
     const list = 'Debts in dollars\nName;Amount\nAda;5\nBo;many\n\nTotal;5';
     expect(await read(list)).toEqual(['3 Ada 5', '4 WRONG NO_AMOUNT B', '6 SKIPPED TOTAL']);
     expect((await reading(list)).notes).toEqual([{ code: 'TITLE', values: { text: 'Debts in dollars' } }]);

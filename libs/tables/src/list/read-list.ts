@@ -1,4 +1,5 @@
-// Reads a list of any kind: headings propose, cells decide, and nothing is dropped without a word.
+// Reads a list of any kind, such as a price list or a bank's list. The headings propose what each column means, and the
+// cells decide. Whatever is not read is reported. A row's "shape" says how it is written: see shapes.ts.
 import { range, sortBy } from 'es-toolkit';
 import { textIn } from '../cell';
 import { describeColumns } from '../choices';
@@ -36,8 +37,8 @@ async function readInEncoding<Meaning extends string, Value, Known, Summary>(
   const { content, known, choices = {} } = list;
   const report = new Report(choices.answers);
   const inOwnFormat = (text: string) => {
-    const own = unlessUnanswered(() => kind.ownFormat?.(text, known, report));
-    return own ?? (report.questions.length > 0 ? { rows: [], summary: undefined } : undefined);
+    const ownReading = unlessUnanswered(() => kind.ownFormat?.(text, known, report));
+    return ownReading ?? (report.questions.length > 0 ? { rows: [], summary: undefined } : undefined);
   };
   const sheets = await readSheets(content, inOwnFormat, {
     keepsTabs: report.answerTo('TABS') === 'SEPARATOR',
@@ -45,12 +46,13 @@ async function readInEncoding<Meaning extends string, Value, Known, Summary>(
     encoding,
   });
   if ('sheets' in sheets) return readTables(kind, list, sheets);
+  // The list is in one of the kind's own formats, so its rows are read already.
   const leftOut = new Set(choices.leftOut);
   const lines = sheets.rows.map(({ cells }) => ({ text: (index: number) => textIn(cells[index]) }));
   const shapes = shapesOf(lines, range(10));
-  const rows = sheets.rows.map((row, at) => ({
+  const rows = sheets.rows.map((row, index) => ({
     ...row,
-    ...(leftOut.has(row.place) ? asLeftOut : { shape: withRemarks(shapes[at], row) }),
+    ...(leftOut.has(row.place) ? asLeftOut : { shape: withRemarks(shapes[index], row) }),
   }));
   return { ...report.told, rows, summary: sheets.summary, columns: [] };
 }
@@ -63,35 +65,39 @@ const asLeftOut = { status: 'LEFT_OUT', value: undefined, remarks: [] } as const
 function readTables<Meaning extends string, Value, Known, Summary>(
   kind: ListKind<Meaning, Value, Known, Summary>,
   list: ListToRead<Known>,
-  read: Sheets,
+  workbook: Sheets,
 ): Reading<Value, Summary> {
-  const { all, main, corrections, layout, remembered, source } = prepareTables(kind, list, read.sheets);
+  const {
+    tables: foundTables,
+    main,
+    corrections,
+    layout,
+    remembered,
+    source,
+  } = prepareTables(kind, list, workbook.sheets);
   const { report } = main;
-  if (read.mayBePadded) report.ask('TABS', ['PADDING', 'SEPARATOR'], {}, 'PADDING');
-  const hidden = noteHidden(read.hidden, report);
+  if (workbook.mayBePadded) report.ask('TABS', ['PADDING', 'SEPARATOR'], {}, 'PADDING');
+  const hidden = noteHidden(workbook.hidden, report);
   noteTitle(main);
-  const isLost = asksForSource(source, report);
-  const meaning = !isLost && missingIn(kind, main);
-  if (meaning) {
-    report.fail('NO_COLUMN', { meaning });
+  const lacksChosenSource = asksForSource(source, report);
+  const missingMeaning = !lacksChosenSource && missingIn(kind, main);
+  if (missingMeaning) {
+    report.fail('NO_COLUMN', { meaning: missingMeaning });
     asksForColumns(kind, main);
   }
-  const tables = isLost ? [] : tablesToRead(kind, all, main, source);
-  for (const table of tables) {
-    const { merged, faded } = read.sheets.find(({ name }) => name === table.sheet) ?? {};
-    if (merged) fillMerged(kind, table, merged);
-    readLines(kind, table, list.known);
-    if (faded) doubtFaded(table, usedIn(kind, table), faded);
-  }
+  const tables = lacksChosenSource ? [] : tablesToRead(kind, foundTables, main, source);
+  for (const table of tables) readTable(kind, table, workbook, list.known);
   const taken = tables.flatMap(({ lines }) => lines.filter(({ value }) => value !== undefined));
   const summary = kind.check?.(taken as TakenLine<Meaning, Value>[], list.known, report);
   if (report.faults.length === 0) noteUnusedColumns(kind, tables);
-  const rows = tables.flatMap((table) => rowsOf(kind, table));
+  const rows = tables.flatMap((table) => toListRows(kind, table));
   return {
     ...report.told,
     rows: withCorrections(rows, corrections),
     summary,
-    columns: describeColumns(main, (index) => kind.meanings.find((one) => main.columns[one]?.includes(index))),
+    columns: describeColumns(main, (index) =>
+      kind.meanings.find((candidate) => main.columns[candidate]?.includes(index)),
+    ),
     source,
     hidden,
     layout,
@@ -99,32 +105,47 @@ function readTables<Meaning extends string, Value, Known, Summary>(
   };
 }
 
+/** Reads the lines of a table, with regard to the merged and the faded cells of its sheet. */
+function readTable<Meaning extends string, Value, Known>(
+  kind: ListKind<Meaning, Value, Known, unknown>,
+  table: ListTable<Meaning>,
+  { sheets }: Sheets,
+  known: Known,
+): void {
+  const { merged, faded } = sheets.find(({ name }) => name === table.sheet) ?? {};
+  if (merged) fillMerged(kind, table, merged);
+  readLines(kind, table, known);
+  if (faded) doubtFaded(table, usedIn(kind, table), faded);
+}
+
 /** A correction may be in a title or a heading, or may empty a row. Such a row is listed too, so that nobody misses it. */
 function withCorrections<Value>(rows: readonly ListRow<Value>[], corrections: Corrections): ListRow<Value>[] {
   const places = new Set(rows.map(({ place }) => place));
-  const others = [...corrections].flatMap<ListRow<Value>>(([place, { cells }]) =>
+  const unlistedRows = [...corrections].flatMap<ListRow<Value>>(([place, { cells }]) =>
     places.has(place) ? [] : { place, status: 'SKIPPED', remarks: [], cells, used: [...cells.keys()] },
   );
-  return [...rows, ...others].map((row) => ({ ...row, original: corrections.get(row.place)?.original }));
+  return [...rows, ...unlistedRows].map((row) => ({ ...row, original: corrections.get(row.place)?.original }));
 }
 
 /** The shape of each taken line. Lines with other remarks or questions, or below other headings, have another. */
-function shapesIn<Meaning extends string, Value, Known>(
+function findShapesByRow<Meaning extends string, Value, Known>(
   kind: ListKind<Meaning, Value, Known, unknown>,
   table: ListTable<Meaning>,
 ): Map<number, string> {
   const taken = table.lines.filter(({ value }) => value !== undefined) as TakenLine<Meaning, Value>[];
   const shapes = kind.shapeOf ? taken.map(kind.shapeOf) : shapesOf(taken, usedIn(kind, table));
   const layout = layoutOf(table);
-  return new Map(taken.map((line, at) => [line.row, withRemarks([layout, shapes[at], ...line.asked].join(' '), line)]));
+  return new Map(
+    taken.map((line, index) => [line.row, withRemarks([layout, shapes[index], ...line.asked].join(' '), line)]),
+  );
 }
 
-function rowsOf<Meaning extends string, Value, Known>(
+function toListRows<Meaning extends string, Value, Known>(
   kind: ListKind<Meaning, Value, Known, unknown>,
   table: ListTable<Meaning>,
 ): ListRow<Value>[] {
   const used = usedIn(kind, table);
-  const shapes = shapesIn(kind, table);
+  const shapes = findShapesByRow(kind, table);
   const lines = [...table.lines, ...table.leftOut.map((line) => Object.assign(line, asLeftOut))];
   return sortBy(lines as ListLine<Meaning, Value>[], ['row'])
     .filter(({ status, value }) => status !== 'TAKEN' || value !== undefined)

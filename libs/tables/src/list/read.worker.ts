@@ -6,6 +6,8 @@ import type { Task } from './thread';
 
 parentPort?.on('message', ({ name, file, list }: Task) => {
   const kinds = createRequire(__filename)(file) as Record<string, ListKind<string, unknown, unknown, unknown>>;
+  const kind = kinds[name];
   // A failure ends the thread, which passes the error on.
-  void readList(kinds[name]!, list).then((reading) => parentPort?.postMessage(reading));
+  if (!kind) throw new Error(`${file} exports no kind of list that is called ${name}.`);
+  void readList(kind, list).then((reading) => parentPort?.postMessage(reading));
 });

@@ -25,6 +25,7 @@ export class Report {
   readonly faults: Remark[] = [];
   readonly notes: Remark[] = [];
   readonly questions: Question[] = [];
+  /** The three lists together, as a reading contains them. */
   readonly told = { faults: this.faults, notes: this.notes, questions: this.questions };
 
   private readonly answers;
@@ -67,7 +68,7 @@ export class Report {
     this.usual = this.usual.filter(({ question }) => question !== code);
   }
 
-  /** Asks whatever was answered before, since that did not settle it. */
+  /** Asks a question even if it was answered, since that answer did not settle it. */
   askAgain(code: string, options: readonly string[], values: Remark['values']): void {
     if (!this.questions.some((question) => question.code === code))
       this.questions.push({ code, options, values, answer: undefined });
@@ -84,8 +85,9 @@ export class Report {
     values: Remark['values'] = {},
     proposed?: Option,
   ) {
-    const given = this.given(code) ?? proposed;
-    const answer = options.length > 0 ? options.find((option) => option === given) : (given as Option | undefined);
+    const candidate = this.given(code) ?? proposed;
+    const answer =
+      options.length > 0 ? options.find((option) => option === candidate) : (candidate as Option | undefined);
     if (!this.questions.some((question) => question.code === code))
       this.questions.push({ code, options, values, answer });
     return answer;

@@ -14,12 +14,12 @@ export interface NamedRows {
 /** The answers to `SHEET` and `HEADING_ROW`. Without one, Jointly looks for the table. */
 export type Start = Source['chosen'];
 
-/** An answer has 30 characters at most, so a sheet with a longer name goes by its place. */
-const keyOf = ({ name }: NamedRows, index: number): string =>
+/** An answer has 30 characters at most, so a sheet with a longer name is chosen by its position, such as "#2". */
+const toSheetKey = ({ name }: NamedRows, index: number): string =>
   name.length <= 30 && name === name.trim() ? name : `#${index + 1}`;
 
 export const findSheet = <Sheet extends NamedRows>(sheets: readonly Sheet[], key: string | undefined) =>
-  sheets.find((sheet, index) => keyOf(sheet, index) === key);
+  sheets.find((sheet, index) => toSheetKey(sheet, index) === key);
 
 export function startIn({ answers = [] }: ListChoices): Start {
   const answerTo = (code: string) => answers.find(({ question }) => question === code)?.answer || undefined;
@@ -42,21 +42,21 @@ export const rowsByLayout = ({ rows }: NamedRows): Map<string | undefined, numbe
  * @param usualSheet gives the sheet that is read if none is chosen
  */
 export function withRecalled(
-  said: Start,
+  answered: Start,
   remembered: readonly Remembered[],
   sheets: readonly NamedRows[],
   usualSheet: () => NamedRows,
 ): Start {
-  if (said.row || !remembered.map(startIn).some(({ sheet, row }) => sheet ?? row)) return said;
-  const rowsOf = memoize(rowsByLayout);
+  if (answered.row || !remembered.map(startIn).some(({ sheet, row }) => sheet ?? row)) return answered;
+  const indexRows = memoize(rowsByLayout);
   for (const earlier of remembered) {
-    const before = startIn(earlier);
-    const key = said.sheet ?? before.sheet;
+    const earlierStart = startIn(earlier);
+    const key = answered.sheet ?? earlierStart.sheet;
     const sheet = key ? findSheet(sheets, key) : usualSheet();
-    const row = sheet && rowsOf(sheet).get(earlier.layout);
-    if (row) return { sheet: key, row: before.row && `${row}` };
+    const row = sheet && indexRows(sheet).get(earlier.layout);
+    if (row) return { sheet: key, row: earlierStart.row && `${row}` };
   }
-  return said;
+  return answered;
 }
 
 /** The number of the chosen row, or 0 for a table without headings. Undefined if the sheet has no such filled row. */
@@ -79,7 +79,9 @@ export function describeSource(
     chosen,
     sheet: main.name,
     headingRow,
-    sheets: sheets.slice(0, mostSheetsOffered).map((sheet, index) => ({ key: keyOf(sheet, index), name: sheet.name })),
+    sheets: sheets
+      .slice(0, mostSheetsOffered)
+      .map((sheet, index) => ({ key: toSheetKey(sheet, index), name: sheet.name })),
     rows: filled
       .filter(({ row }, index) => index < mostRowsOffered || row === headingRow)
       .map(({ row, cells }) => ({ row, text: rowText(cells).slice(0, 60) })),

@@ -81,8 +81,8 @@ export class ListTable<Meaning extends string> implements FoundTable<Meaning> {
   }
 
   /** The filled cells of these columns, without those of totals. */
-  cells(...all: readonly At<Meaning>[]): Cell[] {
-    return this.lines.flatMap((line) => (line.isTotal ? [] : all.map((at) => line.cell(at)))).filter(isFilled);
+  cells(...columns: readonly At<Meaning>[]): Cell[] {
+    return this.lines.flatMap((line) => (line.isTotal ? [] : columns.map((at) => line.cell(at)))).filter(isFilled);
   }
 
   /** Whether more than half of the filled cells of a column pass the test. */
@@ -94,15 +94,20 @@ export class ListTable<Meaning extends string> implements FoundTable<Meaning> {
   /** Takes these columns, except where the person chose otherwise. */
   use(proposed: Columns<Meaning>, several: readonly Meaning[] = []): void {
     const chosen: Record<string, number[]> = {};
-    for (const [index, meaning] of this.chosen) if (meaning !== 'none') (chosen[meaning] ??= []).push(index);
-    const all = mapValues({ ...proposed, ...chosen }, (_, meaning: Meaning) => [
+    for (const [index, meaning] of this.chosen) {
+      if (meaning === 'none') continue;
+      chosen[meaning] ??= [];
+      chosen[meaning].push(index);
+    }
+    const indexesByMeaning = mapValues({ ...proposed, ...chosen }, (_, meaning: Meaning) => {
+      const proposedIndexes = proposed[meaning] ?? [];
+      const chosenIndexes = chosen[meaning] ?? [];
       // Chosen columns keep the order in which they were proposed, so a text is joined as it was before.
-      ...union(intersection(proposed[meaning] ?? [], chosen[meaning] ?? []), chosen[meaning] ?? []),
-      ...(chosen[meaning] && !several.includes(meaning) ? [] : (proposed[meaning] ?? [])).filter(
-        (index) => !this.chosen.has(index),
-      ),
-    ]);
-    this.columns = pickBy(all, ({ length }) => length > 0) as Columns<Meaning>;
+      const orderedChoice = union(intersection(proposedIndexes, chosenIndexes), chosenIndexes);
+      if (chosenIndexes.length > 0 && !several.includes(meaning)) return orderedChoice;
+      return [...orderedChoice, ...proposedIndexes.filter((index) => !this.chosen.has(index))];
+    });
+    this.columns = pickBy(indexesByMeaning, ({ length }) => length > 0) as Columns<Meaning>;
   }
 }
 
@@ -137,7 +142,8 @@ export class ListLine<Meaning extends string, Value = unknown> {
   /** For a meaning, the first of its cells that is filled, or its constant if it has no column. */
   cell(at: At<Meaning>): Cell {
     const index = this.indexOf(at);
-    return (index === undefined && typeof at === 'string' ? this.constantFor(at) : this.cells[index ?? -1]) ?? '';
+    if (index !== undefined) return this.cells[index] ?? '';
+    return typeof at === 'string' ? (this.constantFor(at) ?? '') : '';
   }
 
   text(at: At<Meaning>): string {
@@ -158,13 +164,13 @@ export class ListLine<Meaning extends string, Value = unknown> {
 
   /** The row can't be read until a question about the whole list is answered. */
   wait(question?: Remark): void {
-    [this.status, this.value, this.remarks] = ['WAITING', undefined, []];
+    this.drop('WAITING');
     if (question) this.doubt(question.code, undefined, question.values);
   }
 
   /** The row is no entry, and is listed with this reason. A row's reader throws the result. */
   skip(code: string, at?: At<Meaning>, values?: Remark['values']): Error {
-    [this.status, this.value, this.remarks] = ['SKIPPED', undefined, []];
+    this.drop('SKIPPED');
     this.doubt(code, at, values);
     return endOfLine;
   }
@@ -179,6 +185,12 @@ export class ListLine<Meaning extends string, Value = unknown> {
   ): Option {
     this.asked.add(code);
     return this.table.report.require(code, options, { row: this.place, ...this.describe(at), ...values }, proposed);
+  }
+
+  private drop(status: 'WAITING' | 'SKIPPED'): void {
+    this.status = status;
+    this.value = undefined;
+    this.remarks = [];
   }
 
   /** The answer to `ROW:<meaning>:<place>` is one row's exception from the value for all rows. */

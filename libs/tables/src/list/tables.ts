@@ -25,18 +25,24 @@ export const missingIn = <Meaning extends string>(
   table: ListTable<Meaning>,
 ): Meaning | undefined => needs.find((group) => !group.some((meaning) => table.has(meaning)))?.[0];
 
+/** A list always has a sheet, and a sheet always has a table, even if they are empty. */
+function requireFirst<Item>([first]: readonly Item[]): Item {
+  if (first === undefined) throw new Error('The list has no sheet, or a sheet has no table.');
+  return first;
+}
+
 /** The sheet and the row at which the list begins, by what the person says now or said earlier. */
 function findStart<Meaning extends string, Known>(
   kind: Kind<Meaning, Known>,
   { known, choices = {}, remembered = [] }: ListToRead<Known>,
-  given: Sheets['sheets'],
-  find: TableFinder<Meaning>,
+  sheetsInFile: Sheets['sheets'],
+  findTables: TableFinder<Meaning>,
 ) {
-  const sheets = given.map(({ name, rows }) => ({ name, rows: kind.reshape?.(rows) ?? rows, asInFile: rows }));
+  const sheets = sheetsInFile.map(({ name, rows }) => ({ name, rows: kind.reshape?.(rows) ?? rows, asInFile: rows }));
   const usualSheet = once(() => {
-    const found = sheets.length > 1 ? sheets.flatMap(({ name, rows }) => find(name, rows)) : [];
-    const name = found.length > 0 && findMain(kind, known, found).sheet;
-    return sheets.find((sheet) => sheet.name === name) ?? sheets[0]!;
+    const foundTables = sheets.length > 1 ? sheets.flatMap(({ name, rows }) => findTables(name, rows)) : [];
+    const name = foundTables.length > 0 && findMain(kind, known, foundTables).sheet;
+    return sheets.find((sheet) => sheet.name === name) ?? requireFirst(sheets);
   });
   const chosen = withRecalled(startIn(choices), remembered, sheets, usualSheet);
   const sheet = findSheet(sheets, chosen.sheet) ?? usualSheet();
@@ -46,57 +52,68 @@ function findStart<Meaning extends string, Known>(
   if (row !== undefined && chosenRowIn(sheet, chosen) === undefined) sheet.rows = sheet.asInFile;
   const layout = row ? layoutOfCells(sheet.rows[row - 1] ?? []) : undefined;
   /** In other sheets, a row with the same cells has the headings. */
-  const headingRowIn = (one: NamedRows) => (one === sheet ? row : layout ? rowsByLayout(one).get(layout) : undefined);
+  const findHeadingRow = (anySheet: NamedRows) => {
+    if (anySheet === sheet) return row;
+    return layout ? rowsByLayout(anySheet).get(layout) : undefined;
+  };
   const describe = (headingRow: number) => describeSource(sheets, asInFile, headingRow, chosen);
-  return { sheets, mainSheet: sheet.name, headingRowIn, describe };
+  return { sheets, mainSheet: sheet.name, findHeadingRow, describe };
 }
 
 export function prepareTables<Meaning extends string, Known>(
   kind: Kind<Meaning, Known>,
   list: ListToRead<Known>,
-  given: Sheets['sheets'],
+  sheetsInFile: Sheets['sheets'],
 ) {
   const { known, choices = {} } = list;
-  const find = tableFinder<Meaning>(kind.name);
-  const { sheets, mainSheet, headingRowIn, describe } = findStart(kind, list, given, find);
-  const prefixOf = (sheet: string): string => (sheet === mainSheet ? '' : `${sheet}!`);
+  const findTables = tableFinder<Meaning>(kind.name);
+  const { sheets, mainSheet, findHeadingRow, describe } = findStart(kind, list, sheetsInFile, findTables);
+  const choosePrefix = (sheet: string): string => (sheet === mainSheet ? '' : `${sheet}!`);
   const corrections: Corrections = new Map();
-  const found = sheets.flatMap((sheet) => {
+  const foundTables = sheets.flatMap((sheet) => {
     const { name, rows } = sheet;
-    const edited = corrected(rows, choices, prefixOf(name));
+    const edited = corrected(rows, choices, choosePrefix(name));
     for (const [index, cells] of edited.entries())
-      if (cells !== rows[index]) corrections.set(prefixOf(name) + (index + 1), { cells, original: rows[index] });
-    return find(name, edited, headingRowIn(sheet));
+      if (cells !== rows[index]) corrections.set(choosePrefix(name) + (index + 1), { cells, original: rows[index] });
+    return findTables(name, edited, findHeadingRow(sheet));
   });
-  const own = found.filter(({ sheet }) => sheet === mainSheet);
-  const main = own.find(({ isChosen }) => isChosen) ?? findMain(kind, known, own);
+  const tablesOfMainSheet = foundTables.filter(({ sheet }) => sheet === mainSheet);
+  const main = tablesOfMainSheet.find(({ isChosen }) => isChosen) ?? findMain(kind, known, tablesOfMainSheet);
   const layout = layoutOf(main);
-  const remembered = list.remembered?.find((one) => one.layout === layout);
+  const remembered = list.remembered?.find((earlier) => earlier.layout === layout);
   const report = new Report(choices.answers, remembered?.answers);
   const leftOut = new Set(choices.leftOut);
   const chosen = withAnsweredColumns(kind.meanings, choices.columns ?? remembered?.columns ?? [], report);
-  const all = found.map((one) => {
+  const tables = foundTables.map((table) => {
     // The choices of columns apply to all tables with the headings of the main one.
-    const columns = haveSameHeadings(one, main) ? chosen : [];
-    return decide(kind, known, new ListTable(one, prefixOf(one.sheet), report, columns, leftOut));
+    const columns = haveSameHeadings(table, main) ? chosen : [];
+    return settleColumns(kind, known, new ListTable(table, choosePrefix(table.sheet), report, columns, leftOut));
   });
-  return { all, main: all[found.indexOf(main)]!, corrections, layout, remembered, source: describe(main.heading.row) };
+  const mainTable = tables[foundTables.indexOf(main)];
+  if (!mainTable) throw new Error('The main table is not among the tables of the list.');
+  return { tables, main: mainTable, corrections, layout, remembered, source: describe(main.heading.row) };
 }
 
 /** The first table whose headings are known, or else the first that has several rows. */
 function findMain<Meaning extends string, Known>(
   kind: Kind<Meaning, Known>,
   known: Known,
-  found: readonly FoundTable<Meaning>[],
+  foundTables: readonly FoundTable<Meaning>[],
 ) {
-  const isKnown = (one: FoundTable<Meaning>) =>
-    one.heading.row > 0 &&
-    one.lines.length > 0 &&
-    !missingIn(kind, decide(kind, known, new ListTable(one, '', new Report())));
-  return (found.length > 1 && (found.find(isKnown) ?? found.find(({ lines }) => lines.length > 1))) || found[0]!;
+  const isKnown = (table: FoundTable<Meaning>) =>
+    table.heading.row > 0 &&
+    table.lines.length > 0 &&
+    !missingIn(kind, settleColumns(kind, known, new ListTable(table, '', new Report())));
+  if (foundTables.length <= 1) return requireFirst(foundTables);
+  return foundTables.find(isKnown) ?? foundTables.find(({ lines }) => lines.length > 1) ?? requireFirst(foundTables);
 }
 
-function decide<Meaning extends string, Known>(kind: Kind<Meaning, Known>, known: Known, table: ListTable<Meaning>) {
+/** Sets the constants and the columns of a table by its headings, its cells and the person's choices, and returns it. */
+function settleColumns<Meaning extends string, Known>(
+  kind: Kind<Meaning, Known>,
+  known: Known,
+  table: ListTable<Meaning>,
+) {
   const constants = (kind.constants ?? []).map(
     (meaning) => [meaning, table.report.given(`ALL:${meaning}`)?.trim()] as const,
   );

@@ -50,7 +50,9 @@ let idle: { readonly worker: Worker; readonly timer: NodeJS.Timeout } | undefine
 function startThread(): Worker {
   const worker = new Worker(join(__dirname, 'read.worker.js'), { resourceLimits: { maxOldGenerationSizeMb: 512 } });
   // A thread that fails between two tasks must neither end the server nor get the next one.
-  return worker.on('error', () => idle?.worker === worker && takeThread());
+  return worker.on('error', () => {
+    if (idle?.worker === worker) takeThread();
+  });
 }
 
 function takeThread(): Worker {

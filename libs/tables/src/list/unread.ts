@@ -11,10 +11,11 @@ import type { ListTable } from './table';
 import { missingIn } from './tables';
 
 /** @returns what stays hidden after the person's answer */
-export function noteHidden(all: Hidden, report: Report): Hidden {
-  const count = sumBy(all, ({ rows }) => rows.length);
+export function noteHidden(hiddenInFile: Hidden, report: Report): Hidden {
+  const count = sumBy(hiddenInFile, ({ rows }) => rows.length);
   if (count > 0) report.ask('HIDDEN_ROWS', ['LEAVE_OUT', 'TAKE'], { count }, 'LEAVE_OUT');
-  const hidden = report.answerTo('HIDDEN_ROWS') === 'TAKE' ? all.filter(({ rows }) => rows.length === 0) : all;
+  const hidden =
+    report.answerTo('HIDDEN_ROWS') === 'TAKE' ? hiddenInFile.filter(({ rows }) => rows.length === 0) : hiddenInFile;
   for (const { sheet, rows } of hidden)
     report.note('HIDDEN', { sheet, count: rows.length, rows: rows.slice(0, 20).join(', ') });
   return hidden;
@@ -30,7 +31,7 @@ export function noteTitle<Meaning extends string>({ title, above, report }: List
   if (text === whole) return;
   const rows = above.flatMap(({ row, cells }) => {
     const texts = cells.filter(isFilled).map(textIn);
-    const hasFigure = texts.length > 1 && texts.some((one) => /\d/.test(one) && !/\p{L}{4}/u.test(one));
+    const hasFigure = texts.length > 1 && texts.some((cellText) => /\d/.test(cellText) && !/\p{L}{4}/u.test(cellText));
     return hasFigure ? `${row}: ${shortened(texts.join(' · '), 80)}` : [];
   });
   if (rows.length > 0) report.note('ROWS_ABOVE', { count: rows.length, text: shortened(rows.join('; '), 600) });
@@ -50,21 +51,23 @@ export function asksForSource({ chosen, sheets, rows, headingRow }: Source, repo
 /** The tables that are read. The others are named. */
 export function tablesToRead<Meaning extends string, Value, Known>(
   kind: ListKind<Meaning, Value, Known, unknown>,
-  all: readonly ListTable<Meaning>[],
+  tables: readonly ListTable<Meaning>[],
   main: ListTable<Meaning>,
   { chosen }: Source,
 ): ListTable<Meaning>[] {
   const { report } = main;
   // Columns are chosen only for the headings of the main table, so a question about others could not be answered.
   const isClear = (table: ListTable<Meaning>) => haveSameHeadings(table, main) || unclearIn(kind, table).length === 0;
-  const readable = missingIn(kind, main) ? [] : all.filter((table) => isClear(table) && !missingIn(kind, table));
-  const others = uniq(readable.flatMap(({ prefix, sheet }) => (prefix && kind.readsAllSheets ? sheet : [])));
-  const values = { count: others.length, text: others.join(', ').slice(0, 300) };
+  const readable = missingIn(kind, main) ? [] : tables.filter((table) => isClear(table) && !missingIn(kind, table));
+  // Only the tables outside the main sheet have a prefix.
+  const inOtherSheets = kind.readsAllSheets ? readable.filter(({ prefix }) => prefix !== '') : [];
+  const otherSheets = uniq(inOtherSheets.map(({ sheet }) => sheet));
+  const values = { count: otherSheets.length, text: otherSheets.join(', ').slice(0, 300) };
   const readsOthers =
-    others.length > 0 &&
+    otherSheets.length > 0 &&
     (!chosen.sheet || report.ask('OTHER_SHEETS', ['LEAVE_OUT', 'TAKE'], values, 'LEAVE_OUT') === 'TAKE');
   const read = new Set(readable.filter(({ prefix }) => prefix === '' || readsOthers));
-  for (const { prefix, sheet, heading } of all.filter((table) => table !== main && !read.has(table)))
+  for (const { prefix, sheet, heading } of tables.filter((table) => table !== main && !read.has(table)))
     report.note(prefix ? 'OTHER_SHEET' : 'OTHER_TABLE', { sheet, row: heading.row });
   return [...read];
 }
