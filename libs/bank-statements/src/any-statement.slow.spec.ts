@@ -11,7 +11,7 @@ const headingsByLanguage = [
   'Datum,Omschrijving,Bedrag,Bij,Af,Af Bij,Kosten,Netto,Saldo,Munt',
   'Data,Descrição,Valor,Crédito,Débito,Natureza,Taxa,Líquido,Saldo,Moeda',
   'Data contabile,Descrizione,Importo,Entrate,Uscite,Segno,Commissioni,Netto,Saldo,Valuta',
-].map((all) => all.split(','));
+].map((joined) => joined.split(','));
 const payers = ['Alder Bakery', 'Café Müller', 'Mill, North', 'Total Repairs Ltd', 'Stall 12', 'Salt; "fine"'];
 const sides = [
   ['CR', 'DR'],

@@ -34,7 +34,7 @@ describe('A column of fees', () => {
   const ownRow = [...net, '2026-03-03,Service,-2.00,0.00,118.00'];
 
   it.each([[gross], [net], [ownRow], [withBalances('', '')]])(
-    'is asked about, whatever the balance: %j',
+    'raises a question, whatever the running balance shows: %j',
     async (list) => {
       const { questions, rows } = await reading(list);
       expect(questions).toContainEqual(
@@ -54,9 +54,12 @@ describe('A column of fees', () => {
     ['OWN_ROW', ownRow, ['+80', '+40', '-2']],
     ['BESIDE_AMOUNT', ownRow, ['+80', '+40 FEE_TWICE BALANCE', '-2 FEE_TWICE BALANCE', '-2']],
     ['IN_AMOUNT', ownRow, ['+80', '+42 FEE_TWICE', '-2 FEE_TWICE', '-2']],
-  ])('is read as %s if the person says so, and the figures only object', async (answer, list, amounts) => {
-    expect(await read(list, { answers: { FEES: answer } })).toEqual(amounts);
-  });
+  ])(
+    'is read as %s if the person says so, and figures that contradict it only add a doubt',
+    async (answer, list, amounts) => {
+      expect(await read(list, { answers: { FEES: answer } })).toEqual(amounts);
+    },
+  );
 
   it('is read for a program without an answer only if the balance loses each fee beside its amount', async () => {
     const isUnattended = true;
@@ -70,7 +73,7 @@ describe('A column of fees', () => {
     expect(await read(billedTogether, { isUnattended })).toEqual(['FEES']);
   });
 
-  it('is added to a second one, and refused in another currency', async () => {
+  it('is added to a second column of fees, and a fee in another currency is refused', async () => {
     const list = [
       'Date,Paid in,Paid out,Fee,Commission',
       '2026-03-02,120.00,,2.00,1.00',
@@ -88,7 +91,7 @@ it.each([
   ['Date,Amount,Source currency,Target currency', '2026-03-02,10.00,EUR,USD', 'COLUMN:currency'],
   ['Date,Amount,Deposit', '2026-03-02,10.00,0.50', 'NO_COLUMN'],
   ['Date,amount_cents', '2026-03-02,1000', 'AMOUNTS_IN'],
-])('A statement with the headings %s is asked about', async (headings, row, question) => {
+])('A statement with the ambiguous headings %s raises a question', async (headings, row, question) => {
   expect(await read([headings, row])).toEqual([question]);
 });
 
@@ -98,11 +101,11 @@ it.each([
   ['Date,Tax amount,Amount,Charge ID', '2026-03-02,1.60,10.00,ch_1x'],
   ['Date,Date time,Amount', '2026-03-02,2026-03-02 10:15,10.00'],
   ['Date,Amount,Credit,Debit', '2026-03-02,10.00,10.00,'],
-])('A statement with the headings %s can mean only one thing', async (headings, row) => {
+])('A statement with the clear headings %s is read without a question', async (headings, row) => {
   expect(await read([headings, row])).toEqual(['+10']);
 });
 
-it('A list without a balance may be that of a card, so the reading of its signs is shown and can be changed', async () => {
+it('A statement without a balance shows how its signs are read and lets the person change that, as it may be a card’s', async () => {
   const list = ['Date,Name,Amount', '2026-03-02,Shop,5.00', '2026-03-03,Cafe,7.00', '2026-03-04,Bank,-12.00'];
   expect((await reading(list)).questions).toMatchObject([
     { code: 'PLAIN_AMOUNTS', answer: 'IN', values: { text: 'Shop' } },
@@ -111,11 +114,14 @@ it('A list without a balance may be that of a card, so the reading of its signs 
   expect(await read(list)).toEqual(['+5', '+7', '-12']);
 });
 
-it.each(['+ 12.00', '12.00 CR'])('An amount written as "%s" came in, also if plain ones went out', async (amount) => {
-  const plain = ['2026-03-02,Shop,5.00', '2026-03-03,Cafe,-7.00'];
-  const list = ['Date,Name,Amount', ...plain, `2026-03-04,Bank,${amount}`];
-  expect(await read(list, { answers: { PLAIN_AMOUNTS: 'OUT' } })).toEqual(['-5', '+7', '+12']);
-});
+it.each(['+ 12.00', '12.00 CR'])(
+  'An amount written as "%s" counts as money in, even if amounts without a sign are money out',
+  async (amount) => {
+    const plain = ['2026-03-02,Shop,5.00', '2026-03-03,Cafe,-7.00'];
+    const list = ['Date,Name,Amount', ...plain, `2026-03-04,Bank,${amount}`];
+    expect(await read(list, { answers: { PLAIN_AMOUNTS: 'OUT' } })).toEqual(['-5', '+7', '+12']);
+  },
+);
 
 it('A program is asked about the signs of a list that looks like a card’s', async () => {
   const list = ['Date,Name,Amount', '2026-03-02,Shop,5.00', '2026-03-04,Payment received - thank you,-5.00'];
@@ -153,7 +159,7 @@ it.each([
 it.each([
   ['Transaction ID', 'TRF 12345'],
   ['Reference', '20250117'],
-])('The bank’s number below "%s" can be "%s"', async (heading, reference) => {
+])('A column "%s" with the cell "%s" is read as the bank’s own number', async (heading, reference) => {
   const { rows } = await reading([`Date,Name,Amount,${heading}`, `2026-03-02,Moor,10.00,${reference}`]);
   expect(rows[0]?.value).toMatchObject({ text: 'Moor', reference });
 });

@@ -25,38 +25,38 @@ const payment = fc.record({
 });
 
 const year = fc.record({
-  payments: fc.uniqueArray(payment, { minLength: 20, maxLength: 70, selector: (one) => `${one.payer} ${one.period}` }),
+  payments: fc.uniqueArray(payment, { minLength: 20, maxLength: 70, selector: (row) => `${row.payer} ${row.period}` }),
   lists: fc.array(fc.record({ from: fc.nat(364), days: fc.nat(90), at: fc.nat(100) }), { maxLength: 12 }),
   openedOn: fc.nat(40),
 });
 
 it('Every payment is in the books once, however typed entries and the bank’s lists overlap', () => {
   const check = fc.property(year, ({ payments, lists, openedOn }) => {
-    const all = payments.map(({ payer, period, day, ...typing }, id) => {
+    const bankRows = payments.map(({ payer, period, day, ...typing }, id) => {
       const { text, ...paid } = payers[payer]!;
       return { id, ...paid, ...typing, reference: text, number: period * 28 + day, day: dayOf(period * 28 + day) };
     });
     const opening = { day: dayOf(openedOn), minor: 1000, reference: '', partyIds: [], isOpening: true };
     const book: (BookedMovement & { id?: number })[] = [{ ...opening, isCounted: true }];
     const importList = (from: number, until: number) => {
-      const rows = all.filter(({ number }) => number >= from && number <= until);
+      const rows = bankRows.filter(({ number }) => number >= from && number <= until);
       const days = rows.map(({ day }) => day).sort();
       const { recorded } = compare(rows, book, { firstDay: days[0] ?? '', lastDay: days.at(-1) ?? '' }, undefined);
       book.push(...rows.flatMap((row) => (recorded.has(row) ? [] : { ...row, isCounted: false, isFromList: true })));
     };
-    const type = ({ id, number, off, waits, minor, partyIds }: (typeof all)[number]) => {
+    const type = ({ id, number, off, waits, minor, partyIds }: (typeof bankRows)[number]) => {
       // She types nothing that she sees in the books, and nothing that the opening balance contains.
       if (Math.min(number, number + off) <= openedOn || book.some((line) => line.id === id)) return;
       book.push({ id, minor, partyIds, day: dayOf(number + off), reference: `Slip ${id}`, isCounted: !waits });
     };
     for (let moment = 0; moment <= 100; moment++) {
-      all.filter(({ typedAt }) => typedAt === moment).forEach(type);
+      bankRows.filter(({ typedAt }) => typedAt === moment).forEach(type);
       for (const { from, days } of lists.filter(({ at }) => at === moment)) importList(from, from + days);
     }
     importList(0, 365);
     const booked = groupBy(book, ({ id }) => `${id}`);
-    expect(all.map(({ id }) => booked.get(`${id}`)?.length ?? 0)).toEqual(
-      all.map(({ number }) => Number(number > openedOn)),
+    expect(bankRows.map(({ id }) => booked.get(`${id}`)?.length ?? 0)).toEqual(
+      bankRows.map(({ number }) => Number(number > openedOn)),
     );
   });
   fc.assert(check, { seed: 66, numRuns: 40 });

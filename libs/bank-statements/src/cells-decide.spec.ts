@@ -28,7 +28,7 @@ describe('The direction of a payment', () => {
     expect(await read(...list, { answers: [{ question: 'MONEY_IN', answer: 'I' }] })).toEqual(['+120', '-300']);
   });
 
-  it('is said to be "received" if nothing shows it', async () => {
+  it('counts as money in, with a note, if nothing shows it', async () => {
     expect(await read('Name,Amount', ['Mill,120.00'])).toEqual(['+120', 'ALL_RECEIVED']);
   });
 
@@ -67,19 +67,19 @@ describe('A running balance', () => {
   });
 });
 
-describe('A fee is a row of its own, and the payment keeps its gross amount', () => {
+describe('The fee of a payment', () => {
   it.each([
     ['gross and net amounts', 'Gross,Fee,Net', ['120.00,-3.00,117.00', '-50.00,-1.00,-51.00']],
     ['net amounts only', 'Net,Fee', ['117.00,3.00', '-51.00,1.00']],
-  ])('with %s', async (_trait, headings, lines) => {
+  ])('becomes a row of its own beside the gross amount, with %s', async (_trait, headings, lines) => {
     expect(await read(headings, lines)).toEqual(['+120', '-3 fee', '-50', '-1 fee']);
   });
 
-  it('also if it is given back with a refund', async () => {
+  it('becomes a row of its own when it is given back with a refund', async () => {
     expect(await read('Gross,Fee,Net', ['-120.00,3.00,-117.00'])).toEqual(['-120', '+3 fee']);
   });
 
-  it('and is doubted if it does not explain the net amount', async () => {
+  it('is doubted if it does not explain the net amount', async () => {
     expect(await read('Gross,Fee,Net', ['-120.00,-3.00,-130.00'])).toContain('2 FEE');
   });
 });
@@ -92,7 +92,7 @@ it.each([
   ['amounts below an unknown heading', 'Amount,Kolom', ['9.00,0.25', '-5.00,0.10'], 'UNUSED_AMOUNTS'],
   ['a currency below an unknown heading', 'Amount,Kolom', ['9.00,USD', '-5.00,EUR'], '+9USD'],
   ['an unknown currency', 'Amount,Currency', ['9.00,Miles', '-5.00,eur'], '2 NO_CURRENCY'],
-])('A bank statement with %s says so', async (_trait, headings, lines, said) => {
+])('A bank statement with %s reports that to the person', async (_trait, headings, lines, said) => {
   expect(await read(headings, lines)).toContain(said);
 });
 

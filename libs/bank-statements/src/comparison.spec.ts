@@ -9,13 +9,13 @@ describe('The closing balance of a bank statement', () => {
   const rows = ['2027-01-18,MILL,100.00,1100.00', '2027-01-19,FEE,-3.50,1096.50'];
   const closing = { day: '2027-01-19', amount: '1096.5' };
 
-  it('of a table is the latest one, whether the oldest or the newest row comes first', async () => {
+  it('is the latest balance of a table, whether the oldest or the newest row comes first', async () => {
     expect([await closingOf(head, ...rows), await closingOf(head, ...rows.toReversed())]).toEqual([closing, closing]);
     const ofOneDay = rows.toReversed().map((row) => row.replace('-18', '-19'));
     expect(await closingOf(head, ...ofOneDay)).toEqual(closing);
   });
 
-  it('of an overdrawn account is below zero', async () => {
+  it('is below zero for an overdrawn account', async () => {
     const overdrawn = ['2027-01-18,MILL,100.00,50.00 DR', '2027-01-19,FEE,-3.50,53.50 DR'];
     expect((await closingOf(head, ...overdrawn))?.amount).toBe('-53.5');
   });
@@ -36,7 +36,7 @@ describe('The closing balance of a bank statement', () => {
       'OFX',
       ['<OFX><STMTRS><CURDEF>KES', '<LEDGERBAL><BALAMT>-5.0', '<DTASOF>20270131120000', '</LEDGERBAL></STMTRS></OFX>'],
     ],
-  ])('of %s is the one that the bank states', async (_, lines) => {
+  ])('is the one that the bank states in %s', async (_, lines) => {
     expect(await closingOf(...lines)).toMatchObject({ day: '2027-01-31', amount: '-5.0' });
   });
 

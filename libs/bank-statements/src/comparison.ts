@@ -8,7 +8,7 @@ import { daysApart, findPairs, transactionNumbers, type Movement } from './match
 export const referenceOf = ({ text, reference }: Pick<BankRow, 'text' | 'reference'>): string =>
   uniq([text, reference]).filter(Boolean).join(' ').slice(0, 200);
 
-/** An entry that moves money. One in another account than the list's is `isExact`. */
+/** An entry of the book that moves money. It has `isExact` set if it is in another account than the list's. */
 export interface BookedMovement extends Movement {
   /** Whether the book's balance on the list's last day contains it. */
   readonly isCounted: boolean;
@@ -18,37 +18,38 @@ export interface BookedMovement extends Movement {
 }
 
 /**
- * Gives the entry of each row that is `recorded`, and explains a difference between the closing balances. That equals
- * the rows that are only in the list, less the lines that are only in the book, plus what differed before the list began.
+ * Finds the entry of each row that is `recorded`, and explains the difference between the closing balances. The
+ * difference is the sum of `onlyInList`, less that of `onlyInBook`, plus what differed `earlier`, before the list began.
  * @param booked at least the entries from a week before the list's first day on
  * @param difference the list's closing balance less the book's; undefined if the list has none
  */
 export function compare<Row extends Movement, Line extends BookedMovement>(
-  all: readonly Row[],
+  listRows: readonly Row[],
   booked: readonly Line[],
   { firstDay, lastDay }: { readonly firstDay: string; readonly lastDay: string },
   difference: number | undefined,
 ) {
   const opening = booked.find(({ isOpening }) => isOpening);
   const isAfterOpening = ({ day }: Movement) => day > (opening?.day ?? '');
-  const [rows, opened] = partition(all, isAfterOpening);
+  const [rows, rowsInOpeningBalance] = partition(listRows, isAfterOpening);
   // What was entered from a list of other days, or with another transaction number, is another payment.
   const isOfOtherRow = ({ isFromList, day, reference }: Line) =>
     isFromList && (day < firstDay || day > lastDay || transactionNumbers(reference).length > 0);
   const lines = booked.filter(isAfterOpening).map((line) => (isOfOtherRow(line) ? { ...line, isExact: true } : line));
-  const [before, within] = partition(lines, ({ day }) => day < firstDay);
-  const pairs = findPairs(rows, within);
+  const [linesBeforeList, linesWithinList] = partition(lines, ({ day }) => day < firstDay);
+  const pairs = findPairs(rows, linesWithinList);
   const paired = new Set(pairs.values());
-  const onlyInBook = within.filter((line) => line.isCounted && !paired.has(line));
-  const notCounted = () => rows.filter((row) => !pairs.get(row)?.isCounted);
-  const unexplained = () =>
-    difference === undefined ? undefined : difference - sumMinor(notCounted()) + sumMinor(onlyInBook);
+  const onlyInBook = linesWithinList.filter((line) => line.isCounted && !paired.has(line));
+  const findUncountedRows = () => rows.filter((row) => !pairs.get(row)?.isCounted);
+  const calculateUnexplained = () =>
+    difference === undefined ? undefined : difference - sumMinor(findUncountedRows()) + sumMinor(onlyInBook);
   // A payment from just before the list, such as a cheque, may have reached the bank only now, unless the balances agree
   // without it. If there are no balances to tell, a whole week between two payments means that they are weekly.
   const reach = difference === undefined ? daysApart - 1 : daysApart;
-  const late = unexplained() === 0 ? before.filter(({ isCounted }) => !isCounted) : before;
+  const lateLines =
+    calculateUnexplained() === 0 ? linesBeforeList.filter(({ isCounted }) => !isCounted) : linesBeforeList;
   const unpaired = rows.filter((row) => !pairs.has(row));
-  for (const [row, line] of findPairs(unpaired, late, reach)) pairs.set(row, line);
-  for (const row of opened) pairs.set(row, opening!);
-  return { recorded: pairs, onlyInList: notCounted(), onlyInBook, earlier: unexplained() };
+  for (const [row, line] of findPairs(unpaired, lateLines, reach)) pairs.set(row, line);
+  if (opening) for (const row of rowsInOpeningBalance) pairs.set(row, opening);
+  return { recorded: pairs, onlyInList: findUncountedRows(), onlyInBook, earlier: calculateUnexplained() };
 }

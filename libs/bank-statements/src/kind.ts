@@ -31,14 +31,18 @@ export const bank: ListKind<Meaning, Booking, Books, BankSummary> = {
 
 /** The rows of a list, where a fee is a row of its own below its payment. Only the payment has the cells to correct. */
 export const withFeeRows = (rows: readonly ListRow<Booking>[]): ListRow<BankRow>[] =>
-  rows.flatMap<ListRow<BankRow>>((row) =>
-    row.value ? splitOffFee(row.value).map((value, at) => ({ ...(at > 0 ? omit(row, ['used']) : row), value })) : row,
-  );
+  rows.flatMap<ListRow<BankRow>>((row) => {
+    if (!row.value) return row;
+    return splitOffFee(row.value).map((value, index) =>
+      index === 0 ? { ...row, value } : { ...omit(row, ['used']), value },
+    );
+  });
 
+/** Returns the payment and its fee as rows of their own. A row with an amount of 0 is left out. */
 function splitOffFee(booking: Booking): BankRow[] {
   const { amount = '0', name = '' } = booking.fee ?? {};
   const payment = omit(booking, ['fee', 'closing']);
   const direction = amount.startsWith('-') ? 'IN' : 'OUT';
   const fee = { amount: amount.replace('-', ''), direction, text: `${name}: ${payment.text}`, isFee: true } as const;
-  return [payment, { ...payment, ...fee }].filter((one) => Number(one.amount) > 0);
+  return [payment, { ...payment, ...fee }].filter((row) => Number(row.amount) > 0);
 }

@@ -54,7 +54,7 @@ export interface BankSummary {
 /** The latest of the balances in a file, unless they are of several accounts. */
 export function pickClosingBalance(balances: readonly ClosingBalance[]): BankSummary {
   if (new Set(balances.map(({ account, currency }) => `${account} ${currency}`)).size !== 1) return {};
-  return { closing: balances.reduce((latest, one) => (one.day >= latest.day ? one : latest)) };
+  return { closing: balances.reduce((latest, balance) => (balance.day >= latest.day ? balance : latest)) };
 }
 
 /** A booking of a list that is no table. Its day and amount are not checked yet, and are empty if it has none. */

@@ -38,7 +38,7 @@ describe('Statements from banks and mobile money providers', () => {
   });
 
   it('may begin dates with a two-digit year, and the order is asked for if the other rows do not show it', async () => {
-    const days = (...all: string[]) => ['Date;Text;Amount', ...all.map((day) => `${day};ABAY;5,00`)].join('\n');
+    const days = (...texts: string[]) => ['Date;Text;Amount', ...texts.map((day) => `${day};ABAY;5,00`)].join('\n');
     const daysIn = async (list: string) =>
       (await readBankList(list, { currency: 'EUR', decimals: 2 })).rows.map(({ day }) => day);
     expect(await daysIn(days('26-01-18', '26-01-19'))).toEqual(['2026-01-18', '2026-01-19']);
@@ -93,7 +93,7 @@ describe('Statements from banks and mobile money providers', () => {
     expect(await read([message], 'XOF', 0)).toEqual(['01-18 +5000']);
   });
 
-  it('in CAMT may have a batch booking, which is split into its payments', async () => {
+  it('may have a batch booking in CAMT, which is split into its payments', async () => {
     const part = (amount: string, name: string): string =>
       `<TxDtls><Amt Ccy="EUR">${amount}</Amt><RltdPties><Dbtr><Nm>${name}</Nm></Dbtr></RltdPties></TxDtls>`;
     const entry = `<Amt Ccy="EUR">350.5</Amt><CdtDbtInd>CRDT</CdtDbtInd><BookgDt><Dt>2026-01-18</Dt></BookgDt>`;

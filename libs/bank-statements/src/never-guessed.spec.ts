@@ -13,13 +13,13 @@ const both = ['2026-04-14 +52 Mill', '2026-04-16 -3.5 Fees'];
 const mt940 = (...bookings: string[]) => `:20:A\n:60F:C260413EUR1,00\n${bookings.join('\n')}\n-`;
 
 describe('A bank statement', () => {
-  it('in MT940 keeps the text after a hyphen that was wrapped onto a line of its own', async () => {
+  it('keeps the text after a hyphen that MT940 wrapped onto a line of its own', async () => {
     const wrapped = ':61:2604140414C52,NTRFNONREF\n:86:/CNTP/Mill\n-\nNorth/';
     const text = `${mt940(wrapped, ':61:2604160416D3,50NTRFNONREF\n:86:Fees')}\nBANKHEAD\n${mt940()}`;
     expect(await read(text)).toEqual(['2026-04-14 +52 /CNTP/Mill-North/', '2026-04-16 -3.5 Fees']);
   });
 
-  it('in MT940 shows the lines below a booking that no field 86 describes', async () => {
+  it('takes the lines below an MT940 booking as its text if no field 86 describes it', async () => {
     const text = mt940(':61:2604140414C52,NTRFNONREF\nMill', ':61:2604160416D3,50NTRFNONREF\n:NS:01Fees\n15of April');
     expect(await read(text)).toEqual(['2026-04-14 +52 Mill', '2026-04-16 -3.5 Fees of April']);
   });

@@ -52,12 +52,12 @@ describe('readBankList: a bank statement', () => {
     expect(await read(list.join('\n'))).toEqual(['2026-03-18 +5 A', '2026-03-19 -6 B']);
   });
 
-  it('without headings is read by its only column of amounts, even if names end with a number', async () => {
+  it('is read by its only column of amounts if it has no headings, even if names end with a number', async () => {
     const list = '18 Jan 2026\t5000\tMEMBER 1\n19 Jan 2026\t6000\tMEMBER 2';
     expect(await read(list)).toEqual(['2026-01-18 +5000 MEMBER 1', '2026-01-19 +6000 MEMBER 2']);
   });
 
-  it('without signs is read by its running balance, whichever row comes first', async () => {
+  it('gets its directions from the running balance if it has no signs, whichever row comes first', async () => {
     const head = 'Date,Text,Amount,Balance';
     const rows = ['OPENING BALANCE,,100.00', 'A,5.00,95.00', 'B,10.00,105.00'].map(
       (row, at) => `${at + 13}/01/2026,${row}`,
@@ -68,7 +68,7 @@ describe('readBankList: a bank statement', () => {
     expect(await read([head, ...rows.slice(1), '16/01/2026,C,5.00,100.00'].join('\n'))).toContain('2 NO_DIRECTION');
   });
 
-  it('without signs gets its directions from occasional balances, and names the rows that these leave open', async () => {
+  it('gets missing signs from occasional balances, and names the rows that these leave open', async () => {
     const listed = (...rows: string[]): string =>
       ['Date,Text,Amount,Balance', '13/01/2026,OPENING BALANCE,,100.00', ...rows].join('\n');
     const days = ['14/01/2026,A,5.00,', '15/01/2026,B,10.00,95.00', '16/01/2026,C,7.00,', '17/01/2026,D,2.00,100.00'];
@@ -84,7 +84,7 @@ describe('readBankList: a bank statement', () => {
       expect((await read(listed(...rows))).at(-1)).toMatch('NO_DIRECTION');
   });
 
-  it('without headings tells amounts from balances, also where "950" and "1.250" are whole amounts', async () => {
+  it('has its amounts told from its balances without headings, also where "950" and "1.250" are whole amounts', async () => {
     const rows = ['950\t10.950', '1.250\t12.200', '950\t13.150'].map((row, at) => `${at + 13}.01.2026\tA\t${row}`);
     expect(await read(rows.join('\n'))).toEqual(['2026-01-13 +950 A', '2026-01-14 +1250 A', '2026-01-15 +950 A']);
     const dinars = { currency: 'TND', decimals: 3 };

@@ -1,4 +1,4 @@
-// Reads the lists that are no tables.
+// Reads the bank lists that are not tables: CAMT, OFX, MT940, and pasted messages of mobile money.
 import { UnreadableTable, writtenDay, type ListRow, type Report } from '@jointly/tables';
 import type { Booking, Books, ClosingBalance, PlacedRow, UncheckedList } from '../list';
 import { isMoney } from '../table/currency';
@@ -18,6 +18,7 @@ export function readOwnFormat(text: string, books: Books, report: Report) {
   };
 }
 
+/** Recognises CAMT and OFX by their root elements, and MT940 by field tags such as ":61:". */
 function readStandard(text: string): UncheckedList | undefined {
   const start = text.slice(0, 4_000);
   if (/<([\w-]+:)?BkToCstmr/.test(start)) return readCamt(requireEnd(/<\/([\w-]+:)?BkToCstmr/, text));
@@ -36,12 +37,19 @@ const isDay = (day: string): boolean => writtenDay(day)?.day === day;
 const isUsable = ({ day, amount, currency }: ClosingBalance, books: Books): boolean =>
   isDay(day) && (!currency || currency === books.currency) && isMoney(amount, books.currency);
 
-function toCheckedRow({ row, isPending, currency: named, ...booking }: PlacedRow, books: Books): ListRow<Booking> {
-  const { day, text, amount } = booking;
-  const currency = named || books.currency;
-  const placed = { place: `${row}`, cells: [day, text, amount] };
+/** Returns the code of the remark that says why a booking is not taken, or undefined if it is taken. */
+function findObstacle({ isPending, amount, day }: PlacedRow, currency: string): string | undefined {
+  if (isPending) return 'NOT_COMPLETED';
   const hasAmount = isMoney(amount, currency) && Number(amount) > 0;
-  const code = isPending ? 'NOT_COMPLETED' : !hasAmount ? 'NO_AMOUNT' : !isDay(day) ? 'NO_DAY' : undefined;
+  if (!hasAmount) return 'NO_AMOUNT';
+  return isDay(day) ? undefined : 'NO_DAY';
+}
+
+function toCheckedRow(unchecked: PlacedRow, books: Books): ListRow<Booking> {
+  const { row, isPending, currency: namedCurrency, ...booking } = unchecked;
+  const currency = namedCurrency || books.currency;
+  const placed = { place: `${row}`, cells: [booking.day, booking.text, booking.amount] };
+  const code = findObstacle(unchecked, currency);
   if (code) return { ...placed, status: isPending ? 'SKIPPED' : 'WRONG', remarks: [{ code, values: {} }] };
   return {
     ...placed,

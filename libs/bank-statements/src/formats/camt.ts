@@ -13,7 +13,7 @@ export function readCamt(text: string): UncheckedList {
   return {
     ...pickClosingBalance(['Stmt', 'Rpt'].flatMap((name) => elementsNamed(file, name)).flatMap(readClosingBalances)),
     rows: elementsNamed(file, 'Ntry').flatMap((entry, index) =>
-      readEntry(entry).map((one) => ({ ...one, row: index + 1, isPending: isPending(entry) })),
+      readEntry(entry).map((booking) => ({ ...booking, row: index + 1, isPending: isPending(entry) })),
     ),
   };
 }
@@ -39,7 +39,7 @@ function readEntry(entry: Element): BankRow[] {
   return isWhole ? payments.map((payment) => toRow(entry, [payment], payment)) : [toRow(entry, payments, entry)];
 }
 
-const readAmount = (one: Element): string => textAt(one, 'Amt', 'AmtDtls/TxAmt/Amt');
+const readAmount = (payment: Element): string => textAt(payment, 'Amt', 'AmtDtls/TxAmt/Amt');
 
 /** @param source the entry, or the part of it that the row is for */
 function toRow(entry: Element, payments: readonly Element[], source: Element): BankRow {

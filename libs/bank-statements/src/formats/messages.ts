@@ -35,39 +35,36 @@ interface Message {
  * text.
  */
 export function readMessages(text: string, books: Books, report: Report): UncheckedList | undefined {
-  if (
-    text
-      .slice(0, 4_000)
-      .split(/[\r\n]/)
-      .some(isHeadingRow)
-  )
-    return undefined;
-  const parts = splitMessages(text, books).flatMap((part, index) =>
-    textIn(part) ? { row: index + 1, text: textIn(part) } : [],
-  );
+  const firstLines = text.slice(0, 4_000).split(/[\r\n]/);
+  if (firstLines.some(isHeadingRow)) return undefined;
+  const parts = splitMessages(text, books)
+    .map((part, index) => ({ row: index + 1, text: textIn(part) }))
+    .filter((part) => part.text !== '');
   if (!parts.slice(0, 10).some((part) => parseMessage(part.text, books))) return undefined;
-  const found = parts.map((part) => parseMessage(part.text, books));
-  const messages = found.filter((message) => message !== undefined);
+  const messageByPart = parts.map((part) => parseMessage(part.text, books));
+  const messages = messageByPart.filter((message) => message !== undefined);
   // It is a list of messages only if at least half of its parts are messages.
   if (messages.length * 2 < parts.length) return undefined;
+
   // Messages have no title whose dates could help, and no headings that show their language.
-  const readDay = dayReader(
-    messages.map(({ day }) => day),
-    '',
-    report,
-  );
-  const readFigure = figureReader(
-    messages.flatMap(({ amount, fees }) => [amount, ...fees]),
-    books.decimals,
-    undefined,
-    report,
-  );
+  const days = messages.map(({ day }) => day);
+  const readDay = dayReader(days, '', report);
+  const figures = messages.flatMap(({ amount, fees }) => [amount, ...fees]);
+  const readFigure = figureReader(figures, books.decimals, undefined, report);
   const rows = parts.map((part, index): PlacedRow => {
-    const message = found[index];
-    const fee = sumBy(message?.fees ?? [], (one) => Number(readFigure(one)?.value)).toFixed(books.decimals);
-    if (!message || fee === 'NaN') return { ...noBooking, ...part };
-    const [day = '', amount = ''] = [readDay(message.day), readFigure(message.amount)?.value];
-    return { row: part.row, day, amount, direction: message.direction, ...describe(message, fee) };
+    const message = messageByPart[index];
+    if (!message) return { ...noBooking, ...part };
+    const fee = sumBy(message.fees, (feeText) => Number(readFigure(feeText)?.value));
+    if (Number.isNaN(fee)) return { ...noBooking, ...part };
+    const day = readDay(message.day) ?? '';
+    const amount = readFigure(message.amount)?.value ?? '';
+    return {
+      row: part.row,
+      day,
+      amount,
+      direction: message.direction,
+      ...describe(message, fee.toFixed(books.decimals)),
+    };
   });
   return { rows, isOfMessages: true };
 }
@@ -88,16 +85,21 @@ function splitMessages(text: string, books: Books): string[] {
 /** The first amount in the account's currency is that of the payment. Fees and balances come after it. */
 function parseMessage(text: string, { currency }: Books): Message | undefined {
   const direction = directionInSentence(text);
-  const isOwnCurrency = (word: string | undefined): boolean => Boolean(word) && namesMeasure(word!, { currency });
   // A message is short. The limit keeps a long text from taking long.
-  const [amount, ...others] = [...text.slice(0, 1_000).matchAll(figure)].filter(({ index, 0: { length } }) => {
-    const before = /([\p{L}\p{Sc}]+)\.?\s?$/u.exec(text.slice(0, index))?.[1];
-    const after = /^\s?([\p{L}\p{Sc}]+)/u.exec(text.slice(index + length))?.[1];
-    return isOwnCurrency(before) || isOwnCurrency(after) || /\b(fee|frais):\s*$/i.test(text.slice(0, index));
-  });
-  const fees = others.filter(({ index }) => beforeFee.test(text.slice(0, index).slice(-60))).map(([fee]) => fee);
+  const figures = [...text.slice(0, 1_000).matchAll(figure)];
+  const [amount, ...laterAmounts] = figures.filter((match) => isAmountOfMoney(match, text, currency));
+  const fees = laterAmounts.filter(({ index }) => beforeFee.test(text.slice(0, index).slice(-60))).map(([fee]) => fee);
   const day = dayText.exec(text)?.[0] ?? dayInNumber(text);
   return direction && amount && { text, direction, amount: amount[0], fees, day };
+}
+
+/** Whether a figure in a text stands beside the name or sign of the currency, or after "fee:". */
+function isAmountOfMoney(match: RegExpExecArray, text: string, currency: string): boolean {
+  const textBefore = text.slice(0, match.index);
+  const wordBefore = /([\p{L}\p{Sc}]+)\.?\s?$/u.exec(textBefore)?.[1];
+  const wordAfter = /^\s?([\p{L}\p{Sc}]+)/u.exec(text.slice(match.index + match[0].length))?.[1];
+  const namesCurrency = (word: string | undefined) => word !== undefined && namesMeasure(word, { currency });
+  return namesCurrency(wordBefore) || namesCurrency(wordAfter) || /\b(fee|frais):\s*$/i.test(textBefore);
 }
 
 function dayInNumber(text: string): string {

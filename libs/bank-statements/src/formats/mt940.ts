@@ -13,36 +13,52 @@ import {
  */
 const booking = /^(\d{2})(\d{2})\d{2}(\d{4})?(R?[CD])[A-Z]?(\d+)(?:,(\d*))?[A-Z][A-Z\d ]{3}(?:(?!\/\/).)*(?:\/\/(.*))?/;
 
+/** A field such as ":61:2701180118C250,00NTRF", with the number of the line in which it begins. */
+interface Field {
+  readonly tag: string;
+  readonly value: string;
+  readonly line: number;
+}
+
+/** A field ends at the next field, at the end of its message (`-}`), or at the end of the text. */
+const fieldPattern = /^:(\d\d[A-Z]?):([^]*?)(?=\n(?::\d\d[A-Z]?:|-\})|$(?![^]))/gm;
+
 /** Reads MT940 and MT942 of SWIFT. Field 61 is a booking, and the field 86 after it describes it. */
 export function readMt940(text: string): UncheckedList {
-  const lines = text.replace(/\r\n?/g, '\n');
-  // A field ends at the next field, at the end of its message (`-}`), or at the end of the text.
-  const fields = [...lines.matchAll(/^:(\d\d[A-Z]?):([^]*?)(?=\n(?::\d\d[A-Z]?:|-\})|$(?![^]))/gm)];
+  const fields = splitFields(text.replace(/\r\n?/g, '\n'));
   // Field 60 is the opening balance: C or D, the date in six digits, the currency and the amount.
-  const currency = fields.map(([, tag, value]) => (tag!.startsWith('60') ? value!.slice(7, 10) : '')).find(Boolean);
+  const openingBalances = fields.filter(({ tag }) => tag.startsWith('60'));
+  const currency = openingBalances.map(({ value }) => value.slice(7, 10)).find(Boolean);
   const rows: PlacedRow[] = [];
-  let line = 1;
-  let end = 0;
-  for (const [index, { index: start, 1: tag, 2: value = '' }] of fields.entries()) {
-    line += lines.slice(end, start).split('\n').length - 1;
-    end = start;
+  for (const [index, { tag, value, line }] of fields.entries()) {
     if (tag !== '61') continue;
-    const [, nextTag, description] = fields[index + 1] ?? [];
-    const words = nextTag === '86' ? readDescription(withinMessage(description!, fields[index + 2]?.[1])) : '';
-    rows.push({
-      ...(readBooking(value, words || readFurtherLines(value), currency) ?? {
-        ...noBooking,
-        text: `${value} ${words}`,
-      }),
-      row: line,
-    });
+    const next = fields[index + 1];
+    const description = next?.tag === '86' ? readDescription(withinMessage(next.value, fields[index + 2]?.tag)) : '';
+    const row = readBooking(value, description || readFurtherLines(value), currency);
+    rows.push(row ? { ...row, row: line } : { ...noBooking, text: `${value} ${description}`, row: line });
   }
   return { rows, ...pickClosingBalance(readClosingBalances(fields)) };
 }
 
+function splitFields(text: string): Field[] {
+  const fields: Field[] = [];
+  let line = 1;
+  let previousStart = 0;
+  for (const match of text.matchAll(fieldPattern)) {
+    const [, tag = '', value = ''] = match;
+    line += text.slice(previousStart, match.index).split('\n').length - 1;
+    previousStart = match.index;
+    fields.push({ tag, value, line });
+  }
+  return fields;
+}
+
 /** A hyphen on a line of its own ends a message. Before another booking or a closing balance, it is wrapped text. */
-const withinMessage = (field: string, nextTag = ''): string =>
-  /^6[1-5]/.test(nextTag) ? field : field.split(/\n-[ \t]*(?:\n|$)/, 1)[0]!;
+function withinMessage(field: string, nextTag = ''): string {
+  if (/^6[1-5]/.test(nextTag)) return field;
+  const end = field.search(/\n-[ \t]*(?:\n|$)/);
+  return end < 0 ? field : field.slice(0, end);
+}
 
 /** The lines below a booking: its supplementary details, and a bank's own field NS, whose lines are numbered. */
 function readFurtherLines(field: string): string {
@@ -51,23 +67,23 @@ function readFurtherLines(field: string): string {
 }
 
 /** Field 25 names the account. Field 62F is its closing balance, in the same form as the opening balance. */
-function readClosingBalances(fields: readonly RegExpMatchArray[]): ClosingBalance[] {
+function readClosingBalances(fields: readonly Field[]): ClosingBalance[] {
   let account = '';
-  return fields.flatMap(([, tag, value = '']) => {
+  return fields.flatMap(({ tag, value }) => {
     if (tag === '25') account = value.trim();
-    const found = tag === '62F' && /^([CD])(\d\d)(\d\d)(\d\d)([A-Z]{3})(\d+)(?:,(\d*))?/.exec(value);
-    if (!found) return [];
-    const [, side, year, month, day, currency = '', whole, cents] = found;
+    const match = tag === '62F' && /^([CD])(\d\d)(\d\d)(\d\d)([A-Z]{3})(\d+)(?:,(\d*))?/.exec(value);
+    if (!match) return [];
+    const [, side, year, month, day, currency = '', whole, cents] = match;
     const amount = `${side === 'D' ? '-' : ''}${Number(whole)}.${cents || '0'}`;
     return { day: `20${year}-${month}-${day}`, amount, currency, account };
   });
 }
 
 function readBooking(field: string, text: string, currency: string | undefined): BankRow | undefined {
-  const found = booking.exec(field);
-  if (!found) return undefined;
-  const [line, year, month, booked, side, whole, cents, bank] = found;
-  const day = booked ?? line.slice(2, 6);
+  const match = booking.exec(field);
+  if (!match) return undefined;
+  const [line, year, month, bookingDay, side, whole, cents, bankReference] = match;
+  const day = bookingDay ?? line.slice(2, 6);
   // The value date and the booking date may be in different years.
   const yearDifference = Math.round((Number(month) - Number(day.slice(0, 2))) / 12);
   return {
@@ -77,8 +93,18 @@ function readBooking(field: string, text: string, currency: string | undefined):
     // RC takes back money that came in, and RD money that went out.
     direction: side === 'C' || side === 'RD' ? 'IN' : 'OUT',
     text,
-    ...(bank && { reference: bank.trim() }),
+    ...(bankReference && { reference: bankReference.trim() }),
   };
+}
+
+const fullPartLength = 27;
+
+/** Joins the parts of a description such as "?00Transfer?20Dues". Undefined if it has no such parts. */
+function joinNumberedParts(description: string): string | undefined {
+  const texts: string[] = [];
+  for (const [, number = '', part = ''] of description.matchAll(/\?(\d\d)([^?]*)/g))
+    if (/^(00|2\d|3[23]|6[0-3])$/.test(number)) texts.push(part.length === fullPartLength ? part : `${part} `);
+  return texts.length > 0 ? texts.join('') : undefined;
 }
 
 /**
@@ -88,9 +114,8 @@ function readBooking(field: string, text: string, currency: string | undefined):
  */
 function readDescription(field: string): string {
   const plain = field.replace(/\r?\n/g, '');
-  const parts = [...plain.matchAll(/\?(\d\d)([^?]*)/g)].filter(([, tag]) => /^(00|2\d|3[23]|6[0-3])$/.test(tag!));
-  const joined = parts.map(([, , part]) => (part!.length === 27 ? part : `${part} `)).join('');
-  return (parts.length > 0 ? joined : plain.startsWith('/') ? plain : field)
+  const unnumbered = plain.startsWith('/') ? plain : field;
+  return (joinNumberedParts(plain) ?? unnumbered)
     .replace(/\b(EREF|KREF|MREF)\+(NOTPROVIDED|NONREF)?/g, ' ')
     .replace(/\b(SVWZ|CRED|DEBT|ABWA|ABWE)\+/g, ' ')
     .replace(/\s+/g, ' ')

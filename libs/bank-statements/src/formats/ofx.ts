@@ -5,8 +5,8 @@ import { elementsNamed, parsedXml, textAt, type Element } from './xml';
 export function readOfx(text: string): UncheckedList {
   const withClosingTags = text
     .slice(text.search(/<OFX>/i))
-    .replace(/<([\w.]+)>([^<]*)(<\/\1>)?/g, (all, tag: string, value: string, closing?: string) =>
-      value.trim() && !closing ? `<${tag}>${value.trim()}</${tag}>` : all,
+    .replace(/<([\w.]+)>([^<]*)(<\/\1>)?/g, (field, tag: string, value: string, closing?: string) =>
+      value.trim() && !closing ? `<${tag}>${value.trim()}</${tag}>` : field,
     );
   const statements = ['STMTRS', 'CCSTMTRS'].flatMap((name) => elementsNamed(parsedXml(withClosingTags), name));
   const rows = statements.flatMap((statement) =>

@@ -19,28 +19,28 @@ export const parsedXml = (text: string): Element => new XMLParser(options).parse
 
 /** The elements at a path. There may be several on each level. */
 export function elementsAt(element: Element | undefined, path: string): Element[] {
-  return path
-    .split('/')
-    .reduce<Element[]>(
-      (found, name) =>
-        found.flatMap((one) =>
-          typeof one === 'string' ? [] : [one[name] ?? []].flat<(Element | readonly Element[])[]>(),
-        ),
-      element === undefined ? [] : [element],
-    );
+  let elements = element === undefined ? [] : [element];
+  for (const name of path.split('/')) elements = elements.flatMap((parent) => childrenNamed(parent, name));
+  return elements;
+}
+
+function childrenNamed(parent: Element, name: string): Element[] {
+  if (typeof parent === 'string') return [];
+  // The parser gives a single child as it is, and several as a list.
+  return [parent[name] ?? []].flat<(Element | readonly Element[])[]>();
 }
 
 /** The text of the first element at one of these paths; empty if there is none. */
 export function textAt(element: Element, ...paths: readonly string[]): string {
-  const [found = ''] = paths.flatMap((path) => elementsAt(element, path));
+  const [first = ''] = paths.flatMap((path) => elementsAt(element, path));
   // An element with attributes has its own text in `#text`.
-  return (typeof found === 'string' ? found : ((found['#text'] as string | undefined) ?? '')).trim();
+  return (typeof first === 'string' ? first : ((first['#text'] as string | undefined) ?? '')).trim();
 }
 
 /** All elements with this name, at any depth. */
 export function elementsNamed(element: Element, name: string): Element[] {
   if (typeof element === 'string') return [];
   return Object.entries(element).flatMap(([key, inner]) =>
-    [inner].flat().flatMap((one) => (key === name ? [one] : elementsNamed(one, name))),
+    [inner].flat().flatMap((child) => (key === name ? [child] : elementsNamed(child, name))),
   );
 }

@@ -143,6 +143,6 @@ it.each([
   ['RENT JANUARY 2027 REF 8812', 'Rent Feb. 27 ref 9001', true],
   ['LOYER JANV 0127', 'LOYER FÉVRIER 0227', true],
   ['MARKET FEE', 'LEDGER FEE', false],
-])('"%s" and "%s" have the same recurring words: %s', (one, other, isSame) => {
-  expect(recurringWords(one) === recurringWords(other)).toBe(isSame);
+])('"%s" and "%s" have the same recurring words: %s', (left, right, isSame) => {
+  expect(recurringWords(left) === recurringWords(right)).toBe(isSame);
 });

@@ -1,12 +1,13 @@
 // Suggests what each payment on a bank's list is for.
 import { uniq } from 'es-toolkit';
 import { findPaymentReferences } from '@jointly/domain';
-import { groupBy, idsOf } from '@jointly/kernel';
+import { groupBy, idsOf, orThrow } from '@jointly/kernel';
 import type { Bill, Known, OpenItem } from './known-data';
 import type { BankRow } from '../list';
 import { OpenItems } from './open-items';
 import { partyFinderAmong } from './parties-named';
 
+/** `CHOOSE` means that a person picks among the items. `ENTERED` means that the row is in the book already. */
 type Certainty = 'SURE' | 'CHOOSE' | 'UNKNOWN' | 'ENTERED';
 
 export interface Match {
@@ -46,22 +47,24 @@ export const referencesIn = ({ text, reference = '' }: BankRow): string[] =>
  * so a bill that was paid or cancelled is never sure. It is also sure if the row equals the bills that it names, or
  * all bills of the party.
  */
-function billMatcher(bills: readonly Bill[], open: OpenItems): (row: BankRow) => Match | undefined {
+function billMatcher(bills: readonly Bill[], openItems: OpenItems): (row: BankRow) => Match | undefined {
   const byReference = groupBy(bills, ({ paymentReference }) => paymentReference);
   return (row) => {
-    const namedBills = row.direction === 'IN' ? referencesIn(row).flatMap((one) => byReference.get(one) ?? []) : [];
+    const namedBills =
+      row.direction === 'IN' ? referencesIn(row).flatMap((reference) => byReference.get(reference) ?? []) : [];
     const [bill, another] = namedBills;
     if (!bill) return undefined;
     const partyIds = uniq(namedBills.map(({ partyId }) => partyId));
-    const isSure = !another && Number(row.amount) <= open.leftOf(bill.id);
+    const isSure = !another && Number(row.amount) <= openItems.leftOf(bill.id);
     // If the named bills are paid already, the row may be for another open item of these parties.
-    const partyItems = open.of(partyIds, 'IN');
+    const partyItems = openItems.of(partyIds, 'IN');
     const unpaid = partyItems.filter(({ id }) => namedBills.some((namedBill) => namedBill.id === id));
-    const candidates = isSure || partyIds.length > 1 || unpaid.length < namedBills.length ? [] : [unpaid, partyItems];
+    const mayPaySeveral = !isSure && partyIds.length === 1 && unpaid.length >= namedBills.length;
     // `addingUpTo` returns the very list that it was given if all of its items add up to the row.
-    const paidTogether = candidates.find((items) => open.addingUpTo(row, items) === items);
-    if (paidTogether) return settleSeveral(paidTogether, open);
-    return toMatch(row, isSure, unpaid.length > 0 ? unpaid : partyItems, partyIds, open);
+    const isPaidInFull = (items: readonly OpenItem[]) => openItems.addingUpTo(row, items) === items;
+    const paidTogether = mayPaySeveral && [unpaid, partyItems].find(isPaidInFull);
+    if (paidTogether) return settleSeveral(paidTogether, openItems);
+    return applySuggestion(row, { isSure, items: unpaid.length > 0 ? unpaid : partyItems, partyIds }, openItems);
   };
 }
 
@@ -70,37 +73,42 @@ function billMatcher(bills: readonly Bill[], open: OpenItems): (row: BankRow) =>
  * this amount, or several add up to it. All parties are compared, not only those with open items, since a party that
  * has paid may have a similar name.
  */
-function nameMatcher(known: Known, open: OpenItems): (row: BankRow) => Match {
+function nameMatcher(known: Known, openItems: OpenItems): (row: BankRow) => Match {
   const findParties = partyFinderAmong(known);
   return (row) => {
     const partyIds = findParties(row.text);
-    const exact = open.settledBy(row);
+    const exact = openItems.settledBy(row);
     const exactAndNamed = exact.filter(({ partyId }) => partyIds.includes(partyId));
     const isSure = partyIds.length === 1 && exactAndNamed.length === 1;
     const mayPaySeveral = partyIds.length === 1 && exactAndNamed.length === 0;
-    const paidTogether = mayPaySeveral && open.addingUpTo(row, open.of(partyIds, row.direction));
-    if (paidTogether) return settleSeveral(paidTogether, open);
-    const itemLists = [exactAndNamed, open.of(partyIds, row.direction), partyIds.length > 0 ? [] : exact];
-    return toMatch(row, isSure, itemLists.find(({ length }) => length > 0) ?? [], partyIds, open);
+    const paidTogether = mayPaySeveral && openItems.addingUpTo(row, openItems.of(partyIds, row.direction));
+    if (paidTogether) return settleSeveral(paidTogether, openItems);
+    if (exactAndNamed.length > 0) return applySuggestion(row, { isSure, items: exactAndNamed, partyIds }, openItems);
+    // The person chooses among the items of the named parties, or else among all items with this amount.
+    const items = partyIds.length > 0 ? openItems.of(partyIds, row.direction) : exact;
+    return applySuggestion(row, { isSure, items, partyIds }, openItems);
   };
 }
 
+interface Suggestion {
+  readonly isSure: boolean;
+  readonly items: readonly OpenItem[];
+  readonly partyIds: readonly string[];
+}
+
 /** Makes the answer for a row. A sure match uses up the item's open amount, so that later rows do not get it too. */
-function toMatch(
-  { amount }: BankRow,
-  isSure: boolean,
-  items: readonly OpenItem[],
-  partyIds: readonly string[],
-  open: OpenItems,
-): Match {
+function applySuggestion({ amount }: BankRow, { isSure, items, partyIds }: Suggestion, openItems: OpenItems): Match {
   const itemIds = idsOf(items.slice(0, maxItems));
-  if (isSure) open.take(itemIds[0]!, amount);
-  const certainty = isSure ? 'SURE' : items.length > 0 ? 'CHOOSE' : 'UNKNOWN';
-  return { certainty, itemIds, ...(partyIds.length === 1 && { partyId: partyIds[0]! }) };
+  const [partyId] = partyIds;
+  const onlyParty = partyId !== undefined && partyIds.length === 1 ? { partyId } : {};
+  if (!isSure) return { certainty: items.length > 0 ? 'CHOOSE' : 'UNKNOWN', itemIds, ...onlyParty };
+  const [itemId] = itemIds;
+  if (itemId !== undefined) openItems.take(itemId, amount);
+  return { certainty: 'SURE', itemIds, ...onlyParty };
 }
 
 /** A sure match that uses up all of these items. */
-function settleSeveral(items: readonly OpenItem[], open: OpenItems): Match {
-  for (const { id } of items) open.take(id, `${open.leftOf(id)}`);
-  return { certainty: 'SURE', itemIds: idsOf(items), partyId: items[0]!.partyId };
+function settleSeveral(items: readonly OpenItem[], openItems: OpenItems): Match {
+  for (const { id } of items) openItems.take(id, `${openItems.leftOf(id)}`);
+  return { certainty: 'SURE', itemIds: idsOf(items), partyId: orThrow(items[0], 'the first settled item').partyId };
 }

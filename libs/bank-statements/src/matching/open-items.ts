@@ -10,7 +10,7 @@ type Paid = Pick<BankRow, 'amount' | 'direction'>;
 const mostInPayment = 50;
 
 /** The most items whose combinations are tried. Among more, some add up to almost any amount. */
-const mostTried = 6;
+const mostItemsCombined = 6;
 
 /** The open items, without the amounts that earlier rows of the list pay. */
 export class OpenItems {
@@ -41,14 +41,14 @@ export class OpenItems {
    * Two or more of these items whose open amounts add up to the payment: all of them, or else the only such choice.
    */
   addingUpTo({ amount }: Paid, items: readonly OpenItem[]): readonly OpenItem[] | undefined {
-    const addsUp = (some: readonly OpenItem[]): boolean =>
-      Math.abs(sumBy(some, ({ id }) => this.leftOf(id)) - Number(amount)) < 0.0005;
+    const addsUp = (chosen: readonly OpenItem[]): boolean =>
+      Math.abs(sumBy(chosen, ({ id }) => this.leftOf(id)) - Number(amount)) < 0.0005;
     if (items.length < 2 || items.length > mostInPayment) return undefined;
     if (addsUp(items)) return items;
-    if (items.length > mostTried) return undefined;
+    if (items.length > mostItemsCombined) return undefined;
     // Each bit of a choice stands for one item.
     const choices = Array.from({ length: 2 ** items.length }, (_, bits) =>
-      items.filter((_item, at) => bits & (2 ** at)),
+      items.filter((_item, index) => bits & (2 ** index)),
     );
     const [only, another] = choices.filter(addsUp);
     return only && only.length > 1 && !another ? only : undefined;

@@ -27,22 +27,35 @@ export const transactionNumbers = (reference: string): string[] =>
     (word) => word.length >= 8 && /\d/.test(word) && /\p{L}/u.test(word),
   );
 
-function describe<One extends Movement>(one: One) {
-  const words = significantWords(one.reference);
-  const text = words.join('');
-  const numbers = transactionNumbers(one.reference);
-  return { ...one, one, words, text, numbers, dayNumber: Date.parse(one.day) / 86_400_000 };
+const dayMs = 86_400_000;
+
+/** A movement with its reference and its day in a form that is quick to compare. */
+interface Described<Original extends Movement = Movement> extends Movement {
+  readonly original: Original;
+  readonly words: readonly string[];
+  readonly text: string;
+  readonly numbers: readonly string[];
+  readonly dayNumber: number;
 }
-type Described = ReturnType<typeof describe<Movement>>;
+
+function describe<Original extends Movement>(original: Original): Described<Original> {
+  const words = significantWords(original.reference);
+  const numbers = transactionNumbers(original.reference);
+  return { ...original, original, words, text: words.join(''), numbers, dayNumber: Date.parse(original.day) / dayMs };
+}
+
+/** Whether an entry of the book (`line`) can be the record of a row with the same amount. */
 type Fit = (row: Described, line: Described) => boolean;
 
-const isSameParty: Fit = (row, line) => row.partyIds.includes(line.partyIds[0]!);
+const isSameParty: Fit = (row, line) => line.partyIds[0] !== undefined && row.partyIds.includes(line.partyIds[0]);
 const isNoOtherParty: Fit = (row, line) => !row.partyIds[0] || !line.partyIds[0] || isSameParty(row, line);
+const hasSameReference: Fit = (row, line) =>
+  row.text === line.text || row.numbers.some((number) => line.numbers.includes(number));
 const hasWordsOfEntry: Fit = (row, { words }) => words.length > 0 && words.every((word) => row.words.includes(word));
 
 /** The reasons to pair equal amounts, the strongest first. Many members pay the same dues, so the party comes early. */
 const fits: readonly Fit[] = [
-  (row, line) => row.day === line.day && (row.text === line.text || row.numbers.some((n) => line.numbers.includes(n))),
+  (row, line) => row.day === line.day && hasSameReference(row, line),
   (row, line) => (row.day === line.day || !line.isExact) && hasWordsOfEntry(row, line) && isNoOtherParty(row, line),
   (row, line) => !line.isExact && isSameParty(row, line),
   (row, line) => !line.isExact && !row.partyIds[0],
@@ -55,29 +68,43 @@ export function findPairs<Line extends Movement>(rows: readonly Movement[], line
   const amounts = new Set(lines.map(({ minor }) => minor));
   // Each row is looked up 150 times, which takes seconds for a long list. Most have an amount that no entry has.
   const described = sortBy(rows.filter(({ minor }) => amounts.has(minor)).map(describe), ['day']);
-  /** @param rounds for each round, the days from a row to those on which its entry is looked for */
-  const pairIn = (rounds: readonly number[][]) => {
-    const free = groupBy(entries, ({ dayNumber, minor }) => `${dayNumber} ${minor}`);
-    const pairs = new Map<Movement, Line>();
-    for (const fit of fits)
-      for (const offsets of rounds)
-        for (const row of described)
-          for (const offset of offsets) {
-            if (pairs.has(row.one)) break;
-            const ofDay = free[`${row.dayNumber + offset} ${row.minor}`] ?? [];
-            const at = ofDay.findIndex((line) => fit(row, line));
-            if (at >= 0) pairs.set(row.one, ofDay.splice(at, 1)[0]!.one);
-          }
-    return pairs;
-  };
-  const offsets = Array.from({ length: 2 * reach + 1 }, (_, place) => place - reach);
-  const nearestFirst = pairIn(
-    sortBy(
-      offsets.map((offset) => [offset]),
-      [([offset]) => Math.abs(offset!)],
-    ),
-  );
+  // The days from a row to its entry, such as -7 to 7.
+  const offsets = Array.from({ length: 2 * reach + 1 }, (_, index) => index - reach);
+  const roundsByDistance = offsets
+    .toSorted((left, right) => Math.abs(left) - Math.abs(right))
+    .map((offset) => [offset]);
+  const nearestFirst = pairInRounds(described, entries, roundsByDistance);
   // If equal payments are all typed some days late, the nearest entry is that of the payment before.
-  const inTheirOrder = pairIn([offsets]);
+  const inTheirOrder = pairInRounds(described, entries, [offsets]);
   return inTheirOrder.size > nearestFirst.size ? inTheirOrder : nearestFirst;
+}
+
+/**
+ * Tries each reason to pair in turn. In each round, every row that has no entry yet takes the first free one that fits.
+ * @param rounds for each round, the days from a row to those on which its entry is looked for
+ */
+function pairInRounds<Line extends Movement>(
+  rows: readonly Described[],
+  entries: readonly Described<Line>[],
+  rounds: readonly (readonly number[])[],
+): Map<Movement, Line> {
+  const freeEntries = groupBy(entries, ({ dayNumber, minor }) => `${dayNumber} ${minor}`);
+  const pairs = new Map<Movement, Line>();
+
+  function pairRow(row: Described, fit: Fit, offsets: readonly number[]): void {
+    for (const offset of offsets) {
+      const candidates = freeEntries[`${row.dayNumber + offset} ${row.minor}`] ?? [];
+      const entry = candidates.find((candidate) => fit(row, candidate));
+      if (!entry) continue;
+      candidates.splice(candidates.indexOf(entry), 1);
+      pairs.set(row.original, entry.original);
+      return;
+    }
+  }
+
+  for (const fit of fits)
+    for (const offsets of rounds) {
+      for (const row of rows) if (!pairs.has(row.original)) pairRow(row, fit, offsets);
+    }
+  return pairs;
 }

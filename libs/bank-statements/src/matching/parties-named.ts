@@ -1,33 +1,40 @@
 // Finds the parties that the text of a payment names.
 import { uniq } from 'es-toolkit';
-import { getOrAdd, groupBy, idsOf } from '@jointly/kernel';
+import { getOrAdd, groupBy, idsOf, orThrow } from '@jointly/kernel';
 import { isMonthName, wordsOf } from '@jointly/tables';
 import type { Known, KnownParty, Payment } from './known-data';
+
+/** A party with the words of its name. */
+interface PartyWords {
+  readonly id: string;
+  readonly words: readonly string[];
+}
 
 /**
  * Returns the parties that a text names. One word is enough if no other party has it in its name. Otherwise all words
  * of the name are needed, since twenty names may contain "Press". A number alone names nobody.
  */
 function partyFinder(parties: readonly KnownParty[]): (text: string) => string[] {
-  const all = parties.map(({ id, name }) => ({
+  const partiesWithWords = parties.map(({ id, name }) => ({
     id,
     words: uniq(significantWords(name)).filter((word) => word.length > 2 || /\d/.test(word)),
   }));
   const partiesByWord = new Map<string, Set<string>>();
-  for (const { id, words } of all) for (const word of words) getOrAdd(partiesByWord, word, () => new Set()).add(id);
-  const countParties = (word: string): number => partiesByWord.get(word)!.size;
+  for (const { id, words } of partiesWithWords)
+    for (const word of words) getOrAdd(partiesByWord, word, () => new Set()).add(id);
+  const countParties = (word: string): number => orThrow(partiesByWord.get(word), 'the parties with a word').size;
   const isUnique = (word: string): boolean => countParties(word) === 1 && /\p{L}/u.test(word);
   // Each party is looked up by its rarest words only, since "press" would find hundreds.
-  const lookedUp = all.flatMap((party) => {
+  const keyWords = partiesWithWords.flatMap((party) => {
     const uniqueWords = party.words.filter(isUnique);
-    const rarest = party.words.toSorted((one, other) => countParties(one) - countParties(other)).slice(0, 1);
+    const rarest = party.words.toSorted((left, right) => countParties(left) - countParties(right)).slice(0, 1);
     return (uniqueWords.length > 0 ? uniqueWords : rarest).map((word) => ({ word, party }));
   });
-  const byWord = groupBy(lookedUp, ({ word }) => word);
+  const byWord = groupBy(keyWords, ({ word }) => word);
   return (text) => {
     const textWords = new Set(significantWords(text));
     const candidates = new Set([...textWords].flatMap((word) => byWord.get(word)?.map(({ party }) => party) ?? []));
-    const isInFull = ({ words }: (typeof all)[number]): boolean => words.every((word) => textWords.has(word));
+    const isInFull = ({ words }: PartyWords): boolean => words.every((word) => textWords.has(word));
     const named = [...candidates].filter(
       (party) => isInFull(party) || party.words.some((word) => isUnique(word) && textWords.has(word)),
     );

@@ -1,5 +1,5 @@
 // Follows the running balance of a table. Amounts are in minor units.
-import { minBy, sumBy } from 'es-toolkit';
+import { sumBy } from 'es-toolkit';
 
 export type Sign = 1 | -1;
 
@@ -17,79 +17,111 @@ export interface Step {
 }
 
 /** The steps after one balance, up to the next. The first stretch has no balance before it. */
-interface Stretch<One extends Step> {
-  readonly steps: readonly One[];
+interface Stretch<Line extends Step> {
+  readonly steps: readonly Line[];
+  /** The last of the steps, which shows the balance `to`. */
+  readonly lastStep: Line;
   readonly from: number | undefined;
   readonly to: number;
 }
 
-const changeOf = (steps: readonly Step[]): number =>
+/** Adds up how the steps change the balance. An amount without a sign counts as money in. */
+const sumChanges = (steps: readonly Step[]): number =>
   sumBy(steps, ({ amount, sign = 1, charged }) => sign * amount - charged);
 
-/** The steps with the oldest first. If the days do not show whether a list begins with it, there are two ways. */
-function ordersOf<One extends Step>(steps: readonly One[]): (readonly One[])[] {
+/** Orders the steps with the oldest first. If the days do not show at which end that is, both orders are returned. */
+function listPossibleOrders<Line extends Step>(steps: readonly Line[]): (readonly Line[])[] {
   const days = steps.flatMap(({ day }) => day ?? []);
-  const [first = '', last = ''] = [days[0], days.at(-1)];
-  return [...(first <= last ? [steps] : []), ...(first >= last ? [steps.toReversed()] : [])];
+  const firstDay = days[0] ?? '';
+  const lastDay = days.at(-1) ?? '';
+  if (firstDay === lastDay) return [steps, steps.toReversed()];
+  return [firstDay < lastDay ? steps : steps.toReversed()];
 }
 
-function stretchesOf<One extends Step>(steps: readonly One[]): Stretch<One>[] {
-  const ends = [...steps.keys()].filter((index) => steps[index]!.balance !== undefined);
-  return ends.map((end, at) => {
-    const before = ends[at - 1] ?? -1;
-    return { steps: steps.slice(before + 1, end + 1), from: steps[before]?.balance, to: steps[end]!.balance! };
-  });
+/** Ends a stretch at each step with a balance. The steps after the last balance belong to none. */
+function splitAtBalances<Line extends Step>(steps: readonly Line[]): Stretch<Line>[] {
+  const stretches: Stretch<Line>[] = [];
+  let start = 0;
+  for (const [index, step] of steps.entries()) {
+    if (step.balance === undefined) continue;
+    stretches.push({
+      steps: steps.slice(start, index + 1),
+      lastStep: step,
+      from: stretches.at(-1)?.to,
+      to: step.balance,
+    });
+    start = index + 1;
+  }
+  return stretches;
 }
 
-/** The steps whose balance follows from no other. Banks list the payments of one day in any order, so any other counts. */
-export function findBreaks<One extends Step>(steps: readonly One[]): One[] {
+/**
+ * Finds the steps whose balance follows from no other balance. It need not be the one before, since banks list the
+ * payments of one day in any order.
+ */
+export function findBreaks<Line extends Step>(steps: readonly Line[]): Line[] {
+  // NaN is included, so that a stretch with an unreadable amount is no break.
   const balances = new Set<number | undefined>([NaN, ...steps.map(({ balance }) => balance)]);
-  const breaks = ordersOf(steps).map((ordered) => {
-    const stretches = stretchesOf(ordered);
-    const loose = stretches.filter(({ steps: some, to }) => !balances.has(to - changeOf(some)));
+  const breaksByOrder = listPossibleOrders(steps).map((ordered) => {
+    const stretches = splitAtBalances(ordered);
+    const unconnected = stretches.filter((stretch) => !balances.has(stretch.to - sumChanges(stretch.steps)));
     // One balance begins the chain, unless the list has an opening balance.
-    return loose.slice(changeOf(stretches[0]?.steps ?? []) ? 1 : 0).map(({ steps: some }) => some.at(-1)!);
+    const lacksOpeningBalance = Boolean(sumChanges(stretches[0]?.steps ?? []));
+    return unconnected.slice(lacksOpeningBalance ? 1 : 0).map(({ lastStep }) => lastStep);
   });
-  return minBy(breaks, ({ length }) => length)!;
+  return breaksByOrder.reduce((fewest, breaks) => (breaks.length < fewest.length ? breaks : fewest));
 }
 
-/** The missing signs that the balances decide. Undefined if the balances do not fit the amounts. */
+/** Finds the missing signs that the balances decide. Undefined if the balances do not fit the amounts. */
 export function findSigns(steps: readonly Step[]): Map<Step, Sign> | undefined {
-  const ways = ordersOf(steps).map((ordered) => stretchesOf(ordered).map(signsIn));
-  const fitting = ways.find((way) => way.every((signs) => signs !== undefined));
+  const signsByOrder = listPossibleOrders(steps).map((ordered) => splitAtBalances(ordered).map(deduceSigns));
+  const fitting = signsByOrder.find((signsByStretch) => signsByStretch.every((signs) => signs !== undefined));
   return fitting && new Map(fitting.flat());
 }
 
 /** The most amounts between two balances whose signs are tried out. More could add up to any change. */
 const amountsTried = 10;
 
-/** The signs with which the amounts add up to the change, as far as all ways agree. Undefined if there is no way. */
-function signsIn({ steps, from, to }: Stretch<Step>): (readonly [Step, Sign])[] | undefined {
-  const open = steps.filter(({ sign }) => !sign);
-  // `changeOf` counts an open amount as money in. Each one that went out lowers that by twice its amount.
-  const paidOut = (changeOf(steps) - (to - (from ?? NaN))) / 2;
-  if (Number.isNaN(paidOut) || open.length > amountsTried) return [];
-  // Each bit of a way says whether one amount went out.
-  const isOut = (way: number, at: number): boolean => (way & (2 ** at)) > 0;
-  const ways = [...Array(2 ** open.length).keys()].filter(
-    (way) => sumBy(open, ({ amount }, at) => (isOut(way, at) ? amount : 0)) === paidOut,
-  );
-  if (ways.length === 0) return undefined;
-  return open.flatMap((step, at) =>
-    ways.every((way) => isOut(way, at) === isOut(ways[0]!, at)) ? [[step, isOut(ways[0]!, at) ? -1 : 1] as const] : [],
-  );
+/**
+ * Tries all combinations of the missing signs, and returns those on which all fitting combinations agree. If the
+ * balance rises by 20 over the amounts 50 and 30, then 50 came in and 30 went out. Undefined if no combination fits.
+ */
+function deduceSigns({ steps, from, to }: Stretch<Step>): (readonly [Step, Sign])[] | undefined {
+  if (from === undefined) return [];
+  const unsigned = steps.filter(({ sign }) => !sign);
+  // `sumChanges` counts an unsigned amount as money in. Each one that went out lowers that by twice its amount.
+  const paidOut = (sumChanges(steps) - (to - from)) / 2;
+  if (Number.isNaN(paidOut) || unsigned.length > amountsTried) return [];
+  // Each bit of a combination says whether the amount with that index went out.
+  const isOut = (combination: number, index: number): boolean => (combination & (2 ** index)) > 0;
+  const sumPaidOut = (combination: number) =>
+    sumBy(unsigned, ({ amount }, index) => (isOut(combination, index) ? amount : 0));
+  const fitting = [...Array(2 ** unsigned.length).keys()].filter((combination) => sumPaidOut(combination) === paidOut);
+  if (fitting.length === 0) return undefined;
+  const signs: [Step, Sign][] = [];
+  for (const [index, step] of unsigned.entries()) {
+    if (fitting.every((combination) => isOut(combination, index))) signs.push([step, -1]);
+    if (fitting.every((combination) => !isOut(combination, index))) signs.push([step, 1]);
+  }
+  return signs;
 }
 
-/** The balance after the last step, if each balance follows from the one before. Otherwise a person types it. */
+/** Finds the balance after the last step, if each balance follows from the one before. Otherwise a person types it. */
 export function findLastBalance(steps: readonly Step[]): number | undefined {
-  const shown = steps.filter(({ balance }) => balance !== undefined);
+  const withBalance = steps.filter(({ balance }) => balance !== undefined);
   // A single balance in a line by itself can be the opening or the closing one.
-  if (shown.length < 2 && !shown[0]?.amount) return undefined;
-  const ends = ordersOf(steps).flatMap((ordered) => {
-    const stretches = stretchesOf(ordered);
-    const follows = stretches.slice(1).every(({ steps: some, from, to }) => from! + changeOf(some) === to);
-    const rest = ordered.slice(ordered.findLastIndex(({ balance }) => balance !== undefined) + 1);
-    return follows ? [stretches.at(-1)!.to + changeOf(rest)] : [];
-  });
-  return new Set(ends).size === 1 && !Number.isNaN(ends[0]) ? ends[0] : undefined;
+  if (withBalance.length < 2 && !withBalance[0]?.amount) return undefined;
+  const balances = listPossibleOrders(steps).flatMap((ordered) => followToEnd(ordered) ?? []);
+  const [balance] = balances;
+  return new Set(balances).size === 1 && !Number.isNaN(balance) ? balance : undefined;
+}
+
+/** Calculates the balance after steps in this order. Undefined if a balance does not follow from the one before. */
+function followToEnd(ordered: readonly Step[]): number | undefined {
+  const stretches = splitAtBalances(ordered);
+  const lastStretch = stretches.at(-1);
+  const isUnbroken = stretches.every(({ steps, from, to }) => from === undefined || from + sumChanges(steps) === to);
+  if (!lastStretch || !isUnbroken) return undefined;
+  const laterSteps = ordered.slice(ordered.lastIndexOf(lastStretch.lastStep) + 1);
+  return lastStretch.to + sumChanges(laterSteps);
 }

@@ -11,30 +11,30 @@ import { dayMeanings, isDay, Sample } from './sample';
 import { directionInCell, directionInSide, findPair } from './sides';
 import { findTextColumns } from './text-columns';
 
-/** If it is not clear which column has the days or the amounts, none or several have, and the person is asked. */
+/** If the column of the days or of the amounts is unclear, the result has none or several, and the person is asked. */
 export function decideColumns(table: BankTable, books: Books): Columns<Meaning> {
   const sample = new Sample(table);
   const headedDays = sample.headed(...dayMeanings);
-  const days = uniq([
+  const dayColumns = uniq([
     ...sample.columnsWith((cell) => isDay(withDayForNumber(cell)), headedDays),
     ...sample.columnsWith(isDay),
   ]);
-  const amounts = difference(
+  const amountColumns = difference(
     sample.columnsWith((cell) => isAmount(cell, books.currency)),
-    days,
+    dayColumns,
   );
-  const money = findMoneyColumns(sample, amounts, books);
+  const money = findMoneyColumns(sample, amountColumns, books);
   const columns = {
     ...money,
-    day: findDayColumns(sample, days),
-    side: money.in ? [] : findSide(sample, difference(sample.columns, [...days, ...Object.values(money).flat()])),
+    day: findDayColumns(sample, dayColumns),
+    side: money.in ? [] : findSide(sample, difference(sample.columns, [...dayColumns, ...Object.values(money).flat()])),
     currency: findCurrencyColumn(sample),
     status: findStatus(sample),
   };
   // A bank's own number can look like a day.
-  const otherDays = difference(days, sample.whole('reference'));
+  const otherDays = difference(dayColumns, sample.whole('reference'));
   const used = [...otherDays, ...Object.values(columns).flat(), ...sample.headed('side', 'currency', 'status')];
-  return { ...columns, ...findTextColumns(sample, amounts, difference(sample.columns, used)) };
+  return { ...columns, ...findTextColumns(sample, amountColumns, difference(sample.columns, used)) };
 }
 
 /** A column "State" can have a part of an address, so those with known statuses come first. */
@@ -53,14 +53,15 @@ function findSide(sample: Sample, free: readonly number[]): number[] {
   const columns = difference(free, sample.headed('other', 'status'));
   const marked = sample.columnsWith((cell) => directionInCell(`${cell}`) !== undefined, columns, 0.6);
   const candidates = uniq([...intersection(headed, columns), ...marked]);
-  const directionsIn = (column: number) => sample.lines.flatMap((line) => directionInSide(line.text(column)) ?? []);
+  const readDirections = (column: number) => sample.lines.flatMap((line) => directionInSide(line.text(column)) ?? []);
   // A column with both directions says more than one with the same word in each row.
-  const score = (column: number) => new Set(directionsIn(column)).size * 1_000 + directionsIn(column).length;
+  const score = (column: number) => new Set(readDirections(column)).size * 1_000 + readDirections(column).length;
   const best = maxBy(candidates, score);
-  const pair = intersection([...headed, ...sample.unknown], columns).find((column) =>
-    /^\S\S? \S\S?$/.test(findPair(sample.lines.map((line) => line.text(column))).join(' ')),
-  );
-  const side = best !== undefined && score(best) > 0 ? best : pair;
+  // Matches two marks of one or two characters each, such as "I O".
+  const hasTwoShortMarks = (column: number) =>
+    /^\S\S? \S\S?$/.test(findPair(sample.lines.map((line) => line.text(column))).join(' '));
+  const withUnknownMarks = intersection([...headed, ...sample.unknown], columns).find(hasTwoShortMarks);
+  const side = best !== undefined && score(best) > 0 ? best : withUnknownMarks;
   return side === undefined ? [] : [side];
 }
 

@@ -1,4 +1,5 @@
-// Finds out whether each payment came in or went out.
+// Finds out whether each payment came in or went out. A list shows that by its columns, by a minus, by a mark such as
+// "DR" and "CR", or only by its running balance. A "signed" list is one that writes a minus before money out.
 import { sortBy } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import type { Direction } from '../list';
@@ -15,14 +16,21 @@ export function setWrittenSigns(payments: readonly Payment[], table: BankTable):
   if (table.columns.in ?? table.columns.out) return setSignsByColumn(payments);
   const readSide = sideReader(payments, table);
   const marks = payments.map(({ line, written }) => readSide(line.text('side')) ?? written.mark);
-  const plainOut = payments.filter((payment, at) => !hasMinus(payment) && marks[at] === 'OUT');
-  const isSigned = payments.filter((payment, at) => hasMinus(payment) && marks[at] !== 'IN').length > plainOut.length;
-  for (const [at, payment] of payments.entries()) {
-    const mark = marks[at] && signs[marks[at]];
-    const bySign = hasMinus(payment) ? -1 : 1;
-    payment.sign = mark ? (isSigned ? bySign : mark) : hasMinus(payment) ? -1 : undefined;
-    // In a list without signs, a minus beside "DR" may take the payment back.
-    if (mark && (isSigned ? mark !== bySign : hasMinus(payment))) payment.doubts.push('DIRECTION');
+  const outWithoutMinus = payments.filter((payment, index) => !hasMinus(payment) && marks[index] === 'OUT');
+  const outWithMinus = payments.filter((payment, index) => hasMinus(payment) && marks[index] !== 'IN');
+  const isSigned = outWithMinus.length > outWithoutMinus.length;
+  for (const [index, payment] of payments.entries()) {
+    const mark = marks[index];
+    if (!mark) {
+      payment.sign = hasMinus(payment) ? -1 : undefined;
+    } else if (isSigned) {
+      payment.sign = hasMinus(payment) ? -1 : 1;
+      if (payment.sign !== signs[mark]) payment.doubts.push('DIRECTION');
+    } else {
+      payment.sign = signs[mark];
+      // In a list without signs, a minus beside "DR" may take the payment back.
+      if (hasMinus(payment)) payment.doubts.push('DIRECTION');
+    }
   }
   return isSigned;
 }
@@ -36,7 +44,9 @@ function setSignsByColumn(payments: readonly Payment[]): true {
     const isTakenBack = hasMinus(payment) && (column === 'in' || hasPlainOut);
     // "4.50Dr" went out, whichever column it is in.
     const isMarked = mark && /\p{L}/u.test(payment.line.text(column));
-    payment.sign = isMarked ? signs[mark] : (column === 'in') === isTakenBack ? -1 : 1;
+    const cameIn = column === 'in' ? !isTakenBack : isTakenBack;
+    if (isMarked) payment.sign = signs[mark];
+    else payment.sign = cameIn ? 1 : -1;
   }
   return true;
 }
@@ -47,21 +57,24 @@ const mostMarks = 6;
 function sideReader(payments: readonly Payment[], table: BankTable): (text: string) => Direction | undefined {
   const texts = payments.map(({ line }) => line.text('side').slice(0, 30).trim());
   const pair = findPair(texts);
-  const all = byFrequency(texts.filter(Boolean));
-  const isChosen = [...table.chosen.values()].includes('side') && all.length > 1 && all.length <= mostMarks;
-  const usual = pair.length === 0 && isChosen ? all : pair;
+  const distinctMarks = sortByFrequency(texts.filter(Boolean));
+  const isChosen =
+    [...table.chosen.values()].includes('side') && distinctMarks.length > 1 && distinctMarks.length <= mostMarks;
+  const usual = pair.length === 0 && isChosen ? distinctMarks : pair;
   if (usual.every(directionInSide) || payments.some(hasMinus) || table.columns.balance) return directionInSide;
-  const marks = all.slice(0, mostMarks);
+  const marks = distinctMarks.slice(0, mostMarks);
   const moneyIn = table.report.require('MONEY_IN', [...marks, 'BOTH'], { text: marks.join(', ') });
   if (moneyIn === 'BOTH') return () => 'IN';
-  const others = marks.filter((mark) => mark !== moneyIn);
+  const otherMarks = marks.filter((mark) => mark !== moneyIn);
   const moneyOut =
-    others.length > 1 ? table.report.require('MONEY_OUT', [...others, 'NONE'], { text: others.join(', ') }) : others[0];
+    otherMarks.length > 1
+      ? table.report.require('MONEY_OUT', [...otherMarks, 'NONE'], { text: otherMarks.join(', ') })
+      : otherMarks[0];
   const directions = new Map<string | undefined, Direction>().set(moneyIn, 'IN').set(moneyOut, 'OUT');
   return (text) => directions.get(text.slice(0, 30).trim());
 }
 
-const byFrequency = (texts: readonly string[]): string[] =>
+const sortByFrequency = (texts: readonly string[]): string[] =>
   sortBy([...groupBy(texts, (text) => text)], [([, { length }]) => -length]).map(([text]) => text);
 
 /**
@@ -70,17 +83,22 @@ const byFrequency = (texts: readonly string[]): string[] =>
  */
 export function setOtherSigns(entries: readonly Entry[], isSigned: boolean): void {
   const payments = entries.filter(isPayment);
-  const found = isSigned && findBreaks(entries).length === 0 ? undefined : findSigns(entries);
-  const usual: Sign | undefined = isSigned && ![...(found?.values() ?? [])].includes(-1) ? 1 : undefined;
+  const signsByBalance = isSigned && findBreaks(entries).length === 0 ? undefined : findSigns(entries);
+  const showsMoneyOut = [...(signsByBalance?.values() ?? [])].includes(-1);
+  const usual: Sign | undefined = isSigned && !showsMoneyOut ? 1 : undefined;
   for (const payment of payments.filter(({ sign }) => !sign)) {
-    payment.sign = found?.get(payment) ?? usual;
+    payment.sign = signsByBalance?.get(payment) ?? usual;
     // The balance contradicts a list that writes a minus before other money out.
     if (isSigned && payment.sign === -1) payment.doubts.push('DIRECTION');
   }
-  // Nothing shows the direction of a row before the first balance. It probably came in if all others did.
-  const [other, ...more] = payments.filter(({ sign }) => sign !== 1);
-  if (!other || other.sign || more.length > 0 || !found || !other.line.table.columns.balance) return;
-  other.sign = 1;
-  // An account that began at zero shows it.
-  if (other.balance !== other.amount - other.charged) other.doubts.push('DIRECTION');
+  if (signsByBalance) guessSignBeforeFirstBalance(payments);
+}
+
+/** Nothing shows the direction of a row before the first balance. It probably came in if all other payments did. */
+function guessSignBeforeFirstBalance(payments: readonly Payment[]): void {
+  const [payment, another] = payments.filter(({ sign }) => sign !== 1);
+  if (!payment || payment.sign || another || !payment.line.table.columns.balance) return;
+  payment.sign = 1;
+  // The guess is certain only if the account began at zero.
+  if (payment.balance !== payment.amount - payment.charged) payment.doubts.push('DIRECTION');
 }

@@ -16,16 +16,16 @@ type FeeReading = (typeof readings)[number];
 /** What the payer paid, or the payee got, with its sign. */
 export const grossOf = ({ amount, sign = 1, fee, charged }: Entry): number => amount * sign + fee - charged;
 
-/** Sets the fees of a table as the person says. @param currencies its lines, by their currency */
-export function setFees(table: BankTable, currencies: readonly (readonly Entry[])[], books: Books): void {
-  const payments = currencies.flat().filter(isPayment);
+/** Sets the fees of a table as the person says. @param entriesByCurrency its lines, by their currency */
+export function setFees(table: BankTable, entriesByCurrency: readonly (readonly Entry[])[], books: Books): void {
+  const payments = entriesByCurrency.flat().filter(isPayment);
   readFees(payments);
   const withFee = payments.filter(({ fee }) => fee !== 0);
   const example = withFee.find(({ sign }) => sign !== -1) ?? withFee[0];
   if (!example) return;
   const repeated = findRepeated(payments);
   const stated = readingByHeadings(withFee);
-  const isClear = books.isUnattended && repeated.size === 0 && showsFeesLeaving(currencies);
+  const isClear = books.isUnattended && repeated.size === 0 && showsFeesLeaving(entriesByCurrency);
   const proposed = stated ?? (isClear ? 'BESIDE_AMOUNT' : undefined);
   const reading = table.report.require('FEES', readings, describe(example, books), proposed);
   for (const payment of withFee) {
@@ -44,7 +44,8 @@ function readFees(payments: readonly Payment[]): void {
   for (const payment of payments) {
     const { fee, net } = payment.written;
     const gross = payment.amount * (payment.sign ?? 1);
-    const byNet = [fee * usualSign, -fee * usualSign].find((one) => Math.abs(gross - one) === Math.abs(net ?? NaN));
+    const explainsNet = (signedFee: number) => net !== undefined && Math.abs(gross - signedFee) === Math.abs(net);
+    const byNet = [fee * usualSign, -fee * usualSign].find(explainsNet);
     payment.fee = byNet ?? fee * usualSign;
     if (byNet === undefined && (net !== undefined || payment.fee < 0)) payment.doubts.push('FEE');
   }
@@ -60,20 +61,23 @@ function readingByHeadings(withFee: readonly Payment[]): FeeReading | undefined 
  * Whether the running balance loses each fee beside its amount, which rules out the other readings. The amounts then
  * stay as they are written. A balance that follows the amounts alone fits both `IN_AMOUNT` and `OWN_ROW`.
  */
-function showsFeesLeaving(currencies: readonly (readonly Entry[])[]): boolean {
-  const misfits = (chargedOf: (entry: Entry) => number) =>
-    sumBy(currencies, (entries) => {
+function showsFeesLeaving(entriesByCurrency: readonly (readonly Entry[])[]): boolean {
+  const countMisfits = (chargedOf: (entry: Entry) => number) =>
+    sumBy(entriesByCurrency, (entries) => {
       const steps = entries.map((entry) => ({ ...entry, charged: chargedOf(entry) }));
       return findSigns(steps) ? 0 : findBreaks(steps).length;
     });
-  return misfits(({ fee }) => fee) === 0 && misfits(() => 0) > 0;
+  return countMisfits(({ fee }) => fee) === 0 && countMisfits(() => 0) > 0;
 }
 
 /** The payments whose fee may be a row too: one has just this amount, or that of all fees of the day or of the list. */
 function findRepeated(payments: readonly Payment[]): Set<Payment> {
   const withFee = payments.filter(({ fee }) => fee > 0);
-  const paidOut = new Set(payments.flatMap(({ amount, sign, fee }) => (sign !== 1 && fee === 0 ? amount : [])));
-  const groups = [...withFee.map((one) => [one]), ...groupBy(withFee, ({ written }) => written.day).values(), withFee];
+  const possibleFeeRows = payments.filter(({ sign, fee }) => sign !== 1 && fee === 0);
+  const paidOut = new Set(possibleFeeRows.map(({ amount }) => amount));
+  const singly = withFee.map((payment) => [payment]);
+  const byDay = groupBy(withFee, ({ written }) => written.day).values();
+  const groups = [...singly, ...byDay, withFee];
   return new Set(groups.filter((group) => paidOut.has(sumBy(group, ({ fee }) => fee))).flat());
 }
 

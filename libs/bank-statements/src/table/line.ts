@@ -1,4 +1,5 @@
 // Finds out what one line of a table is: a payment, a balance, more text for the line above, or nothing.
+import { orThrow } from '@jointly/kernel';
 import { memoize, sumBy } from 'es-toolkit';
 import { namesMeasure, type Cell, type Figure } from '@jointly/tables';
 import type { Books, Direction } from '../list';
@@ -73,7 +74,7 @@ export function readLine(line: BankLine, format: TableFormat): Written | NoPayme
   if (!day) return { remark: 'NO_DAY', at: 'day' };
   const answer = status === '' || isCompleted(status) ? 'BOOKED' : askAboutStatus(line, status);
   if (answer !== 'BOOKED') return { remark: answer ? 'NOT_COMPLETED' : 'UNKNOWN_STATUS', at: 'status' };
-  const currency = currencyIn(line.text('currency').toUpperCase(), format.books);
+  const currency = readCurrency(line.text('currency').toUpperCase(), format.books);
   if (currency === 'UNKNOWN') return { remark: 'NO_CURRENCY', at: 'currency' };
   return { ...amounts, day, currency: currency ?? amounts.currency ?? format.currency };
 }
@@ -83,8 +84,10 @@ const mostStatuses = 6;
 /** Each unknown status is asked about once. A column with many different or long texts has no statuses. */
 function askAboutStatus({ table: { report }, place }: BankLine, text: string) {
   const code = `STATUS:${text}`;
-  const others = report.questions.filter((question) => question.code.startsWith('STATUS:') && question.code !== code);
-  if (others.length >= mostStatuses || text.length > 60) return undefined;
+  const otherQuestions = report.questions.filter(
+    (question) => question.code.startsWith('STATUS:') && question.code !== code,
+  );
+  if (otherQuestions.length >= mostStatuses || text.length > 60) return undefined;
   return report.ask(code, ['BOOKED', 'NOT_BOOKED'], { row: place, text });
 }
 
@@ -92,21 +95,26 @@ function askAboutStatus({ table: { report }, place }: BankLine, text: string) {
 function readAmounts(line: BankLine, format: TableFormat): Omit<Written, 'day'> | NoPayment {
   const { columns } = line.table;
   const read = memoize((at: Meaning | number) => readAmount(line.cell(at), format));
-  const gross = (['amount', 'in', 'out'] as const).filter((meaning) => columns[meaning]);
-  const unreadable = [...gross, 'net' as const, ...(columns.fee ?? [])].find((at) => !read(at));
+  const grossColumns = (['amount', 'in', 'out'] as const).filter((meaning) => columns[meaning]);
+  const feeColumns = columns.fee ?? [];
+  const unreadable = [...grossColumns, 'net' as const, ...feeColumns].find((at) => !read(at));
   if (unreadable !== undefined) return { remark: 'NO_AMOUNT', at: unreadable };
-  const [column = gross[0] ?? 'net', another] = gross.filter((meaning) => read(meaning)!.minor !== 0);
+  const requireAmount = (at: Meaning | number) => orThrow(read(at), 'an amount that was found readable');
+
+  const [filledColumn, another] = grossColumns.filter((meaning) => requireAmount(meaning).minor !== 0);
   if (another) return { remark: 'NO_AMOUNT', at: another };
-  const foreignFee = columns.fee?.find((at) =>
-    isOtherCurrency(read(at), read(column)?.currency ?? currencyOf(line, format)),
+  const column = filledColumn ?? grossColumns[0] ?? 'net';
+  const amount = requireAmount(column);
+  const foreignFee = feeColumns.find((at) =>
+    isOtherCurrency(requireAmount(at), amount.currency ?? currencyOf(line, format)),
   );
   if (foreignFee !== undefined) return { remark: 'NO_AMOUNT', at: foreignFee };
-  const net = column === 'net' || isBlank(line.cell('net')) ? undefined : read('net')!.minor;
-  return { ...read(column)!, column, net, fee: sumBy(columns.fee ?? [], (at) => read(at)!.minor) };
+  const net = column === 'net' || isBlank(line.cell('net')) ? undefined : requireAmount('net').minor;
+  return { ...amount, column, net, fee: sumBy(feeColumns, (at) => requireAmount(at).minor) };
 }
 
-const isOtherCurrency = (fee: Amount | undefined, currency: string): boolean =>
-  fee?.minor !== 0 && (fee?.currency ?? currency) !== currency;
+const isOtherCurrency = (fee: Amount, currency: string): boolean =>
+  fee.minor !== 0 && (fee.currency ?? currency) !== currency;
 
 /** The currency of a line whose amount names none. */
 export const currencyOf = (line: BankLine, format: TableFormat): string =>
@@ -117,14 +125,16 @@ function readAmount(cell: Cell, { readFigure, books, isInMinorUnits }: TableForm
   const decimals = isInMinorUnits ? 0 : books.decimals;
   const figure = readFigure(isBlank(cell) ? 0 : cell);
   if (!figure || (figure.value.split('.')[1]?.length ?? 0) > decimals) return undefined;
+  // The last word may be a mark, as in "ETB CR". The other words name the currency.
   const mark = directionInCell(figure.words.replace(/^.*\s/, ''));
-  const currency = currencyIn(mark ? figure.words.replace(/\S+$/, '') : figure.words.replace('+', ''), books);
+  const currencyWords = mark ? figure.words.replace(/\S+$/, '') : figure.words.replace('+', '');
+  const currency = readCurrency(currencyWords, books);
   const minor = Math.round(Number(figure.value) * 10 ** decimals) * (figure.isNegative ? -1 : 1);
   return currency === 'UNKNOWN' || !Number.isSafeInteger(minor) ? undefined : { minor, mark, currency };
 }
 
-/** Undefined if the words are empty. */
-function currencyIn(words: string, { currency }: Books): string | undefined {
+/** Returns the currency that the words name, "UNKNOWN" if they name none, and undefined if they are empty. */
+function readCurrency(words: string, { currency }: Books): string | undefined {
   if (words.trim() === '') return undefined;
   return namesMeasure(words, { currency }) ? currency : (findCurrency(words) ?? 'UNKNOWN');
 }

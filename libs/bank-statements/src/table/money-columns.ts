@@ -1,5 +1,7 @@
-// Finds the columns with the amounts, the fees and the running balance.
-import { difference, intersection, union, windowed } from 'es-toolkit';
+// Finds the columns with the amounts, the fees and the running balance. Columns are given by their indexes. A column is
+// "headed" with a meaning if its heading or the person proposes that meaning.
+import { orThrow } from '@jointly/kernel';
+import { difference, intersection, union } from 'es-toolkit';
 import { namesMeasure, withPlainDigits, writtenFigure, type Cell } from '@jointly/tables';
 import type { Books } from '../list';
 import { findCurrency } from './currency';
@@ -32,21 +34,26 @@ export function findMoneyColumns(
 ): MoneyColumns {
   const unknown = intersection(sample.unknown, amounts);
   const payments = findPayments(sample, amounts);
-  const paid = Object.values(payments).flat();
-  const balance = findBalance(sample, headedAmong(sample, amounts, 'balance'), difference(unknown, paid), paid);
+  const paymentColumns = Object.values(payments).flat();
+  const balance = findBalance(
+    sample,
+    headedAmong(sample, amounts, 'balance'),
+    difference(unknown, paymentColumns),
+    paymentColumns,
+  );
   // A fee that can't be read is named with its row. Only a rate or a code is no fee.
   const rates = sample.columnsWith((cell) => `${cell}`.includes('%'));
   const codes = sample.columnsWith((cell) => /^\p{L}/u.test(`${cell}`) && !isAmount(cell, currency), sample.columns, 1);
   const named = union(sample.whole('fee'), intersection(sample.headed('fee'), amounts));
-  const fee = difference(named, [...paid, ...rates, ...codes]);
-  const refund = difference(intersection(sample.headed('refund'), amounts), paid);
+  const fee = difference(named, [...paymentColumns, ...rates, ...codes]);
+  const refund = difference(intersection(sample.headed('refund'), amounts), paymentColumns);
   const unused = difference(
     [...unknown, ...headedAmong(sample, amounts, 'amount', 'in', 'out')],
-    [...paid, ...balance],
+    [...paymentColumns, ...balance],
   );
   // Beside columns for money in and out, a column of amounts may only repeat them.
   const unexplained = unused.filter(
-    (column) => (decimals === 0 || hasMoney(sample, column)) && !repeats(sample, column, paid),
+    (column) => (decimals === 0 || hasMoney(sample, column)) && !repeats(sample, column, paymentColumns),
   );
   return { ...payments, balance, fee, refund, unexplained };
 }
@@ -55,22 +62,20 @@ const hasAny = ({ lines }: Sample, column: number): boolean => lines.some((line)
 
 /** The candidates for a meaning. A column of zeros is none beside one that has amounts. */
 function headedAmong(sample: Sample, amounts: readonly number[], ...meanings: readonly Meaning[]): number[] {
-  const all = sample.headed(...meanings).filter((one) => amounts.includes(one) || sample.table.chosen.has(one));
-  const filled = all.filter((column) => hasAny(sample, column));
-  return filled.length > 0 ? filled : all;
+  const candidates = sample
+    .headed(...meanings)
+    .filter((column) => amounts.includes(column) || sample.table.chosen.has(column));
+  const filled = candidates.filter((column) => hasAny(sample, column));
+  return filled.length > 0 ? filled : candidates;
 }
 
 /** Whether a column has in each row the size that one of the others has. */
-function repeats({ lines }: Sample, column: number, others: readonly number[]): boolean {
-  const sizeIn = (line: BankLine, at: number | undefined) => Math.abs(toNumber(line.cell(at), 0)) || 0;
-  return lines.every(
-    (line) =>
-      sizeIn(line, column) ===
-      sizeIn(
-        line,
-        others.find((one) => isFilled(line, one)),
-      ),
-  );
+function repeats({ lines }: Sample, column: number, otherColumns: readonly number[]): boolean {
+  const readSize = (line: BankLine, index: number | undefined) => Math.abs(toNumber(line.cell(index), 'GROUPS')) || 0;
+  return lines.every((line) => {
+    const filledColumn = otherColumns.find((index) => isFilled(line, index));
+    return readSize(line, column) === readSize(line, filledColumn);
+  });
 }
 
 /** One column of amounts, or one for each direction. Empty if the headings have both, and neither is clearly meant. */
@@ -96,9 +101,16 @@ function findPayments(sample: Sample, amounts: readonly number[]): MoneyColumns 
 }
 
 /** Of several balances, or below an unknown heading, the running one is that which follows from the amounts. */
-function findBalance(sample: Sample, headed: number[], unknown: readonly number[], paid: readonly number[]): number[] {
+function findBalance(
+  sample: Sample,
+  headed: number[],
+  unknown: readonly number[],
+  paymentColumns: readonly number[],
+): number[] {
   if (headed.length === 1) return headed;
-  const following = (headed.length > 0 ? headed : unknown).filter((column) => isBalanceOf(sample, paid, column));
+  const following = (headed.length > 0 ? headed : unknown).filter((column) =>
+    isRunningBalance(sample, paymentColumns, column),
+  );
   const candidates = following.length > 0 ? following : headed;
   // What is available includes an overdraft, and lacks what is held back.
   const booked = candidates.filter((column) => !/availab|disponib/i.test(sample.table.headingOf(column)));
@@ -107,7 +119,7 @@ function findBalance(sample: Sample, headed: number[], unknown: readonly number[
 
 /** If only one heading is known, the other direction is in the column beside it that is filled in the other rows. */
 function withOpposite(sample: Sample, credit: number[], debit: number[], candidates: readonly number[]): MoneyColumns {
-  const known = credit[0] ?? debit[0]!;
+  const known = credit[0] ?? orThrow(debit[0], 'a column for money in or out');
   const opposite = candidates
     .filter((column) => Math.abs(column - known) === 1)
     .filter((column) => !sample.lines.some((line) => isFilled(line, column) && isFilled(line, known)));
@@ -118,29 +130,41 @@ function withOpposite(sample: Sample, credit: number[], debit: number[], candida
 function guessAmount(sample: Sample, figures: readonly number[], headedBalance: readonly number[]): number[] {
   const balances = headedBalance.length > 0 ? headedBalance : figures;
   const fitting = figures.filter((column) =>
-    balances.some((balance) => balance !== column && isBalanceOf(sample, [column], balance)),
+    balances.some((balance) => balance !== column && isRunningBalance(sample, [column], balance)),
   );
   const money = figures.filter((column) => hasMoney(sample, column));
   return [[...figures], fitting, money].find(({ length }) => length === 1) ?? [];
 }
 
-/**
- * Whether each balance differs from the one above or below by the amount of its row. A figure such as "1.250" can mean
- * 1250 or 1.25, and the whole list means the same: the first or the last of its possible values.
- */
-function isBalanceOf({ lines }: Sample, amounts: readonly number[], balance: number): boolean {
-  return [0, -1].some((meaning) => {
-    const pairs = lines.map((line) =>
-      [amounts.find((column) => isFilled(line, column)), balance].map((at) => toNumber(line.cell(at), meaning)),
-    );
-    const follows = ([before, after]: number[][]) =>
-      Math.abs(Math.abs(after![1]! - before![1]!) - Math.abs(after![0]! || 0)) < 0.0005;
-    return pairs.length > 1 && [pairs, pairs.toReversed()].some((all) => windowed(all, 2).every(follows));
+/** A figure such as "1.250" is 1250 if its mark separates groups, and 1.25 if it stands before decimals. */
+type MarkReading = 'GROUPS' | 'DECIMALS';
+
+/** Whether each balance differs from the one above or below by the amount of its row, in one reading of the marks. */
+function isRunningBalance({ lines }: Sample, amounts: readonly number[], balanceColumn: number): boolean {
+  return (['GROUPS', 'DECIMALS'] as const).some((reading) => {
+    const steps = lines.map((line) => {
+      const amountColumn = amounts.find((column) => isFilled(line, column));
+      return {
+        amount: toNumber(line.cell(amountColumn), reading) || 0,
+        balance: toNumber(line.cell(balanceColumn), reading),
+      };
+    });
+    return steps.length > 1 && (followsAmounts(steps) || followsAmounts(steps.toReversed()));
   });
 }
 
-function toNumber(cell: Cell, meaning: number): number {
+function followsAmounts(steps: readonly { readonly amount: number; readonly balance: number }[]): boolean {
+  return steps.every(({ amount, balance }, index) => {
+    const previous = steps[index - 1];
+    if (!previous) return true;
+    const change = Math.abs(balance - previous.balance);
+    return Math.abs(change - Math.abs(amount)) < 0.0005;
+  });
+}
+
+/** Returns NaN for a cell without a figure. */
+function toNumber(cell: Cell, reading: MarkReading): number {
   if (typeof cell === 'number') return cell;
   const figure = writtenFigure(cell);
-  return Number(figure?.values.at(meaning)?.value) * (figure?.isNegative ? -1 : 1);
+  return Number(figure?.values.at(reading === 'GROUPS' ? 0 : -1)?.value) * (figure?.isNegative ? -1 : 1);
 }

@@ -29,16 +29,18 @@ export function askAboutPlainAmounts(entries: readonly Entry[], table: BankTable
   const { line, written, text } = example;
   const values = { row: line.place, amount: line.text(written.column), text: text.slice(0, 60) };
   // The lists of an account and of its card can have the same headings.
-  const isOtherKind = table.report.earlier('PLAIN_AMOUNTS') === (isCard ? 'IN' : 'OUT');
-  if (isOtherKind) table.report.forget('PLAIN_AMOUNTS');
-  const proposed = isOtherKind || isCard ? undefined : 'IN';
-  const isIn = table.report.require('PLAIN_AMOUNTS', ['IN', 'OUT'], values, proposed) === 'IN';
-  const isAllIn = isIn && plain.length === payments.length;
+  const contradictsEarlierAnswer = table.report.earlier('PLAIN_AMOUNTS') === (isCard ? 'IN' : 'OUT');
+  if (contradictsEarlierAnswer) table.report.forget('PLAIN_AMOUNTS');
+  const proposed = contradictsEarlierAnswer || isCard ? undefined : 'IN';
+  const arePlainAmountsIn = table.report.require('PLAIN_AMOUNTS', ['IN', 'OUT'], values, proposed) === 'IN';
+  const isAllIn = arePlainAmountsIn && plain.length === payments.length;
   if (isAllIn) table.report.note('ALL_RECEIVED');
-  if (isIn && isCard) table.report.note('CARD_SIGNS');
+  if (arePlainAmountsIn && isCard) table.report.note('CARD_SIGNS');
   for (const payment of payments) {
     const isMarkedIn = payment.sign === 1 && !payment.doubts.includes('DIRECTION');
-    if (!payment.sign || (!isIn && !isMarkedIn)) payment.sign = hasMinus(payment) === isIn ? -1 : 1;
+    const followsAnswer = !payment.sign || (!arePlainAmountsIn && !isMarkedIn);
+    const cameIn = hasMinus(payment) ? !arePlainAmountsIn : arePlainAmountsIn;
+    if (followsAnswer) payment.sign = cameIn ? 1 : -1;
     if (isAllIn && outWords.test(wordsOf(payment.line.cells.join(' ')))) payment.doubts.push('DIRECTION');
   }
 }

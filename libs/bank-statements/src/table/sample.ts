@@ -23,8 +23,9 @@ export class Sample {
     const hasDay = ({ cells }: BankLine) =>
       cells.some((cell, column) => isDay(days.includes(column) ? withDayForNumber(cell) : cell));
     const dated = [...table.lines, ...table.leftOut].slice(0, 1_000).filter(hasDay);
-    const widths = dated.map(({ cells }) => cells.length).sort((one, other) => one - other);
-    const width = Math.max(table.heading.cells.length, widths[(widths.length - 1) >> 1] ?? 0);
+    const widths = dated.map(({ cells }) => cells.length).sort((left, right) => left - right);
+    const medianWidth = widths[Math.floor((widths.length - 1) / 2)] ?? 0;
+    const width = Math.max(table.heading.cells.length, medianWidth);
     // In a row with a cell too many, the cells are not below their headings.
     this.lines = dated.filter(({ cells }) => cells.length <= width);
     this.columns = range(Math.min(200, width)).filter((column) => table.chosen.get(column) !== 'none');

@@ -26,10 +26,10 @@ const verbs: Readonly<Record<Direction, RegExp>> = {
 
 /** The direction that a sentence names first: "received from", "sent to". */
 export function directionInSentence(text: string): Direction | undefined {
-  const found = (['IN', 'OUT'] as const)
+  const verbPositions = (['IN', 'OUT'] as const)
     .map((direction) => ({ direction, at: text.search(verbs[direction]) }))
     .filter(({ at }) => at >= 0);
-  const [first] = sortBy(found, ['at']);
+  const [first] = sortBy(verbPositions, ['at']);
   return first?.direction;
 }
 

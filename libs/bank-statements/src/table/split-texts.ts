@@ -5,20 +5,28 @@ type Cells = readonly Cell[];
 
 const isText = (cell: Cell = ''): boolean => /\p{L}{4}/u.test(`${cell}`);
 
-/** Which cells have words, which have only a figure or a day, and which are empty. */
-const shapeOf = (cells: Cells): string => cells.map((cell) => (isText(cell) ? 'w' : cell === '' ? ' ' : '1')).join('');
+function classifyCell(cell: Cell): string {
+  if (isText(cell)) return 'w';
+  return cell === '' ? ' ' : '1';
+}
+
+/** Writes a character for each cell: "w" for words, "1" for a figure or a day, and a blank for an empty cell. */
+const describeShape = (cells: Cells): string => cells.map(classifyCell).join('');
 
 /**
  * A separator within a text makes one cell too many. Its two parts are joined if the row then looks like one of the
  * others.
  */
 export function joinSplitTexts(rows: readonly Cells[]): readonly Cells[] {
-  const shapes = rows.map(shapeOf).filter((shape) => shape.includes('1'));
-  const [width] = maxBy(Object.entries(countBy(shapes, ({ length }) => length)), ([, count]) => count) ?? [];
-  const usual = new Set(shapes.filter(({ length }) => length === Number(width)));
+  const shapes = rows.map(describeShape).filter((shape) => shape.includes('1'));
+  const rowsByWidth = countBy(shapes, ({ length }) => length);
+  const usualWidth = Number(maxBy(Object.entries(rowsByWidth), ([, count]) => count)?.[0]);
+  const usualShapes = new Set(shapes.filter(({ length }) => length === usualWidth));
   return rows.map((cells) => {
-    const at = cells.length === Number(width) + 1 ? shapeOf(cells).indexOf('ww') : -1;
-    const joined = cells.toSpliced(at, 2, `${cells[at]} ${cells[at + 1]}`);
-    return at >= 0 && usual.has(shapeOf(joined)) ? joined : cells;
+    if (cells.length !== usualWidth + 1) return cells;
+    const index = describeShape(cells).indexOf('ww');
+    if (index < 0) return cells;
+    const joined = cells.toSpliced(index, 2, `${cells[index]} ${cells[index + 1]}`);
+    return usualShapes.has(describeShape(joined)) ? joined : cells;
   });
 }

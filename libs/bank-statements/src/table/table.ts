@@ -1,6 +1,6 @@
 // Reads the bookings of a bank's list that is a table. All lines are looked at together, since they explain each other.
 import { sortBy } from 'es-toolkit';
-import { groupBy, indexBy } from '@jointly/kernel';
+import { groupBy, indexBy, orThrow } from '@jointly/kernel';
 import { columnName, dayReader, figureReader, wordsOf } from '@jointly/tables';
 import type { Booking, Books, ClosingBalance } from '../list';
 import { findBreaks, findLastBalance } from './balance';
@@ -15,18 +15,18 @@ import { findDisowned } from './same-texts';
 
 export function bookingReader(table: BankTable, books: Books): (line: BankLine) => Booking | undefined {
   const format = findFormat(table, books);
-  const disowned = findDisowned(table);
+  const linesWithoutPayment = findDisowned(table);
   // The running balance also counts the lines that are left out.
   const entries = sortBy([...table.lines, ...table.leftOut], ['row']).map((line) =>
-    toEntry(line, format, disowned.has(line)),
+    toEntry(line, format, linesWithoutPayment.has(line)),
   );
   const byCurrency = groupBy(joinTexts(entries), ({ currency }) => currency);
   for (const column of table.columns.unexplained ?? [])
     table.report.note('UNUSED_AMOUNTS', { column: columnName(column), heading: table.headingOf(column) });
-  settle(table, [...byCurrency.values()], books);
+  settleSignsAndFees(table, [...byCurrency.values()], books);
   const closing = findClosing(byCurrency.get(books.currency) ?? [], books);
   const byLine = indexBy(entries, 'line');
-  return (line) => toBooking(byLine.get(line)!, books, closing);
+  return (line) => toBooking(orThrow(byLine.get(line), 'the entry of a line'), books, closing);
 }
 
 function findFormat(table: BankTable, books: Books): TableFormat {
@@ -54,8 +54,8 @@ function countsMinorUnits({ columns, lines, heading }: BankTable): boolean {
 
 const minorUnits = /\b(cents?|centimes|centavos|centimos|centesimi|pence|kobo|paise|pesewas|minor|subunits?)\b/;
 
-function toEntry(line: BankLine, format: TableFormat, isDisowned: boolean): Entry {
-  const written: Entry['written'] = isDisowned ? { remark: 'NO_PAYMENT' } : readLine(line, format);
+function toEntry(line: BankLine, format: TableFormat, isNoPayment: boolean): Entry {
+  const written: Entry['written'] = isNoPayment ? { remark: 'NO_PAYMENT' } : readLine(line, format);
   const balance = readBalance(line, format);
   const currency = currencyOf(line, format);
   const entry = { line, written, balance, currency, text: textOf(line), fee: 0, charged: 0, doubts: [] };
@@ -73,24 +73,27 @@ function joinTexts(entries: readonly Entry[]): Entry[] {
   for (const entry of entries) {
     const last = joined.at(-1);
     const goesOn = last && isPayment(last) && 'remark' in entry.written && entry.written.remark === 'MORE_TEXT';
-    if (goesOn) [last.text, entry.text] = [`${last.text} ${entry.text}`, ''];
-    else joined.push(entry);
+    if (goesOn) {
+      last.text = `${last.text} ${entry.text}`;
+      entry.text = '';
+    } else joined.push(entry);
   }
   return joined;
 }
 
 /** Finds the directions and the fees, and checks them by the running balance of each currency. */
-function settle(table: BankTable, currencies: readonly (readonly Entry[])[], books: Books): void {
-  const entries = currencies.flat();
+function settleSignsAndFees(table: BankTable, entriesByCurrency: readonly (readonly Entry[])[], books: Books): void {
+  const entries = entriesByCurrency.flat();
   const payments = entries.filter(isPayment);
   const isSigned = setWrittenSigns(payments, table);
   const showsNoDirection = !payments.some(({ sign }) => sign) && entries.every(({ balance }) => balance === undefined);
   if (isSigned || showsNoDirection) askAboutPlainAmounts(entries, table);
-  setFees(table, currencies, books);
+  setFees(table, entriesByCurrency, books);
   const unsigned = payments.filter(({ sign }) => !sign);
-  for (const some of currencies) {
-    setOtherSigns(some, isSigned);
-    if (some.every(({ sign }) => sign)) for (const entry of findBreaks(some)) entry.doubts.push('BALANCE');
+  for (const entriesOfCurrency of entriesByCurrency) {
+    setOtherSigns(entriesOfCurrency, isSigned);
+    if (entriesOfCurrency.every(({ sign }) => sign))
+      for (const entry of findBreaks(entriesOfCurrency)) entry.doubts.push('BALANCE');
   }
   if (!isSigned && unsigned.some(({ sign }) => sign === -1)) table.report.note('SIGNS_BY_BALANCE');
 }
@@ -119,7 +122,7 @@ function toBooking(entry: Entry, books: Books, closing: ClosingBalance | undefin
   const amount = toText(Math.abs(gross));
   const fee = toText(entry.fee);
   if (!entry.sign) throw line.refuse('NO_DIRECTION', written.column);
-  if (![amount, fee].every((one) => isMoney(one, currency))) throw line.refuse('NO_AMOUNT', written.column);
+  if (![amount, fee].every((figure) => isMoney(figure, currency))) throw line.refuse('NO_AMOUNT', written.column);
   for (const code of entry.doubts) line.doubt(code, code === 'BALANCE' ? 'balance' : written.column);
   const refund = line.table.columns.refund?.find((column) => /[1-9]/.test(line.text(column)));
   if (refund !== undefined) line.doubt('REFUND', refund);

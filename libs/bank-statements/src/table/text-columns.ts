@@ -13,10 +13,10 @@ const namesReference = (heading: string): boolean => /r[ei]f(?:er|\b)/.test(word
 /** @param free the columns that have no other meaning */
 export function findTextColumns(sample: Sample, amounts: readonly number[], free: readonly number[]) {
   const { table, lines } = sample;
-  const numbered = uniq([...sample.headed('reference'), ...(table.proposed.reference ?? [])]);
+  const referenceCandidates = uniq([...sample.headed('reference'), ...(table.proposed.reference ?? [])]);
   const filled = sample.columnsWith(
     () => true,
-    numbered.filter((column) => free.includes(column)),
+    referenceCandidates.filter((column) => free.includes(column)),
   );
   // Below "Transaction ID", "TRF 12345" is the bank's number.
   const isNumbered = (column: number) =>
@@ -24,11 +24,16 @@ export function findTextColumns(sample: Sample, amounts: readonly number[], free
   const withWords = filled.filter((column) => !isNumbered(column) && lines.some((line) => hasWords(line.text(column))));
   const chosen = sample.headed('reference').filter((column) => table.chosen.has(column));
   const reference = [...chosen, ...difference(filled, withWords)].slice(0, 1);
-  const ofPayer = filled.filter((column) => withWords.includes(column) || namesReference(table.headingOf(column)));
+  const payersReferences = filled.filter(
+    (column) => withWords.includes(column) || namesReference(table.headingOf(column)),
+  );
   // Words below an unknown heading may name the payer.
   const headed = sample.headed('text');
-  const others = headed.length > 0 ? sample.unknown : difference(sample.columns, sample.headed('other'));
-  const unknown = sample.columnsWith((cell) => /\p{L}/u.test(`${cell}`), difference(others, [...amounts, ...numbered]));
-  const text = uniq([...headed, ...ofPayer, ...unknown]).filter((column) => free.includes(column));
+  const possibleTextColumns = headed.length > 0 ? sample.unknown : difference(sample.columns, sample.headed('other'));
+  const unknown = sample.columnsWith(
+    (cell) => /\p{L}/u.test(`${cell}`),
+    difference(possibleTextColumns, [...amounts, ...referenceCandidates]),
+  );
+  const text = uniq([...headed, ...payersReferences, ...unknown]).filter((column) => free.includes(column));
   return { reference, text: difference(text, reference) };
 }
