@@ -1,6 +1,6 @@
 import { listeningAt } from './options';
 
-describe('Where the command line looks for the server', () => {
+describe('The address at which the command line looks for the server', () => {
   it.each([
     ['http://127.0.0.1:4000', {}],
     ['http://127.0.0.1:4711', { JOINTLY_PORT: '4711' }],
@@ -8,7 +8,7 @@ describe('Where the command line looks for the server', () => {
     ['http://127.0.0.1:4000', { JOINTLY_HOST: '0.0.0.0' }],
     ['http://127.0.0.1:4000', { JOINTLY_HOST: '::' }],
     ['http://[::1]:4711', { JOINTLY_HOST: '::1', JOINTLY_PORT: '4711' }],
-  ])('is %s for %j', (address, environment) => {
+  ])('is %s with the settings %j', (address, environment) => {
     expect(listeningAt(environment)).toBe(address);
   });
 });

@@ -23,11 +23,16 @@ export async function explain(path: string, enterprise: string, { figure, to, js
   const { namesakes } = explained;
   if (namesakes.length > 1)
     throw new Failure(`Several enterprises are called ${enterprise}. Give the id of one: ${namesakes.join(', ')}.`);
+  // An export for a permit hides some events, and has the figures of the permit's period in their place.
   const period = explained.ofPeriod;
-  if (figure !== 'savings')
-    return period && explained.hidden > 0
-      ? printFigureOfPeriod(figure, enterprise, period, explained.stepsInPeriod(figure), json)
-      : printFigure(figure, enterprise, explained, json);
+  if (figure === 'savings') printSavings(enterprise, explained, json);
+  else if (period && explained.hidden > 0)
+    printFigureOfPeriod(figure, enterprise, period, explained.stepsInPeriod(figure), json);
+  else printFigure(figure, enterprise, explained, json);
+}
+
+function printSavings(enterprise: string, explained: Explained, json?: true): void {
+  const period = explained.ofPeriod;
   const saved = period && limitToFigure('savings', period);
   if (explained.savings.length === 0 && !saved?.figures.length)
     throw new Failure(`There are no savings of ${enterprise} up to that time. ${advice}`);
@@ -48,9 +53,9 @@ const figuresOfPeriod = {
   balance: ['balance'],
 };
 
-const limitToFigure = (asked: Options['figure'], period: RecomputedPeriod): RecomputedPeriod => ({
+const limitToFigure = (wantedFigure: Options['figure'], period: RecomputedPeriod): RecomputedPeriod => ({
   ...period,
-  figures: period.figures.filter(({ figure }) => figuresOfPeriod[asked].includes(figure)),
+  figures: period.figures.filter(({ figure }) => figuresOfPeriod[wantedFigure].includes(figure)),
 });
 
 function printFigureOfPeriod(
@@ -74,10 +79,10 @@ function printFigure(figure: AskedFigure, enterprise: string, explained: Explain
     throw new Failure(
       `${hidden} events are hidden here, so the ${figure} can’t be calculated. Export without --permit, or again with a permit that names no joint actions.`,
     );
-  const found = explained.figure(figure);
-  if (!found) throw new Failure(`There is no ${figure} of ${enterprise} up to that time. ${advice}`);
-  if (json) return console.log(JSON.stringify({ figure, ...found }));
-  const { value, steps } = found;
+  const explanation = explained.figure(figure);
+  if (!explanation) throw new Failure(`There is no ${figure} of ${enterprise} up to that time. ${advice}`);
+  if (json) return console.log(JSON.stringify({ figure, ...explanation }));
+  const { value, steps } = explanation;
   console.log(
     `The ${figure} of ${enterprise}: ${figure === 'balance' ? formatFigure(value as Money) : JSON.stringify(value)}`,
   );
@@ -90,16 +95,16 @@ function stepLines({ sequence, recordedAt, says, shares: chargeLines, evidence: 
   return [line, ...chargeLines.map((chargeLine) => `            ${chargeLine}`)];
 }
 
+/** A sale is compared with the price that a member would get alone. So the member gains money, and does not save it. */
+const verbsOfSale = { saved: 'gained', cost: 'brought', wouldSave: 'would gain', wouldCost: 'would bring' };
+const verbsOfPurchase = { saved: 'saved', cost: 'cost', wouldSave: 'would save', wouldCost: 'would cost' };
+
 function* sentencesFor(saving: ExplainedSaving, { nameOf }: Explained): Generator<string> {
   const { enterprise, action, stage, basis, quantity, baselineCost, jointCost, steps } = saving;
-  // A sale is compared with the price that a member would get alone. So the member gains money, and does not save it.
-  const [saved, cost] = basis === gatePrice ? ['gained', 'brought'] : ['saved', 'cost'];
+  const { saved, cost, wouldSave, wouldCost } = basis === gatePrice ? verbsOfSale : verbsOfPurchase;
   const isDone = stage === 'REALISED' || stage === 'VERIFIED';
-  const [saves, costs] = isDone
-    ? [saved, cost]
-    : basis === gatePrice
-      ? ['would gain', 'would bring']
-      : ['would save', 'would cost'];
+  const saves = isDone ? saved : wouldSave;
+  const costs = isDone ? cost : wouldCost;
   yield `${nameOf(enterprise)} ${saves} ${formatFigure(savingOf(saving))} with ${action.kind} ${action.id} (${stage}, against ${basis}):`;
   yield `  alone, ${formatFigure(quantity)} would have ${cost} ${formatFigure(baselineCost)}; together they ${costs} ${formatFigure(jointCost)}.`;
   for (const step of steps) yield* stepLines(step);

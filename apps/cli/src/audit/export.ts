@@ -9,12 +9,13 @@ import {
   exportedTrees,
   exportLine,
   History,
-  type Entry,
   type AuditInput,
+  type Entry,
+  type ShownFigure,
 } from '@jointly/audit';
 import { LogRows } from '@jointly/event-store';
 import { associationStream, permitOf, type AssociationState, type Permit } from '@jointly/domain';
-import { platform, readLeafBody, wallClock, type AssociationId, type PersonId } from '@jointly/kernel';
+import { orThrow, platform, readLeafBody, wallClock, type AssociationId, type PersonId } from '@jointly/kernel';
 import { emptyFrontier, rootOf, withLeaf } from '@jointly/merkle';
 import { Failure, terminalProgress } from '@jointly/terminal';
 import { operatorAccess } from './owner';
@@ -45,23 +46,15 @@ export async function exportLog(association: string, { dataDir, to, names, permi
     const shownFigures = await serverFigures(dataDir, association as AssociationId, rows, scope);
     const trees = exportedTrees(rows.trees(), association);
     progress.begin('Exporting', eventsIn(trees));
+    const content = { association, scope, withNames: Boolean(names), shownFigures, written };
     const lines = function* (): Generator<string> {
       for (const tree of trees) {
-        let lastEntry: Entry | undefined;
-        for (const found of evidenceInTree(rows, tree, progress.step, operator)) {
-          const evidence = found.is === 'event' ? { ...found, entry: asExported(found.entry, scope) } : found;
-          if (evidence.is === 'event') lastEntry = evidence.entry;
-          // An existing export continues after the events that it has. "opened" is the plain text of an event's name,
-          // which is exported only on request and only with an event that is not hidden.
-          const isNew = (lastEntry?.sequence ?? 0) > (written.get(tree.association) ?? 0);
-          const isShown = evidence.is !== 'opened' || (names && lastEntry?.event);
-          if (isNew && isShown) yield lineOf(rows, evidence);
-          if (!isNew || evidence.is !== 'event' || tree.association !== association) continue;
-          for (const figure of shownFigures) if (figure.sequence === lastEntry!.sequence) yield lineOf(rows, figure);
-        }
+        const inputs = evidenceInTree(rows, tree, progress.step, operator);
+        for (const input of selectForExport(inputs, tree.association, content)) yield formatLine(rows, input);
       }
     };
-    await pipeline(Readable.from(lines()), to ? createWriteStream(to, { flags: 'a' }) : process.stdout, { end: !!to });
+    const output = to ? createWriteStream(to, { flags: 'a' }) : process.stdout;
+    await pipeline(Readable.from(lines()), output, { end: Boolean(to) });
   } finally {
     progress.end();
     operator.close();
@@ -69,7 +62,39 @@ export async function exportLog(association: string, { dataDir, to, names, permi
   }
 }
 
-function lineOf({ identity }: LogRows, evidence: AuditInput): string {
+interface ExportContent {
+  readonly association: string;
+  /** What the auditor's permit covers. Without it, no event is hidden. */
+  readonly scope: Permit['scope'] | undefined;
+  readonly withNames: boolean;
+  /** The server's figures. Each is written after the event up to which it counts. */
+  readonly shownFigures: readonly ShownFigure[];
+  /** The number of events of each association that the file has already. */
+  readonly written: ReadonlyMap<string, number>;
+}
+
+/** Yields what the export gets from one tree, which is the association's log or that of the installation. */
+function* selectForExport(
+  inputs: Iterable<AuditInput>,
+  treeAssociation: string,
+  { association, scope, withNames, shownFigures, written }: ExportContent,
+): Generator<AuditInput> {
+  const writtenEvents = written.get(treeAssociation) ?? 0;
+  let lastEntry: Entry | undefined;
+  for (const input of inputs) {
+    const evidence = input.is === 'event' ? { ...input, entry: asExported(input.entry, scope) } : input;
+    if (evidence.is === 'event') lastEntry = evidence.entry;
+    // An existing export continues after the events that it has.
+    const isNew = (lastEntry?.sequence ?? 0) > writtenEvents;
+    if (!isNew) continue;
+    // "opened" is the plain text of an event's name. It is exported only on request, and not for a hidden event.
+    if (evidence.is !== 'opened' || (withNames && lastEntry?.event)) yield evidence;
+    if (evidence.is !== 'event' || treeAssociation !== association) continue;
+    for (const figure of shownFigures) if (figure.sequence === evidence.entry.sequence) yield figure;
+  }
+}
+
+function formatLine({ identity }: LogRows, evidence: AuditInput): string {
   if (evidence.is === 'unreadable')
     throw new Failure(
       `Event ${evidence.sequence} of ${evidence.association}: ${evidence.says}. Restore the log first.`,
@@ -87,7 +112,8 @@ function permittedScope(rows: LogRows, association: AssociationId, person: strin
     if (row.stream === stream) history.add(history.upcast(readLeafBody(row.body)));
   }
   // With a controlled clock, the present time is that of the last event.
-  const now = rows.identity.clock === 'wall' ? wallClock.now() : readLeafBody(lastBody!).recordedAt;
+  const now =
+    rows.identity.clock === 'wall' ? wallClock.now() : readLeafBody(orThrow(lastBody, 'the last event')).recordedAt;
   const state = history.at(stream).state as AssociationState;
   const permit = state.status === 'ACTIVE' && permitOf(state.grants, person as PersonId, now);
   if (!permit)
@@ -119,9 +145,9 @@ async function cutToLastCheckpoint(path: string, association: string, rows: LogR
     const isCutOff = readBytes > size;
     if (lineAssociation !== association && lineAssociation !== platform && (isFirst || !isCutOff))
       throw new Failure(`${path} exists, and is no export of ${association}. Name another file.`);
-    if (!lineAssociation || !events || isCutOff) continue;
+    if (!lineAssociation || !events || !root || isCutOff) continue;
     written.set(lineAssociation, Number(events));
-    roots.set(lineAssociation, root!);
+    roots.set(lineAssociation, root);
     completeBytes = readBytes;
   }
   for (const [lineAssociation, events] of written)

@@ -15,10 +15,18 @@ export async function forecasts(path: string, { to, json }: { to?: string; json?
     );
   const { checks } = replay;
   if (checks.length === 0) throw new Failure('There is no association up to that time. Check the time.');
-  for (const line of checks.flatMap(json ? (check) => [JSON.stringify(check)] : linesOf)) console.log(line);
+  const lines = json ? checks.map((check) => JSON.stringify(check)) : checks.flatMap(describeForecasts);
+  for (const line of lines) console.log(line);
 }
 
-function linesOf({ association, n, members, squaredError, squaredErrorOfMean, bands }: CheckedForecasts): string[] {
+function describeForecasts({
+  association,
+  n,
+  members,
+  squaredError,
+  squaredErrorOfMean,
+  bands,
+}: CheckedForecasts): string[] {
   const title = `${association}: ${n} forecasts about ${members} members.`;
   if (squaredError === null)
     return [

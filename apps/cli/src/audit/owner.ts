@@ -15,9 +15,9 @@ export interface OperatorAccess {
   close(): void;
 }
 
-const databaseOf = (dataDir: string): string => join(keyDirectory(dataDir), 'keys.db');
+const keyDatabasePath = (dataDir: string): string => join(keyDirectory(dataDir), 'keys.db');
 
-export const isInstallation = (path: string): boolean => existsSync(databaseOf(path));
+export const isInstallation = (path: string): boolean => existsSync(keyDatabasePath(path));
 
 /** @throws Failure, UnusableMasterKey, WrongMasterKey */
 export function operatorAccess(dataDir: string): OperatorAccess {

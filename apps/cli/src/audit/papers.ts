@@ -15,16 +15,18 @@ export class Papers {
   /** Finds the files in a folder and its subfolders that are papers named in the log, byte for byte. */
   async in(folder: string): Promise<{ readonly named: number; readonly found: string[]; readonly unknown: string[] }> {
     const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
-    const [found, unknown]: [string[], string[]] = [[], []];
+    const found: string[] = [];
+    const unknown: string[] = [];
     for (const { parentPath, name } of files) {
       const path = join(parentPath, name);
-      (this.named.has(await sha256Of(path)) ? found : unknown).push(path);
+      if (this.named.has(await hashFile(path))) found.push(path);
+      else unknown.push(path);
     }
     return { named: this.named.size, found, unknown };
   }
 }
 
-async function sha256Of(path: string): Promise<string> {
+async function hashFile(path: string): Promise<string> {
   const hash = createHash('sha256');
   await pipeline(createReadStream(path), hash);
   return hash.digest('hex');

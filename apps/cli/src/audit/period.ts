@@ -20,14 +20,18 @@ export function periodHeading({ start, asOf, given }: RecomputedPeriod): string 
 }
 
 export const figuresInWords = ({ figures, currency }: RecomputedPeriod): string[] =>
-  figures.map((one) => {
-    const { figure, of, opening, recomputed, shown } = one;
-    const format = (value: number) => formatCompared(one, value, currency);
-    const own = `  ${labels[figure]}${of ? `, ${of}` : ''}: ${format(recomputed)}${opening ? ` (opening ${format(opening)})` : ''}.`;
-    if (shown === null) return own;
-    if (shown === recomputed) return `${own} The server agrees.`;
-    return `${own} The server shows ${format(shown)}, which differs by ${format(shown - recomputed)}.`;
-  });
+  figures.map((compared) => describeComparison(compared, currency));
+
+function describeComparison(compared: ComparedFigure, currency: RecomputedPeriod['currency']): string {
+  const { figure, of: subject, opening, recomputed, shown } = compared;
+  const format = (value: number) => formatCompared(compared, value, currency);
+  const label = subject ? `${labels[figure]}, ${subject}` : labels[figure];
+  const openingNote = opening ? ` (opening ${format(opening)})` : '';
+  const sentence = `  ${label}: ${format(recomputed)}${openingNote}.`;
+  if (shown === null) return sentence;
+  if (shown === recomputed) return `${sentence} The server agrees.`;
+  return `${sentence} The server shows ${format(shown)}, which differs by ${format(shown - recomputed)}.`;
+}
 
 /** The figures of single parties are listed only if they differ. */
 export function periodInWords(period: RecomputedPeriod): string[] {

@@ -9,6 +9,7 @@ import { textOf, readArgument } from './read-argument';
 interface ProofRequest {
   readonly association: AssociationId;
   readonly prover: EventProver | GrowthProver;
+  /** What the proof shows, in words that follow "proves". */
   readonly says: string;
 }
 
@@ -59,9 +60,9 @@ async function findCheckpointsAndEvent(source: Source, wanted: string) {
   await forEachAuditInput(source, 'Searching', (evidence) => {
     if (evidence.is === 'checkpoint' && evidence.note) notes.set(evidence.checkpoint.association, evidence.note);
     if (evidence.is !== 'event') return;
-    const { event: known, place, sequence } = evidence.entry;
-    if (wanted === known?.eventId || wanted === `${place.association}/${sequence}`)
-      found = { association: place.association, sequence, isShown: known !== undefined };
+    const { event, place, sequence } = evidence.entry;
+    if (wanted === event?.eventId || wanted === `${place.association}/${sequence}`)
+      found = { association: place.association, sequence, isShown: event !== undefined };
   });
   return { notes, found };
 }

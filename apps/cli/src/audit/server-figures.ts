@@ -23,16 +23,15 @@ export async function serverFigures(
   const indicators = openReadModel(directory, facts);
   const ledger = openReadModel(directory, accounts);
   try {
-    const shown = {
+    const queries = {
       association,
       log,
       indicators: new IndicatorQueries(new Reader(facts, indicators, association)),
       results: new ResultQueries(new Reader(facts, indicators, association)),
       accounts: new AccountQueries(new Reader(accounts, ledger, association)),
     };
-    return await (scope && (scope.actions ?? scope.start ?? scope.end)
-      ? shownPeriod(shown, scope)
-      : shownFigures(shown));
+    const isLimited = scope && (scope.actions ?? scope.start ?? scope.end);
+    return await (isLimited ? shownPeriod(queries, scope) : shownFigures(queries));
   } finally {
     await Promise.all([indicators.destroy(), ledger.destroy()]);
   }

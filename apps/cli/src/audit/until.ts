@@ -6,7 +6,7 @@ import { Failure } from '@jointly/terminal';
 export function filterUntil(to: string | undefined): (entry: Entry) => boolean {
   if (to === undefined) return () => true;
   if (/^\d+$/.test(to)) return ({ sequence }) => sequence <= Number(to);
-  const end = timeOf(to);
+  const end = parseTime(to);
   // Times are in order only within a stream. An event of another stream can come later in the sequence and have an
   // earlier time, so the latest time so far counts.
   const reached = new Map<AssociationId, Instant>();
@@ -17,7 +17,7 @@ export function filterUntil(to: string | undefined): (entry: Entry) => boolean {
   };
 }
 
-function timeOf(text: string): Instant {
+function parseTime(text: string): Instant {
   try {
     return instant(text);
   } catch (error) {

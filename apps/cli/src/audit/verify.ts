@@ -129,14 +129,14 @@ function* papersInWords(papers: Awaited<ReturnType<Papers['in']>> | undefined): 
 
 function* verdictInWords(verdict: Verdict, isExport: boolean, key?: NoteKey): Generator<string> {
   const { associations, faults, faultsInAll, remarks, unmet, figures, otherLogIds = [] } = verdict;
-  for (const one of associations) yield* associationInWords(one);
+  for (const verified of associations) yield* associationInWords(verified);
   if (key) for (const logId of otherLogIds) yield* otherIdInWords(logId, key);
   if (verdict.period) yield* periodInWords(verdict.period);
-  for (const remark of remarks) yield `Note: ${sentenceOf(remark)}`;
-  for (const fault of faults) yield `Wrong: ${sentenceOf(fault)}`;
+  for (const remark of remarks) yield `Note: ${describeFinding(remark)}`;
+  for (const fault of faults) yield `Wrong: ${describeFinding(fault)}`;
   if (faultsInAll > faults.length) yield `… and ${faultsInAll - faults.length} more.`;
   // Each of these says that the log does not match a checkpoint that somebody kept.
-  for (const one of unmet) yield `Wrong: ${one}`;
+  for (const mismatch of unmet) yield `Wrong: ${mismatch}`;
   if (faultsInAll + unmet.length > 0) return;
   yield associations.some(({ association, hidden }) => association !== platform && hidden > 0)
     ? 'No fault was found: no event is missing or changed. What hidden events contain could not be checked. A permit in the log leaves them out; --permit checks that it is yours.'
@@ -155,5 +155,5 @@ function* associationInWords({ association, events, hidden, first, last, confirm
     yield `  The first ${confirmed} match the checkpoint that was kept: none of them was changed since then.`;
 }
 
-const sentenceOf = ({ association, sequence, stream, says }: Finding): string =>
+const describeFinding = ({ association, sequence, stream, says }: Finding): string =>
   `event ${sequence} of ${association}${stream ? ` (${stream})` : ''}: ${says.replace(/\.$/, '')}.`;

@@ -14,8 +14,10 @@ const pasteMs = 300;
 
 /** @throws BackupFailed, Failure */
 export async function askSecret({ secretFile }: SecretOptions): Promise<string> {
-  if (secretFile === undefined)
-    return readSecret(process.env['JOINTLY_BACKUP_SECRET'] ?? (await (process.stdin.isTTY ? prompt() : piped())));
+  if (secretFile === undefined) {
+    const readFromInput = process.stdin.isTTY ? prompt : piped;
+    return readSecret(process.env['JOINTLY_BACKUP_SECRET'] ?? (await readFromInput()));
+  }
   if (secretIn(secretFile))
     throw new Failure('--secret-file names a file. Without it, the command asks for the secret.');
   return readSecret(readFileSync(secretFile, 'utf8'));

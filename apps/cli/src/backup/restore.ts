@@ -9,13 +9,13 @@ import { askSecret, type SecretOptions } from './ask-secret';
 import { contentsOf, inUtc, lostPapersInWords } from './in-words';
 import { backupSettings } from './settings';
 
-async function withSecret(text: string, options: SecretOptions) {
-  const found = await findBackup(text, process.env['JOINTLY_BACKUP_TO']);
+async function withSecret(backupName: string, options: SecretOptions) {
+  const found = await findBackup(backupName, process.env['JOINTLY_BACKUP_TO']);
   return { ...found, version, secret: await askSecret(options) };
 }
 
-export async function verify(text: string, options: SecretOptions): Promise<void> {
-  const backup = await withSecret(text, options);
+export async function verify(backupName: string, options: SecretOptions): Promise<void> {
+  const backup = await withSecret(backupName, options);
   const { manifest, lostPapers } = await verifyBackup(backup);
   console.log(
     `${backup.place.shown}${backup.name} is from ${inUtc(manifest.createdAt)}, by Jointly ${manifest.version}.`,
@@ -28,7 +28,7 @@ export async function verify(text: string, options: SecretOptions): Promise<void
 
 type RestoreOptions = LogOptions & SecretOptions & { readonly replace?: boolean };
 
-export async function restore(text: string, options: RestoreOptions): Promise<void> {
+export async function restore(backupName: string, options: RestoreOptions): Promise<void> {
   const { dataDir, eventStoreUrl, replace = false } = options;
   if (eventStoreUrl !== embedded)
     throw new Failure(
@@ -36,7 +36,7 @@ export async function restore(text: string, options: RestoreOptions): Promise<vo
     );
   const order = { ...backupSettings(dataDir), replace, prepare: makeReadModels };
   requireEmptyPlace(order);
-  const backup = await withSecret(text, options);
+  const backup = await withSecret(backupName, options);
   const { manifest, lostPapers, setAside } = await restoreBackup(backup, order);
   console.log(`${resolve(dataDir)} has the backup of ${inUtc(manifest.createdAt)}: ${contentsOf(manifest)}.`);
   if (setAside) console.log(`The data that was there is kept in ${setAside}. Delete it when all is well.`);
@@ -56,15 +56,15 @@ const needNoReminder =
 /** How the settings here differ from those of the server that made the backup. */
 function notesOnSettings({ settings, clock }: Manifest, dataDir: string): string[] {
   const unset = settings.filter((name) => !process.env[name]);
-  const others = unset.filter((name) => !needNoReminder.test(name));
+  const settingsToMention = unset.filter((name) => !needNoReminder.test(name));
   const notes = [
     unset.includes('JOINTLY_MASTER_KEY') &&
       `JOINTLY_MASTER_KEY is not set here, so the master key is in ${join(dataDir, 'keys', 'master.key')}. The server needs no other.`,
     unset.includes('JOINTLY_PAPERS_DIR') &&
       'JOINTLY_PAPERS_DIR is not set here, so the papers are in the data directory.',
     clock !== (process.env['JOINTLY_CLOCK'] ?? 'wall') && `This log starts only with JOINTLY_CLOCK=${clock}.`,
-    others.length > 0 &&
-      `A backup has no settings. These were set when it was made, and are not here: ${others.join(', ')}.`,
+    settingsToMention.length > 0 &&
+      `A backup has no settings. These were set when it was made, and are not here: ${settingsToMention.join(', ')}.`,
   ];
   return notes.filter((note) => note !== false);
 }

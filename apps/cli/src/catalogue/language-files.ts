@@ -11,7 +11,7 @@ export const refusalTexts = (tables: Readonly<Record<string, RefusalTable>>): Te
   );
 
 /** A language's file with further texts, sorted by key and with one message a line, so that git can merge changes. */
-export function sortedTexts(file: string, more: Texts): string {
-  const texts = sortBy(Object.entries({ ...(JSON.parse(file) as Texts), ...more }), [([key]) => key]);
+export function sortedTexts(file: string, addedTexts: Texts): string {
+  const texts = sortBy(Object.entries({ ...(JSON.parse(file) as Texts), ...addedTexts }), [([key]) => key]);
   return `${JSON.stringify(Object.fromEntries(texts), null, 2)}\n`;
 }

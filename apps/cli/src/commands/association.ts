@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { orThrow } from '@jointly/kernel';
 import { Command } from 'commander';
 import { GraphQLClient } from '@jointly/terminal';
 import { dataDirectory, forgetDefaultUrl, serverUrl } from '../options';
@@ -89,18 +90,15 @@ async function create(associationId: string, founding: Founding): Promise<void> 
   console.error(
     `${associationId} was created. Its first two people sign in with these links. Each link works once, within three days:`,
   );
-  for (const [who, subjectOfToken] of [
-    [coordinator, subject],
-    [founding.treasurer, founding.treasurerSubject],
-  ] as const)
-    console.error(`${who}: ${await firstLink(server, subjectOfToken, associationId)}`);
+  console.error(`${coordinator}: ${await createFirstLink(server, subject, associationId)}`);
+  console.error(`${founding.treasurer}: ${await createFirstLink(server, founding.treasurerSubject, associationId)}`);
   warnOfLocalLinks(server);
   warnOfMissingContacts(founding);
   console.error(`For programs: the coordinator’s id is ${coordinatorId}, and this token is valid for one day:`);
   console.log(await issuer.mint(subject, dayInSeconds));
 }
 
-async function firstLink({ url, publicUrl, issuer }: ReachedServer, subject: string, association: string) {
+async function createFirstLink({ url, publicUrl, issuer }: ReachedServer, subject: string, association: string) {
   const client = new GraphQLClient(url, await issuer.mint(subject, minuteInSeconds), association);
   const { signInSheets } = await client.mutate<{ signInSheets: { codes: [{ half: string }] }[] }>(
     'giveOwnSignInCode',
@@ -108,7 +106,7 @@ async function firstLink({ url, publicUrl, issuer }: ReachedServer, subject: str
     'signInSheets { codes { half } }',
   );
   // A code for somebody else is split between two people. Of a person's own code, `half` is the whole code.
-  const [{ half }] = signInSheets.at(-1)!.codes;
+  const [{ half }] = orThrow(signInSheets.at(-1), 'the sheet with the sign-in code').codes;
   return `${publicUrl}/enter/${half}`;
 }
 

@@ -8,8 +8,8 @@ import { replay } from '../audit/replay';
 import { verify } from '../audit/verify';
 import { dataDirectory } from '../options';
 
-const log = 'an export, or the data directory of an installation';
-const moment = 'a time, or an event’s number; without it, now';
+const logHelp = 'an export, or the data directory of an installation';
+const momentHelp = 'a time, or an event’s number; without it, now';
 
 /**
  * `jointly audit …` lets auditors check a log without trusting its operator, and lets the operator give them what they
@@ -44,7 +44,7 @@ export const auditCommand = (): Command =>
     .addCommand(
       new Command('verify')
         .description('check everything that can be checked; the exit code is 2 if something is wrong')
-        .argument('<log>', `${log}, or a proof`)
+        .argument('<log>', `${logHelp}, or a proof`)
         .option('--key <key>', 'the public key of the log, or a file with it')
         .option(
           '--checkpoint <checkpoint...>',
@@ -61,7 +61,7 @@ export const auditCommand = (): Command =>
         .description(
           'write a proof that an event is in the log, or that the log has only grown; it shows no other event',
         )
-        .argument('<log>', log)
+        .argument('<log>', logHelp)
         .argument(
           '<event>',
           'an event by its id, or by association and number, such as reop/615; or the file of a kept checkpoint',
@@ -72,30 +72,30 @@ export const auditCommand = (): Command =>
     .addCommand(
       new Command('explain')
         .description('explain an enterprise’s savings, or another figure, with the events that it follows from')
-        .argument('<log>', log)
+        .argument('<log>', logHelp)
         .argument('<enterprise>', 'the enterprise’s id, or its name if the export has names')
         .addOption(
           new Option('--figure <figure>', 'the figure')
             .choices(['savings', 'participation', 'reliability', 'balance'])
             .default('savings'),
         )
-        .option('--to <moment>', moment)
+        .option('--to <moment>', momentHelp)
         .option('--json', 'print one line of JSON')
         .action(explain),
     )
     .addCommand(
       new Command('forecasts')
         .description('compare the reliability that members had with how they kept their commitments afterwards')
-        .argument('<log>', log)
-        .option('--to <moment>', moment)
+        .argument('<log>', logHelp)
+        .option('--to <moment>', momentHelp)
         .option('--json', 'print one line of JSON for each association')
         .action(forecasts),
     )
     .addCommand(
       new Command('replay')
         .description('print what was known of a purchase, an account or anything else at a moment')
-        .argument('<log>', log)
+        .argument('<log>', logHelp)
         .argument('<thing>', 'its id, or the name of its stream')
-        .option('--to <moment>', moment)
+        .option('--to <moment>', momentHelp)
         .action(replay),
     );

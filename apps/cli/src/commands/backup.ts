@@ -4,8 +4,8 @@ import { restore, verify } from '../backup/restore';
 import { withAdvice } from '../backup/with-advice';
 import { dataDirectory, eventStoreUrl } from '../options';
 
-const place = 'a directory or a bucket; without it, JOINTLY_BACKUP_TO';
-const backup = 'a file, a name in JOINTLY_BACKUP_TO, `latest`, or a directory for its newest backup';
+const placeHelp = 'a directory or a bucket; without it, JOINTLY_BACKUP_TO';
+const backupHelp = 'a file, a name in JOINTLY_BACKUP_TO, `latest`, or a directory for its newest backup';
 
 const secretFile = (): Option =>
   new Option('--secret-file <file>', 'a file with the secret; without it, JOINTLY_BACKUP_SECRET or standard input');
@@ -22,7 +22,7 @@ export const backupCommand = (): Command =>
     .addCommand(
       new Command('create')
         .description('make a backup as one encrypted file, also while the server runs')
-        .argument('[place]', place)
+        .argument('[place]', placeHelp)
         .addOption(dataDirectory())
         .addOption(eventStoreUrl())
         .action(withAdvice(create)),
@@ -30,21 +30,21 @@ export const backupCommand = (): Command =>
     .addCommand(
       new Command('list')
         .description('print the backups, the newest last')
-        .argument('[place]', place)
+        .argument('[place]', placeHelp)
         .addOption(dataDirectory())
         .action(withAdvice(list)),
     )
     .addCommand(
       new Command('verify')
         .description('open a backup with the secret, and check every event and paper in it')
-        .argument('<backup>', backup)
+        .argument('<backup>', backupHelp)
         .addOption(secretFile())
         .action(withAdvice(verify)),
     )
     .addCommand(
       new Command('restore')
         .description('restore a backup with the secret, ready to start; the server has to be stopped')
-        .argument('<backup>', backup)
+        .argument('<backup>', backupHelp)
         .option('--replace', 'move the present data to a folder in the data directory, and replace it')
         .addOption(secretFile())
         .addOption(dataDirectory())

@@ -1,3 +1,4 @@
+import { orThrow } from '@jointly/kernel';
 import { Command } from 'commander';
 import { rotateMasterKey } from '@jointly/privacy';
 import { Failure } from '@jointly/terminal';
@@ -23,17 +24,17 @@ async function rotate({ dataDir, eventStoreUrl: url }: LogOptions): Promise<void
   // server has a copy in its data directory.
   const isShared = url !== embedded;
   if (!isShared && !isInstallation(dataDir)) throw new Failure(`There are no keys in ${directory}. Set --data-dir.`);
-  const { JOINTLY_MASTER_KEY: from, JOINTLY_NEW_MASTER_KEY: to } = process.env;
-  if (Boolean(from) !== Boolean(to))
+  const { JOINTLY_MASTER_KEY: presentKey, JOINTLY_NEW_MASTER_KEY: newKey } = process.env;
+  if (Boolean(presentKey) !== Boolean(newKey))
     throw new Failure(
       'Set JOINTLY_MASTER_KEY to the present key and JOINTLY_NEW_MASTER_KEY to the new one. Set neither if the key is in keys/master.key.',
     );
   // First the copy here gets the keys that other servers made, so that they are encrypted with the new master key too.
   if (isShared) await synchronizeKeys(url, dataDir);
-  rotateMasterKey(directory, from && to ? { from: bytes(from), to: bytes(to) } : undefined);
-  if (isShared) await synchronizeKeys(url, dataDir, to ? bytes(to) : undefined);
+  rotateMasterKey(directory, presentKey && newKey ? { from: decodeKey(presentKey), to: decodeKey(newKey) } : undefined);
+  if (isShared) await synchronizeKeys(url, dataDir, newKey ? decodeKey(newKey) : undefined);
   console.log('The new master key is in use. Keep a copy of it, apart from the copies of the log.');
-  if (to) console.log('Set JOINTLY_MASTER_KEY to it before the start.');
+  if (newKey) console.log('Set JOINTLY_MASTER_KEY to it before the start.');
 }
 
 /**
@@ -44,10 +45,10 @@ async function synchronizeKeys(url: string, dataDir: string, masterKey?: Buffer)
   // Without a kind of clock, a missing log is not created.
   const log = await openLog(url, dataDir, undefined, masterKey);
   try {
-    await log.keys!.settled();
+    await orThrow(log.keys, 'the keys beside the log').settled();
   } finally {
     await log.close();
   }
 }
 
-const bytes = (key: string): Buffer => Buffer.from(key, 'base64');
+const decodeKey = (key: string): Buffer => Buffer.from(key, 'base64');

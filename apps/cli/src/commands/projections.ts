@@ -37,7 +37,7 @@ export const projectionsCommand = (): Command =>
         .description('print how much of the log each read model has processed, and why it stopped if it did')
         .addOption(dataDirectory())
         .addOption(eventStoreUrl())
-        .action((options: LogOptions) => withFeed(options, status)),
+        .action((options: LogOptions) => withFeed(options, printStatus)),
     )
     .addCommand(
       new Command('rebuild')
@@ -78,9 +78,11 @@ async function withFeed(
 
 /** Makes all read models of an embedded log that no server uses. */
 export const makeReadModels = (dataDir: string): Promise<void> =>
-  withFeed({ dataDir, eventStoreUrl: embedded }, ({ feed }) => fold(feed, join(dataDir, 'read'), readModels, false));
+  withFeed({ dataDir, eventStoreUrl: embedded }, ({ feed }) =>
+    buildFromLog(feed, join(dataDir, 'read'), readModels, { isInUse: false }),
+  );
 
-async function status({ feed, logPath, dataDir }: OpenLog): Promise<void> {
+async function printStatus({ feed, logPath, dataDir }: OpenLog): Promise<void> {
   // The files are read first, so that none is ahead of the log's end.
   const files = readModels.map((readModel) => fileStatusOf(join(dataDir, 'read'), readModel));
   const head = await feed.head();
@@ -107,7 +109,7 @@ async function rebuild({ feed, logPath, dataDir }: OpenLog, projections: Project
     // running server has done so. The local copy of a log on EventStoreDB is not checked, since it may be incomplete.
     if (store && logPath === logDirectory(dataDir, embedded)) await requireWholeLog(feed, directory, readModels);
     verifyLog(logPath);
-    await fold(feed, directory, projections, !store);
+    await buildFromLog(feed, directory, projections, { isInUse: !store });
   } catch (error) {
     if (error instanceof ProjectionFaulted || error instanceof LogShortened)
       throw new Failure(`${error.message} The read models stay as they were.`);
@@ -118,7 +120,7 @@ async function rebuild({ feed, logPath, dataDir }: OpenLog, projections: Project
   }
   const { length } = projections;
   console.log(length === 1 ? '1 read model was rebuilt.' : `${length} read models were rebuilt.`);
-  if (!store) console.log(await handOver(directory, projections));
+  if (!store) console.log(await awaitHandOver(directory, projections));
 }
 
 const unlessLocked = <Opened>(open: () => Promise<Opened>): Promise<Opened | undefined> =>
@@ -127,7 +129,12 @@ const unlessLocked = <Opened>(open: () => Promise<Opened>): Promise<Opened | und
     throw error;
   });
 
-async function fold(feed: EventFeed, directory: string, projections: Projections, isInUse: boolean): Promise<void> {
+async function buildFromLog(
+  feed: EventFeed,
+  directory: string,
+  projections: Projections,
+  { isInUse }: { readonly isInUse: boolean },
+): Promise<void> {
   await withProgress('Reading the log', await feed.head(), (onProgress) =>
     rebuildProjections({
       feed,
@@ -143,8 +150,11 @@ async function fold(feed: EventFeed, directory: string, projections: Projections
 const maxHandOverMs = 30_000;
 
 /** Waits for the server to take the new files, and says whether it did. */
-async function handOver(directory: string, projections: Projections): Promise<string> {
-  for (const end = Date.now() + maxHandOverMs; Date.now() < end; await sleep(100))
+async function awaitHandOver(directory: string, projections: Projections): Promise<string> {
+  const deadline = Date.now() + maxHandOverMs;
+  while (Date.now() < deadline) {
     if (withRebuiltFile(directory, projections).length === 0) return 'The running server has taken over the new files.';
+    await sleep(100);
+  }
   return 'The server has not taken over the new files. It does so at its next start.';
 }

@@ -13,9 +13,9 @@ export const signInCommand = (): Command =>
     .addOption(serverUrl())
     .hook('preAction', forgetDefaultUrl)
     .addOption(dataDirectory())
-    .action(async (who: string | undefined, options: ServerOptions) => {
+    .action(async (subject: string | undefined, options: ServerOptions) => {
       const server = await reachServer(options);
-      await (who === undefined ? listOfficers(server) : printLinks(server, who));
+      await (subject === undefined ? listOfficers(server) : printLinks(server, subject));
     });
 
 async function listOfficers(server: ReachedServer): Promise<void> {
@@ -34,19 +34,20 @@ async function listOfficers(server: ReachedServer): Promise<void> {
 const printable = (name: string): string => oneLine(name).replace(/\p{Cc}/gu, '');
 
 function inColumns(rows: readonly (readonly string[])[]): string[] {
-  const widthOf = (column: number): number => Math.max(...rows.map((row) => row[column]?.length ?? 0));
+  const measureColumn = (column: number): number => Math.max(...rows.map((row) => row[column]?.length ?? 0));
   return rows.map((row) =>
     row
-      .map((cell, column) => cell.padEnd(widthOf(column)))
+      .map((cell, column) => cell.padEnd(measureColumn(column)))
       .join('  ')
       .trimEnd(),
   );
 }
 
 /** Standard output has only the links. */
-async function printLinks(server: ReachedServer, who: string): Promise<void> {
-  const links = await askServer(server, 'sign-in-links', { who });
-  if (links.length === 0) throw new Failure(`No person in any association here signs in as ${who}. Check the name.`);
+async function printLinks(server: ReachedServer, subject: string): Promise<void> {
+  const links = await askServer(server, 'sign-in-links', { who: subject });
+  if (links.length === 0)
+    throw new Failure(`No person in any association here signs in as ${subject}. Check the name.`);
   for (const { association, path, officer } of links) {
     if (links.length > 1) console.error(`${association}:`);
     if (officer) console.error(`This link signs ${printable(officer)} in. It works once, within three days:`);

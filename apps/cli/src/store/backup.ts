@@ -25,9 +25,9 @@ export async function backup(to: string, { dataDir, eventStoreUrl }: LogOptions)
   const directory = logDirectory(dataDir, embedded);
   // A bid is deleted when it is opened, and the backup may have the log from before that. So the bids are copied first,
   // and again at the end, with those that arrived meanwhile.
-  const onBegin = (): Promise<void> => copyBids(papersIn(dataDir), to);
+  const onBegin = (): Promise<void> => copyBids(locatePapers(dataDir), to);
   const summary = await withPages('Copying the log', (onPages) => backUpLog({ directory, to, onBegin, onPages }));
-  await copyBids(papersIn(dataDir), to);
+  await copyBids(locatePapers(dataDir), to);
   mentionBucket(dataDir);
   console.log(`${to} has the log: ${inWords(summary)}.`);
   console.log('The keys are not in it. Neither are the uploaded papers. `jointly backup create` backs up everything.');
@@ -35,10 +35,10 @@ export async function backup(to: string, { dataDir, eventStoreUrl }: LogOptions)
 }
 
 /** Where uploaded papers and sealed bids are: a directory, or the address of a bucket. */
-const papersIn = (dataDir: string): string => process.env['JOINTLY_PAPERS_DIR'] ?? dataDir;
+const locatePapers = (dataDir: string): string => process.env['JOINTLY_PAPERS_DIR'] ?? dataDir;
 
 function mentionBucket(dataDir: string): void {
-  if (isBucket(papersIn(dataDir)))
+  if (isBucket(locatePapers(dataDir)))
     console.log('Papers and sealed bids are in a bucket, which has to be copied with the tools of its store.');
 }
 
@@ -47,7 +47,7 @@ function mentionBucket(dataDir: string): void {
  * there at all.
  * @param keepsPresent whether bids that are already in `to` stay as they are
  */
-async function copyBids(from: string, to: string, keepsPresent = false): Promise<void> {
+async function copyBids(from: string, to: string, { keepsPresent = false } = {}): Promise<void> {
   const source = resolve(from, 'bids');
   const target = resolve(to, 'bids');
   if (isBucket(from) || isBucket(to) || source === target || !existsSync(source)) return;
@@ -55,7 +55,8 @@ async function copyBids(from: string, to: string, keepsPresent = false): Promise
   const copies = new SharedFolder(target);
   // A file that is still being written ends in .new, and a lock in .lock.
   for (const name of readdirSync(source).filter((file) => !/\.(new|lock)$/.test(file))) {
-    const bid = keepsPresent && (await copies.has(name)) ? undefined : await bids.read(name);
+    if (keepsPresent && (await copies.has(name))) continue;
+    const bid = await bids.read(name);
     if (bid) await copies.write(name, bid);
   }
 }
@@ -67,14 +68,14 @@ export async function verify(backup: string | undefined, { dataDir, eventStoreUr
   console.log(`${directory} has ${events} events. All are unchanged and in order.`);
   if (backup !== undefined) {
     // Such a copy never had papers, so it is not faulty without them.
-    if (await nameLostPapers(directory, dataDir, backup, `in ${backup}`))
+    if (await reportLostPapers(directory, dataDir, backup, `in ${backup}`))
       console.error('`jointly store backup` copies no papers. `jointly backup create` backs up everything.');
-  } else if (await nameLostPapers(directory, dataDir, papersIn(dataDir), 'on this server'))
+  } else if (await reportLostPapers(directory, dataDir, locatePapers(dataDir), 'on this server'))
     throw new Failure('Check JOINTLY_PAPERS_DIR, or put these files back from a backup.');
 }
 
 /** @returns whether any paper that the log names is missing or damaged in `place` */
-async function nameLostPapers(log: string, dataDir: string, place: string, where: string): Promise<boolean> {
+async function reportLostPapers(log: string, dataDir: string, place: string, where: string): Promise<boolean> {
   const files = storedFiles(place);
   const keys = keysIfAny(dataDir);
   const lost = await findLostPapers(log, keys, async (name) => {
@@ -106,7 +107,7 @@ export async function restore(
     restoreLog({ backup: from, directory, replace, onPages }),
   );
   // Bids that are still there are newer than those of the backup.
-  await copyBids(from, papersIn(dataDir), true);
+  await copyBids(from, locatePapers(dataDir), { keepsPresent: true });
   mentionBucket(dataDir);
   console.log(`${directory} has the log of ${from}: ${inWords(summary)}.`);
   if (summary.setAside) console.log(`The log that was there is kept as ${summary.setAside}.`);
@@ -114,7 +115,7 @@ export async function restore(
     console.log(`${dataDir} has no keys/. Put your copies of keys/, auth/ and evidence/ there first.`);
   console.log(afterRestore);
   // The log is restored, even if the store of papers can't be asked.
-  const lacksPapers = await nameLostPapers(directory, dataDir, papersIn(dataDir), 'on this server').catch(
+  const lacksPapers = await reportLostPapers(directory, dataDir, locatePapers(dataDir), 'on this server').catch(
     ({ message }: Error) => console.error(`The papers could not be checked: ${message}`),
   );
   if (lacksPapers) console.error('Put your copy of evidence/ back, and check it with `jointly store verify`.');
@@ -144,5 +145,5 @@ const inWords = ({ events, recordedAt }: LogSummary): string =>
   recordedAt === undefined ? 'no events' : `${events} events, the last of ${recordedAt}`;
 
 /** The store counts in pages, and knows their number only once it has begun. */
-const withPages = <Result>(label: string, work: (onPages: (done: number, of: number) => void) => Promise<Result>) =>
-  withProgress(label, 100, (onProgress) => work((done, of) => onProgress((100 * done) / of)));
+const withPages = <Result>(label: string, work: (onPages: (done: number, total: number) => void) => Promise<Result>) =>
+  withProgress(label, 100, (onProgress) => work((done, total) => onProgress((100 * done) / total)));
