@@ -21,7 +21,7 @@ function selectionOf(name: string): string {
 /** After these, the sender's token is refused. */
 const endsSession = /^(signOutEverywhere|endSession)$/;
 
-test('A repeat of each mutation gets the first answer', async () => {
+test("Each mutation that is repeated with the same idempotency key gets its first answer again", async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const { by, named } = await castFor(server, roles);
@@ -32,7 +32,7 @@ test('A repeat of each mutation gets the first answer', async () => {
     if (was !== is) differences.push(`${name} gave ${was}, and then ${is}`);
   };
 
-  await step('at once, whether it was carried out or refused', async () => {
+  await step("gets it at once, whether it was carried out or refused", async () => {
     for (const { name, query, variables } of requestsAbout(named, 'repeated').flat()) {
       const document = query.replace('userErrors { code path }', selectionOf(name));
       const senders: Client[] = endsSession.test(name)
@@ -49,12 +49,12 @@ test('A repeat of each mutation gets the first answer', async () => {
     expect(done.length).toBeGreaterThan(50);
   });
 
-  await step('after all that the others have changed', async () => {
+  await step("gets it after all the other mutations have changed the data", async () => {
     for (const one of done) await compare(one);
   });
   expect(differences).toEqual([]);
 
-  await step('also a change of prices, which builds on the version that it has proposed itself', async () => {
+  await step("gets it for a change of prices, which builds on the version that it has proposed itself", async () => {
     const village = await found(server, 'mill', 1);
     const { coordinator, approver } = village.by;
     const { agreementId, priceListId } = await agreed(village);

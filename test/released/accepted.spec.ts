@@ -26,32 +26,32 @@ const overlapping = (entries: readonly Corrected[]): Corrected[] =>
       entries.some((other) => JSON.stringify(other.now) !== JSON.stringify(one.now) && fits(one.at, other.at)),
   );
 
-describe('Each accepted difference', () => {
-  it('has its new value, unless any value is right', () => {
+describe("Each difference from a release that accepted.json accepts", () => {
+  it("states its new value, unless any value is right", () => {
     expect(placesOf(corrected.filter(lacksValue))).toEqual([]);
   });
 
-  it('names its answer or who asked, and its field', () => {
+  it("names one field, and the answer or the person that it is about", () => {
     expect(placesOf(corrected.filter(isWide))).toEqual([]);
   });
 
-  it.each(releases)('of %s is the only value for its place', (release) => {
+  it.each(releases)("overlaps no entry with another value for the release %s", (release) => {
     expect(placesOf(overlapping(corrected.filter((entry) => isAbout(release, entry))))).toEqual([]);
   });
 });
 
-describe('These checks refuse', () => {
+describe("The checks of accepted.json", () => {
   const reason = 'It was wrong.';
 
-  it.each(['answer *.low', '*.reliability.low', 'answer *.savings[0].rate', 'answer results.data.*'])('%s', (at) => {
+  it.each(['answer *.low', '*.reliability.low', 'answer *.savings[0].rate', 'answer results.data.*'])("refuse the pattern %s as too wide", (at) => {
     expect(isWide({ at, now: '0.5', reason })).toBe(true);
   });
 
-  it('a figure without a value, whatever the excuse', () => {
+  it("refuse a figure without a value, whatever reason is given", () => {
     expect(lacksValue({ at: 'answer results.data.saved', unpinned: 'It is long.', reason })).toBe(true);
   });
 
-  it('one member’s value for all members', () => {
+  it("refuse a wildcard that applies one member’s value to all members", () => {
     const all = { at: 'answer members.data.nodes[*].low', now: '0.5', reason };
     expect(overlapping([all, { at: 'answer members.data.nodes[1].low', now: '0.6', reason }])).toEqual([all]);
   });

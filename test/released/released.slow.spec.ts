@@ -31,7 +31,7 @@ const askers: Record<Release, Record<string, readonly string[]>> = {
   fa96beda: { harbour: ['treasurer'] },
 };
 
-test.each(releases)('The data of commit %s', async (release) => {
+test.each(releases)("The data that commit %s wrote still opens, verifies and gives the same answers", async (release) => {
   const { server, health } = await releasedServer(release);
   afterTest(() => rmSync(server.directory, { recursive: true }));
   afterTest(() => server.stop());

@@ -80,7 +80,7 @@ describe('With the embedded log', () => {
   });
 });
 
-test('With two servers on EventStoreDB', async () => {
+test("With two servers on EventStoreDB, a program that follows the feed gets each event once, and learns of a restore", async () => {
   const standIn = await startStandIn();
   const settings: Record<string, string> = {
     JOINTLY_EVENT_STORE_URL: standIn.url,

@@ -57,7 +57,7 @@ it('A member’s subscription reports its own demand, and sends nothing for a co
 });
 
 it.each(['savings { sequence }', 'savings { when: asOf }', 'reliability { __typename }'])(
-  'A subscription to %s is refused, since that changes with every event',
+  "A subscription to %s is refused, since its answer would change with every event",
   async (fields) => {
     const query = `subscription ($id: ID!) { enterpriseChanged(id: $id) { ${fields} } }`;
     const heard = (await connect('delegate0@village')).subscribe(query, { id: village.members[0]!.enterpriseId });
@@ -119,7 +119,7 @@ it('A person has ten connections at most, and a limited number of subscriptions'
   await more[0]!.message();
 });
 
-it('A person has 50 subscriptions at most, however cheap they are', async () => {
+it("A person has 50 subscriptions at most, even if each has a low query cost", async () => {
   const listener = await connect('delegate2@village');
   const cheap = `subscription { enterpriseChanged(id: "${village.members[2]!.enterpriseId}") { id } }`;
   await Promise.all(Array.from({ length: 50 }, () => listener.subscribe(cheap).message()));
@@ -138,7 +138,7 @@ it.each([
     `subscription { enterpriseChanged(id: "a") { ${'mandates { enterprise { '.repeat(8)} id ${'} } '.repeat(8)} } }`,
     'GRAPHQL_VALIDATION_FAILED',
   ],
-])('A wrong subscription ends with its reason, and the connection stays: %#', async (query, code) => {
+])("An invalid subscription ends with an error that says why, and the connection stays open: %#", async (query, code) => {
   const listener = await connect('delegate0@village');
   const other = listener.subscribe(tasks);
   expect(await listener.subscribe(query).ending()).toMatchObject({ code });

@@ -5,7 +5,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { isReachedBy, Receivers } from './receivers';
 
-test('The only coordinator loses her phone', async () => {
+test("The only coordinator loses her phone, is signed out at once, and signs in again with the help of two people", async () => {
   const page = '/village/people/lost-phone';
   const receivers = await Receivers.start();
   const server = await SpawnedServer.here(undefined, receivers.settings);
@@ -63,7 +63,7 @@ test('The only coordinator loses her phone', async () => {
     expect(codes()).toEqual(['+251911000002']);
   });
 
-  await step('A day later she signs in with a half from each of the two', async () => {
+  await step("A day later she signs in with half a code from each of the two", async () => {
     await moveClock(server, '2026-01-06T12:00:00Z');
     expect(await halfOf(otherDelegate)).toBeUndefined();
     const newPhone = await withCode(server, `${await halfOf(delegate)} ${await halfOf(treasurer)}`, origin);

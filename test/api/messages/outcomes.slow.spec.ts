@@ -8,7 +8,7 @@ import { birr, found, kg, type Village } from '../../support/scenes/village';
 import { personOf, press, pressInService, slot } from '../../support/scenes/workshop';
 import { isReachedBy, Receivers } from './receivers';
 
-test('Members who took part are told', async () => {
+test("Participants get a message about the outcome of a joint sale, a waitlist, a funding and a vote", async () => {
   const phone = '+251911000001';
   const receivers = await Receivers.start();
   const server = await SpawnedServer.here(undefined, receivers.settings);
@@ -19,7 +19,7 @@ test('Members who took part are told', async () => {
     await receivers.stop();
   });
 
-  await step('that a joint sale goes ahead', async () => {
+  await step("are told that a joint sale goes ahead", async () => {
     const saleId = await openCocoa(village);
     const [{ by, enterpriseId }] = village.members as [Village['members'][number]];
     await by.does('promiseToSell', { saleId, enterpriseId, promised: [{ grade: 'fermented', quantity: kg(500) }] });
@@ -28,7 +28,7 @@ test('Members who took part are told', async () => {
     await receivers.told(phone, '"Cocoa" has a buyer. Deliver what you promised by');
   });
 
-  await step('that a slot for which they waited is theirs, and that a breakdown has cancelled it', async () => {
+  await step("are told that a slot for which they waited is theirs, and that a breakdown has cancelled it", async () => {
     const assetId = await pressInService(village);
     const [waiting, first] = village.members;
     const book = ({ by, enterpriseId }: Village['members'][number], orWait: boolean) =>
@@ -50,7 +50,7 @@ test('Members who took part are told', async () => {
     await receivers.told(phone, '"Filter press" on 7 January');
   });
 
-  await step('that the money for equipment did not come together', async () => {
+  await step("are told that too little money was raised for the equipment", async () => {
     const { coordinator, inspector } = village.by;
     const title = 'Second press';
     const asset = { ...press(village, await personOf(inspector)), title };
@@ -62,7 +62,7 @@ test('Members who took part are told', async () => {
     await receivers.told(phone, '"Second press" does not go ahead');
   });
 
-  await step('that they are invited to a meeting, and that its vote passed', async () => {
+  await step("are told that they are invited to a meeting, and that its vote passed", async () => {
     const company = { clusterId: village.clusterId, title: 'REOP plc', registrationDueAt: '2027-01-01T00:00:00Z' };
     const rules = { rulePackId: 'ethiopia_plc', rules: statutes() };
     const { consortiumId } = await village.by.coordinator.does(

@@ -36,7 +36,7 @@ const reachedBy = async (by: Client): Promise<string[]> =>
 const endsAt = '2030-01-01T00:00:00Z';
 const few = ['coordinator', 'treasurer'] as const;
 
-test('Montenegro selects clusters for its strategy', async () => {
+test("A programme ranks clusters, and adds up their diagnostics in one strategy (Montenegro)", async () => {
   const village = await found(server, 'montenegro', 1, few);
   const clusters: string[] = [];
 
@@ -110,7 +110,7 @@ test('Montenegro selects clusters for its strategy', async () => {
   });
 });
 
-it('Samara twins with Slovenia: a club of 43 and 3 joint ventures', async () => {
+it("A cluster records a partner cluster, a club of 43 and 3 joint ventures (Samara and Slovenia)", async () => {
   const { clusterId, by } = await found(server, 'samara', 0, few);
   const { twinId } = await by.coordinator.does(
     'twinCluster',
@@ -140,7 +140,7 @@ it('Samara twins with Slovenia: a club of 43 and 3 joint ventures', async () => 
   await expectSoundLog(server, 'samara');
 });
 
-it('South Africa trains 15 brokers, 9 of them women, who write 10 diagnostics and plans and lead later trainings', async () => {
+it("A programme trains 15 brokers, 9 of them women, who write 10 diagnostics and plans and lead trainings (South Africa)", async () => {
   const village = await found(server, 'southafrica', 1, few);
   const { clusterId, by, members } = village;
   const training = { topic: 'Cluster brokers', place: 'Stellenbosch', heldAt: '2025-03-01T00:00:00Z', evidence };

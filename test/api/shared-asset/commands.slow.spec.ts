@@ -21,7 +21,7 @@ const statusOf = `query ($id: ID!) {
   }
 }`;
 
-test('Members and officers use the other commands of a shared asset', async () => {
+test("Members and officers use a shared asset’s approvals, holds, waitlist, meter, maintenance and joint runs", async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3);

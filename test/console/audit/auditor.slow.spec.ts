@@ -98,7 +98,7 @@ beforeAll(async () => {
 });
 afterAll(() => server?.discard());
 
-test('An auditor', async () => {
+test("An auditor traces savings, reads the history and replays the books, but only within the permit", async () => {
   await step('is invited and approved, and signing in is not logged as reading the records', async () => {
     await open(coordinator, 'audit/auditors/new');
     await send(coordinator, 'Invite auditor', {
@@ -223,7 +223,7 @@ test('An auditor', async () => {
     expect((await moneyRows(`&person=${me.person.id}`)).join()).toContain('Almaz booked a payment of 700.00 ETB');
   });
 
-  await step('who acts for a member is approved only after a warning', async () => {
+  await step("is approved only after a warning if they act for a member", async () => {
     await open(coordinator, 'audit/auditors/new?known=1');
     await coordinator.locator('select[name=personId]').selectOption(village.members[0]!.personId);
     await coordinator.getByText('Limit to some joint actions').click();
@@ -252,7 +252,7 @@ test('An auditor', async () => {
     expect(bulkPurchase.invoices).toEqual([{ evidence: { path: expect.stringContaining('/evidence/') } }]);
   });
 
-  await step('with a permit for 2026 walks through that year’s audit, and sees no money of 2027', async () => {
+  await step("walks through the audit of 2026 with a permit for that year, and sees no money of 2027", async () => {
     const { by } = village;
     const spend = async (amount: number, paidAt: string, reason: string, more: object) => {
       const expense = { category: 'OFFICE', amount: birr(amount), paidAt, reason, ...more };

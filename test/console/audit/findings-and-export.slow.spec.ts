@@ -104,7 +104,7 @@ beforeAll(async () => {
 });
 afterAll(() => server?.discard());
 
-test('Three purchases of 99,000 under a limit of 100,000, two of them with a tripled baseline', async () => {
+test("Three purchases of 99,000 under a limit of 100,000 give warnings and findings, and their export can be verified", async () => {
   await step('warn the verifier and the approver before they decide', async () => {
     for (const [title, total] of [
       ['Seed two', '198,000'],

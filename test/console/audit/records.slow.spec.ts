@@ -82,7 +82,7 @@ const yearOf = async (year: number) =>
     )
   ).associationRecord;
 
-test('An association shows its own record, and a member takes its record to a lender', async () => {
+test("An association shows members its track record, and a member gives a lender a payment record that can be verified", async () => {
   await step('the association’s record', async () => {
     await step('shows a member the finished quarters only', async () => {
       const all = { k: 1, n: 1 };

@@ -6,7 +6,7 @@ import { openTask, send, signIn, type Page } from '../driver';
 
 const textOf = (page: Page): Promise<string> => page.getByRole('main').innerText();
 
-test('A consortium, from its founding to a dividend, by its tasks and next steps alone', async () => {
+test("People take a consortium from its founding to a dividend by following only their tasks and next steps", async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3, ['coordinator', 'treasurer']);

@@ -17,7 +17,7 @@ import {
 /** The console reads these in the same way for every mutation. */
 const generalFields = new Set(['do', 'idempotencyKey', 'then', 'notice.done']);
 
-test('People open all pages and send all forms, on the data of a release', async () => {
+test("On the data of an earlier release, every page opens and every form is answered without a server error", async () => {
   const { server } = await releasedServer('f4bd5063');
   afterTest(() => server.discard());
 

@@ -16,7 +16,7 @@ function offer(...lines: string[]) {
   return { name: 'offer.xlsx', mimeType: 'application/octet-stream', buffer };
 }
 
-test('A person says where the table of a list is', async () => {
+test("A person chooses the sheet and the heading row of an imported workbook, and the choice is remembered", async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);

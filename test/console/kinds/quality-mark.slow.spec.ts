@@ -5,7 +5,7 @@ import { found } from '../../support/scenes/village';
 import { openTask, send, signIn } from '../driver';
 import { mend, rowOf } from './mend';
 
-test('A quality mark, in the pages of two officers and a member', async () => {
+test("Two officers and a member create a quality mark in the pages, and give, correct, renew and suspend its licence", async () => {
   let mark: string;
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());

@@ -90,7 +90,7 @@ describe.each(languageTags())('%s.json', (language) => {
     expect(Object.keys(texts).filter((key) => !(key in english))).toEqual([]);
   });
 
-  it('has the placeholders of the English message in each message', () => {
+  it("uses the same placeholders in each message as the English one", () => {
     const wrong = Object.entries(texts).flatMap(([key, message]) => {
       if (!message || !english[key]) return [];
       const found = placeholdersOf(message);

@@ -5,7 +5,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found } from '../../support/scenes/village';
 import { confirmColumns, paper, send, signIn, type Page } from '../driver';
 
-test('A treasurer whose supplier quoted 0.415 USD at a rate of 24', async () => {
+test("A treasurer bills and pays a purchase that was quoted in dollars, and reads the result in the cash book", async () => {
   let treasurer: Page;
   let coordinator: Page;
   let member: Page;

@@ -4,7 +4,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { birr, found } from '../../support/scenes/village';
 import { confirmColumns, openTask, paper, send, signIn, type Page } from '../driver';
 
-test('A treasurer who starts to keep the books here', async () => {
+test("A treasurer enters the opening balances, charges dues, and records the first expenses", async () => {
   const open = (page: Page, path: string) => page.goto(`${server.url}/village/${path}`);
   const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click();
   const text = async (page: Page) => (await page.getByRole('main').innerText()).replaceAll(/\s+/g, ' ');

@@ -55,7 +55,7 @@ const closes = (books: Books) =>
 
 const days = ['2026-09-20', '2026-12-10', '2026-12-31', '2027-01-20'];
 
-test.each([66, 67])('In the random year %d, all pages, lists and statements agree', async (seed) => {
+test.each([66, 67])("In year %d of random bookkeeping, all pages, lists and statements show the same figures", async (seed) => {
   const books = await openBooks();
   const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 5000 });
   const below = (limit: number) => numbers.pop()! % limit;

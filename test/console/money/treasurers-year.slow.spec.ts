@@ -76,7 +76,7 @@ afterAll(() => server.discard());
 
 // Each test continues where the one before it ended.
 test('A treasurer keeps the books of a year and of the next January', async () => {
-  await step('from the opening list through dues, purchases, cash, a bounced payment and a write-off', async () => {
+  await step("enters an opening list, dues, purchases, cash, a bounced payment and a write-off", async () => {
     const owed = { kind: 'RECEIVABLE', party: partyOf(chaltu), amount: birr(40), dueAt: at('2025-12-01') };
     const lines = [
       { kind: 'BANK', amount: birr(1000) },
@@ -275,7 +275,7 @@ test('A treasurer keeps the books of a year and of the next January', async () =
     expect(await statementOf(end, 1)).toEqual(first);
   });
 
-  await step('and an auditor derives the balances of both closings from the log', async () => {
+  await step("an auditor derives the balances of both closings from the log", async () => {
     const file = join(server.directory, 'closed.ndjson');
     await jointly(server.directory, ['audit', 'export', 'mill', '--to', file]);
     expect(await jointly(server.directory, ['audit', 'verify', file])).toMatchObject({ code: 0 });

@@ -10,7 +10,7 @@ import { correct } from './correcting';
 
 const textAt = async (page: Page, url: string) => page.goto(url).then(() => page.getByRole('main').innerText());
 
-test('Suppliers’ papers, deposits and members’ invoices in the pages of an order round', async () => {
+test("A treasurer bills an order round’s deposits, freight, discounts and late goods from the suppliers’ invoices", async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'dairy', 2);

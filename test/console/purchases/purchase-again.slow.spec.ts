@@ -5,7 +5,7 @@ import { birr, evidence, found, kg, opening } from '../../support/scenes/village
 import { flawsOf } from '../browser/browser';
 import { send, signIn } from '../driver';
 
-test('A purchase whose goods are handed out, and which is then opened again', async () => {
+test("A purchase bills members for what was handed out, and is then repeated with the same members", async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3);

@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found, type Village } from '../../support/scenes/village';
 
-test('a campaign', async () => {
+test("A campaign is funded by members and a grant, and refunds what is left over", async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   afterTest(repeatLater(() => server));

@@ -4,7 +4,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { birr, found, kg } from '../../support/scenes/village';
 import { ofAsset, personOf, pressInService, slot, testingRun } from '../../support/scenes/workshop';
 
-test('a dispute between a member and its association', async () => {
+test("A member’s dispute puts its bill on hold until two uninvolved mediators decide", async () => {
   let lineId: string;
   let disputeId: string;
 

@@ -44,7 +44,7 @@ async function receivePayment({ by: { cashier, treasurer }, supplierId }: Villag
   await treasurer.does('decide', verdict(await cashier.does('enterPayments', { payments: [payment] }, proposals)));
 }
 
-test('a joint sale, from its promises to the shares of its proceeds', async () => {
+test("A joint sale finds a buyer for what members promise, and shares the proceeds by weight", async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   afterTest(repeatLater(() => server));

@@ -9,7 +9,7 @@ import { birr, evidence, opening } from '../../support/scenes/village';
 beforeAll(start, 600_000);
 afterAll(() => server.discard());
 
-test('Members’ payments of a year give their reliability', async () => {
+test("A year of members’ payments gives the reliability figures of the manual’s examples", async () => {
   await step('Reliability through the API', async () => {
     await step('gives the figures of the examples to six digits', async () => {
       expect(await reliability('small', 'expected low high n months goodRecord formulaVersion')).toEqual({

@@ -16,7 +16,7 @@ async function listTasks(officer: Client): Promise<string[]> {
   return me.toDo.map(({ command }: { command: string }) => command);
 }
 
-test('an invoice stands again when its correction is withdrawn, and no task asks for it', async () => {
+test("An invoice is valid again when its correction is withdrawn, and no task asks for a new one", async () => {
   const { server, village } = await startVillage();
   const purchaseId = await cheeseDelivered(server, village);
   const { treasurer } = village.by;
@@ -35,7 +35,7 @@ test('an invoice stands again when its correction is withdrawn, and no task asks
   expect(bulkPurchase.invoices).toEqual([false, false, true].map((voided) => ({ voided })));
 });
 
-test('a task asks for the cost of a run whose only cost was withdrawn', async () => {
+test("A task asks for the cost of a machine’s joint run after its only cost was withdrawn", async () => {
   const { server, village } = await startVillage();
   const { coordinator } = village.by;
   const run = testingRun(await pressInService(village));

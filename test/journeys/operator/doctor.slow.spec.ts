@@ -71,7 +71,7 @@ const filesIn = (directory: string): string[] =>
     (name) => `${String(name)} ${statSync(join(directory, String(name))).mtimeMs}`,
   );
 
-test('An operator asks the doctor', async () => {
+test("`jointly doctor` reports each fault of an installation, and says what to do", async () => {
   const folder = freshDirectory();
   const port = await freePort();
   const dataDir = join(folder, 'data');

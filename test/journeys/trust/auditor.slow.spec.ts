@@ -3,7 +3,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found, giveRole, kg, opening } from '../../support/scenes/village';
 
-test('an auditor', async () => {
+test("An auditor reads only what the permit covers, and each access is logged", async () => {
   const open = async (): Promise<string> => {
     const { coordinator } = village.by;
     const { purchaseId: id } = await coordinator.does('openBulkPurchase', opening(village), 'purchaseId');
@@ -156,7 +156,7 @@ test('an auditor', async () => {
     });
   });
 
-  await step('of a period reads its books and the joint actions that touch it, and no other money', async () => {
+  await step("reads the books of a permit’s period and the joint actions that touch it, and no other money", async () => {
     const { treasurer, cashier, coordinator } = village.by;
     const donate = async (amount: number, paidAt: string) => {
       await moveClock(server, paidAt);
@@ -227,7 +227,7 @@ test('an auditor', async () => {
     expect(body).toMatchObject({ data: { history: null }, errors: [{ extensions: { code: 'ASSOCIATION_UNKNOWN' } }] });
   });
 
-  await step('or a coordinator gets a signed checkpoint to keep', async () => {
+  await step("gets a signed checkpoint to keep, and so does a coordinator", async () => {
     const { checkpoint } = await village.by.coordinator.ask('{ checkpoint { size note onPaper key } }');
     expect(checkpoint.note).toContain(`\n${checkpoint.size}\n`);
     expect(checkpoint.onPaper).toMatch(new RegExp(`^${checkpoint.size} [A-Za-z0-9+/]{32}$`));

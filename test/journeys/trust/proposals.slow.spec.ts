@@ -8,7 +8,7 @@ import { hireRate, pressInService, slot } from '../../support/scenes/workshop';
 
 const nothing = { consistencyToken: null, userErrors: [] };
 
-test('a proposal', async () => {
+test("A proposal waits only for the people who may decide it, and is decided by its id", async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   afterTest(repeatLater(() => server));
@@ -109,7 +109,7 @@ test('a proposal', async () => {
     expect(answer.proposals).toEqual([{ status: 'ACCEPTED' }]);
   });
 
-  await step('of a payment waits for a treasurer who did not enter it', async () => {
+  await step("waits for a treasurer who did not enter it, if it is a payment", async () => {
     const { treasurer, cashier } = village.by;
     const party = { kind: 'MEMBER', id: village.members[0]!.enterpriseId };
     const payment = {

@@ -73,7 +73,7 @@ async function invited({ by }: Village, purchaseId: string, supplierIds: readonl
 }
 
 /** Two installations with the same history. A supplier bids in one of them, and in the other it only looks. */
-test('Before the bids are opened', async () => {
+test("No role learns anything about sealed bids before they are opened", async () => {
   const servers: SpawnedServer[] = [];
   const first = await SpawnedServer.here();
   const village = await found(first, 'village', 3);

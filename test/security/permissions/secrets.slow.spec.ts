@@ -47,7 +47,7 @@ const patternOf = (marker: string): RegExp =>
     ? new RegExp(`(?<![\\w.-])(251)?${[...marker.replace('.', '')].join('[., ]?')}(?![\\w-])`)
     : new RegExp(marker);
 
-test('The secrets of an association', async () => {
+test("Each confidential value of an association reaches exactly the people who may see it", async () => {
   // Lists with all fields of their entries cost more than one request may.
   jest.replaceProperty(limits, 'cost', Infinity);
   jest.replaceProperty(limits, 'tokens', Infinity);

@@ -23,7 +23,7 @@ async function namesOn(server: SpawnedServer): Promise<string[]> {
   return enterprises.nodes.map(({ name }: { name: string }) => name);
 }
 
-describe('a whole backup', () => {
+describe("A full backup", () => {
   const root = freshDirectory();
   const at = (...path: string[]): string => join(root, ...path);
   const masterKey = { JOINTLY_MASTER_KEY: randomBytes(32).toString('base64') };
@@ -123,7 +123,7 @@ describe('a whole backup', () => {
     expect(await create([at('later')])).toMatchObject({ code: 0, err: expect.stringContaining('begins after it') });
   });
 
-  it('is kept as often as the setting says, beside files of others', async () => {
+  it("is kept in as many copies as the setting says, and unrelated files in its folder stay", async () => {
     const others = ['jointly-2020-01-01T020000Z-00000000.tar.gz.age', 'notes.txt'];
     mkdirSync(at('kept'));
     for (const name of [...others, `${basename(backup)}.partial`]) writeFileSync(at('kept', name), '');

@@ -25,7 +25,7 @@ const posted = (log: readonly SequencedEvent[], id: string) =>
     (data['itemId'] as string).startsWith(id) ? [(data['amount'] as { minor: number }).minor] : [],
   );
 
-test(`after kill -9 amid a registration, a decision and an exit, ${rounds} times, each has had all its effects, once`, async () => {
+test(`after ${rounds} kills (kill -9) during a consortium’s registration, decision and exit, each effect has happened once`, async () => {
   let server = await SpawnedServer.start();
   const { directory } = server;
   /** The server dies within a moment of being asked, and another one is asked again. */

@@ -41,7 +41,7 @@ async function idsOf(association: AssociationId): Promise<Map<StreamId, string[]
 
 const streams = Array.from({ length: writers }, (_, index) => purchase(`p${index}`, index % 2 ? kaffa : sidama));
 
-test(`after kill -9, ${rounds} times, every acknowledged append is there, without gaps and with the right tree`, async () => {
+test(`after ${rounds} kills (kill -9), the log has every acknowledged append, no gaps and the right Merkle tree`, async () => {
   let lengths = streams.map(() => 0);
   for (let round = 0; round < rounds; round++) {
     const store = await RemoteStore.open(directory);

@@ -36,7 +36,7 @@ async function wholeLog(): Promise<SequencedEvent[]> {
   return events;
 }
 
-test(`after kill -9, ${rounds} times, every sale and every deadline has had its consequence, once`, async () => {
+test(`after ${rounds} kills (kill -9), the process managers have reacted to every sale and every deadline exactly once`, async () => {
   for (let round = 0; round < rounds; round++) {
     const selling = await market(`${round}`, 'sold');
     for (let sales = Math.random() * 5; sales > 0; sales--) await once(selling, 'message');

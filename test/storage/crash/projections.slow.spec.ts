@@ -39,7 +39,7 @@ function contents(read: string): unknown {
   });
 }
 
-test(`after kill -9, ${rounds} times, the read models equal those of a rebuild`, async () => {
+test(`after ${rounds} kills (kill -9), the read models equal those of a rebuild`, async () => {
   const [log, read, anew] = ['log', 'read', 'anew'].map((name) => join(directory, name)) as [string, string, string];
   const store = await openSqliteEventStore({ directory: log, clock: 'controlled' });
   await write(store, settledPurchases(5, 2 * rounds));

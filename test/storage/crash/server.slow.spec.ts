@@ -45,7 +45,7 @@ async function suppliersOf(coordinator: Client): Promise<string[]> {
   }
 }
 
-test(`after kill -9, ${rounds} times, every acknowledged mutation is there, once`, async () => {
+test(`after ${rounds} kills (kill -9), every acknowledged mutation is stored exactly once`, async () => {
   let server = await SpawnedServer.start();
   const { directory } = server;
   await found(server, 'village', 1);

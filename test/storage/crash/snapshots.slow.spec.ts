@@ -40,7 +40,7 @@ async function look(): Promise<Seen> {
   return said;
 }
 
-test(`after kill -9, ${rounds} times, a state loaded from a snapshot matches the log, with few reads`, async () => {
+test(`after ${rounds} kills (kill -9), a state loaded from a snapshot matches the log, and needs few reads`, async () => {
   for (let round = 0; round < rounds; round++) {
     const { child } = await granary<string>(`${round}`);
     for (let sacks = 8 + Math.random() * 5; sacks > 0; sacks--) await once(child, 'message');

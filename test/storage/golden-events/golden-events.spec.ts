@@ -43,7 +43,7 @@ const sealedPaths = (data: unknown): string[] => {
 
 const sealer = createSealer(new MemoryKeyStore(), deriveSecrets(Buffer.alloc(32, 1)));
 
-describe('golden events', () => {
+describe("The golden events (stored samples of each event type)", () => {
   it('exist for every version of every event type, and for no unknown type', () => {
     expect(names.sort()).toEqual(versions.sort());
   });
@@ -60,7 +60,7 @@ describe('golden events', () => {
   });
 
   // After a restore, processes send these commands again. Another input is refused, and that parks the process.
-  it.each(versions)('%s still leads to its pinned commands', (name) => {
+  it.each(versions)("%s still triggers the commands that are recorded for it", (name) => {
     expect(listConsequences(registry.upcast(golden(name)))).toEqual(consequences[name]);
   });
 

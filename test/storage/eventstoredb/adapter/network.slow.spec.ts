@@ -75,7 +75,7 @@ describe('a node that is not the leader any more', () => {
   });
 });
 
-test('a BigInt in an event is refused before it reaches the client, whose JSON would hang on it', async () => {
+test("an event with a BigInt is refused before it reaches the EventStoreDB client, which would hang on it", async () => {
   const nodes = new Nodes();
   const log = await nodes.open(standIn);
   const event = exampleEvent(sesame, 0);
