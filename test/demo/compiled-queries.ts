@@ -14,8 +14,8 @@ import { afterTest } from '../support/harness/story';
 import { schema } from '../security/permissions/requests';
 import { sample, type Named } from '../security/permissions/samples';
 
-/** Leaves out what is new in each answer. */
-const lastingPartOf = (answer: unknown): unknown =>
+/** Blanks the values that differ in every answer: ids of requests, consistency tokens, and signed addresses. */
+const withoutVolatileValues = (answer: unknown): unknown =>
   JSON.parse(
     JSON.stringify(answer).replaceAll(
       /"(correlationId|consistencyToken)":"[^"]*"|\/(evidence|calendar)\/[\w.-]+/g,
@@ -23,11 +23,14 @@ const lastingPartOf = (answer: unknown): unknown =>
     ),
   );
 
-/** A comment makes the document a new one, which is interpreted. The document itself is sent until it is compiled. */
+/**
+ * The server compiles a document that it has seen often enough, and interprets all others. So this sends the document
+ * until it is compiled, and compares its answer with that of a copy which a random comment makes new.
+ */
 export async function expectSameAnswerCompiled(ask: (document: string) => Promise<unknown>, document: string) {
   for (let use = 0; use < limits.usesBeforeCompiling; use++) await ask(document);
-  const interpreted = lastingPartOf(await ask(`${document}\n# ${randomUUID()}`));
-  expect([document, lastingPartOf(await ask(document))]).toEqual([document, interpreted]);
+  const interpreted = withoutVolatileValues(await ask(`${document}\n# ${randomUUID()}`));
+  expect([document, withoutVolatileValues(await ask(document))]).toEqual([document, interpreted]);
 }
 
 /** Until the test ends, new servers in this process compile a query at its second use. */

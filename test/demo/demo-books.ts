@@ -5,15 +5,22 @@ import { step } from '../support/harness/story';
 import type { Ready } from './demo-process';
 
 /** The association's own book and those of its consortia, as its coordinator reads them. */
-async function booksOf({ url, tokens }: Ready, association: string): Promise<ReadBook[]> {
+async function openBooks({ url, tokens }: Ready, association: string): Promise<ReadBook[]> {
   const client = new GraphQLClient(url, tokens[association]!['coordinator']!);
   const ask: ReadBook['ask'] = (query, variables = {}) => client.query(query, { ...variables });
   const { giveOwnSignInCode } = await ask(
     'mutation { giveOwnSignInCode(input: { idempotencyKey: "books" }) { signInSheets { codes { half } } } }',
   );
-  const own = { ask, association, open: await withCode({ url }, giveOwnSignInCode.signInSheets.at(-1).codes[0].half) };
+  const associationBook = {
+    ask,
+    association,
+    open: await withCode({ url }, giveOwnSignInCode.signInSheets.at(-1).codes[0].half),
+  };
   const { consortia } = await ask('{ consortia(first: 10) { nodes { id } } }');
-  return [own, ...(consortia.nodes as { id: string }[]).map(({ id }) => ({ ...own, book: id }))];
+  return [
+    associationBook,
+    ...(consortia.nodes as { id: string }[]).map(({ id }) => ({ ...associationBook, book: id })),
+  ];
 }
 
 async function checkBook(read: ReadBook): Promise<void> {
@@ -34,7 +41,7 @@ async function checkBook(read: ReadBook): Promise<void> {
 export function checkBooks(demo: () => Ready): void {
   it('has the same figures on Home, in the lists, in the statements and in hledger, in every book', async () => {
     for (const association of Object.keys(demo().members))
-      for (const read of await booksOf(demo(), association))
+      for (const read of await openBooks(demo(), association))
         await step(read.book ?? association, () => checkBook(read));
   });
 }

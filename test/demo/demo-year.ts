@@ -19,11 +19,11 @@ export function checkYearOfOilPressers(demo: () => Ready, coordinator: () => Vis
     const fields = 'name membership participation { tookPart } reliability { expected overdue }';
     const data = await ask(`{ enterprises(first: 50) { nodes { ${fields} } } }`);
     const members: Member[] = data['enterprises'].nodes;
-    const named = (is: (one: Member) => boolean) => members.filter(is).map(({ name }) => name);
-    expect(named(({ participation }) => participation.tookPart === 0)).toHaveLength(4);
-    expect(named(({ membership }) => membership === 'FORMER')).toEqual(['Piazza Press']);
-    expect(named(({ reliability }) => reliability.overdue > 0)).toEqual(['Lega Oil Press']);
-    const weak = named(({ reliability }) => Number(reliability.expected ?? 1) < 0.7);
+    const namesWhere = (matches: (member: Member) => boolean) => members.filter(matches).map(({ name }) => name);
+    expect(namesWhere(({ participation }) => participation.tookPart === 0)).toHaveLength(4);
+    expect(namesWhere(({ membership }) => membership === 'FORMER')).toEqual(['Piazza Press']);
+    expect(namesWhere(({ reliability }) => reliability.overdue > 0)).toEqual(['Lega Oil Press']);
+    const weak = namesWhere(({ reliability }) => Number(reliability.expected ?? 1) < 0.7);
     expect(weak).toEqual(['Chora Seed and Oil', 'Lega Oil Press']);
     expect(new Set(members.map(({ reliability }) => reliability.expected)).size).toBeGreaterThan(25);
   });

@@ -46,7 +46,7 @@ describe('The demonstration', () => {
     rmSync(directory, { recursive: true, force: true });
   });
 
-  it("has data that passes an audit, and running totals that equal those computed from all events", async () => {
+  it('has data that passes an audit, and running totals that equal those computed from all events', async () => {
     const { code, out } = await jointly(ready.dataDirectory, ['audit', 'verify', ready.dataDirectory]);
     expect([code, out]).toEqual([0, expect.stringContaining('No fault was found')]);
     const { byTotals, byFacts } = await figuresOfAll(ready.dataDirectory);
@@ -118,7 +118,7 @@ describe('The demonstration', () => {
     ]);
   });
 
-  it("has a nursery whose sowing is booked as ten hours of use, paid for by those who took part", async () => {
+  it('has a nursery whose sowing is booked as ten hours of use, paid for by those who took part', async () => {
     const nursery = ready.assets['bosawas']!['the nursery']!;
     const april = `statement(start: "2025-04-01T06:00:00Z", end: "2025-05-01T06:00:00Z")`;
     const query = example('equipment-statement').replace(/statement\(.*?\)/, april);
@@ -231,7 +231,7 @@ describe('The demonstration', () => {
   const isBooking = ([name]: string[]): number => Number(name === 'Book');
   // Whoever has booked something finds it among what is booked.
   const all = [...files.map((name) => [name, example(name)]), ...onPage.map(([, query, name]) => [name!, query!])].sort(
-    (one, other) => isBooking(other) - isBooking(one),
+    (a, b) => isBooking(b) - isBooking(a),
   );
 
   async function expectAnswer(query: string): Promise<void> {
@@ -253,7 +253,7 @@ describe('The demonstration', () => {
     await expectSameAnswerCompiled((document) => ask(document, asked, variables), query);
   }
 
-  it("answers each example query of the manual, with the same answer when the query is compiled", async () => {
+  it('answers each example query of the manual, with the same answer when the query is compiled', async () => {
     for (const [name, query] of all) await step(name!, () => expectAnswer(query!));
   });
 
@@ -261,7 +261,7 @@ describe('The demonstration', () => {
     expect(visitors.get('treasurer of members who share a machine')!.home.pathname).toBe('/atuntaqui');
   });
 
-  it("keeps its figures when it is restored from a backup, and has no broken link, layout fault or differing figure", async () => {
+  it('keeps its figures when it is restored from a backup, and has no broken link, layout fault or differing figure', async () => {
     // The cashier is a second treasurer.
     const people = [...visitors].flatMap(([role, visitor]) => (role === 'cashier' ? [] : visitor));
     await expectSoundCopy(ready, coordinatorsPages(), people);

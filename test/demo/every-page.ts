@@ -31,13 +31,15 @@ export async function visitWith(link: string): Promise<Visitor> {
   };
 }
 
+/** Matches the path of a joint action's main page. */
 const jointAction = /\/(purchase|round|sale|asset|campaign|consortium)_\w+$/;
 
 const withoutIds = (path: string): string => path.replace(/\/(\w+?)_[\w%.:-]+|\/\d+/g, '/$1');
 
 /**
- * The main page of each joint action is opened, since their stages differ. Of other pages, one stands for all. Each
- * parameter is tried, but not each combination.
+ * Of all paths with the same pattern, only one is opened. The main page of each joint action has a pattern of its own,
+ * since their stages differ. Other paths share one if they agree in all but ids, and in the name of their last
+ * parameter and their download.
  */
 function patternOf(path: string): string {
   const { pathname, searchParams, search } = new URL(path, 'http://console');
@@ -51,15 +53,19 @@ function partsOf({ place, html }: Found): string[] {
   return uniq([kind, ...(html.slice(html.indexOf('<main')).match(/<\w+| class="[^"]*"/g) ?? [])]);
 }
 
-/** The richest page of each kind, and each page with a kind of element that these lack. */
+/**
+ * Chooses the page with the most kinds of elements for each kind of page, and any page with an element that those lack.
+ */
 export function chooseSamples(pages: readonly Found[]): Found[] {
   const seen = new Set<string>();
   const withParts = pages.map((page) => ({ page, parts: partsOf(page) }));
-  return orderBy(withParts, [({ parts }) => parts.length], ['desc']).flatMap(({ page, parts }) => {
-    if (parts.every((part) => seen.has(part))) return [];
+  const samples: Found[] = [];
+  for (const { page, parts } of orderBy(withParts, [({ parts }) => parts.length], ['desc'])) {
+    if (parts.every((part) => seen.has(part))) continue;
     for (const part of parts) seen.add(part);
-    return [page];
-  });
+    samples.push(page);
+  }
+  return samples;
 }
 
 /** The pages and downloads that these people reach, and the links that lead to an error. */
@@ -70,7 +76,10 @@ export async function findPages(visitors: readonly Visitor[]) {
   for (const { home, open } of visitors) {
     const isNewPage = firstOfEachKind(patternOf);
     // Workbooks have the same cells as the CSV file.
-    const isChosen = (path: string) => !path.includes('=xlsx') && (path.includes('?') ? isNewVariant : isNewPage)(path);
+    const isChosen = (path: string): boolean => {
+      if (path.includes('=xlsx')) return false;
+      return path.includes('?') ? isNewVariant(path) : isNewPage(path);
+    };
     crawled.push(...(await crawl(open, [home.pathname], isChosen)));
   }
   const [answered, failed] = partition(crawled, ({ status }) => status === 200);
@@ -112,12 +121,12 @@ function removeRepeatedRows(): void {
  * On a home page it looks at both, since their frames differ.
  */
 export async function faultsOf(page: Page, { place, html }: Found): Promise<string[]> {
-  const at = (width: number, faults: string[]) => faults.map((fault) => `${place} at ${width} px: ${fault}`);
+  const locate = (width: number, faults: string[]) => faults.map((fault) => `${place} at ${width} px: ${fault}`);
   const faults: string[] = [];
   const windows = [];
   await show(page, place, html);
   for (const width of [360, 1_280]) {
-    faults.push(...at(width, await layoutFaultsOf(page, width)));
+    faults.push(...locate(width, await layoutFaultsOf(page, width)));
     const letters = await page.evaluate(() => document.querySelector('main')?.innerText.replace(/\s/g, '').length ?? 0);
     windows.push({ size: page.viewportSize()!, letters });
   }
@@ -125,7 +134,7 @@ export async function faultsOf(page: Page, { place, html }: Found): Promise<stri
   const isHome = /^\/\w+$/.test(place);
   for (const { size } of isHome ? windows : [maxBy(windows, ({ letters }) => letters)!]) {
     await page.setViewportSize(size);
-    faults.push(...at(size.width, await axeFaultsOf(page)));
+    faults.push(...locate(size.width, await axeFaultsOf(page)));
   }
   return faults;
 }

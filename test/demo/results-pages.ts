@@ -5,7 +5,9 @@ import { newPhone } from '../console/browser/chromium';
 import type { Visitor } from './every-page';
 
 const readPage = async ({ open }: Visitor, path: string) => (await open(path)).text();
+/** The first group of each match. */
 const findAll = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, found = '']) => found);
+/** Adds amounts such as "1,234.50" in minor units. */
 const addUp = (amounts: readonly string[]) => sum(amounts.map((amount) => Number(amount.replaceAll(/[,.]/g, ''))));
 const inMinorUnits = ({ amount }: { amount: string }) => addUp([amount]);
 const benefitLinks = (html: string) => uniq(findAll(html, /href="([^"]*\/benefits\/[^"]*)"/g));
@@ -51,7 +53,9 @@ export async function expectBillsToAddUp(officer: Visitor, ask: Ask): Promise<vo
       const html = await readPage(officer, path);
       const isDues = path.endsWith('/dues');
       const row = isDues ? results?.total : results?.byAction.find(({ action }) => path.endsWith(action.id));
-      for (const heading of headings.filter((name) => (name === 'dues') === isDues))
+      // Dues have a page of their own. The page of a joint action has all other headings.
+      const shownHeadings = headings.filter((name) => (isDues ? name === 'dues' : name !== 'dues'));
+      for (const heading of shownHeadings)
         expect([path, heading, addUpBills(html, heading)]).toEqual([
           path,
           heading,

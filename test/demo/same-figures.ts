@@ -4,7 +4,7 @@ import { groupBy } from '@jointly/kernel';
 import type { Found, Visitor } from './every-page';
 
 /** Each word with the ways in which pages write its figure. */
-const words = {
+const patternsByWord = {
   keptOnTime: /(?:Kept on time|Commitments kept):? (\d+ of \d+)/g,
   reliability: /Reliability:? (\d+%)/g,
   actionsTakenPartIn: /Took part in (\d+) joint action/g,
@@ -13,7 +13,7 @@ const words = {
   saved: /(?:Saved, last 12 months|Saved by acting together|Saved|You saved) ([\d,]+\.\d\d) [A-Z]{3}/g,
 };
 
-/** The cell of a table stands under its column's label. */
+/** Turns HTML into plain text. Each cell of a table gets its column's label before it, so that the patterns match. */
 const textOf = (html: string): string =>
   html
     .replaceAll(/<svg.*?<\/svg>/gs, '')
@@ -26,7 +26,7 @@ const report = 'audit/report?from=2025-05-01&until=2026-04-30';
 const memberIn = (text: string) => /\/(?:members|records)\/(enterprise_\w+)/.exec(text)?.[1];
 
 /** The parts of a page, each with the member or the association that it is about. */
-function partsOf({ place, html }: Found): (readonly [subject: string, html: string])[] {
+function splitBySubject({ place, html }: Found): (readonly [subject: string, html: string])[] {
   const [, association, path = ''] = /^\/(\w+)([^?]*)/.exec(place)!;
   const main = html.slice(html.indexOf('<main'));
   if (path === '/members') return main.split('<tr>').map((row) => [memberIn(row) ?? '', row]);
@@ -46,19 +46,21 @@ interface Shown {
   readonly place: string;
 }
 
-const shownOn = (page: Found): Shown[] =>
-  partsOf(page).flatMap(([subject, html]) => {
-    const text = subject && textOf(html);
-    return Object.entries(words).flatMap(([word, pattern]) =>
-      [...text.matchAll(pattern)].map(([, figure, other]) => ({
-        label: `${word} of ${subject}`,
-        figure: figure ?? other!,
-        place: page.place.split('?')[0]!,
-      })),
-    );
-  });
+function readFigures(page: Found): Shown[] {
+  const place = page.place.split('?')[0]!;
+  const shown: Shown[] = [];
+  for (const [subject, html] of splitBySubject(page)) {
+    if (!subject) continue;
+    const text = textOf(html);
+    for (const [word, pattern] of Object.entries(patternsByWord))
+      // A pattern with two wordings has a group for each of them.
+      for (const [, firstGroup, secondGroup] of text.matchAll(pattern))
+        shown.push({ label: `${word} of ${subject}`, figure: firstGroup ?? secondGroup!, place });
+  }
+  return shown;
+}
 
-/** What the walk leaves out: it opens the page of one member only, and chooses no period. */
+/** Fetches the pages that `findPages` leaves out: the report on a chosen period, and the page of every member. */
 export async function furtherPages({ home, open }: Visitor, members: readonly string[]): Promise<Found[]> {
   const pages: Found[] = [];
   for (const place of [report, ...members.map((id) => `members/${id}`)].map((path) => `${home.pathname}/${path}`))
@@ -68,14 +70,16 @@ export async function furtherPages({ home, open }: Visitor, members: readonly st
 
 /** Fails for a label that has several figures, and for a word that was not found on two pages. */
 export function expectSameFigures(pages: readonly Found[]): void {
-  const byLabel = [...groupBy(pages.flatMap(shownOn), ({ label }) => label)];
+  const byLabel = [...groupBy(pages.flatMap(readFigures), ({ label }) => label)];
   const withSeveral = (name: 'figure' | 'place') =>
-    byLabel.filter(([, all]) => new Set(all.map((one) => one[name])).size > 1);
-  const differing = withSeveral('figure').map(([label, all]) => [
+    byLabel.filter(([, occurrences]) => uniq(occurrences.map((shown) => shown[name])).length > 1);
+  const differing = withSeveral('figure').map(([label, occurrences]) => [
     label,
-    ...uniq(all.map(({ figure, place }) => `${figure} at ${place}`)),
+    ...uniq(occurrences.map(({ figure, place }) => `${figure} at ${place}`)),
   ]);
   expect(differing).toEqual([]);
-  expect(new Set(withSeveral('place').map(([label]) => label.split(' ')[0]))).toEqual(new Set(Object.keys(words)));
-  expect(pages.filter(({ place }) => place.endsWith(report)).flatMap(shownOn)).not.toEqual([]);
+  expect(new Set(withSeveral('place').map(([label]) => label.split(' ')[0]))).toEqual(
+    new Set(Object.keys(patternsByWord)),
+  );
+  expect(pages.filter(({ place }) => place.endsWith(report)).flatMap(readFigures)).not.toEqual([]);
 }

@@ -2,8 +2,9 @@ import type { Browser, Page } from 'playwright-core';
 import { enter } from '../console/browser/chromium';
 import { atDemonstration } from './demonstration';
 
-// `npm run slow-phone`: how long a member waits for its price or its basket, on a phone of 360 px with a slow processor over slow 3G, and
-// how much of that until the page has arrived: the rest is the phone's own work, and grows with whatever else runs here.
+// `npm run slow-phone` measures how long a member waits for its price or its basket, on a phone of 360 px with a slow
+// processor over slow 3G. It also prints how much of that time the page took to arrive. The rest is the phone's own
+// work, which grows with whatever else runs on this machine.
 
 const rounds = 9;
 const slow3G = { offline: false, latency: 2_000, downloadThroughput: 400_000 / 8, uploadThroughput: 400_000 / 8 };
@@ -13,24 +14,38 @@ interface Watching {
   seen?: number;
 }
 
-/** Asked from outside, a slow processor would be busy with the question longer than with the page. */
+/** The milliseconds from the start of a visit until its price was in view, and until its HTML had arrived. */
+interface Timing {
+  readonly seen: number;
+  readonly arrived: number;
+}
+
+/**
+ * Runs in the page, and notes when the price is first in view. Polling from outside would keep the slow processor
+ * busier than the page does.
+ */
 function watch(): void {
+  const noteTime = (): void => {
+    (globalThis as Watching).seen = performance.now();
+  };
   const look = (): void => {
     const price = document.querySelector('.figure b, .big b, .stepper')?.getBoundingClientRect();
-    requestAnimationFrame(
-      price && price.bottom < innerHeight ? () => ((globalThis as Watching).seen = performance.now()) : look,
-    );
+    const isInView = price !== undefined && price.bottom < innerHeight;
+    requestAnimationFrame(isInView ? noteTime : look);
   };
   look();
 }
 
-const median = (times: readonly number[]): string =>
-  `${([...times].sort((a, b) => a - b)[times.length >> 1]! / 1_000).toFixed(2)} s`;
+function formatMedian(milliseconds: readonly number[]): string {
+  const sorted = milliseconds.toSorted((a, b) => a - b);
+  const median = sorted[Math.floor(sorted.length / 2)]!;
+  return `${(median / 1_000).toFixed(2)} s`;
+}
 
 async function measure(browser: Browser, member: Page, name: string): Promise<void> {
   const address = member.url();
   const cookies = await member.context().cookies(address);
-  const waited = { first: [] as (readonly [number, number])[], again: [] as (readonly [number, number])[] };
+  const waited = { first: [] as Timing[], again: [] as Timing[] };
   for (let round = 0; round < rounds; round++) {
     const context = await browser.newContext({ viewport: { width: 360, height: 640 } });
     // A browser that has never fetched the style sheet lacks its cookie.
@@ -49,7 +64,7 @@ async function measure(browser: Browser, member: Page, name: string): Promise<vo
       waited[visit].push(
         await page.evaluate(() => {
           const [{ responseEnd }] = performance.getEntriesByType('navigation') as [PerformanceNavigationTiming];
-          return [(globalThis as Watching).seen!, responseEnd] as const;
+          return { seen: (globalThis as Watching).seen!, arrived: responseEnd };
         }),
       );
       await page.waitForLoadState('networkidle');
@@ -57,7 +72,8 @@ async function measure(browser: Browser, member: Page, name: string): Promise<vo
     await context.close();
   }
   for (const [visit, times] of Object.entries(waited)) {
-    const [seen, arrived] = [0, 1].map((which) => median(times.map((time) => time[which]!)));
+    const seen = formatMedian(times.map((timing) => timing.seen));
+    const arrived = formatMedian(times.map((timing) => timing.arrived));
     process.stdout.write(
       `${name}, ${visit}: ${seen} until it is in view, of which the page took ${arrived} to arrive\n`,
     );

@@ -98,7 +98,7 @@ beforeAll(async () => {
 });
 afterAll(() => server?.discard());
 
-test("An auditor traces savings, reads the history and replays the books, but only within the permit", async () => {
+test('An auditor traces savings, reads the history and replays the books, but only within the permit', async () => {
   await step('is invited and approved, and signing in is not logged as reading the records', async () => {
     await open(coordinator, 'audit/auditors/new');
     await send(coordinator, 'Invite auditor', {
@@ -144,9 +144,9 @@ test("An auditor traces savings, reads the history and replays the books, but on
       /2026-02-11 12:00,2026-01-10,Buying,.*,48000\.00,ETB,.*InvoiceRecorded/,
     );
     await open(auditor, `audit/history?person=${village.members[1]!.personId}`);
-    expect([await text(auditor)].map((all) => [/Presser 1 asked/.test(all), /Presser 0 asked/.test(all)])).toEqual([
-      [true, false],
-    ]);
+    expect(
+      [await text(auditor)].map((pageText) => [/Presser 1 asked/.test(pageText), /Presser 0 asked/.test(pageText)]),
+    ).toEqual([[true, false]]);
   });
 
   await step(
@@ -223,7 +223,7 @@ test("An auditor traces savings, reads the history and replays the books, but on
     expect((await moneyRows(`&person=${me.person.id}`)).join()).toContain('Almaz booked a payment of 700.00 ETB');
   });
 
-  await step("is approved only after a warning if they act for a member", async () => {
+  await step('is approved only after a warning if they act for a member', async () => {
     await open(coordinator, 'audit/auditors/new?known=1');
     await coordinator.locator('select[name=personId]').selectOption(village.members[0]!.personId);
     await coordinator.getByText('Limit to some joint actions').click();
@@ -252,7 +252,7 @@ test("An auditor traces savings, reads the history and replays the books, but on
     expect(bulkPurchase.invoices).toEqual([{ evidence: { path: expect.stringContaining('/evidence/') } }]);
   });
 
-  await step("walks through the audit of 2026 with a permit for that year, and sees no money of 2027", async () => {
+  await step('walks through the audit of 2026 with a permit for that year, and sees no money of 2027', async () => {
     const { by } = village;
     const spend = async (amount: number, paidAt: string, reason: string, more: object) => {
       const expense = { category: 'OFFICE', amount: birr(amount), paidAt, reason, ...more };

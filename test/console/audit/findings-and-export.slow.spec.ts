@@ -104,7 +104,7 @@ beforeAll(async () => {
 });
 afterAll(() => server?.discard());
 
-test("Three purchases of 99,000 under a limit of 100,000 give warnings and findings, and their export can be verified", async () => {
+test('Three purchases of 99,000 under a limit of 100,000 give warnings and findings, and their export can be verified', async () => {
   await step('warn the verifier and the approver before they decide', async () => {
     for (const [title, total] of [
       ['Seed two', '198,000'],
@@ -232,7 +232,9 @@ test("Three purchases of 99,000 under a limit of 100,000 give warnings and findi
 
     await step('refuses a changed signature, a checkpoint of another log, and a changed paper', async () => {
       const signature = /(— jointly\/\S+ \S{20})(\S)/g;
-      const forged = changed((log) => log.replace(signature, (_, start, one) => start + (one === 'A' ? 'B' : 'A')));
+      const forged = changed((log) =>
+        log.replace(signature, (_, start, letter) => start + (letter === 'A' ? 'B' : 'A')),
+      );
       const kept = [files.key, saved({ name: 'other.txt', text: `12 ${'A'.repeat(32)}` })];
       const { text } = await verify(forged, kept, [saved({ name: 'offer.pdf', text: paperOf('another offer') })]);
       expect(text).toMatch(/^Refused[^]*not signed by the key[^]*not those of the checkpoint[^]*names “offer.pdf”/);

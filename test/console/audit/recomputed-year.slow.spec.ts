@@ -71,7 +71,7 @@ beforeAll(async () => {
 });
 afterAll(() => server?.discard());
 
-describe("An auditor with a permit for only the second of three years", () => {
+describe('An auditor with a permit for only the second of three years', () => {
   it('finds the recomputed year from the first page, beside the server’s figures', async () => {
     await page.goto(`${server.url}/village/audit`);
     await follow('Recompute the year');
@@ -113,19 +113,22 @@ describe("An auditor with a permit for only the second of three years", () => {
     expect(await text()).not.toContain('Previous event');
   });
 
-  it.each(['auditor', 'treasurer'])("sees the same changes for an event whichever later day is replayed, when the %s asks", async (who) => {
-    const client = who === 'auditor' ? auditor : village.by.treasurer;
-    const fields = 'lastEntry { sequence } changes { field before { text } after { text } }';
-    const ask = async (moment: string) =>
-      (await client.ask(`{ replayIndicators(enterpriseId: "${promptMember}", ${moment}) { ${fields} } }`))
-        .replayIndicators;
-    // The last bill was paid in January, and would be overdue in October.
-    const inOctober = await ask('asOf: "2027-10-01T00:00:00Z"');
-    expect(inOctober.changes).not.toEqual([]);
-    expect(inOctober).toEqual(await ask(`sequence: ${inOctober.lastEntry.sequence}`));
-  });
+  it.each(['auditor', 'treasurer'])(
+    'sees the same changes for an event whichever later day is replayed, when the %s asks',
+    async (who) => {
+      const client = who === 'auditor' ? auditor : village.by.treasurer;
+      const fields = 'lastEntry { sequence } changes { field before { text } after { text } }';
+      const ask = async (moment: string) =>
+        (await client.ask(`{ replayIndicators(enterpriseId: "${promptMember}", ${moment}) { ${fields} } }`))
+          .replayIndicators;
+      // The last bill was paid in January, and would be overdue in October.
+      const inOctober = await ask('asOf: "2027-10-01T00:00:00Z"');
+      expect(inOctober.changes).not.toEqual([]);
+      expect(inOctober).toEqual(await ask(`sequence: ${inOctober.lastEntry.sequence}`));
+    },
+  );
 
-  it("is told which data of other years the export and a traced saving contain", async () => {
+  it('is told which data of other years the export and a traced saving contain', async () => {
     await page.goto(`${server.url}/village/audit/export`);
     expect(await text()).toContain('how much was paid on which earlier day');
     await page.goto(`${server.url}/village/audit/savings`);
@@ -140,7 +143,7 @@ describe("An auditor with a permit for only the second of three years", () => {
     expect(await village.members[0]?.by.ask(query)).toEqual({ replayPeriod: null });
   });
 
-  it("gets figures that agree with the server’s from `verify`, both for a download and for the operator’s export", async () => {
+  it('gets figures that agree with the server’s from `verify`, both for a download and for the operator’s export', async () => {
     const file = join(server.directory, 'operator.ndjson');
     await jointly(server.directory, ['audit', 'export', 'village', '--permit', await personOf(auditor), '--to', file]);
     for (const contents of [exported, readFileSync(file, 'utf8')]) {
@@ -153,7 +156,7 @@ describe("An auditor with a permit for only the second of three years", () => {
     }
   });
 
-  it("gets figures that agree with the server’s from the verifier in the browser", async () => {
+  it('gets figures that agree with the server’s from the verifier in the browser', async () => {
     const report = JSON.stringify(await inBrowserVerifier(exported));
     expect(report).toMatch(
       /taken as given.*Realised saving: 40.00 ETB. The server agrees.*Balance, Rent and utilities: 40/,
@@ -186,7 +189,7 @@ describe("An auditor with a permit for only the second of three years", () => {
   });
 });
 
-describe("`jointly audit verify` on the export of that year", () => {
+describe('`jointly audit verify` on the export of that year', () => {
   const billsIn = ({ streams }: Shown['opening']) =>
     streams.flatMap(({ state }) => state.items?.$map ?? []).map(([, item]) => item);
   const moveToBank = ({ balances }: Shown['opening']) =>

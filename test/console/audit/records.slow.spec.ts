@@ -82,7 +82,7 @@ const yearOf = async (year: number) =>
     )
   ).associationRecord;
 
-test("An association shows members its track record, and a member gives a lender a payment record that can be verified", async () => {
+test('An association shows members its track record, and a member gives a lender a payment record that can be verified', async () => {
   await step('the association’s record', async () => {
     await step('shows a member the finished quarters only', async () => {
       const all = { k: 1, n: 1 };
@@ -198,7 +198,7 @@ test("An association shows members its track record, and a member gives a lender
       await foundCompany(village, consortiumId);
       const outsider = await guest(server, village);
       const readers = () =>
-        Promise.all([bekele, outsider].map(async (one) => (await one.by.ask(query('member'))).paymentRecord));
+        Promise.all([bekele, outsider].map(async (reader) => (await reader.by.ask(query('member'))).paymentRecord));
       expect(await readers()).toEqual([null, null]);
       await ama.by.does('showPaymentRecord', { enterpriseId: ama.enterpriseId, consortiumId });
       expect(await readers()).toEqual([{ member: 'Presser 0' }, null]);

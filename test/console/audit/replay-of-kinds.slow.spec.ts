@@ -73,7 +73,7 @@ beforeAll(async () => {
 });
 afterAll(() => today.stop());
 
-test("The history entry of a round’s bill shows its sums as formatted amounts", async () => {
+test('The history entry of a round’s bill shows its sums as formatted amounts', async () => {
   const place = play.world.log.findIndex(({ type }) => type === 'RoundMemberBilled');
   const sums = play.world.log[place]?.data['sums'] as { goods: number };
   const goods = (sums.goods / 100).toFixed(2);
@@ -109,7 +109,7 @@ describe.each(kinds)('The replay of a %s', (category, address) => {
     }
   });
 
-  it("opens at each of its events, and shows no internal names or ids", async () => {
+  it('opens at each of its events, and shows no internal names or ids', async () => {
     for (const sequence of sequences) {
       const replay = await readReplay(await today.open(`audit/replay?of=${id}&entry=${sequence}`));
       expect(replay).toMatch(/^Status /);

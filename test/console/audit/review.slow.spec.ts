@@ -88,7 +88,7 @@ beforeAll(async () => {
 });
 afterAll(() => server?.discard());
 
-test("An auditor of one year gets a review that agrees with the cash book, and sees nothing of the next year", async () => {
+test('An auditor of one year gets a review that agrees with the cash book, and sees nothing of the next year', async () => {
   await step('sees that the review agrees with the cash book, and nothing of the next year', async () => {
     await open('audit/review?from=2026-01-01&until=2027-12-31');
     expect(await text()).toMatch(/In the cash book.*Village.*1,000\.00.*1,000\.00 Agrees/);

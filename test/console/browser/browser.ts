@@ -31,8 +31,8 @@ export function describeInBrowser(title: string, tests: () => void): void {
   (hasBrowser(title) ? describe : describe.skip)(title, tests);
 }
 
-/** A phone with the cookies of a page. */
-async function phoneOf(page: HttpPage, options: BrowserContextOptions = {}): Promise<BrowserPage> {
+/** Opens a phone in Chromium with the cookies of this page, so that the same person is signed in. */
+async function openPhoneLike(page: HttpPage, options: BrowserContextOptions = {}): Promise<BrowserPage> {
   const phone = await newPhone(await browser(), { serviceWorkers: 'block', ...options });
   const domain = new URL(page.url()).hostname;
   const cookies = page.cookies.getCookiesSync(page.url(), { allPaths: true });
@@ -48,7 +48,7 @@ async function phoneOf(page: HttpPage, options: BrowserContextOptions = {}): Pro
  */
 export async function withScript(page: Page): Promise<Page> {
   if (!(page instanceof HttpPage) || !hasBrowser(`the script of ${page.url()}`)) return page;
-  const phone = await phoneOf(page);
+  const phone = await openPhoneLike(page);
   await caughtUp({ url: new URL(page.url()).origin });
   await phone.goto(page.url());
   return phone;
@@ -58,26 +58,26 @@ export async function withScript(page: Page): Promise<Page> {
 export async function lookAt<Seen>(page: Page, look: (shown: BrowserPage) => Promise<Seen>): Promise<Seen | undefined> {
   if (!(page instanceof HttpPage)) return look(page as BrowserPage);
   if (!hasBrowser(`the look of ${page.url()}`)) return undefined;
-  const phone = await phoneOf(page);
+  const phone = await openPhoneLike(page);
   const body = await page.content();
   await phone.route('**', (route) => route.fulfill({ body, contentType: 'text/html; charset=utf-8' }), { times: 1 });
   await phone.goto(page.url());
   return look(phone).finally(() => phone.context().close());
 }
 
-/** What axe finds hard to use on a page, in a window as tall as the page: what sticks to its foot would cover something. */
+/** Lists the accessibility faults that axe finds. The window is very tall, so that a sticky footer covers nothing. */
 export async function flawsOf(page: Page, { rules = {}, width = 360 } = {}): Promise<string[]> {
   const violations = await lookAt(page, async (shown) => {
     const size = shown.viewportSize()!;
     await shown.setViewportSize({ width, height: 4_000 });
-    const found = await axeFaultsOf(shown, rules);
+    const faults = await axeFaultsOf(shown, rules);
     await shown.setViewportSize(size);
-    return found;
+    return faults;
   });
   return (violations ?? []).map((fault) => `${new URL(page.url()).pathname}: ${fault}`);
 }
 
-/** Printed on A5, and so on A4. */
+/** Expects that the page prints on one sheet of A5, and therefore also on one of A4. */
 export const isOnOnePage = (page: Page): Promise<void> =>
   lookAt(page, async (shown) => {
     const printed = await shown.pdf({ format: 'A5', margin: { top: '1cm', right: '1cm', bottom: '1cm', left: '1cm' } });

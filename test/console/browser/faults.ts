@@ -11,13 +11,18 @@ interface Axe {
 export async function axeFaultsOf(page: Page, rules: object = {}): Promise<string[]> {
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axe);
   const run = async (options: object) => (await (globalThis as unknown as { axe: Axe }).axe.run(options)).violations;
-  const found = await page.evaluate(run, { resultTypes: ['violations'], selectors: false, preload: false, ...rules });
-  return found.map(({ id, nodes }) => `${id} ${nodes[0]!.html}`);
+  const violations = await page.evaluate(run, {
+    resultTypes: ['violations'],
+    selectors: false,
+    preload: false,
+    ...rules,
+  });
+  return violations.map(({ id, nodes }) => `${id} ${nodes[0]!.html}`);
 }
 
 interface Line {
   readonly text: string;
-  /** The number of its text in the page. */
+  /** The index of its text node in the page. The lines of a wrapped text share it. */
   readonly node: number;
   readonly box: { left: number; right: number; top: number; bottom: number };
   /** The sides of the card in which it stands, or of the window. */
@@ -52,10 +57,10 @@ function visibleLines(): Line[] {
 const overlap = ({ box: a }: Line, { box: b }: Line): boolean =>
   Math.min(a.right, b.right) - Math.max(a.left, b.left) > 2 && Math.min(a.bottom, b.bottom) > Math.max(a.top, b.top);
 
-/** Overflow and overlapping text, in a window as tall as the page: what sticks to its foot would cover something. */
+/** Finds overflow and overlapping text. The window is as tall as the page, so that a sticky footer covers nothing. */
 export async function layoutFaultsOf(page: Page, width: number): Promise<string[]> {
   await page.setViewportSize({ width, height: 800 });
-  const [wide, height] = await page.evaluate(
+  const [pageWidth, height] = await page.evaluate(
     () => [document.documentElement.scrollWidth, document.documentElement.scrollHeight] as const,
   );
   await page.setViewportSize({ width, height });
@@ -63,12 +68,11 @@ export async function layoutFaultsOf(page: Page, width: number): Promise<string[
   const outside = lines.find(({ box, room }) => box.left < room.left - 1 || box.right > room.right + 1);
   const overlapping = lines.flatMap((line) =>
     lines
-      .filter((other) => other.node > line.node && overlap(line, other))
+      .filter((laterLine) => laterLine.node > line.node && overlap(line, laterLine))
       .map(({ text }) => `"${line.text}" overlaps "${text}"`),
   );
-  return [
-    ...(wide > width ? [`the page is ${wide} px wide`] : []),
-    ...(outside ? [`"${outside.text}" sticks out`] : []),
-    ...overlapping.slice(0, 3),
-  ];
+  const faults: string[] = [];
+  if (pageWidth > width) faults.push(`the page is ${pageWidth} px wide`);
+  if (outside) faults.push(`"${outside.text}" sticks out`);
+  return [...faults, ...overlapping.slice(0, 3)];
 }

@@ -8,7 +8,7 @@ import { send, signIn, type Page } from '../driver';
 
 const shows = (page: Page, text: string) => page.getByText(text).first().waitFor();
 
-test("A coordinator corrects a consortium’s signatures, a meeting’s agenda and a wrong count of votes", async () => {
+test('A coordinator corrects a consortium’s signatures, a meeting’s agenda and a wrong count of votes', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 4);
@@ -44,7 +44,7 @@ test("A coordinator corrects a consortium’s signatures, a meeting’s agenda a
   const { meetingId } = await by.coordinator.does('callMeeting', called, 'meetingId');
   const meeting = `${server.url}/village/meetings/${meetingId}`;
 
-  await step("adds a forgotten signature from paper", async () => {
+  await step('adds a forgotten signature from paper', async () => {
     await page.goto(home);
     expect(await page.getByText('Nobody has signed yet').count()).toBe(0);
     await page.getByText('Record another member’s signature from paper').click();
@@ -57,7 +57,7 @@ test("A coordinator corrects a consortium’s signatures, a meeting’s agenda a
     expect(await page.locator('input[type=checkbox][checked]').count()).toBe(1);
   });
 
-  await step("corrects an agenda that lacks an item, and has one too many", async () => {
+  await step('corrects an agenda that lacks an item, and has one too many', async () => {
     await page.goto(meeting);
     await page.getByRole('link', { name: 'Add an item' }).click();
     await page.getByLabel('Admit Presser 3').check();
@@ -70,7 +70,7 @@ test("A coordinator corrects a consortium’s signatures, a meeting’s agenda a
     await shows(page, 'On the agenda of “Assembly”');
   });
 
-  await step("changes nothing by saving a motion of any kind as its form shows it", async () => {
+  await step('changes nothing by saving a motion of any kind as its form shows it', async () => {
     await moveClock(server, '2026-01-30T08:00:00Z');
     await page.goto(meeting);
     expect(await page.getByText('The notice period of 7 days has begun').count()).toBe(10);
@@ -82,13 +82,13 @@ test("A coordinator corrects a consortium’s signatures, a meeting’s agenda a
     }
   });
 
-  await step("corrects an amount in the notice period, if the new one is lower", async () => {
+  await step('corrects an amount in the notice period, if the new one is lower', async () => {
     await expect(send(page, 'Save correction', { Amount: '6,000' })).rejects.toThrow('Move date or place');
     await send(page, 'Save correction', { Amount: '500' });
     await page.getByText(/a budget of 500\.00/).waitFor();
   });
 
-  await step("corrects a count with swapped figures by a new vote", async () => {
+  await step('corrects a count with swapped figures by a new vote', async () => {
     await moveClock(server, times.startsAt);
     await eventually(
       () => page.goto(meeting).then(() => page.getByRole('button', { name: 'Record count' }).count()),

@@ -6,7 +6,7 @@ import { openTask, send, signIn, type Page } from '../driver';
 
 const textOf = (page: Page): Promise<string> => page.getByRole('main').innerText();
 
-test("People take a consortium from its founding to a dividend by following only their tasks and next steps", async () => {
+test('People take a consortium from its founding to a dividend by following only their tasks and next steps', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3, ['coordinator', 'treasurer']);
@@ -24,7 +24,7 @@ test("People take a consortium from its founding to a dividend by following only
   const shows = (page: Page, text: string) =>
     eventually(
       () => read(page),
-      (all) => all.includes(text),
+      (shown) => shown.includes(text),
     );
 
   async function recordPayment(page: Page, task: string, firm: string): Promise<void> {

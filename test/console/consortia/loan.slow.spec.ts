@@ -6,7 +6,7 @@ import { statutes } from '../../support/scenes/statutes';
 import { birr, found } from '../../support/scenes/village';
 import { send, signIn, type Page } from '../driver';
 
-test("A bank’s loan to a consortium is lent on to a member, repaid in instalments, and shown in the annual statement", async () => {
+test('A bank’s loan to a consortium is lent on to a member, repaid in instalments, and shown in the annual statement', async () => {
   let chair: Page;
   let treasurer: Page;
   let shoemaker: Page;

@@ -7,7 +7,7 @@ import { found } from '../../support/scenes/village';
 import { flawsOf, isOnOnePage, withScript } from '../browser/browser';
 import { paper, send, signIn, type Page } from '../driver';
 
-test("A consortium’s meeting takes votes from phones and from tellers, and has printed minutes", async () => {
+test('A consortium’s meeting takes votes from phones and from tellers, and has printed minutes', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 4);

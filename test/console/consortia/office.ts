@@ -42,7 +42,10 @@ export async function findBrokenLinks(page: Page, address: string): Promise<stri
   return broken;
 }
 
-/** The two officers record and approve every payment of a list of the consortium's book. Nobody touches her own firm's. */
+/**
+ * Records and approves every payment on a list of the consortium's book. Four people take turns, since nobody may
+ * handle a payment of their own firm.
+ */
 export async function payAll(office: Office, list: string): Promise<void> {
   const { server, home, consortiumId, chair, treasurer, association } = office;
   const people = [treasurer, chair, association.cashier, association.coordinator];

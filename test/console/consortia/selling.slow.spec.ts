@@ -33,7 +33,7 @@ test('A consortium’s chair and treasurer sell, go to a fair and buy a machine,
     for (const page of [chair, treasurer, third]) expect(await findBrokenLinks(page, address)).toEqual([]);
   };
 
-  await step("open a sale to a buyer that the chair adds", async () => {
+  await step('open a sale to a buyer that the chair adds', async () => {
     await village.by.coordinator.does('deactivateSupplier', { supplierId: village.supplierId });
     const goods = { Name: 'Stools', Product: 'Stool', Unit: 'stool', 'Target quantity': '20' };
     const address = await start('New sale', 'Create sale', { ...goods, 'Source of the price': 'The market' });
@@ -42,7 +42,7 @@ test('A consortium’s chair and treasurer sell, go to a fair and buy a machine,
     expect(await textOf(chair)).toMatch(/Who gets how much[^]*Presser 2\s+10 stools\s+120.00/);
   });
 
-  await step("go to a fair", async () => {
+  await step('go to a fair', async () => {
     const address = await start('New campaign', 'Continue to budget', { Name: 'Spring fair', Goal: 'To find buyers.' });
     const budget = { 'lines.0.name': 'Stands', 'lines.0.amount.amount': '100', 'lines.0.alone': '80' };
     await play(address, 'CLOSED', {
@@ -53,7 +53,7 @@ test('A consortium’s chair and treasurer sell, go to a fair and buy a machine,
     });
   });
 
-  await step("buy a machine, and make it bookable", async () => {
+  await step('buy a machine, and make it bookable', async () => {
     const address = await start('Add equipment', 'Add equipment', { Name: 'Planer' });
     await play(address, 'RUNNING', { 'recordAcquisition (price|total)': '100' });
   });

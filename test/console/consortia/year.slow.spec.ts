@@ -6,7 +6,7 @@ import { openTask, paper, send, signIn, type Page } from '../driver';
 
 const textOf = (page: Page): Promise<string> => page.getByRole('main').innerText();
 
-test("An export company whose two officers are members goes through a year, from its founding to a dividend", async () => {
+test('An export company whose two officers are members goes through a year, from its founding to a dividend', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const { village, delegates } = await eightWorkshops(server);

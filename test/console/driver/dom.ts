@@ -15,7 +15,7 @@ export interface Element {
   querySelectorAll(selector: string): Iterable<Element>;
   closest(selector: string): Element | null;
   matches(selector: string): boolean;
-  contains(other: Element): boolean;
+  contains(descendant: Element): boolean;
   getAttribute(name: string): string | null;
   hasAttribute(name: string): boolean;
   toggleAttribute(name: string): void;

@@ -2,13 +2,14 @@
 import { fieldsIn, type Element } from './dom';
 import type { Upload } from './page';
 
+/** The files that a test has chosen for each file input. */
 export const chosenFiles = new WeakMap<Element, Upload[]>();
 
 export const isSubmitButton = ({ type }: Element): boolean => type === 'submit';
 
 const isValid = (field: Element): boolean => !field.willValidate || chosenFiles.has(field) || field.validity.valid;
 
-function valuesOf(field: Element, pressed: Element | undefined): (string | File)[] {
+function listSentValues(field: Element, pressed: Element | undefined): (string | File)[] {
   if (!field.name || field.matches(':disabled')) return [];
   if (field.localName === 'button' || isSubmitButton(field)) return field === pressed ? [field.value] : [];
   if (field.type === 'checkbox' || field.type === 'radio') return field.checked ? [field.value] : [];
@@ -19,8 +20,12 @@ function valuesOf(field: Element, pressed: Element | undefined): (string | File)
   return files.map(({ name, mimeType, buffer }) => new File([Buffer.from(buffer)], name, { type: mimeType }));
 }
 
-/** @throws if a browser would not send the form, since a field is missing or invalid */
+/**
+ * Builds the request that a browser sends for a form. Only a POST has a body.
+ * @throws if a browser would not send the form, since a field is missing or invalid
+ */
 export function submission(form: Element, pressed: Element | undefined, pageUrl: string) {
+  // A button can override an attribute of its form: `formaction` wins over `action`.
   const setting = (name: string) => pressed?.getAttribute(`form${name}`) ?? form.getAttribute(name);
   const fields = fieldsIn(form);
   const invalid = setting('novalidate') === null && fields.find((field) => !isValid(field));
@@ -29,7 +34,7 @@ export function submission(form: Element, pressed: Element | undefined, pageUrl:
   const multipart = new FormData();
   const encoded = new URLSearchParams();
   for (const field of fields)
-    for (const value of valuesOf(field, pressed)) {
+    for (const value of listSentValues(field, pressed)) {
       multipart.append(field.name, value);
       encoded.append(field.name, typeof value === 'string' ? value : value.name);
     }

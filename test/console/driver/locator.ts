@@ -13,12 +13,24 @@ export interface Tab {
 
 type Find = (root: Element) => Element[];
 
-const fields = 'input, select, textarea, output, [aria-label], [aria-labelledby]';
+const labelledSelector = 'input, select, textarea, output, [aria-label], [aria-labelledby]';
 
-const select = (root: Element, selector: string): Element[] =>
-  selector.startsWith('+ ')
-    ? [root.nextElementSibling ?? []].flat().filter((next) => next.matches(selector.slice(2)))
-    : [...root.querySelectorAll(selector)];
+/**
+ * Finds the descendants that match a CSS selector. As in Playwright, "+ p" stands for the next sibling if it is a `p`.
+ */
+function select(root: Element, selector: string): Element[] {
+  if (!selector.startsWith('+ ')) return [...root.querySelectorAll(selector)];
+  const sibling = root.nextElementSibling;
+  return sibling?.matches(selector.slice(2)) ? [sibling] : [];
+}
+
+type Option = { readonly value: string | null | undefined; readonly textContent: string; selected: boolean };
+
+/** The console shows a list with only one option as a text, followed by a hidden field with its value. */
+function listOptions(field: Element): Option[] {
+  if (!field.matches('.only')) return [...field.options];
+  return [{ value: field.nextElementSibling?.getAttribute('value'), textContent: field.value, selected: true }];
+}
 
 /** Finds elements in a page that came over HTTP, and does with them what a browser without scripts does. */
 export class HttpLocator implements Locator {
@@ -32,14 +44,14 @@ export class HttpLocator implements Locator {
     role: Role,
     { name, exact, includeHidden }: { name?: Text; exact?: boolean; includeHidden?: boolean } = {},
   ) {
-    const fits = (one: Element) =>
-      (includeHidden || isVisible(one)) && (name === undefined || matches(nameOf(one), name, exact));
+    const fits = (element: Element) =>
+      (includeHidden || isVisible(element)) && (name === undefined || matches(nameOf(element), name, exact));
     return this.within(`${role} ${name ?? ''}`, (root) => ofRole(root, role).filter(fits));
   }
 
   getByLabel(label: Text, { exact }: { exact?: boolean } = {}) {
-    const fits = (one: Element) => labelsOf(one).some((text) => matches(text, label, exact));
-    return this.within(`label ${label}`, (root) => select(root, fields).filter(fits));
+    const fits = (element: Element) => labelsOf(element).some((text) => matches(text, label, exact));
+    return this.within(`label ${label}`, (root) => select(root, labelledSelector).filter(fits));
   }
 
   getByText(text: Text, { exact }: { exact?: boolean } = {}) {
@@ -53,33 +65,38 @@ export class HttpLocator implements Locator {
 
   filter({ hasText, has }: Filter = {}) {
     const inner = has as HttpLocator | undefined;
-    const fits = (one: Element) =>
-      (hasText === undefined || matches(one.textContent, hasText)) && (!inner || inner.find(one).length > 0);
-    return this.narrowed(`with ${hasText ?? inner?.description}`, (all) => all.filter(fits));
+    const fits = (element: Element) =>
+      (hasText === undefined || matches(element.textContent, hasText)) && (!inner || inner.find(element).length > 0);
+    return this.narrowed(`with ${hasText ?? inner?.description}`, (elements) => elements.filter(fits));
   }
 
   first = () => this.nth(0);
   last = () => this.nth(-1);
-  nth = (place: number) => this.narrowed(`number ${place}`, (all) => [all.at(place) ?? []].flat());
+  nth = (index: number) =>
+    this.narrowed(`number ${index}`, (elements) => {
+      const element = elements.at(index);
+      return element ? [element] : [];
+    });
   all = async () => this.found.map((_, place) => this.nth(place));
 
   count = async () => this.found.length;
-  innerText = async () => shownText(this.one);
+  innerText = async () => shownText(this.requireSingle());
   allInnerTexts = async () => this.found.map(shownText);
-  textContent = async () => this.one.textContent;
+  textContent = async () => this.requireSingle().textContent;
   allTextContents = async () => this.found.map(({ textContent }) => textContent);
-  getAttribute = async (name: string) => this.one.getAttribute(name);
-  inputValue = async () => this.one.value;
-  isChecked = async () => this.one.checked;
+  getAttribute = async (name: string) => this.requireSingle().getAttribute(name);
+  inputValue = async () => this.requireSingle().value;
+  isChecked = async () => this.requireSingle().checked;
 
   /** Without scripts, a page does not change by itself, so there is nothing to wait for. */
   async waitFor({ state = 'visible' }: { state?: 'visible' | 'attached' | 'detached' } = {}) {
-    if (state !== 'detached') return void (state === 'visible' ? this.visible : this.one);
-    if (this.found.length > 0) throw this.failure('is still there');
+    if (state === 'visible') this.requireVisible();
+    else if (state === 'attached') this.requireSingle();
+    else if (this.found.length > 0) throw this.failure('is still there');
   }
 
   async click() {
-    const target = this.usable.closest('a[href], button, input, label, summary');
+    const target = this.requireUsable().closest('a[href], button, input, label, summary');
     if (!target) throw this.failure('does nothing when it is clicked');
     if (target.localName === 'a') return this.tab.follow(target);
     if (target.localName === 'summary') return target.parentElement!.toggleAttribute('open');
@@ -91,28 +108,23 @@ export class HttpLocator implements Locator {
 
   /** Enter in a field presses the first button of its form. */
   async press(_key: 'Enter') {
-    const form = this.usable.form!;
+    const form = this.requireUsable().form!;
     await this.tab.submit(form, fieldsIn(form).find(isSubmitButton));
   }
 
   async fill(value: string) {
-    const field = this.usable;
+    const field = this.requireUsable();
     const maxLength = Number(field.getAttribute('maxlength') ?? Infinity);
     if (field.matches('input, textarea') && !field.hasAttribute('readonly')) field.value = value.slice(0, maxLength);
     if (field.value !== value) throw this.failure(`does not take "${value}"`);
   }
 
-  check = async () => void (this.usable.checked = true);
-  uncheck = async () => void (this.usable.checked = false);
-  setInputFiles = async (files: Upload | Upload[]) => void chosenFiles.set(this.one, [files].flat());
+  check = async () => void (this.requireUsable().checked = true);
+  uncheck = async () => void (this.requireUsable().checked = false);
+  setInputFiles = async (files: Upload | Upload[]) => void chosenFiles.set(this.requireSingle(), [files].flat());
 
   async selectOption(wanted: string | { label: string } | { index: number }) {
-    // A list with one option is shown as its text, followed by a hidden field with its value.
-    const field = this.usable;
-    const only = field.matches('.only') && [
-      { value: field.nextElementSibling?.getAttribute('value'), textContent: field.value, selected: true },
-    ];
-    const option = (only || [...field.options]).find(({ value, textContent }, place) => {
+    const option = listOptions(this.requireUsable()).find(({ value, textContent }, place) => {
       if (typeof wanted === 'string') return [value, oneLine(textContent)].includes(wanted);
       return 'index' in wanted ? place === wanted.index : oneLine(textContent) === wanted.label;
     });
@@ -121,10 +133,10 @@ export class HttpLocator implements Locator {
   }
 
   private within(step: string, find: Find): HttpLocator {
-    return this.narrowed(step, (all) => [...new Set(all.flatMap(find))]);
+    return this.narrowed(step, (elements) => [...new Set(elements.flatMap(find))]);
   }
 
-  private narrowed(step: string, narrow: (all: Element[]) => Element[]): HttpLocator {
+  private narrowed(step: string, narrow: (elements: Element[]) => Element[]): HttpLocator {
     return new HttpLocator(this.tab, (root) => narrow(this.find(root)), `${this.description} > ${step.trim()}`);
   }
 
@@ -132,22 +144,22 @@ export class HttpLocator implements Locator {
     return this.find(this.tab.root);
   }
 
-  private get one(): Element {
-    const { found } = this;
-    if (found.length !== 1) throw this.failure(`is found ${found.length} times`);
-    return found[0]!;
+  private requireSingle(): Element {
+    const elements = this.found;
+    if (elements.length !== 1) throw this.failure(`is found ${elements.length} times`);
+    return elements[0]!;
   }
 
-  private get visible(): Element {
-    const { one } = this;
-    if (!isVisible(one)) throw this.failure('is hidden or folded away');
-    return one;
+  private requireVisible(): Element {
+    const element = this.requireSingle();
+    if (!isVisible(element)) throw this.failure('is hidden or folded away');
+    return element;
   }
 
-  private get usable(): Element {
-    const { visible } = this;
-    if (visible.matches(':disabled')) throw this.failure('is disabled');
-    return visible;
+  private requireUsable(): Element {
+    const element = this.requireVisible();
+    if (element.matches(':disabled')) throw this.failure('is disabled');
+    return element;
   }
 
   private failure(why: string): Error {

@@ -5,7 +5,7 @@ import type { Role, Text } from './page';
 const elementNode = 1;
 const textNode = 3;
 
-const withRole: Partial<Record<Role, string>> = {
+const selectorsByRole: Partial<Record<Role, string>> = {
   button: 'button, input[type=submit], input[type=file]',
   cell: 'td',
   checkbox: 'input[type=checkbox]',
@@ -25,10 +25,12 @@ const withRole: Partial<Record<Role, string>> = {
   textbox: 'textarea, input:not([type]):not([list]), input[type=text]:not([list]), input[type=tel], input[type=email]',
 };
 
-export const ofRole = (root: Element, role: Role): Element[] =>
-  [...root.querySelectorAll([`[role=${role}]`, withRole[role] ?? []].flat().join())].filter(
-    (element) => (element.getAttribute('role') ?? role) === role,
-  );
+/** Finds the elements with this ARIA role. A `role` attribute overrides the role that a tag has by itself. */
+export function ofRole(root: Element, role: Role): Element[] {
+  const implicit = selectorsByRole[role];
+  const selector = implicit ? `[role=${role}],${implicit}` : `[role=${role}]`;
+  return [...root.querySelectorAll(selector)].filter((element) => (element.getAttribute('role') ?? role) === role);
+}
 
 const neverShown = new Set(['head', 'script', 'style', 'template', 'datalist']);
 const inline = new Set('a abbr b bdi code em i label mark small span strong sub sup time'.split(' '));
@@ -55,7 +57,7 @@ function textOf(node: Element, isLeftOut: (child: Element) => boolean): string {
   );
   const text = children.flatMap((child) => (isLeftOut(child) ? [] : textOf(child, isLeftOut))).join('');
   if (!inline.has(node.localName)) return `\n${text}\n`;
-  // Only a style sheet keeps an element apart from a word that it touches.
+  // If an inline element directly follows a word, the style sheet puts space between them. A line break stands for it.
   return /[\p{L}\d.)]$/u.test(node.previousSibling?.textContent ?? '') ? `\n${text}` : text;
 }
 
@@ -72,17 +74,15 @@ const spokenText = (element: Element): string => oneLine(textOf(element, isNoPar
 
 export function labelsOf(element: Element): string[] {
   const ids = element.getAttribute('aria-labelledby')?.split(' ');
-  if (ids)
-    return [
-      ids
-        .flatMap((id) => element.ownerDocument.getElementById(id) ?? [])
-        .map(spokenText)
-        .join(' '),
-    ];
+  if (ids) {
+    const labelling = ids.flatMap((id) => element.ownerDocument.getElementById(id) ?? []);
+    return [labelling.map(spokenText).join(' ')];
+  }
   const label = element.getAttribute('aria-label');
   return label ? [label] : labelsFor(element).map(spokenText);
 }
 
+/** The accessible name: what a screen reader says for the element. */
 export function nameOf(element: Element): string {
   const labels = labelsOf(element);
   if (labels.length > 0) return labels.join(' ');

@@ -57,7 +57,7 @@ async function openEachKind(village: Village): Promise<string[]> {
   ];
 }
 
-test("A coordinator edits the title of each kind of joint action on its page", async () => {
+test('A coordinator edits the title of each kind of joint action on its page', async () => {
   const { village, signInBoth, open, edit } = await start();
   const paths = await openEachKind(village);
   const [coordinator, member] = await signInBoth();
@@ -90,7 +90,7 @@ test("A coordinator edits the title of each kind of joint action on its page", a
 
 test('A question on an agenda is edited at once, and with a second person in the notice period', async () => {
   const { server, village, signInBoth, open } = await start();
-  const path = (await openEachKind(village)).find((one) => one.startsWith('meetings/')) ?? '';
+  const path = (await openEachKind(village)).find((actionPath) => actionPath.startsWith('meetings/')) ?? '';
   const [coordinator, member] = await signInBoth();
   const editOf = (page: Page) => page.locator('summary').getByText('Edit', { exact: true });
   const editQuestion = async (page: Page, words: string) => {
@@ -116,7 +116,7 @@ test('A question on an agenda is edited at once, and with a second person in the
   expect(await treasurer.getByRole('heading', { name: 'Paint the hall?' }).count()).toBe(1);
 }, 240_000);
 
-test("Edited texts appear on later invoices, and issued invoices keep the old ones", async () => {
+test('Edited texts appear on later invoices, and issued invoices keep the old ones', async () => {
   const { server, village, signInBoth, open, edit } = await start();
   const { by, supplierId } = village;
   const purchaseId = await cheeseDelivered(server, village);
@@ -157,7 +157,7 @@ test("Edited texts appear on later invoices, and issued invoices keep the old on
   });
 }, 240_000);
 
-test("A closed annual statement keeps the names that it was closed with after they are edited", async () => {
+test('A closed annual statement keeps the names that it was closed with after they are edited', async () => {
   const { server, village, signInBoth, open } = await start();
   const { coordinator, treasurer } = village.by;
   const assetId = await pressInService(village);

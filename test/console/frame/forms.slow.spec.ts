@@ -17,7 +17,7 @@ import {
 /** The console reads these in the same way for every mutation. */
 const generalFields = new Set(['do', 'idempotencyKey', 'then', 'notice.done']);
 
-test("On the data of an earlier release, every page opens and every form is answered without a server error", async () => {
+test('On the data of an earlier release, every page opens and every form is answered without a server error', async () => {
   const { server } = await releasedServer('f4bd5063');
   afterTest(() => server.discard());
 
@@ -107,7 +107,7 @@ test("On the data of an earlier release, every page opens and every form is answ
         Number(/^(signOut|revokeRole|endMandate|endMember|reportLost)/.test(kind));
       const failed: string[] = [];
       const tried = new Set<string>();
-      for (const { kind, path, fields, open } of [...forms.values()].sort((one, other) => isLast(one) - isLast(other)))
+      for (const { kind, path, fields, open } of [...forms.values()].sort((a, b) => isLast(a) - isLast(b)))
         for (const missing of new Set(fields.map(([name]) => withoutNumbers(name)))) {
           // Forms of one mutation share most of their fields.
           const attempt = generalFields.has(missing) ? missing : `${kind.split(' ')[0]} ${missing}`;

@@ -12,16 +12,21 @@ export interface Form {
 
 export const withoutNumbers = (name: string): string => name.replace(/\d+/g, '0');
 
-const typed: Readonly<Record<string, string | File>> = {
+/** What is typed into an empty field. Fields of other types get "1". */
+const sampleValuesByType: Readonly<Record<string, string | File>> = {
   date: '2026-01-28',
   'datetime-local': '2026-01-28T10:00',
   file: new File(['%PDF-1.7'], 'paper.pdf'),
 };
 
-function formAt(path: string, form: Element): Form {
+function describeForm(path: string, form: Element): Form {
   const fields = fieldsIn(form)
     .filter(({ name }) => name)
-    .map(({ name, type, value }) => [name, type === 'hidden' ? value : value || (typed[type] ?? '1')] as const);
+    .map(
+      ({ name, type, value }) =>
+        [name, type === 'hidden' ? value : value || (sampleValuesByType[type] ?? '1')] as const,
+    );
+  // The hidden field `do` has the name of the form's mutation.
   const names = new Set(fields.map(([name, value]) => (name === 'do' ? (value as string) : withoutNumbers(name))));
   return { kind: [...names].join(' '), path: form.getAttribute('action') ?? path, fields };
 }
@@ -29,7 +34,10 @@ function formAt(path: string, form: Element): Form {
 /** Joint actions of one kind have other forms in other stages, so several pages of them are opened. */
 const pagesOfAKind = (kind: string): number => (kind === '/purchases/purchase' ? 5 : 1);
 
-/** Pages below an entry of the menu are of one kind in all associations. The entries lead to them, and are always opened. */
+/**
+ * The kind of a page is its path without ids, numbers and values. An entry of the menu, such as "/village/money", keeps
+ * the association in its kind, so that it is opened in each association. The pages below it don't.
+ */
 function kindOf(path: string): string {
   const kind = path.replace(/_\w+|\/\d+|=[^&]*/g, '');
   return /^\/\w+\/\w+$/.test(kind) ? kind : kind.replace(/^\/\w+/, '');
@@ -47,9 +55,9 @@ export function oneDownloadOfEachKind(): Choice {
   return (path) => path.includes('download=') && !path.includes('=xlsx') && isFirst(path);
 }
 
-/** The fields that a page's forms have, and what they send. Parsing one such page is enough. */
+/** Lists the field names and mutations of a page's forms. Of pages with the same outline, only one has to be parsed. */
 export const outlineOfForms = ({ text }: Crawled): string =>
   uniq(text.match(/ name="(do" value=")?[^"]*/g)?.map(withoutNumbers) ?? []).join();
 
 export const formsOn = ({ path, text }: Crawled): Form[] =>
-  [...parse(text).querySelectorAll('form[method=post]')].map((form) => formAt(path, form));
+  [...parse(text).querySelectorAll('form[method=post]')].map((form) => describeForm(path, form));

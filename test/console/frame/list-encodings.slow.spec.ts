@@ -8,7 +8,7 @@ import { found } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
 import { confirmColumns, send, signIn } from '../driver';
 
-test("A person chooses the encoding of an uploaded text file by looking at how its letters appear", async () => {
+test('A person chooses the encoding of an uploaded text file by looking at how its letters appear', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);

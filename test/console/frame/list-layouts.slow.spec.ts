@@ -6,7 +6,7 @@ import { confirmColumns, paper, send, signIn } from '../driver';
 import { submission } from '../driver/form';
 import type { HttpPage } from '../driver/http-page';
 
-test("A person confirms the columns of an imported list once, and previews each kind of row", async () => {
+test('A person confirms the columns of an imported list once, and previews each kind of row', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2);

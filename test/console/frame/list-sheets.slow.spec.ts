@@ -8,7 +8,7 @@ import { confirmColumns, send, signIn } from '../driver';
 /** A workbook with old prices in its first sheet, and a hidden last row in its second. */
 function offer(...lines: string[]) {
   const book = utils.book_new();
-  const toSheet = (all: string[]) => utils.aoa_to_sheet(all.map((line) => line.split(';')));
+  const toSheet = (lines: string[]) => utils.aoa_to_sheet(lines.map((line) => line.split(';')));
   const sheet = { ...toSheet(lines), '!rows': lines.map((_, index) => ({ hidden: index === lines.length - 1 })) };
   utils.book_append_sheet(book, toSheet(['Name;Unit;Price excl. VAT;VAT', 'Stale oats;jar;1.00;7%']), 'Last year');
   utils.book_append_sheet(book, sheet, 'Offer');
@@ -16,7 +16,7 @@ function offer(...lines: string[]) {
   return { name: 'offer.xlsx', mimeType: 'application/octet-stream', buffer };
 }
 
-test("A person chooses the sheet and the heading row of an imported workbook, and the choice is remembered", async () => {
+test('A person chooses the sheet and the heading row of an imported workbook, and the choice is remembered', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);

@@ -53,7 +53,7 @@ describeInBrowser('The console', () => {
     expect(sent).toBeLessThanOrEqual(20 * 1_024);
   });
 
-  it("has no accessibility fault that axe finds, in light and in dark mode", async () => {
+  it('has no accessibility fault that axe finds, in light and in dark mode', async () => {
     const schemes = [
       ['light', {}],
       ['dark', { runOnly: ['color-contrast'] }],

@@ -47,7 +47,7 @@ async function readReceipt(round: string): Promise<string[]> {
   return Promise.all([flour, salt].map((label) => inspector.getByLabel(label).inputValue()));
 }
 
-describe("A delivery form that two officers fill in at the same time", () => {
+describe('A delivery form that two officers fill in at the same time', () => {
   it('keeps what each of them changed', async () => {
     const round = await orderedRound(1);
     await send(inspector, 'Confirm delivery', { [flour]: '6' });

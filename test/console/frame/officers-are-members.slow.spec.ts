@@ -5,14 +5,14 @@ import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found } from '../../support/scenes/village';
 import { openTask, send, signIn } from '../driver';
 
-test("Two officers who are members record their own dues with receipts, and another member approves their refund", async () => {
+test('Two officers who are members record their own dues with receipts, and another member approves their refund', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3, ['coordinator', 'treasurer']);
   const { coordinator, treasurer } = village.by;
   const [his, hers, other] = village.members;
   const [hisPage, herPage, delegatesPage] = await signIn(server, village, [coordinator, treasurer, other!.by]);
-  const idOf = async (one: Client) => (await one.ask('{ me { person { id } } }')).me.person.id;
+  const idOf = async (client: Client) => (await client.ask('{ me { person { id } } }')).me.person.id;
   const party = { kind: 'MEMBER', id: his!.enterpriseId };
   const payment = { party, direction: 'IN', amount: birr(70), reference: 'Dues', paidAt: '2026-01-05T00:00:00Z' };
   const enters = (more: object) =>

@@ -56,7 +56,7 @@ async function mentionsOfNotBegun(open: Browsing): Promise<string[]> {
   });
 }
 
-test("An association that only runs order rounds sees no mention of other features on its pages", async () => {
+test('An association that only runs order rounds sees no mention of other features on its pages', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'mill', 12, ['coordinator', 'treasurer']);

@@ -25,7 +25,7 @@ async function findDeadEnds(page: Page, text: string): Promise<string[]> {
   return deadEnds;
 }
 
-test("The search box leads each person to entries that they may open, and to no others", async () => {
+test('The search box leads each person to entries that they may open, and to no others', async () => {
   const server = await SpawnedServer.here(undefined, { JOINTLY_WORK_PER_PERSON: '1000000' });
   afterTest(() => server.discard());
   const { village, roundId } = await villageWithThingsToFind(server);

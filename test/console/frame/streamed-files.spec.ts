@@ -72,14 +72,14 @@ describe('A file for a proxy that talks HTTP/1.0', () => {
     return text(socket);
   };
 
-  it("is sent with a Content-Length header", async () => {
+  it('is sent with a Content-Length header', async () => {
     async function* oneRow(): Batches<SheetRow> {
       yield await nextTurn([['Mill']]);
     }
     expect(await ask(await serve('csv', oneRow()))).toMatch(/^HTTP\S+ 200.*content-length: 15\r.*Mill\r\n$/is);
   });
 
-  it("is answered with 500 if it breaks off", async () => {
+  it('is answered with 500 if it breaks off', async () => {
     const answer = await ask(await serve('csv', failingAfter(Promise.resolve())));
     expect(answer).toMatch(/^HTTP\S+ 500/);
     expect(answer).not.toContain('attachment');

@@ -9,7 +9,7 @@ import { send, signIn, type Page } from '../driver';
 const text = (page: Page) => page.locator('main').innerText();
 const withdrawal = (proposalId: string) => ({ decisions: [{ proposalId, verdict: 'WITHDRAW' }] });
 
-test("An entry that awaits a second person’s approval can be corrected, replaced or withdrawn by its proposer", async () => {
+test('An entry that awaits a second person’s approval can be corrected, replaced or withdrawn by its proposer', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 1);

@@ -6,7 +6,7 @@ import { found } from '../../support/scenes/village';
 import { flawsOf, isOnOnePage, lookAt, withScript } from '../browser/browser';
 import { confirmColumns, openTask, send, signIn, type Page } from '../driver';
 
-test("A bulk purchase goes from its opening to its savings, using only the console", async () => {
+test('A bulk purchase goes from its opening to its savings, using only the console', async () => {
   let purchase: string;
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());

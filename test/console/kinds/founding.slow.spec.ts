@@ -4,7 +4,7 @@ import { found } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
 import { openTask, send, signIn } from '../driver';
 
-test("Two officers and a member set up a shared machine and found a consortium in the pages", async () => {
+test('Two officers and a member set up a shared machine and found a consortium in the pages', async () => {
   let company: string;
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());

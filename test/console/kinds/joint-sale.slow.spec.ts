@@ -6,7 +6,7 @@ import { found } from '../../support/scenes/village';
 import { confirmColumns, openTask, send, signIn, type Page } from '../driver';
 import { mend } from './mend';
 
-test("A joint sale goes from its opening to the members’ payout, using only the console", async () => {
+test('A joint sale goes from its opening to the members’ payout, using only the console', async () => {
   let sale: string;
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());

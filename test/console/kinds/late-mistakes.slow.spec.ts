@@ -23,7 +23,7 @@ test('Terms, statutes, shares and dues are mended after others have relied on th
     expect(await mend(page, card, title, fields)).toEqual([]);
   };
 
-  await step("corrects the target, the unit and a grade of a sale", async () => {
+  await step('corrects the target, the unit and a grade of a sale', async () => {
     const terms = { target: kg(1200), grades: ['Standrad', 'Spare'], priceAlone: 'Two traders', advance: '0.06' };
     const item = { name: 'Beans', unit: 'kg', unitDecimals: 0 };
     const { saleId } = await by.coordinator.does('openJointSale', { clusterId, title: 'Cocoa', item, terms }, 'saleId');
@@ -35,7 +35,7 @@ test('Terms, statutes, shares and dues are mended after others have relied on th
     expect(await first.getByLabel('Quantity (sack)').inputValue()).toBe('40');
   });
 
-  await step("corrects the price of a share, and founders sign again only if it rises", async () => {
+  await step('corrects the price of a share, and founders sign again only if it rises', async () => {
     const proposal = { clusterId, title: 'REOP plc', rules: statutes(), registrationDueAt: '2027-01-01T00:00:00Z' };
     const { consortiumId } = await by.coordinator.does('proposeConsortium', proposal, 'consortiumId');
     path = `consortia/${consortiumId}`;
@@ -50,7 +50,7 @@ test('Terms, statutes, shares and dues are mended after others have relied on th
     await by.coordinator.does('foundConsortium', { consortiumId });
   });
 
-  await step("corrects whom the founders pay", async () => {
+  await step('corrects whom the founders pay', async () => {
     await (await at(coordinator)).locator('summary', { hasText: 'Correct whom the founders pay' }).click();
     await coordinator.getByLabel('The consortium itself').check();
     await coordinator.locator('details[open]').getByRole('button', { name: 'Save correction' }).click();
@@ -60,7 +60,7 @@ test('Terms, statutes, shares and dues are mended after others have relied on th
     await by.coordinator.doesApproved('correctFoundersPayee', { consortiumId, isPaidDirectly: false });
   });
 
-  await step("corrects a founder’s shares", async () => {
+  await step('corrects a founder’s shares', async () => {
     const row = rowOf(await at(coordinator), 'Shareholders', /^\s*Presser 0/);
     expect(await mend(coordinator, row, 'Correct shares', { Shares: '5' })).toEqual([]);
     expect(await text(treasurer)).toMatch(/50[^]*5[^]*9,000\.00/);
@@ -68,14 +68,14 @@ test('Terms, statutes, shares and dues are mended after others have relied on th
     expect(await text(first)).toMatch(/5\s*of 15/);
   });
 
-  await step("corrects a notice to leave", async () => {
+  await step('corrects a notice to leave', async () => {
     await registerCompany(village, path.replace('consortia/', ''));
     await send(await at(first), 'Give notice for Presser 0');
     await send(first, 'Withdraw the notice');
     expect(await text(first)).not.toContain('has given notice');
   });
 
-  await step("corrects the name of a partner cluster", async () => {
+  await step('corrects the name of a partner cluster', async () => {
     await by.coordinator.does('twinCluster', { clusterId, name: 'Olive oil of Jean', territory: 'Spain' });
     await coordinator.goto(`${server.url}/village/clusters`);
     await coordinator.getByRole('link', { name: 'Organisation' }).click();
@@ -88,7 +88,7 @@ test('Terms, statutes, shares and dues are mended after others have relied on th
     expect(await twin.allInnerTexts()).toEqual(['Olive oil of Jaén · Spain']);
   });
 
-  await step("corrects a payment that a book made for a member, which keeps its payer", async () => {
+  await step('corrects a payment that a book made for a member, which keeps its payer', async () => {
     const party = { kind: 'MEMBER', id: members[1]?.enterpriseId };
     const items = '{ accountItems(first: 50) { nodes { id payingBook party { id } } } }';
     const ofMember = async () =>
@@ -108,7 +108,7 @@ test('Terms, statutes, shares and dues are mended after others have relied on th
     expect(await (await at(treasurer)).locator('[name="payments.0.payer.kind"]').inputValue()).toBe('BOOK');
   });
 
-  await step("corrects the title, the due date and the amount of dues", async () => {
+  await step('corrects the title, the due date and the amount of dues', async () => {
     const period = { periodStartsAt: '2026-01-01T00:00:00Z', periodEndsAt: '2027-01-01T00:00:00Z' };
     const run = { title: 'Deus 2026', ...period, dueAt: '2026-02-01T21:00:00Z', rates: [{ amount: birr(500) }] };
     const proposed = await by.treasurer.does('proposeDues', run, `batchId ${proposals}`);
@@ -127,18 +127,21 @@ test('Terms, statutes, shares and dues are mended after others have relied on th
     expect(await text(treasurer)).toMatch(/Charged\s+\D*150\.00[^]*Due on\s+31 Mar/);
   });
 
-  await step("corrects the rule for sales of a campaign, which takes two people once a member relies on it", async () => {
-    const fair = { clusterId, title: 'Fair', purpose: 'To find buyers', salesRule: 'Ordered there' };
-    const { campaignId } = await by.coordinator.does('openCampaign', fair, 'campaignId');
-    const funded = { actionId: campaignId };
-    await by.coordinator.does('openFunding', { ...funded, target: birr(30), closesAt: '2027-01-01T00:00:00Z' });
-    for (const { by: member, enterpriseId } of members)
-      await member.does('pledge', { ...funded, enterpriseId, amount: birr(10) });
-    await by.coordinator.does('closeFunding', funded);
-    await by.coordinator.does('correctEntry', { id: campaignId, name: 'Fair', salesRule: 'Paid there' });
-    path = `campaigns/${campaignId}`;
-    expect(await text(treasurer)).toMatch(/Edit a text that members are bound by\?[^]*Ordered there[^]*Paid there/);
-    await send(treasurer, 'Approve');
-    expect(await text(first)).toContain('Edited');
-  });
+  await step(
+    'corrects the rule for sales of a campaign, which takes two people once a member relies on it',
+    async () => {
+      const fair = { clusterId, title: 'Fair', purpose: 'To find buyers', salesRule: 'Ordered there' };
+      const { campaignId } = await by.coordinator.does('openCampaign', fair, 'campaignId');
+      const funded = { actionId: campaignId };
+      await by.coordinator.does('openFunding', { ...funded, target: birr(30), closesAt: '2027-01-01T00:00:00Z' });
+      for (const { by: member, enterpriseId } of members)
+        await member.does('pledge', { ...funded, enterpriseId, amount: birr(10) });
+      await by.coordinator.does('closeFunding', funded);
+      await by.coordinator.does('correctEntry', { id: campaignId, name: 'Fair', salesRule: 'Paid there' });
+      path = `campaigns/${campaignId}`;
+      expect(await text(treasurer)).toMatch(/Edit a text that members are bound by\?[^]*Ordered there[^]*Paid there/);
+      await send(treasurer, 'Approve');
+      expect(await text(first)).toContain('Edited');
+    },
+  );
 });

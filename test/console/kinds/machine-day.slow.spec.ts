@@ -6,7 +6,7 @@ import { hourly, local, personOf, press, slot } from '../../support/scenes/works
 import { send, signIn } from '../driver';
 import { approve, correct, follow, openedForm, openInRow, shows, submit } from './mending';
 
-test("A machine’s bookings are cancelled and extended, and its uses are disputed, moved and billed again", async () => {
+test('A machine’s bookings are cancelled and extended, and its uses are disputed, moved and billed again', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);

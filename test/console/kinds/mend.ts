@@ -4,7 +4,10 @@ import { paper, type Locator, type Page } from '../driver';
 export const rowOf = (page: Page, table: string, text: string | RegExp): Locator =>
   page.getByRole('table', { name: table }).getByRole('row').filter({ hasText: text }).first();
 
-/** Unfolds the form with this title, changes its fields, sends it and agrees to the difference. Returns the alerts of the next page. */
+/**
+ * Unfolds the form with this title, changes its fields and sends it. If the page asks to confirm a difference in money,
+ * it agrees. Returns the alerts of the next page.
+ */
 export async function mend(
   page: Page,
   within: Locator,
@@ -19,12 +22,8 @@ export async function mend(
   }
   for (const file of await folded.locator('input[type=file][required]').all()) await file.setInputFiles(paper);
   await folded.getByRole('button').last().click();
-  if (
-    (await page
-      .getByRole('alert')
-      .filter({ hasText: / (more|less)\b/ })
-      .count()) > 0
-  ) {
+  const difference = page.getByRole('alert').filter({ hasText: / (more|less)\b/ });
+  if ((await difference.count()) > 0) {
     await folded.locator('input[name=agreed]').check();
     await folded.getByRole('button').last().click();
   }

@@ -4,12 +4,12 @@ import { paper, type Page } from '../driver';
 
 /** Follows a link in the row that has this text, as soon as the row is there. */
 export async function openInRow(page: Page, row: string, link: string): Promise<void> {
-  const found = page.locator('tr, .facts div', { hasText: row }).getByRole('link', { name: link, exact: true });
+  const rowLink = page.locator('tr, .facts div', { hasText: row }).getByRole('link', { name: link, exact: true });
   await eventually(
-    () => page.goto(page.url()).then(() => found.count()),
+    () => page.goto(page.url()).then(() => rowLink.count()),
     (count) => count > 0,
   );
-  await found.first().click();
+  await rowLink.first().click();
 }
 
 export const follow = (page: Page, name: string) =>
@@ -43,7 +43,7 @@ export async function approve(page: Page, address: string): Promise<void> {
   expect(await page.getByRole('alert').allTextContents()).toEqual([]);
 }
 
-/** Some figures follow from what processes post, a moment after the form was sent. */
+/** Reloads a page until it shows the text. Some figures appear only a moment after the form was sent. */
 export const shows = (page: Page, address: string, text: string | RegExp) =>
   eventually(
     () => page.goto(address).then(() => page.getByRole('main').innerText()),

@@ -70,13 +70,15 @@ test('Sales, fairs and machines reach their end by what their pages offer, and n
     });
   const sale = { 'promised.0.quantity': '10', 'noteGatePrices prices': '8', 'recordSaleOffer prices': '12' };
 
-  await step("a sale ends, although its buyer first has to be added", async () => {
+  await step('a sale ends, although its buyer first has to be added', async () => {
     await by.coordinator.does('deactivateSupplier', { supplierId: village.supplierId });
     const address = await startSale('Stools');
     await treasurer.goto(address);
     await treasurer.getByText('Add a buyer’s offer: waiting for Almaz.').waitFor();
     const done = await play(address, 'CLOSED', sale);
-    expect(done.filter((one) => /noteGatePrices|recordSaleDelivery|shareSaleProceeds/.test(one))).toHaveLength(4);
+    expect(
+      done.filter((sentForm) => /noteGatePrices|recordSaleDelivery|shareSaleProceeds/.test(sentForm)),
+    ).toHaveLength(4);
     await coordinator.goto(address);
     const page = await coordinator.getByRole('main').innerText();
     expect(page).toMatch(/Who gets how much[^]*Presser 0\s+10 stools\s+120.00/);
@@ -85,7 +87,7 @@ test('Sales, fairs and machines reach their end by what their pages offer, and n
     expect(await coordinator.getByRole('table').innerText()).toMatch(/^(?![^]*Seed Union)[^]*Any/);
   });
   await step(
-    "a sale ends, although every folded form is sent too",
+    'a sale ends, although every folded form is sent too',
     async () =>
       void (await play(
         await startSale('Benches'),
@@ -105,18 +107,18 @@ test('Sales, fairs and machines reach their end by what their pages offer, and n
     'Cost amount': '100',
   };
 
-  await step("a fair ends, and its savings count with the form’s defaults", async () => {
+  await step('a fair ends, and its savings count with the form’s defaults', async () => {
     const address = await startFair('Spring fair');
     await play(address, 'CLOSED', fair);
     await first!.goto(address);
     await first!.getByText('Alone this costs 80.00, together 50.00.').waitFor();
   });
   await step(
-    "a fair ends, although every folded form is sent too",
+    'a fair ends, although every folded form is sent too',
     async () => void (await play(await startFair('Autumn fair'), 'CLOSED', fair, true)),
   );
 
-  await step("a machine becomes bookable", async () => {
+  await step('a machine becomes bookable', async () => {
     const answers = { 'openFunding target': '100', 'pledge amount': '50', 'recordAcquisition (price|total)': '100' };
     await play(await start('equipment', 'Add equipment', { Name: 'Planer' }), 'RUNNING', answers);
   });

@@ -47,7 +47,7 @@ const prices = [millPrices, 'Spices\t\t\t\t\t\t', ...spices].join('\n');
 const file = prices.replace('Name', 'Bidhaa').replace('White flour', 'White flor');
 
 // Each test continues where the one before it ended.
-test("Officers and members run order rounds in the pages, from the price list to the bills", async () => {
+test('Officers and members run order rounds in the pages, from the price list to the bills', async () => {
   await step('a coordinator imports a price list, and adds a missing tax rate without uploading it again', async () => {
     await open(coordinator, 'rounds');
     await link(coordinator, 'Import a price list').click();

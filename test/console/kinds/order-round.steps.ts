@@ -19,7 +19,7 @@ export async function tapsOnSlowConnection(member: Page, round: string): Promise
   await member.goto(round);
   const phone = (await withScript(member)) as BrowserPage;
   await phone.route(round, (route) => sleep(600).then(() => route.continue()));
-  // The pauses let taps fall before, between and after the answers.
+  // Seven taps on "More" and one on "Less" leave 6. The pauses let taps fall before, between and after the answers.
   for (const [place, pause] of [0, 0, 300, 600, 850, 900, 0, 0].entries()) {
     await phone.getByLabel(`${place === 7 ? 'Less' : 'More'} of Salt`).click({ delay: 40 });
     await sleep(pause);
@@ -76,8 +76,8 @@ async function orderAsLastTime(member: Page): Promise<void> {
 }
 
 /**
- * Plays a round and counts the officers' clicks: each link and each button. Typing and choosing a file are none. Each
- * visit begins at home, and the deadline passes by itself.
+ * Plays a round and counts the officers' clicks on links and buttons. Typing and choosing a file don't count. Each
+ * visit begins on the home page, and the deadline passes by itself.
  */
 export async function countClicks(
   server: SpawnedServer,
@@ -86,8 +86,14 @@ export async function countClicks(
   priceList: typeof paper,
 ): Promise<number> {
   let clicks = 0;
-  const click = (what: Locator) => (clicks++, what.click());
-  const task = (page: Page, title: string) => (clicks++, openTask(page, title));
+  const click = (target: Locator) => {
+    clicks++;
+    return target.click();
+  };
+  const task = (page: Page, title: string) => {
+    clicks++;
+    return openTask(page, title);
+  };
   const home = (page: Page) => caughtUp(server).then(() => page.goto(`${server.url}/mill`));
 
   await home(coordinator);
@@ -119,7 +125,7 @@ export async function countClicks(
   await click(button(treasurer, 'Record and bill 962.00 ETB'));
   expect(await text(treasurer)).toMatch(/Billed to members\s+962.00/);
   await home(treasurer);
-  const buffer = Buffer.from(`Date;Text;Amount\n20/01/2026;${await referenceOf(members[0]!)};100.00`);
+  const buffer = Buffer.from(`Date;Text;Amount\n20/01/2026;${await readPaymentReference(members[0]!)};100.00`);
   await treasurer.locator('[name=file]').setInputFiles({ name: 'bank.csv', mimeType: 'text/csv', buffer });
   await click(button(treasurer, 'Preview'));
   await confirmColumns(treasurer);
@@ -129,7 +135,7 @@ export async function countClicks(
 }
 
 /** The payment reference on the member's invoice for the round that it has open. */
-async function referenceOf(member: Page): Promise<string> {
+async function readPaymentReference(member: Page): Promise<string> {
   await member.reload();
   await link(member, 'View invoice').click();
   return /\b[4-9]\d{3} \d{4}\b/.exec(await text(member))![0];

@@ -5,7 +5,7 @@ import { found } from '../../support/scenes/village';
 import { openTask, send, signIn, type Page } from '../driver';
 import { approve, follow } from './mending';
 
-test("Members pool money for a campaign and for a machine, using only the console", async () => {
+test('Members pool money for a campaign and for a machine, using only the console', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2, ['coordinator', 'treasurer', 'verifier']);

@@ -5,7 +5,7 @@ import { found } from '../../support/scenes/village';
 import { openTask, send, signIn } from '../driver';
 import { mend, rowOf } from './mend';
 
-test("Two officers and a member create a quality mark in the pages, and give, correct, renew and suspend its licence", async () => {
+test('Two officers and a member create a quality mark in the pages, and give, correct, renew and suspend its licence', async () => {
   let mark: string;
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
@@ -128,7 +128,7 @@ test('A licence that was given to the wrong member is withdrawn by two officers'
   afterTest(() => server.discard());
   const village = await found(server, 'village', 1, ['coordinator', 'treasurer']);
   const { by, members } = village;
-  const people = [by.coordinator, by.treasurer, ...members.map((one) => one.by)];
+  const people = [by.coordinator, by.treasurer, ...members.map((member) => member.by)];
   const [coordinator, treasurer, member] = await signIn(server, village, people);
   if (!coordinator || !treasurer || !member) throw new Error('The village needs three people.');
   await coordinator.goto(`${server.url}/village/marks/new`);

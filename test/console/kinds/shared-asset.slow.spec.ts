@@ -7,7 +7,7 @@ import { flawsOf, lookAt } from '../browser/browser';
 import { paper, send, signIn, type Locator, type Page } from '../driver';
 import { correct, follow, openInRow } from './mending';
 
-test("The page of a shared asset lets people book it, join its waitlist, and record hand-overs and breakdowns", async () => {
+test('The page of a shared asset lets people book it, join its waitlist, and record hand-overs and breakdowns', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2);

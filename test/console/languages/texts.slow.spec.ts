@@ -83,14 +83,14 @@ describe.each(languageTags())('%s.json', (language) => {
   const texts = textsOf(language);
 
   it('is sorted by key (if it is not: npm run generated)', () => {
-    expect(Object.keys(texts).filter((key, at, all) => at > 0 && key < all[at - 1]!)).toEqual([]);
+    expect(Object.keys(texts).filter((key, index, keys) => index > 0 && key < keys[index - 1]!)).toEqual([]);
   });
 
   it('has no key that English does not have', () => {
     expect(Object.keys(texts).filter((key) => !(key in english))).toEqual([]);
   });
 
-  it("uses the same placeholders in each message as the English one", () => {
+  it('uses the same placeholders in each message as the English one', () => {
     const wrong = Object.entries(texts).flatMap(([key, message]) => {
       if (!message || !english[key]) return [];
       const found = placeholdersOf(message);

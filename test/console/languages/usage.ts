@@ -12,19 +12,22 @@ export interface Call {
 
 const root = join(__dirname, '../../..');
 
-function nodesOf(file: string): ts.Node[] {
+function parseNodes(file: string): ts.Node[] {
   const nodes: ts.Node[] = [];
-  const visit = (node: ts.Node): void => void (nodes.push(node), node.forEachChild(visit));
+  const visit = (node: ts.Node): void => {
+    nodes.push(node);
+    node.forEachChild(visit);
+  };
   visit(ts.createSourceFile(file, readFileSync(join(root, file), 'utf8'), ts.ScriptTarget.Latest, true));
   return nodes;
 }
 
-/** All of the console, and the other files that call `t`. */
+/** The syntax nodes of all source files of the console, and of the other source files that call `t`. */
 const nodes = ['apps', 'libs']
-  .flatMap((top) => readdirSync(join(root, top), { recursive: true, encoding: 'utf8' }).map((one) => join(top, one)))
+  .flatMap((top) => readdirSync(join(root, top), { recursive: true, encoding: 'utf8' }).map((name) => join(top, name)))
   .filter((file) => /(?<!\.spec|\.fixture|\.d)\.tsx?$/.test(file))
   .filter((file) => /^apps.console/.test(file) || /\bt(\.\w+)?\(/.test(readFileSync(join(root, file), 'utf8')))
-  .flatMap(nodesOf);
+  .flatMap(parseNodes);
 
 const escaped = (text: string): string => text.replace(/[^\w]/g, '\\$&');
 
@@ -40,20 +43,25 @@ function patternsOf(node: ts.Node): RegExp[] {
 const isCallOf = (node: ts.Node, callee: RegExp): node is ts.CallExpression =>
   ts.isCallExpression(node) && callee.test(node.expression.getText());
 
-/** The keys after a prefix that is given to `t.labels`, or to a component as `textsAt`. */
+/** Matches the keys that begin with a prefix and go on as the pattern `rest` says. */
+function patternsWithPrefix(prefix: ts.Node, rest: string): RegExp[] {
+  // The slice removes the "$" at the end of the prefix's pattern.
+  return patternsOf(prefix).map(({ source }) => new RegExp(source.slice(0, -1) + rest));
+}
+
+/** Matches the keys below a prefix that is passed to `t.labels`, or to a component as `textsAt`. */
 function prefixesIn(node: ts.Node): RegExp[] {
-  const after = (prefix: ts.Node, rest: string) => patternsOf(prefix).map(({ source }) => source.slice(0, -1) + rest);
-  if (isCallOf(node, /\bt\.labels$/)) return after(node.arguments[0]!, '\\.\\w+$').map((one) => new RegExp(one));
+  if (isCallOf(node, /\bt\.labels$/)) return patternsWithPrefix(node.arguments[0]!, '\\.\\w+$');
   if (!ts.isJsxAttribute(node) || node.name.getText() !== 'textsAt') return [];
-  return after(node.initializer!, '\\.(\\w+\\.)?(title|submit|help)$').map((one) => new RegExp(one));
+  return patternsWithPrefix(node.initializer!, '\\.(\\w+\\.)?(title|submit|help)$');
 }
 
 const literals = new Set(nodes.filter(ts.isStringLiteralLike).map(({ text }) => text));
 const patterns = [...nodes.filter(ts.isTemplateExpression).flatMap(patternsOf), ...nodes.flatMap(prefixesIn)];
 
-/** The twin of a text for a consortium's book is used wherever that text is. */
-export function isUsed(keyOrTwin: string): boolean {
-  const key = keyOrTwin.replace(/^inConsortium\./, '');
+/** A key "inConsortium.x" has the wording of "x" for a consortium's book. It counts as used wherever "x" is. */
+export function isUsed(fullKey: string): boolean {
+  const key = fullKey.replace(/^inConsortium\./, '');
   return literals.has(key) || patterns.some((pattern) => pattern.test(key));
 }
 

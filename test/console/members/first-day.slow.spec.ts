@@ -22,7 +22,7 @@ const list = [
 ].join('\r\n');
 const file = (text: string) => ({ name: 'members.csv', mimeType: 'text/csv', buffer: Buffer.from(text) });
 
-test("Two people import their list of members on an association’s first day, and a member signs in", async () => {
+test('Two people import their list of members on an association’s first day, and a member signs in', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const founding = ['--name', 'Oil Pressers of Adama', '--currency', 'ETB', '--time-zone', 'Africa/Addis_Ababa'];

@@ -3,7 +3,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { send, signIn } from '../driver';
 
-test("Jointly explains a wrong phone number in plain words, and sends messages in the language that a member reads", async () => {
+test('Jointly explains a wrong phone number in plain words, and sends messages in the language that a member reads', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 1, ['coordinator', 'treasurer']);

@@ -4,7 +4,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { send, signIn, type Page } from '../driver';
 
-test("A coordinator and a treasurer change the rules, and add a cluster and a network", async () => {
+test('A coordinator and a treasurer change the rules, and add a cluster and a network', async () => {
   const open = (page: Page, path: string) => page.goto(`${server.url}/village/${path}`);
   const text = (page: Page) => page.getByRole('main').innerText();
   const server = await SpawnedServer.here();

@@ -7,7 +7,7 @@ import { found } from '../../support/scenes/village';
 import { flawsOf, lookAt, withScript } from '../browser/browser';
 import { confirmColumns, send, signIn, type Page } from '../driver';
 
-test("A treasurer uploads a bank statement, previews its rows, and enters them as payments and expenses", async () => {
+test('A treasurer uploads a bank statement, previews its rows, and enters them as payments and expenses', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2);

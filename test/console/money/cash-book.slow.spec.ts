@@ -5,7 +5,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found } from '../../support/scenes/village';
 import { confirmColumns, paper, send, signIn, type Page } from '../driver';
 
-test("A treasurer bills and pays a purchase that was quoted in dollars, and reads the result in the cash book", async () => {
+test('A treasurer bills and pays a purchase that was quoted in dollars, and reads the result in the cash book', async () => {
   let treasurer: Page;
   let coordinator: Page;
   let member: Page;
@@ -33,7 +33,7 @@ test("A treasurer bills and pays a purchase that was quoted in dollars, and read
   const billsOf = (count: number) =>
     eventually(
       () => open(treasurer, 'money/receive').then(() => rows('To receive')),
-      (all) => all.length === count,
+      (items) => items.length === count,
     );
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());

@@ -4,7 +4,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { birr, found } from '../../support/scenes/village';
 import { confirmColumns, openTask, paper, send, signIn, type Page } from '../driver';
 
-test("A treasurer enters the opening balances, charges dues, and records the first expenses", async () => {
+test('A treasurer enters the opening balances, charges dues, and records the first expenses', async () => {
   const open = (page: Page, path: string) => page.goto(`${server.url}/village/${path}`);
   const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click();
   const text = async (page: Page) => (await page.getByRole('main').innerText()).replaceAll(/\s+/g, ' ');
@@ -19,7 +19,7 @@ test("A treasurer enters the opening balances, charges dues, and records the fir
     return Object.fromEntries(all.map(({ account, balance }) => [account, Number(balance.amount)]));
   };
   const booked = (expected: Record<string, number>) =>
-    eventually(balances, (all) => Object.entries(expected).every(([account, amount]) => all[account] === amount));
+    eventually(balances, (actual) => Object.entries(expected).every(([account, amount]) => actual[account] === amount));
   const approve = async (question: string) => {
     await openTask(coordinator, question);
     await press(coordinator, /^Approve/);

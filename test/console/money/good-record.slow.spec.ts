@@ -5,7 +5,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found } from '../../support/scenes/village';
 import { confirmColumns, paper, send, signIn, type Page } from '../driver';
 
-test("A member’s payment record is not harmed by late entries that have evidence, and frees it from paying ahead", async () => {
+test('A member’s payment record is not harmed by late entries that have evidence, and frees it from paying ahead', async () => {
   let treasurer: Page;
   let cashier: Page;
   let member: Page;
@@ -34,7 +34,7 @@ test("A member’s payment record is not harmed by late entries that have eviden
     await treasurer.does('recordRoundInvoice', { roundId, number: `A-${number}`, total: birr(500), evidence });
     await treasurer.does('billRound', { roundId });
     const owed = async () => (await village.members[0]!.by.ask('{ myObligations { id } }')).myObligations;
-    return (await eventually(owed, (all) => all.length > 0))[0].id;
+    return (await eventually(owed, (bills) => bills.length > 0))[0].id;
   }
 
   async function on(day: string): Promise<void> {

@@ -17,9 +17,9 @@ const names = [
 ];
 
 function journalIn(currency: string, amount: string): Promise<string> {
-  const bank = { account: 'bank', class: 'ASSET', number: '1010', name: 'Bank', of: '' } as const;
-  const member = (of: string, index: number): Posting => ({
-    ...{ account: `party:${index}`, class: 'ASSET', number: '1200', name: 'Members', of },
+  const bank = { account: 'bank', class: 'ASSET', number: '1010', name: 'Bank', subaccount: '' } as const;
+  const member = (subaccount: string, index: number): Posting => ({
+    ...{ account: `party:${index}`, class: 'ASSET', number: '1200', name: 'Members', subaccount },
     amount: { amount, currency },
   });
   const transactions = names.map((name, code) => ({

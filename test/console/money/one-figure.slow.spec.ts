@@ -55,30 +55,33 @@ const closes = (books: Books) =>
 
 const days = ['2026-09-20', '2026-12-10', '2026-12-31', '2027-01-20'];
 
-test.each([66, 67])("In year %d of random bookkeeping, all pages, lists and statements show the same figures", async (seed) => {
-  const books = await openBooks();
-  const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 5000 });
-  const below = (limit: number) => numbers.pop()! % limit;
-  const names = Object.keys(steps);
-  const done: string[] = [];
-  let closed: object | undefined;
-  for (const day of days) {
-    const now = `${day}T08:00:00.000Z`;
-    const read = await readOn(now, books);
-    await step(day, async () => {
-      if (day === '2026-12-31') await billsPurchase(books);
-      if (day === '2027-01-20' && (await closes(books))) closed = await statementOf(read, endOf(2026));
-      for (const name of Array.from({ length: 25 }, () => names[below(names.length)]!))
-        if (await steps[name]!({ ...books, now, below })) done.push(name);
-      await expectOneFigure(read);
-      for (const back of [0, 2, below(200)]) await expectAgreementAt(read, daysAfter(now, -back));
-      if (closed) expect(await statementOf(read, endOf(2026))).toEqual(closed);
-    });
-  }
-  expect(closed).toBeDefined();
-  expect(names.filter((name) => !done.includes(name)).length).toBeLessThan(4);
-  await expectSoundLog(books.server, books.village.association);
-});
+test.each([66, 67])(
+  'In year %d of random bookkeeping, all pages, lists and statements show the same figures',
+  async (seed) => {
+    const books = await openBooks();
+    const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 5000 });
+    const below = (limit: number) => numbers.pop()! % limit;
+    const names = Object.keys(steps);
+    const done: string[] = [];
+    let closed: object | undefined;
+    for (const day of days) {
+      const now = `${day}T08:00:00.000Z`;
+      const read = await readOn(now, books);
+      await step(day, async () => {
+        if (day === '2026-12-31') await billsPurchase(books);
+        if (day === '2027-01-20' && (await closes(books))) closed = await statementOf(read, endOf(2026));
+        for (const name of Array.from({ length: 25 }, () => names[below(names.length)]!))
+          if (await steps[name]!({ ...books, now, below })) done.push(name);
+        await expectOneFigure(read);
+        for (const back of [0, 2, below(200)]) await expectAgreementAt(read, daysAfter(now, -back));
+        if (closed) expect(await statementOf(read, endOf(2026))).toEqual(closed);
+      });
+    }
+    expect(closed).toBeDefined();
+    expect(names.filter((name) => !done.includes(name)).length).toBeLessThan(4);
+    await expectSoundLog(books.server, books.village.association);
+  },
+);
 
 test('A treasurer reads the same figures around the turn of a year', async () => {
   const books = await openBooks();

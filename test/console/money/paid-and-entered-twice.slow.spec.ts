@@ -118,7 +118,9 @@ test('A member reports a payment, and officers merge what was entered twice', as
       const query = 'query ($id: ID!) { enterprise(id: $id) { mandates { endedAt person { name } } } }';
       const { mandates } = (await village.by.coordinator.ask(query, { id: entry(index).enterpriseId })).enterprise;
       return mandates
-        .flatMap((one: { endedAt: unknown; person: { name: string } }) => (one.endedAt ? [] : one.person.name))
+        .flatMap((mandate: { endedAt: unknown; person: { name: string } }) =>
+          mandate.endedAt ? [] : mandate.person.name,
+        )
         .sort();
     };
     const openJoining = async (index: number) => {

@@ -6,7 +6,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found } from '../../support/scenes/village';
 import { openTask, paper, send, signIn, type Page } from '../driver';
 
-test("A treasurer records, writes off, reverses and corrects payments of two bills and a supplier’s invoice", async () => {
+test('A treasurer records, writes off, reverses and corrects payments of two bills and a supplier’s invoice', async () => {
   const open = (page: Page, path: string) => page.goto(`${server.url}/village/${path}`);
   const row = (page: Page, hasText: string) => page.getByRole('row').filter({ hasText });
   const words = async (page: Page, hasText: string) => (await row(page, hasText).innerText()).replaceAll(/\s+/g, ' ');

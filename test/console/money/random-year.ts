@@ -32,7 +32,7 @@ export const daysAfter = (at: string, days: number): string =>
   new Date(Date.parse(at) + days * 86_400_000).toISOString();
 export const endOf = (year: number): string => `${year}-12-31T21:00:00.000Z`;
 
-const oneOf = <One>({ below }: Turn, all: readonly One[]): One => all[below(all.length)]!;
+const oneOf = <Choice>({ below }: Turn, choices: readonly Choice[]): Choice => choices[below(choices.length)]!;
 const someMoney = ({ below }: Turn) => birr((100 + below(30_000)) / 100);
 /** Today, or up to five weeks ago. */
 const someDay = (turn: Turn): string => daysAfter(turn.now, -oneOf(turn, [0, 0, 3, 35]));
@@ -47,8 +47,8 @@ const partyOf = ({ party }: Item) =>
     : { kind: 'BOOK', id: 'association' };
 
 /** One treasurer enters it, and the other approves. False if the rules refuse it. */
-export async function approved({ server, village: { by } }: Books, verb: string, input: object): Promise<boolean> {
-  const entered = await by.treasurer.say(verb, input, proposals);
+export async function approved({ server, village: { by } }: Books, mutation: string, input: object): Promise<boolean> {
+  const entered = await by.treasurer.say(mutation, input, proposals);
   if (entered.userErrors.length > 0) return false;
   const { userErrors } = await by.cashier.say('decide', verdict(entered));
   if (userErrors.length > 0) await by.cashier.does('decide', verdict(entered, 'AGAINST', 'Not possible.'));
@@ -56,13 +56,18 @@ export async function approved({ server, village: { by } }: Books, verb: string,
   return userErrors.length === 0;
 }
 
-/** A step on one of the items that pass a filter. */
-const onItem = (filter: string, act: (turn: Turn, item: Item) => Promise<boolean>) => async (turn: Turn) => {
-  const fields = 'id inFavourOf kind categoryAccount open { amount } party { id } batch { id }';
-  const query = `{ accountItems(last: 12, status: POSTED, ${filter}) { nodes { ${fields} } } }`;
-  const items: Item[] = (await turn.village.by.treasurer.ask(query)).accountItems.nodes;
-  return items.length > 0 && act(turn, oneOf(turn, items));
-};
+/** Something that the treasurers try on one day. It resolves to whether it took effect. */
+type Step = (turn: Turn) => Promise<boolean>;
+
+/** Builds a step that acts on a random one of the latest items that pass a filter of `accountItems`. */
+function onItem(filter: string, act: (turn: Turn, item: Item) => Promise<boolean>): Step {
+  return async (turn) => {
+    const fields = 'id inFavourOf kind categoryAccount open { amount } party { id } batch { id }';
+    const query = `{ accountItems(last: 12, status: POSTED, ${filter}) { nodes { ${fields} } } }`;
+    const items: Item[] = (await turn.village.by.treasurer.ask(query)).accountItems.nodes;
+    return items.length > 0 && act(turn, oneOf(turn, items));
+  };
+}
 
 function pays(turn: Turn, payment: object): Promise<boolean> {
   const usual = { direction: 'IN', amount: someMoney(turn), paidAt: someDay(turn), through: someTill(turn) };
@@ -76,17 +81,21 @@ function settles(turn: Turn, item: Item): Promise<boolean> {
   return pays(turn, { party: partyOf(item), direction, amount: birr(amount.toFixed(2)), obligationId: item.id });
 }
 
-const ownEntry = (verb: string, categories: readonly string[]) => (turn: Turn) => {
-  const paid = { amount: someMoney(turn), paidAt: someDay(turn), through: someTill(turn) };
-  return approved(turn, verb, { category: oneOf(turn, categories), ...paid, reason, evidence });
-};
+/** Builds a step that enters an income or an expense in one of these categories. */
+function incomeOrExpense(mutation: string, categories: readonly string[]): Step {
+  return (turn) => {
+    const paid = { amount: someMoney(turn), paidAt: someDay(turn), through: someTill(turn) };
+    return approved(turn, mutation, { category: oneOf(turn, categories), ...paid, reason, evidence });
+  };
+}
 
 /** This quarter or one of the next two, which may lie in the next year. */
 function someQuarter(turn: Turn) {
   const today = new Date(turn.now);
   const month = today.getUTCMonth() - (today.getUTCMonth() % 3) + 3 * turn.below(3);
-  const [periodStartsAt, periodEndsAt] = [month, month + 3].map((one) =>
-    new Date(Date.UTC(today.getUTCFullYear(), one, 1, -3)).toISOString(),
+  // A month begins at midnight in Addis Ababa, which is three hours before midnight in UTC.
+  const [periodStartsAt, periodEndsAt] = [month, month + 3].map((monthIndex) =>
+    new Date(Date.UTC(today.getUTCFullYear(), monthIndex, 1, -3)).toISOString(),
   );
   return { periodStartsAt, periodEndsAt, dueAt: periodEndsAt };
 }
@@ -138,7 +147,7 @@ function transfers(turn: Turn): Promise<boolean> {
   return approved(turn, 'enterTransfer', { from, to, amount: someMoney(turn), datedAt: someDay(turn), reason });
 }
 
-/** In a category of the book's own or a usual one: paid, not paid yet, or refunded. */
+/** Enters an income or an expense, in a custom or a built-in category. It is paid, not paid yet, or a refund. */
 function entersOwn(turn: Turn): Promise<boolean> {
   const unpaid = {
     isUnpaid: true,
@@ -166,8 +175,7 @@ function corrects(turn: Turn, item: Item): Promise<boolean> {
   return approved(turn, 'enterIncomeOrExpense', { ...entry, replaces, reason });
 }
 
-/** Each resolves to whether it took effect. */
-export const steps: Readonly<Record<string, (turn: Turn) => Promise<boolean>>> = {
+export const steps: Readonly<Record<string, Step>> = {
   chargesDues,
   chargesOrCredits,
   entersOwn,
@@ -180,8 +188,8 @@ export const steps: Readonly<Record<string, (turn: Turn) => Promise<boolean>>> =
   refunds: onItem('open: true, kinds: [PAYMENT_IN]', (turn, item) =>
     pays(turn, { party: partyOf(item), direction: 'OUT', amount: birr(item.open.amount) }),
   ),
-  earns: ownEntry('enterIncome', ['DONATIONS', 'OVERAGE']),
-  spends: ownEntry('enterExpense', ['RENT', 'SHORTFALL']),
+  earns: incomeOrExpense('enterIncome', ['DONATIONS', 'OVERAGE']),
+  spends: incomeOrExpense('enterExpense', ['RENT', 'SHORTFALL']),
   reverses: onItem(
     'kinds: [PAYMENT_IN, PAYMENT_OUT, WRITE_OFF, INCOME, EXPENSE, EXPENSE_REFUND, ADVANCED, REVERSAL]',
     (turn, { id }) =>

@@ -11,7 +11,7 @@ const statement = (day: number) =>
     `A-3,2025-12-${day},Cost of A-2,-2.00,0.00,408.00,5`,
   ].join('\n');
 
-test("A bank statement that can be read in several ways makes the page ask before anything is entered", async () => {
+test('A bank statement that can be read in several ways makes the page ask before anything is entered', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);

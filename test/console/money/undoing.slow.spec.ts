@@ -7,7 +7,7 @@ import { send, signIn, type Page } from '../driver';
 
 const text = (page: Page) => page.locator('main').innerText();
 
-test("Undoing an approved invoice, or dismissing a payment notice with a receipt, needs a second person’s approval", async () => {
+test('Undoing an approved invoice, or dismissing a payment notice with a receipt, needs a second person’s approval', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2);

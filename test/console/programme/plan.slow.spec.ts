@@ -5,7 +5,7 @@ import { download, flawsOf, withScript } from '../browser/browser';
 import { paper, send, signIn, type Page } from '../driver';
 import { mend } from '../kinds/mend';
 
-test("An agent writes, reports on and revises a cluster’s plan, and members read it", async () => {
+test('An agent writes, reports on and revises a cluster’s plan, and members read it', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 1);
@@ -280,7 +280,7 @@ test("An agent writes, reports on and revises a cluster’s plan, and members re
     expect(await page.getByRole('link', { name: 'Was it worth it?' }).count()).toBe(0);
   });
 
-  await step("has no accessibility fault that axe finds", async () => {
+  await step('has no accessibility fault that axe finds', async () => {
     await agent.goto(`${server.url}/village/clusters`);
     expect(await flawsOf(agent)).toEqual([]);
     for (const name of ['Organisation', 'Progress', 'Report', 'Record a training or a visit']) {

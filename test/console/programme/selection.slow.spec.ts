@@ -4,7 +4,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { found, giveRole, opening, plan } from '../../support/scenes/village';
 import { openTask, paper, send, signIn, type Page } from '../driver';
 
-test("A programme ranks several clusters in the pages, and collects their figures for its strategy", async () => {
+test('A programme ranks several clusters in the pages, and collects their figures for its strategy', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3, ['coordinator', 'treasurer']);

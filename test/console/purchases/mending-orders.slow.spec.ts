@@ -18,7 +18,7 @@ const shows = async (page: Page, url: string, pattern: RegExp) => expect(await t
 const follow = (page: Page, url: string, name: string) =>
   page.goto(url).then(() => page.getByRole('link', { name }).click());
 
-test("Officers correct a purchase’s wrong shop price, offer, order and required quality", async () => {
+test('Officers correct a purchase’s wrong shop price, offer, order and required quality', async () => {
   const village = await found(server, 'village', 3);
   const { by, members, supplierId } = village;
   const purchaseId = await demanded(village);
@@ -75,7 +75,7 @@ test("Officers correct a purchase’s wrong shop price, offer, order and require
   });
 });
 
-test("The only treasurer corrects a round’s wrong price and wrong hand-out, and the member is billed again", async () => {
+test('The only treasurer corrects a round’s wrong price and wrong hand-out, and the member is billed again', async () => {
   const village = await found(server, 'mill', 2, ['coordinator', 'treasurer', 'approver']);
   const { by, members } = village;
   const roundId = await opened(village, (await agreed(village)).agreementId, 1);

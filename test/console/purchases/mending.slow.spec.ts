@@ -5,7 +5,7 @@ import { birr, evidence, found, kg, opening } from '../../support/scenes/village
 import { send, signIn, type Page, paper } from '../driver';
 import { correct } from './correcting';
 
-test("A purchase keeps its requests and orders while its terms, offer, delivery and invoice are corrected", async () => {
+test('A purchase keeps its requests and orders while its terms, offer, delivery and invoice are corrected', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3);

@@ -40,7 +40,7 @@ async function correctOrder(page: Page, url: string, member: string, quantity: s
   await send(page, 'Save correction');
 }
 
-test("Officers move a purchase’s order and a round’s basket from the wrong member to the right one", async () => {
+test('Officers move a purchase’s order and a round’s basket from the wrong member to the right one', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 4, ['coordinator', 'treasurer']);

@@ -17,7 +17,7 @@ interface Participant {
 const jpegHead = 'ffd8ffc0001108012c019003011100021100031100ffda0002ffd9';
 const onePixelBitmap = '424d1e000000000000001a0000000c0000000100010001001800ffffff00';
 
-test("Members without a phone answer a purchase on paper, and a coordinator types their answers in", async () => {
+test('Members without a phone answer a purchase on paper, and a coordinator types their answers in', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 4);
@@ -162,7 +162,7 @@ test("Members without a phone answer a purchase on paper, and a coordinator type
     await member.getByRole('button', { name: 'Not this time' }).click();
     await member.getByText('You are not ordering this time.').waitFor();
     const declined = ['Presser 0: DECLINED 300', 'Presser 3: DECLINED -'];
-    const now = await eventually(participants, (all) => declined.every((one) => all.includes(one)));
+    const now = await eventually(participants, (listed) => declined.every((entry) => listed.includes(entry)));
     expect(now).toEqual(expect.arrayContaining(declined));
   });
 });

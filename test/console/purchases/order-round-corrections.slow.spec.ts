@@ -31,7 +31,7 @@ afterAll(() => server?.discard());
 const textAt = async (page: Page, url: string) => page.goto(url).then(() => page.getByRole('main').innerText());
 
 // Each test continues where the one before it ended.
-test("Officers correct an order round’s baskets, delivery and invoice in the pages", async () => {
+test('Officers correct an order round’s baskets, delivery and invoice in the pages', async () => {
   await step('a member declines, and a coordinator enters the basket that it signed later', async () => {
     await member.goto(round);
     await send(member, 'Not ordering this time');
@@ -145,7 +145,7 @@ test("Officers correct an order round’s baskets, delivery and invoice in the p
   });
 });
 
-test("Officers fill up a case, enter weights and bill leftovers in the pages of an order round", async () => {
+test('Officers fill up a case, enter weights and bill leftovers in the pages of an order round', async () => {
   const village = await found(server, 'farm', 3);
   const { by, members } = village;
   const prices = [

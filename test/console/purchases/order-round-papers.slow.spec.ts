@@ -10,7 +10,7 @@ import { correct } from './correcting';
 
 const textAt = async (page: Page, url: string) => page.goto(url).then(() => page.getByRole('main').innerText());
 
-test("A treasurer bills an order round’s deposits, freight, discounts and late goods from the suppliers’ invoices", async () => {
+test('A treasurer bills an order round’s deposits, freight, discounts and late goods from the suppliers’ invoices', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'dairy', 2);

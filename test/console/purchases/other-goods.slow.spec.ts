@@ -15,7 +15,7 @@ const cheese = {
   tiers: [{ from: '0', unitPrice: birr(20) }],
 };
 
-test("Officers record and bill goods that are not on the price list, and differences in weight, in order rounds", async () => {
+test('Officers record and bill goods that are not on the price list, and differences in weight, in order rounds', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'dairy', 2);

@@ -8,7 +8,7 @@ import { paper, send, signIn } from '../driver';
 import { shows } from '../kinds/mending';
 import { correct } from './correcting';
 
-test("Officers whose firms take part in a purchase need a member’s approval for changes that favour one of them", async () => {
+test('Officers whose firms take part in a purchase need a member’s approval for changes that favour one of them', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 4, ['coordinator', 'treasurer']);

@@ -3,7 +3,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { confirmColumns, send, signIn } from '../driver';
 
-test("A coordinator answers the import’s questions about unusual rows of a price list", async () => {
+test('A coordinator answers the import’s questions about unusual rows of a price list', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2);

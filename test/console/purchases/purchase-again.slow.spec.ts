@@ -5,7 +5,7 @@ import { birr, evidence, found, kg, opening } from '../../support/scenes/village
 import { flawsOf } from '../browser/browser';
 import { send, signIn } from '../driver';
 
-test("A purchase bills members for what was handed out, and is then repeated with the same members", async () => {
+test('A purchase bills members for what was handed out, and is then repeated with the same members', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3);
@@ -91,7 +91,7 @@ test("A purchase bills members for what was handed out, and is then repeated wit
     const { purchaseId } = await by.coordinator.does('openBulkPurchase', opening(village), 'purchaseId');
     await by.coordinator.does('inviteEnterprises', {
       purchaseId,
-      enterpriseIds: members.map((one) => one.enterpriseId),
+      enterpriseIds: members.map((member) => member.enterpriseId),
     });
     const answer = { purchaseId, termsVersion: 1, quantity: kg(200) };
     for (const { by: own, enterpriseId } of members) await own.does('registerDemand', { ...answer, enterpriseId });

@@ -16,7 +16,7 @@ async function deadlinesFor(officer: Client, count: number): Promise<string[]> {
   return rounds.map(({ closesAt }) => closesAt.slice(5, 16)).toReversed();
 }
 
-test("Weekly order rounds in Berlin keep closing on Thursday at 18:00 when the clocks go forward", async () => {
+test('Weekly order rounds in Berlin keep closing on Thursday at 18:00 when the clocks go forward', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   await moveClock(server, '2026-03-23T08:00:00Z');

@@ -9,7 +9,7 @@ import { correct } from './correcting';
 
 const names = ['Gojam Grain', 'Metema House', 'Wollo Seed'];
 
-test("Suppliers send sealed bids from their phones, and two officers open and rank them", async () => {
+test('Suppliers send sealed bids from their phones, and two officers open and rank them', async () => {
   const suppliers: Page[] = [];
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());

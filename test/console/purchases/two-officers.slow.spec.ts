@@ -5,7 +5,7 @@ import { found } from '../../support/scenes/village';
 import { download, lookAt } from '../browser/browser';
 import { openTask, paper, send, signIn, type Page } from '../driver';
 
-test("A coordinator and a treasurer run a whole purchase without any other officer", async () => {
+test('A coordinator and a treasurer run a whole purchase without any other officer', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);

@@ -11,7 +11,7 @@ import { button, link, quantity, text } from '../kinds/order-round.steps';
 
 const spices = Array.from({ length: 40 }, (_, number) => `X${number}\tSpice ${number}\tpiece\t1\t2.00\t0%\t`);
 
-test("An unsaved basket survives leaving the page, and is shown to nobody else", async () => {
+test('An unsaved basket survives leaving the page, and is shown to nobody else', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2);

@@ -7,7 +7,7 @@ import { birr, evidence } from '../../support/scenes/village';
 import { hireRate, hourly, local, paysInFull, personOf, press, slot } from '../../support/scenes/workshop';
 import { begin, disputeLastBill, lowerBill, writeOffLastBill, type Scene } from './own-bills';
 
-test("A member sees its bill for an order round as it is disputed, lowered and written off", async () => {
+test('A member sees its bill for an order round as it is disputed, lowered and written off', async () => {
   const scene = await begin();
   const { server, village, member, page, read, readBills } = scene;
   const roundId = await opened(village, (await agreed(village)).agreementId, 1);
@@ -60,7 +60,7 @@ async function recordInvoice({ server, village }: Scene, invoice: object, amount
   return recorded['invoiceId'];
 }
 
-test("A member’s bills for a purchase show the prepayment, a replaced invoice and a credit note", async () => {
+test('A member’s bills for a purchase show the prepayment, a replaced invoice and a credit note', async () => {
   const scene = await begin();
   const { server, village, read, readBills } = scene;
   const prepayment = { share: '0.4', dueAt: '2026-02-15T00:00:00Z' };
@@ -119,7 +119,7 @@ async function usePress({ server, village, member }: Scene, assetId: string, day
   await village.by.inspector.does('recordReturn', { bookingId, condition: 'GOOD' });
 }
 
-test("A member’s bills for a machine that it funded are shown apart from its capital", async () => {
+test('A member’s bills for a machine that it funded are shown apart from its capital', async () => {
   const scene = await begin();
   const { village, member, page, read, readBills } = scene;
   const assetId = await fundPress(scene);
