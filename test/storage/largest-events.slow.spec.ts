@@ -95,7 +95,7 @@ function stringOf({ maxLength, pattern = '', format }: Schema): string {
 function largest(schema: Schema, path: string): unknown {
   const { type, properties = {}, items, maxItems = longest[path], anyOf, opens } = schema;
   if (opens) return noise(150 + Math.min(opens.maxLength ?? 0, 2_000)).toString('base64url');
-  if (anyOf) return longestOf(anyOf.map((one) => largest(one, path)));
+  if (anyOf) return longestOf(anyOf.map((choice) => largest(choice, path)));
   if ('const' in schema || schema.enum) return schema.const ?? schema.enum?.[0] ?? null;
   if (type === 'string') return stringOf(schema);
   if (type === 'object')
@@ -106,7 +106,9 @@ function largest(schema: Schema, path: string): unknown {
 }
 
 const longestOf = (values: readonly unknown[]): unknown =>
-  values.reduce((one, other) => (JSON.stringify(one).length < JSON.stringify(other).length ? other : one));
+  values.reduce((longest, candidate) =>
+    JSON.stringify(longest).length < JSON.stringify(candidate).length ? candidate : longest,
+  );
 
 test('the log takes each type of event with its longest lists and texts', async () => {
   const refused: string[] = [];

@@ -12,7 +12,7 @@ import { backupKeys } from './scene';
 
 const hour = 3_600_000;
 
-test("The daily backup is made once a day, is retried after a failure, and reports when it fails or is overdue", async () => {
+test('The daily backup is made once a day, is retried after a failure, and reports when it fails or is overdue', async () => {
   const root = freshDirectory();
   const dataDir = join(root, 'data');
   const place = join(root, 'disk', 'backups');

@@ -47,4 +47,5 @@ export function filesIn(folder: string): Record<string, string> {
   return Object.fromEntries(files.map((name) => [name, hash('sha256', readFileSync(join(folder, name)))]));
 }
 
+/** The path of a backup, which is the first word that the command prints. */
 export const pathIn = ({ out }: { readonly out: string }): string => out.split(' ')[0] ?? '';

@@ -23,7 +23,7 @@ async function namesOn(server: SpawnedServer): Promise<string[]> {
   return enterprises.nodes.map(({ name }: { name: string }) => name);
 }
 
-describe("A full backup", () => {
+describe('A full backup', () => {
   const root = freshDirectory();
   const at = (...path: string[]): string => join(root, ...path);
   const masterKey = { JOINTLY_MASTER_KEY: randomBytes(32).toString('base64') };
@@ -123,7 +123,7 @@ describe("A full backup", () => {
     expect(await create([at('later')])).toMatchObject({ code: 0, err: expect.stringContaining('begins after it') });
   });
 
-  it("is kept in as many copies as the setting says, and unrelated files in its folder stay", async () => {
+  it('is kept in as many copies as the setting says, and unrelated files in its folder stay', async () => {
     const others = ['jointly-2020-01-01T020000Z-00000000.tar.gz.age', 'notes.txt'];
     mkdirSync(at('kept'));
     for (const name of [...others, `${basename(backup)}.partial`]) writeFileSync(at('kept', name), '');
@@ -146,7 +146,7 @@ describe("A full backup", () => {
     expect([filesIn(at('refused')), existsSync(at('none'))]).toEqual([{}, false]);
   });
 
-  itWith(['a mounted tmpfs'], 'leaves earlier backups and no half of anything on a full disk', async () => {
+  itWith(['a mounted tmpfs'], 'keeps earlier backups and leaves no partial file if the disk is full', async () => {
     const disk = new SmallDisk(at('disk'), 7);
     try {
       const settings = { JOINTLY_BACKUP_TO: disk.path, JOINTLY_BACKUP_KEEP: '1' };

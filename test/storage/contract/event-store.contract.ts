@@ -69,14 +69,14 @@ function appending(log: () => OpenLog): void {
     expect(await log().feed.eventAt(result.position)).toBe(exampleEvent(sesame, 2).eventId);
   });
 
-  test("exactly one of 20 concurrent appends at one revision succeeds", async () => {
+  test('exactly one of 20 concurrent appends at one revision succeeds', async () => {
     await log().store.append(exampleAppend(sesame));
     const rivals = Array.from({ length: 20 }, (_, rival) => exampleAppend(sesame, 0, 2, `rival ${rival}`));
     expect(await race(rivals.map((append) => log().store.append(append)))).toEqual({ won: 1, lost: 19 });
     expect(await allOf(log().store.readStream(sesame))).toHaveLength(3);
   });
 
-  test("exactly one of three concurrent first appends to a stream succeeds", async () => {
+  test('exactly one of three concurrent first appends to a stream succeeds', async () => {
     const rivals = ['a', 'b', 'c'].map((attempt) => exampleAppend(sesame, noStream, 1, attempt));
     expect(await race(rivals.map((append) => log().store.append(append)))).toEqual({ won: 1, lost: 2 });
   });
@@ -112,7 +112,7 @@ function appending(log: () => OpenLog): void {
 }
 
 function limits(log: () => OpenLog): void {
-  test("an append that is larger than EventStoreDB’s own limit is stored, and reads back unchanged", async () => {
+  test('an append that is larger than EventStoreDB’s own limit is stored, and reads back unchanged', async () => {
     const { events } = appendOfBytes(sesame, 2 * 1024 * 1024, leafBody);
     expect(await log().store.append({ stream: sesame, expected: noStream, events })).toMatchObject({ revision: 0 });
     expect((await allOf(log().store.readStream(sesame, 0))).map(leafBody)).toEqual(events.map(leafBody));

@@ -11,7 +11,7 @@ export const purchase = (id: string, association: AssociationId = kaffa): Stream
 export const sesame = purchase('sesame');
 export const linseed = purchase('linseed');
 
-/** The event that stands at `revision` of a stream; `attempt` tells rivals for one place apart. */
+/** Builds the event for a revision of a stream. Competing events for one revision differ in `attempt`. */
 export function exampleEvent(stream: StreamId, revision: number, attempt = 'first', note = 'sesame'): StoredEvent {
   const eventId = `${stream}/${revision}/${attempt}` as EventId;
   return {

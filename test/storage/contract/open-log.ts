@@ -8,13 +8,13 @@ export interface OpenLog {
   dispose(): Promise<void>;
 }
 
-/** What an adapter promises beyond the rest. */
+/** What only some adapters can do. The contract skips these tests for the others. */
 export interface Capabilities {
   /** Closes a log and opens the same one again. */
   readonly reopen?: (log: OpenLog) => Promise<OpenLog>;
   /**
-   * Every id is looked up in the whole log. A store without it compares ids only where the append was to go; there it is
-   * the executor, which has folded the stream, that knows a command which comes again later.
+   * Whether the store checks each event id against the whole log. Other stores compare ids only at the revisions that
+   * the append was meant for. With them, the executor recognises a late repeat of a command from the stream's state.
    */
   readonly idsAreUnique?: boolean;
 }

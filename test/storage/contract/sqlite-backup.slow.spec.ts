@@ -108,7 +108,7 @@ describe('A backup of the SQLite log', () => {
     expect(readdirSync(base)).toEqual([]);
   });
 
-  test("is refused for a log with one flipped byte, and so is a restore from such a file", async () => {
+  test('is refused for a log with one flipped byte, and so is a restore from such a file', async () => {
     await makeLog();
     await backUp();
     for (const name of [log, backup]) {
@@ -284,7 +284,7 @@ describe('A restored log', () => {
     expect(readdirSync(base)).toEqual([]);
   });
 
-  test("can be made in place, to start a new epoch after files were copied back by hand", async () => {
+  test('can be made in place, to start a new epoch after files were copied back by hand', async () => {
     await makeLog();
     const before = await read(log);
     await restoreLog({ backup: at(log), directory: at(log), replace: true });

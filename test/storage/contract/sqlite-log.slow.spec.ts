@@ -51,7 +51,7 @@ function change(sql: string): void {
   db.close();
 }
 
-describe("A small SQLite log that lost one disk sector", () => {
+describe('A small SQLite log that lost one disk sector', () => {
   const sector = 512;
 
   /** Does what a start does: opens the log and reads all of it. */
@@ -144,7 +144,7 @@ describe('the identity and format of a log', () => {
   });
 });
 
-describe("The SQLite log under load", () => {
+describe('The SQLite log under load', () => {
   test('appends beyond the queue’s limit are refused with a retry time, and the others are written', async () => {
     const store = await openStore({ queueLimit: 4 });
     const many = Array.from({ length: 10 }, (_, index) => store.append(exampleAppend(purchase(`p${index}`))));
@@ -179,7 +179,7 @@ describe("The SQLite log under load", () => {
   });
 });
 
-describe("When the writer of the SQLite log fails", () => {
+describe('When the writer of the SQLite log fails', () => {
   test('waiting appends get an unknown outcome, and the log recovers by itself', async () => {
     const store = await openStore();
     await store.append(exampleAppend(sesame));
@@ -223,7 +223,7 @@ test('reading a long stream yields to other work', async () => {
   expect(order).toEqual(['500 events', 'another', '500 events', '1 events']);
 });
 
-test("A feed in another thread receives a new commit by itself", async () => {
+test('A feed in another thread receives a new commit by itself', async () => {
   const store = await openStore();
   const script = `
     const { workerData, parentPort } = require('node:worker_threads');

@@ -95,7 +95,7 @@ test(`after ${rounds} kills (kill -9) during a consortium’s registration, deci
 
     const log = await eventually(
       () => wholeLog(directory, association),
-      (all) => posted(all, 'redemption_').length > 0 && of(all, 'FundingOpened').length > 0,
+      (logged) => posted(logged, 'redemption_').length > 0 && of(logged, 'FundingOpened').length > 0,
     );
     expect(posted(log, `${consortiumId}_held`).sort()).toEqual([-60_000_00, 60_000_00]);
     expect(posted(log, 'redemption_')).toEqual([-16_000_00]);

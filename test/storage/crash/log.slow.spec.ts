@@ -14,18 +14,19 @@ let directory: string;
 beforeAll(async () => void (directory = await mkdtemp(join(tmpdir(), 'jointly-crash-'))));
 afterAll(() => rm(directory, { recursive: true }));
 
-/** Appends to one stream until the process is killed; `acknowledged` is how many events of it were. */
+/** Appends to one stream until the process is killed; `acknowledged` is the number of its acknowledged events. */
 function appendUntilKilled(store: RemoteStore, stream: StreamId, from: number) {
   const next = (revision: number) => store.append(exampleAppend(stream, revision, 1 + ((revision + 1) % 3)));
   const first = next(from);
   const goOn = async (): Promise<number> => {
-    for (let [outcome, revision] = [await first, from]; ; outcome = await next(revision)) {
-      if ('fault' in outcome) {
-        expect(outcome.fault).toBe('Killed');
-        return revision + 1;
-      }
+    let revision = from;
+    let outcome = await first;
+    while (!('fault' in outcome)) {
       revision = outcome.revision;
+      outcome = await next(revision);
     }
+    expect(outcome.fault).toBe('Killed');
+    return revision + 1;
   };
   return { first, acknowledged: goOn() };
 }

@@ -7,7 +7,10 @@ import type { StandIn } from './stand-in/stand-in';
 
 export type Log = Awaited<ReturnType<typeof openEventStoreDb>>;
 
-/** The nodes that a test opens, patient enough for a busy machine, and what they leave. */
+/**
+ * Opens logs on a stand-in of EventStoreDB, as Jointly's servers ("nodes") do, and cleans up after them. The timeouts
+ * are long enough for a busy machine.
+ */
 export class Nodes {
   private readonly logs: Log[] = [];
   private readonly directories: string[] = [];
@@ -18,7 +21,7 @@ export class Nodes {
     return directory;
   }
 
-  /** On a directory of its own, unless one is given. */
+  /** Opens a log. Its local copy is in a new directory, unless the options name one. */
   async open(standIn: StandIn, options: Partial<EventStoreDbOptions> = {}): Promise<Log> {
     const directory = options.directory ?? this.newDirectory();
     const times = { callTimeout: 2_000, patience: 60_000, quiet: 150 };
@@ -34,8 +37,11 @@ export class Nodes {
 }
 
 export async function until(condition: () => boolean): Promise<void> {
-  for (const end = Date.now() + 120_000; !condition(); await new Promise((resolve) => setTimeout(resolve, 10)))
-    if (Date.now() > end) throw new Error(`This did not come true: ${condition.toString()}`);
+  const deadline = Date.now() + 120_000;
+  while (!condition()) {
+    if (Date.now() > deadline) throw new Error(`This did not come true: ${condition.toString()}`);
+    await new Promise((resolve) => setTimeout(resolve, 10));
+  }
 }
 
 /** Resolves when the copy of a log is complete, so that its node reads nothing more in the background. */

@@ -24,7 +24,7 @@ describe('A server whose disk fails', () => {
     rmSync(directory, { recursive: true });
   });
 
-  itWith(['strace'], 'once under the log lets nobody notice', async () => {
+  itWith(['strace'], 'hides a single I/O error of the log from its clients', async () => {
     const directory = freshDirectory();
     const report = join(directory, 'strace');
     const server = await SpawnedServer.start(directory, {}, oneIoError(join(directory, 'log', 'log.db-wal'), report));
@@ -33,7 +33,7 @@ describe('A server whose disk fails', () => {
     await server.discard();
   });
 
-  itWith(['a mounted tmpfs'], 'for a while says so, loses nothing, and goes on by itself', async () => {
+  itWith(['a mounted tmpfs'], 'reports the failure while it lasts, loses nothing, and recovers by itself', async () => {
     const directory = freshDirectory();
     const [logDisk, keysDisk, disk] = (['log', 'keys', 'disk'] as const).map(
       (name) => new SmallDisk(join(directory, name), name === 'log' ? 32 : 8),

@@ -12,7 +12,7 @@ interface Health extends Record<'log' | 'clock' | 'keys', Part> {
   readonly processes: readonly Part[];
 }
 
-/** The highest value that /metrics tells under a name, which is what an alert of docs/operations/monitoring.md looks at. */
+/** The highest value of a metric over all its labels. The alerts in docs/operations/monitoring.md look at the same. */
 export async function highest(name: string, { url }: SpawnedServer): Promise<number> {
   const metrics = await (await fetch(`${url}/metrics`)).text();
   const values = metrics.split('\n').filter((line) => line.startsWith(`${name}{`));
@@ -20,8 +20,8 @@ export async function highest(name: string, { url }: SpawnedServer): Promise<num
 }
 
 /**
- * Waits until the server calls itself so, for three minutes at most. A server that starts again refuses connections for a
- * moment.
+ * Waits until the server reports this status, for three minutes at most. Refused connections are ignored, since the
+ * server may be restarting.
  */
 export async function whenHealthIs(status: Health['status'], { url }: SpawnedServer): Promise<Health> {
   let health: Health | undefined;

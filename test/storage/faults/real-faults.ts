@@ -3,8 +3,8 @@ import { closeSync, existsSync, mkdirSync, openSync, rmSync, statfsSync, writeFi
 import { join } from 'node:path';
 import { openDatabase } from '@jointly/sqlite';
 
-// Faults as machines have them. What makes them is in Debian's packages strace, mount and libfaketime, and in the package
-// seaweedfs of conda-forge.
+// Causes real faults, such as a full disk, and skips tests whose tools this machine lacks. The tools come from Debian's
+// packages strace, mount and libfaketime, and from the package seaweedfs of conda-forge.
 
 const works = (command: string, ...args: string[]): boolean => spawnSync(command, args).status === 0;
 
@@ -13,7 +13,7 @@ export const fakeTimeLibrary = `/usr/lib/${process.arch === 'arm64' ? 'aarch64' 
 /** The options with which root lets `setpriv` run a command as a user without rights. */
 export const asNobody = ['--reuid=nobody', '--regid=nogroup', '--init-groups'];
 
-const makers = {
+const availabilityChecks = {
   strace: () => works('strace', '-f', '--seccomp-bpf', '-e', 'trace=none', 'true'),
   'a mounted tmpfs': () => works('unshare', '-m', 'mount', '-t', 'tmpfs', 'tmpfs', '/mnt'),
   'a namespace of processes': () => works('unshare', '--pid', '--fork', 'true'),
@@ -29,14 +29,18 @@ const makers = {
 };
 
 /** Whether this machine has all that is needed. If not, it prints what is skipped. */
-export function machineHas(needed: readonly (keyof typeof makers)[], skipped: string): boolean {
-  const missing = needed.filter((maker) => !makers[maker]());
+export function machineHas(needed: readonly (keyof typeof availabilityChecks)[], skipped: string): boolean {
+  const missing = needed.filter((tool) => !availabilityChecks[tool]());
   if (missing.length > 0) process.stderr.write(`Skipped, for want of ${missing.join(' and ')}: ${skipped}\n`);
   return missing.length === 0;
 }
 
 /** A test of a real fault. Where this machine can't make it, the test is skipped and says so. */
-export function itWith(needed: readonly (keyof typeof makers)[], title: string, test: () => Promise<void>): void {
+export function itWith(
+  needed: readonly (keyof typeof availabilityChecks)[],
+  title: string,
+  test: () => Promise<void>,
+): void {
   // oxlint-disable-next-line jointly/no-silenced-test -- a machine without the tool can't make the fault, and has just said so
   (machineHas(needed, title) ? it : it.skip)(title, test);
 }
@@ -91,13 +95,15 @@ export function damagePage(path: string, table: string): void {
   closeSync(file);
 }
 
-/** What a process is started under to which the system says that `path` is on a disk with the files of another machine. */
+/**
+ * A command prefix under which a process is told that `path` is on NFS. 0x6969 is the type number of that file system.
+ */
 export const networkDisk = (path: string): readonly string[] => [
   ...['strace', '-D', '-f', '-qq', '--seccomp-bpf', '-o', '/dev/null', '-P', path],
   ...['-e', 'trace=statfs', '-e', 'inject=statfs:poke_exit=@arg2=6969000000000000'],
 ];
 
-/** What a process is started under whose disk fails once, when one thread waits for `file` the tenth time. */
+/** A command prefix under which a thread's tenth sync of `file` fails with EIO. strace writes its trace to `report`. */
 export const oneIoError = (file: string, report: string): readonly string[] => [
   ...['strace', '-D', '-f', '-qq', '--seccomp-bpf', '-o', report, '-P', file],
   ...['-e', 'trace=fsync,fdatasync', '-e', 'inject=fsync,fdatasync:error=EIO:when=10'],

@@ -12,12 +12,13 @@ const hmac = (key: string | Buffer, text: string): Buffer => createHmac('sha256'
 
 /** Signature Version 4, as "Authenticating Requests" of the S3 API reference says. */
 function isSigned({ method, url, headers }: IncomingMessage): boolean {
-  const given = /Credential=([^/]+)\/((\d+)\/([^/]+)\/s3\/aws4_request), SignedHeaders=([^,]+), Signature=(\w+)$/;
-  const [, id, scope, day, region, signed, signature] = given.exec(headers.authorization ?? '') ?? [];
+  const authorizationPattern =
+    /Credential=([^/]+)\/((\d+)\/([^/]+)\/s3\/aws4_request), SignedHeaders=([^,]+), Signature=(\w+)$/;
+  const [, id, scope, day, region, signed, signature] = authorizationPattern.exec(headers.authorization ?? '') ?? [];
   if (id !== keyId) return false;
-  const named = signed!.split(';').map((name) => `${name}:${String(headers[name])}\n`);
+  const headerLines = signed!.split(';').map((name) => `${name}:${String(headers[name])}\n`);
   const [path, query = ''] = url!.split('?');
-  const request = [method, path, query, named.join(''), signed, headers['x-amz-content-sha256']].join('\n');
+  const request = [method, path, query, headerLines.join(''), signed, headers['x-amz-content-sha256']].join('\n');
   const toSign = ['AWS4-HMAC-SHA256', headers['x-amz-date'], scope, sha256(request)].join('\n');
   const key = [day!, region!, 's3', 'aws4_request'].reduce<string | Buffer>(hmac, `AWS4${secret}`);
   return hmac(key, toSign).toString('hex') === signature;
@@ -70,8 +71,14 @@ class Store {
     const method = request.method;
     const url = request.url!;
     if (faults.redirect) return [307, '', { location: faults.redirect }];
-    if (faults.drops > 0 && faults.drops--) return 'drop';
-    if (faults.failures > 0 && faults.failures--) return error(503, 'SlowDown');
+    if (faults.drops > 0) {
+      faults.drops--;
+      return 'drop';
+    }
+    if (faults.failures > 0) {
+      faults.failures--;
+      return error(503, 'SlowDown');
+    }
     if (!isSigned(request)) return error(403, 'SignatureDoesNotMatch');
     if (!url.startsWith('/papers/')) return error(404, 'NoSuchBucket');
     if (method === 'PUT') return this.put(url, request.headers, body);
@@ -111,12 +118,12 @@ class Store {
     return fault === 'drop' ? fault : [200, '', version ? { 'x-amz-version-id': version } : {}];
   }
 
+  /** Whether the conditions of a write hold: `If-Match` needs this ETag, and `If-None-Match: *` needs no object. */
   private holds(headers: IncomingHttpHeaders, object: Buffer | undefined): boolean {
     const { ignores, etags } = this.faults;
-    const [expected, none] = (['if-match', 'if-none-match'] as const).map((name) =>
-      ignores.includes(name) ? undefined : headers[name],
-    );
-    if (expected === undefined) return !(none === '*' && object);
+    const expected = ignores.includes('if-match') ? undefined : headers['if-match'];
+    const mustBeNew = !ignores.includes('if-none-match') && headers['if-none-match'] === '*';
+    if (expected === undefined) return !(mustBeNew && object);
     const etag = object && sha256(object);
     return etag !== undefined && etags.some((form) => expected === (form === 'quoted' ? `"${etag}"` : etag));
   }

@@ -83,7 +83,7 @@ describe('papers in an S3-compatible store', () => {
     ['does not know the secret', (setting: string) => setting.replace('secret', 'other'), /403 SignatureDoesNotMatch/],
     ['has no such bucket', (setting: string) => setting.replace('/papers', '/paper'), /404 NoSuchBucket/],
     ['is at another address', (setting: string) => setting.replace(/:\d+/, ':1'), /it does not answer/],
-  ])("are reported as unusable if the store %s", async (_, changed, why) => {
+  ])('are reported as unusable if the store %s', async (_, changed, why) => {
     const message = await whyUnusable(changed(store.setting));
     expect(message).toMatch(why);
     expect(message).toMatch(/Check JOINTLY_PAPERS_DIR\.$/);

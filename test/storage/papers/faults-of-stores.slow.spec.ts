@@ -60,14 +60,14 @@ describe('At its start, a server’s check of the S3 store', () => {
   });
 });
 
-describe("An S3 store that answers 429", () => {
-  it("passes the check and loses no change if it allows one write a second", async () => {
+describe('An S3 store that answers 429', () => {
+  it('passes the check and loses no change if it allows one write a second', async () => {
     store.faults.pauseBetweenWrites = 1_000;
     await Promise.all([files.check(), ...[1, 2, 3].map(() => files.change('count', addDot))]);
     expect(count()).toBe(3);
   });
 
-  it("is reported as getting too many requests if that lasts too long", async () => {
+  it('is reported as getting too many requests if that lasts too long', async () => {
     await files.write('count', Buffer.from('.'));
     store.faults.pauseBetweenWrites = 3_600_000;
     const impatient = Bucket.at(store.setting, 2_000);
@@ -90,13 +90,13 @@ describe('If the store drops connections', () => {
     expect([store.objects.size, files.health.state]).toEqual([0, 'running']);
   });
 
-  it("each of 60 concurrent changes is applied once, although conflicts get no answer", async () => {
+  it('each of 60 concurrent changes is applied once, although conflicts get no answer', async () => {
     store.faults.dropsConflicts = true;
     await Promise.all(Array.from({ length: 60 }, () => Bucket.at(store.setting, 120_000).change('count', addDot)));
     expect(count()).toBe(60);
   });
 
-  it("a write that was not carried out is repeated without computing the change again", async () => {
+  it('a write that was not carried out is repeated without computing the change again', async () => {
     const change = jest.fn((before: Buffer | undefined) => {
       store.faults.drops = 2;
       return addDot(before);
@@ -158,7 +158,7 @@ describe('A change to a file in the S3 store', () => {
     expect(store.versions).toEqual(['/papers/made']);
   });
 
-  it("leaves metadata of a constant length, which does not reveal how often the file was changed", async () => {
+  it('leaves metadata of a constant length, which does not reveal how often the file was changed', async () => {
     const lengths = new Set<number | undefined>();
     for (let time = 0; time < 3; time++) {
       await files.change('count', addDot);
@@ -168,12 +168,12 @@ describe('A change to a file in the S3 store', () => {
   });
 });
 
-describe("When a supplier opens its invitation three times", () => {
+describe('When a supplier opens its invitation three times', () => {
   it.each([
     ['off', 'each time, so that a bid looks the same', 3],
     ['suspended', 'each time, so that a bid looks the same', 3],
     ['on', 'once, so that the bucket does not grow', 1],
-  ] as const)("in a bucket whose versioning is %s, its bid file is written %s", async (versioning, _, writes) => {
+  ] as const)('in a bucket whose versioning is %s, its bid file is written %s', async (versioning, _, writes) => {
     const bids = new SealedFiles(files.folder('bids'), createSecretKey(Buffer.alloc(32, 7)));
     store.faults.versioning = versioning;
     await bids.make('one');

@@ -8,11 +8,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { AwsClient } from 'aws4fetch';
 import { freePort } from '../../support/harness/free-port';
 
-const [jointly, admin] = ['jointly', 'admin'].map((accessKey) => ({ accessKey, secretKey: 'a/secret+key' })) as [
-  Key,
-  Key,
-];
-type Key = { readonly accessKey: string; readonly secretKey: string };
+const jointly = { accessKey: 'jointly', secretKey: 'a/secret+key' };
+const admin = { accessKey: 'admin', secretKey: 'a/secret+key' };
 
 /** Jointly's key may only use its own bucket. */
 const identities = [
@@ -26,8 +23,13 @@ export async function startSeaweed() {
   const config = join(directory, 's3.json');
   writeFileSync(config, JSON.stringify({ identities }));
   const options: Record<string, unknown> = {
-    ...{ ip: '127.0.0.1', 'ip.bind': '127.0.0.1', dir: directory, 'master.telemetry': false },
-    ...{ s3: true, 's3.config': config, 's3.port.iceberg': 0 },
+    ip: '127.0.0.1',
+    'ip.bind': '127.0.0.1',
+    dir: directory,
+    'master.telemetry': false,
+    s3: true,
+    's3.config': config,
+    's3.port.iceberg': 0,
   };
   const ports = ['master', 'volume', 'filer', 's3'].flatMap((part) => [`${part}.port`, `${part}.port.grpc`]);
   for (const port of ports) options[port] = await freePort();
@@ -63,9 +65,12 @@ const hasEnded = ({ exitCode, signalCode }: ChildProcess): boolean => exitCode !
  */
 async function createBucket(url: string, store: ChildProcess): Promise<void> {
   const client = new AwsClient({ accessKeyId: admin.accessKey, secretAccessKey: admin.secretKey, service: 's3' });
-  for (let stored = 0; stored < 2 && !hasEnded(store); await sleep(100))
-    stored += await client.fetch(`${url}/${stored}`, { method: 'PUT', body: Buffer.alloc(1_048_576) }).then(
-      ({ ok }) => Number(ok),
-      () => 0,
-    );
+  let stored = 0;
+  while (stored < 2 && !hasEnded(store)) {
+    const upload = { method: 'PUT', body: Buffer.alloc(1_048_576) };
+    // The request fails while the store is still starting.
+    const response = await client.fetch(`${url}/${stored}`, upload).catch(() => undefined);
+    if (response?.ok) stored++;
+    await sleep(100);
+  }
 }

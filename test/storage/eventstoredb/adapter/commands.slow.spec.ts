@@ -47,7 +47,7 @@ describe('a command on a log that several servers write to', () => {
   it.each([
     ['from its copy', false],
     ['from the server while its copy gets no events', true],
-  ])("sees an event that another server has acknowledged, by reading it %s", async (_, silence) => {
+  ])('sees an event that another server has acknowledged, by reading it %s', async (_, silence) => {
     const one = await open();
     const other = await open();
     standIn.faults.silence = silence;

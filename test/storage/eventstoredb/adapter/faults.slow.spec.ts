@@ -76,9 +76,9 @@ async function expectAllOnceInOrder(): Promise<void> {
 const eventIdOf = (metadata: Uint8Array): string =>
   (JSON.parse(Buffer.from(metadata).toString()) as { eventId: string }).eventId;
 
-describe("Each event is stored once and in order", () => {
+describe('Each event is stored once and in order', () => {
   test.each(['refuse', 'drop the answer', 'time out', 'not leader', 'stall', 'stall after commit'] as const)(
-    "when the server fails appends in the way \"%s\"",
+    'when the server fails appends in the way "%s"',
     async (fault) => {
       await write(() => standIn.faults.onAppend(fault, 7));
       await expectAllOnceInOrder();
@@ -86,7 +86,7 @@ describe("Each event is stored once and in order", () => {
     },
   );
 
-  test("when the answers to appends are lost, and reads are refused, cut or not answered too", async () => {
+  test('when the answers to appends are lost, and reads are refused, cut or not answered too', async () => {
     await write(() => {
       standIn.faults.onAppend('drop the answer', 6);
       for (const fault of ['refuse', 'cut half way', 'stall'] as const) standIn.faults.onRead(fault, 3);
@@ -94,7 +94,7 @@ describe("Each event is stored once and in order", () => {
     await expectAllOnceInOrder();
   });
 
-  test("when appends are answered slowly", async () => {
+  test('when appends are answered slowly', async () => {
     await write(async () => {
       standIn.faults.delay = 120;
       await sleep(600);
@@ -103,7 +103,7 @@ describe("Each event is stored once and in order", () => {
     await expectAllOnceInOrder();
   });
 
-  test("when appends are answered only after their timeout", async () => {
+  test('when appends are answered only after their timeout', async () => {
     await write(async () => {
       standIn.faults.delay = 1_000;
       await sleep(1_500);
@@ -112,7 +112,7 @@ describe("Each event is stored once and in order", () => {
     await expectAllOnceInOrder();
   });
 
-  test("when the server stops and starts again during appends", async () => {
+  test('when the server stops and starts again during appends', async () => {
     await write(async () => {
       for (let times = 0; times < 3; times++) {
         await sleep(60);
@@ -124,7 +124,7 @@ describe("Each event is stored once and in order", () => {
     await expectAllOnceInOrder();
   });
 
-  test("when the connection is cut while many large events wait for the network", async () => {
+  test('when the connection is cut while many large events wait for the network', async () => {
     const large = (index: number): Append => {
       const note = 'x'.repeat(200 * 1024);
       const events = Array.from({ length: 4 }, (_, n) => exampleEvent(streamOf(index), n, 'first', note));
@@ -141,7 +141,7 @@ describe("Each event is stored once and in order", () => {
 
 describe('The subscription to EventStoreDB', () => {
   test.each<Cut>(['unavailable', 'cancelled', 'too slow', 'ended without a word'])(
-    "continues after it is cut: %s",
+    'continues after it is cut: %s',
     async (cut) => {
       await write(async () => {
         for (let times = 0; times < 3; times++) {
@@ -153,7 +153,7 @@ describe('The subscription to EventStoreDB', () => {
     },
   );
 
-  test("continues after an attempt to subscribe is refused or not answered", async () => {
+  test('continues after an attempt to subscribe is refused or not answered', async () => {
     await write(() => {
       standIn.faults.onSubscribe('refuse', 2);
       standIn.faults.onSubscribe('stall');
@@ -162,7 +162,7 @@ describe('The subscription to EventStoreDB', () => {
     await expectAllOnceInOrder();
   });
 
-  test("notices when it has gone silent", async () => {
+  test('notices when it has gone silent', async () => {
     standIn.faults.silence = true;
     await write(async () => {
       await sleep(100);

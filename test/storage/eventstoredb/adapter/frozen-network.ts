@@ -1,6 +1,6 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
 
-/** A way to a server that can freeze: connections stay open or are taken, and nothing goes through. */
+/** A TCP proxy in front of a server. While it is frozen, it keeps and accepts connections, but passes no data. */
 export class FrozenNetwork {
   port = 0;
   private frozen = false;
@@ -25,7 +25,7 @@ export class FrozenNetwork {
     for (const socket of this.sockets) socket.pause();
   }
 
-  /** What was under way arrives, late. */
+  /** Passes data again, including what was held back. */
   thaw(): void {
     this.frozen = false;
     for (const socket of this.sockets) socket.resume();

@@ -15,7 +15,7 @@ afterEach(async () => {
   standIn.stop();
 });
 
-describe("Jointly’s last event in an EventStoreDB that other programs write to", () => {
+describe('Jointly’s last event in an EventStoreDB that other programs write to', () => {
   test('is found in a few reads behind 10,000 foreign events', async () => {
     const first = await nodes.open(standIn, patient);
     const { position } = await first.append(exampleAppend(sesame));
@@ -27,7 +27,7 @@ describe("Jointly’s last event in an EventStoreDB that other programs write to
     expect(standIn.calls.read - before).toBeLessThan(70);
   });
 
-  test("is searched for at the start even beyond the timeout, as long as the search makes progress", async () => {
+  test('is searched for at the start even beyond the timeout, as long as the search makes progress', async () => {
     const first = await nodes.open(standIn, patient);
     await first.append(exampleAppend(sesame));
     await first.close();
@@ -50,7 +50,7 @@ describe("Jointly’s last event in an EventStoreDB that other programs write to
     expect(standIn.calls.read - before).toBe(1);
   });
 
-  test("is searched for once for concurrent callers, and the result is never older than their call", async () => {
+  test('is searched for once for concurrent callers, and the result is never older than their call', async () => {
     const log = await nodes.open(standIn, { ...patient, quiet: 60_000 });
     await isComplete(log);
     standIn.faults.delay = 50;

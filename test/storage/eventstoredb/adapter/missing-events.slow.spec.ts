@@ -85,7 +85,7 @@ describe('an acknowledged event that the feed leaves out', () => {
 
 // A node that looks for what it lacks whenever the feed is silent may have it before anything follows: these don't look.
 describe('an event of another node that the feed has left out', () => {
-  test("is fetched when the copy is opened, if it comes after the copy’s last event", async () => {
+  test('is fetched when the copy is opened, if it comes after the copy’s last event', async () => {
     const directory = nodes.newDirectory();
     const log = await open({ directory });
     const other = await open();
@@ -97,7 +97,7 @@ describe('an event of another node that the feed has left out', () => {
     expect(await read(await open({ directory }))).toEqual(written());
   });
 
-  test("is reported when the copy is opened if it lies in the middle, and the copy is rebuilt", async () => {
+  test('is reported when the copy is opened if it lies in the middle, and the copy is rebuilt', async () => {
     const directory = nodes.newDirectory();
     const log = await open({ directory, quiet: 60_000 });
     const other = await open();

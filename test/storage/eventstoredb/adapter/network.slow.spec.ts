@@ -75,7 +75,7 @@ describe('a node that is not the leader any more', () => {
   });
 });
 
-test("an event with a BigInt is refused before it reaches the EventStoreDB client, which would hang on it", async () => {
+test('an event with a BigInt is refused before it reaches the EventStoreDB client, which would hang on it', async () => {
   const nodes = new Nodes();
   const log = await nodes.open(standIn);
   const event = exampleEvent(sesame, 0);
@@ -84,7 +84,7 @@ test("an event with a BigInt is refused before it reaches the EventStoreDB clien
     { ...event, data: { deep: [{ quantity: 5n }] } },
     { ...event, metadata: { ...event.metadata, position: 5n } },
   ] as unknown as (typeof event)[];
-  for (const events of spoilt.map((one) => [one]))
+  for (const events of spoilt.map((event) => [event]))
     await expect(log.append({ stream: sesame, expected: noStream, events })).rejects.toThrow(/bigint/i);
   expect(standIn.calls.append).toBe(1); // the log's identity
   expect(await log.append(exampleAppend(sesame))).toMatchObject({ revision: 0, duplicate: false });

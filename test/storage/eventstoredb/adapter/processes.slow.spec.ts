@@ -46,7 +46,7 @@ async function start(log: Log, process: Process): Promise<RunningProcesses> {
 const stateOf = (processes: RunningProcesses): string => processes.status()[0]!.state;
 
 describe('While EventStoreDB is down, a process manager', () => {
-  test("waits in the middle of an event, and goes on when the database is back", async () => {
+  test('waits in the middle of an event, and goes on when the database is back', async () => {
     const log = await open();
     await log.append(exampleAppend(sesame));
     const handled: string[] = [];
@@ -67,7 +67,7 @@ describe('While EventStoreDB is down, a process manager', () => {
     expect(stateOf(processes)).toBe('running');
   });
 
-  test("waits for the database if it is just being started", async () => {
+  test('waits for the database if it is just being started', async () => {
     const log = await open();
     await log.append(exampleAppend(sesame));
     standIn.stop();

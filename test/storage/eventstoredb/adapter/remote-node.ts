@@ -10,10 +10,10 @@ interface Answer {
   readonly fault?: string;
 }
 
-/** A fault that the other process met, by its name; `Died` where it met none and is no more. */
+/** Its message is the name of the error in the other process, or `Died` if that process ended without one. */
 class RemoteFault extends Error {}
 
-/** A node of the installation in a process of its own. */
+/** Opens an EventStoreDB log in a child process, as a second Jointly server would, and passes calls on to it. */
 export class RemoteNode {
   private readonly waiting = new Map<number, (answer: Answer) => void>();
   private sent = 0;

@@ -120,7 +120,7 @@ describe('An EventStoreDB server that does not answer', () => {
     await expect(open(hurried)).rejects.toThrow(LogUnreachable);
   });
 
-  test("makes opening the log fail with LogUnreachable if it is stopped", async () => {
+  test('makes opening the log fail with LogUnreachable if it is stopped', async () => {
     const { url } = standIn;
     standIn.stop();
     await expect(open({ url, ...hurried })).rejects.toThrow(LogUnreachable);
@@ -169,7 +169,7 @@ describe('credentials', () => {
   });
 });
 
-describe("The identity record of an EventStoreDB log", () => {
+describe('The identity record of an EventStoreDB log', () => {
   test('is made once, and every node finds it', async () => {
     const [one, other] = await Promise.all([open(), open()]);
     expect(other.identity).toEqual(one.identity);

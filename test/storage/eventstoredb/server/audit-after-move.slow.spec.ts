@@ -76,7 +76,7 @@ afterAll(async () => {
   for (const database of databases) database.stop();
 });
 
-test("An auditor’s key and checkpoint still verify exports after the log moves to EventStoreDB and back", async () => {
+test('An auditor’s key and checkpoint still verify exports after the log moves to EventStoreDB and back', async () => {
   await step('verifies an export after a move to EventStoreDB, and is shown the key for the new log id', async () => {
     await moveTo(databases[0]!.url);
     await keep('second');

@@ -109,7 +109,7 @@ describe('A new server on a shared log', () => {
   });
 });
 
-it("read models are shared again only if the log has grown, and by one server at a time", async () => {
+it('read models are shared again only if the log has grown, and by one server at a time', async () => {
   const { data } = await startAndShare();
   const forget = (name: string): void => rmSync(join(shared, 'first-data', name));
   forget('turn');

@@ -189,7 +189,7 @@ describe('A server whose read models lag', () => {
     releaseCopies();
     const next = await eventually(
       () => page('/village/money'),
-      (one) => one.status === 200,
+      (response) => response.status === 200,
     );
     expect(next.html).toContain('Payment recorded.');
     expect(await timesEntered('Second')).toBe(1);

@@ -10,7 +10,7 @@ import { found, plan } from '../../../support/scenes/village';
 const nameOf = async (client: Client, id: string): Promise<string | null> =>
   (await client.ask('query ($id: ID!) { person(id: $id) { name } }', { id })).person?.name;
 
-test("Several servers on one EventStoreDB log see each other’s writes, revocations and erasures", async () => {
+test('Several servers on one EventStoreDB log see each other’s writes, revocations and erasures', async () => {
   const servers: SpawnedServer[] = [];
   const standIn = await startStandIn();
   const settings: Record<string, string> = {

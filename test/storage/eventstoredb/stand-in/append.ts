@@ -6,7 +6,7 @@ import type { Proposed } from './log';
 import { appendResponse, expectedOf, nameOf, proposed } from './messages';
 import type { Node } from './node';
 
-/** `Append`: the options, one message per event, one answer. */
+/** Handles the gRPC call `Append`. The client sends the options and one message for each event, and gets one answer. */
 export function handleAppend(node: Node) {
   return (call: ServerReadableStream<AppendReq, AppendResp>, answer: sendUnaryData<AppendResp>): void => {
     let options: AppendReq.Options | undefined;
@@ -16,7 +16,7 @@ export function handleAppend(node: Node) {
       if (request.hasOptions()) options = request.getOptions();
       else events.push(proposed(request.getProposedMessage()!));
     });
-    // Where the connection was cut, that is known only after the end of what came.
+    // If the connection was cut, `cancelled` is set only after the 'end' event. So the check waits for the next turn.
     call.on('end', () =>
       setImmediate(() => {
         if (options && !call.cancelled) void respond(node, options, events, call, answer);

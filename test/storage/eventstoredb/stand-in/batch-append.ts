@@ -27,7 +27,10 @@ interface Batch {
   readonly events: Proposed[];
 }
 
-/** `BatchAppend`: appends in parts on one long-lived stream, answered by correlation id. */
+/**
+ * Handles the gRPC call `BatchAppend`. Appends arrive in parts on one long-lived stream, and a correlation id joins
+ * them.
+ */
 export function handleBatchAppend(node: Node) {
   return (call: Call): void => {
     const batches = new Map<string, Batch>();
@@ -45,15 +48,16 @@ export function handleBatchAppend(node: Node) {
   };
 }
 
+function readExpected(options: BatchAppendReq.Options): Expected {
+  if (options.hasNoStream()) return 'no_stream';
+  if (options.hasAny()) return 'any';
+  if (options.hasStreamExists()) return 'stream_exists';
+  return Number(options.getStreamPosition());
+}
+
 function begin(request: BatchAppendReq): Batch {
   const options = request.getOptions()!;
-  const expected = options.hasNoStream()
-    ? 'no_stream'
-    : options.hasAny()
-      ? 'any'
-      : options.hasStreamExists()
-        ? 'stream_exists'
-        : Number(options.getStreamPosition());
+  const expected = readExpected(options);
   const deadline = options.getDeadline()?.toDate().getTime() ?? Infinity;
   return { request, stream: nameOf(options.getStreamIdentifier()), expected, deadline, events: [] };
 }
@@ -61,8 +65,8 @@ function begin(request: BatchAppendReq): Batch {
 async function respond(node: Node, call: Call, batch: Batch): Promise<void> {
   const fault = node.faults.nextAppend();
   if (fault === 'stall') return;
-  const before = endsTheStream(fault, node);
-  if (before) return void call.emit('error', before);
+  const streamError = endsTheStream(fault, node);
+  if (streamError) return void call.emit('error', streamError);
   const answer = decide(node, batch);
   answer.setCorrelationId(batch.request.getCorrelationId()).setStreamIdentifier(identifier(batch.stream));
   if (node.faults.delay > 0) await sleep(node.faults.delay);

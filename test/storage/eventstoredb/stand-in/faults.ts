@@ -1,6 +1,6 @@
 import { Metadata, status, type ServiceError } from '@grpc/grpc-js';
 
-/** What befalls an append. The first four leave nothing written, the last three leave it written. */
+/** The ways in which an append can fail. With the first four, nothing is written. With the last three, it is. */
 export type AppendFault =
   | 'refuse'
   | 'not leader'
@@ -10,13 +10,13 @@ export type AppendFault =
   | 'time out'
   | 'stall after commit';
 
-/** What befalls a read or the start of a subscription. */
+/** The ways in which a read or the start of a subscription can fail. */
 export type ReadFault = 'refuse' | 'stall' | 'cut half way' | 'deny' | 'not leader, unexplained';
 
 /** How running subscriptions end. */
 export type Cut = 'unavailable' | 'cancelled' | 'too slow' | 'ended without a word';
 
-/** Faults that were asked for, each used up by the calls it befalls. */
+/** The faults that a test has switched on in the stand-in. A queued fault is used up by the next call of its kind. */
 export class Faults {
   /** Every answer waits so many milliseconds. */
   delay = 0;
@@ -30,7 +30,7 @@ export class Faults {
   silence = false;
   /** Subscriptions withhold so many of the next events that match, as a server with a defect would. */
   withhold = 0;
-  /** At the live switch a subscription is told a checkpoint behind every end, whatever it has sent. */
+  /** A subscription that has caught up gets an invalid checkpoint, which lies beyond the end of any log. */
   brokenCheckpoint = false;
   /** The user is denied everything: for some seconds after a node's start, or for ever if rights are missing. */
   denying = false;

@@ -27,10 +27,10 @@ export type Outcome =
   | { readonly is: 'deleted' }
   | { readonly is: 'too large' };
 
-/** Of an append's data; metadata and types are not counted (servers before 24.10.4 and 25.0). */
+/** The limit for an append's data. Servers before 24.10.4 and 25.0 don't count metadata and types. */
 export const maxAppendSize = 1024 * 1024;
 
-/** What the server keeps and how it decides on appends. It outlives the server that listens; its caches don't. */
+/** The events of the stand-in for EventStoreDB, and its rules for appends. They survive a restart, but caches don't. */
 export class StandInLog {
   readonly records: LogRecord[] = [];
   readonly streams = new Map<string, LogRecord[]>();
@@ -54,9 +54,9 @@ export class StandInLog {
     const current = records.at(-1)?.revision;
     if (events.length === 0) return { is: 'success', revision: current, position: undefined };
     if (expected === 'any' || expected === 'stream_exists') return this.appendLoosely(stream, expected, events);
-    const at = expected === 'no_stream' ? -1 : expected;
-    if (at === (current ?? -1)) return this.write(stream, events); // ids are not looked at
-    return this.earlierWrite(records, at, events) ?? { is: 'wrong version', current };
+    const expectedRevision = expected === 'no_stream' ? -1 : expected;
+    if (expectedRevision === (current ?? -1)) return this.write(stream, events); // ids are not looked at
+    return this.earlierWrite(records, expectedRevision, events) ?? { is: 'wrong version', current };
   }
 
   /** The server was stopped and started: what was only in memory is gone. */
@@ -69,19 +69,19 @@ export class StandInLog {
     this.write(stream, [systemEvent(type, data)]);
   }
 
-  /** As many as a server that others use, or one that runs for long, comes to. */
+  /** Writes many system events, as a server collects them if it runs for long. */
   writeSystemEvents(count: number): void {
     this.write('$stats-127.0.0.1:2113', Array<Proposed>(count).fill(systemEvent('$statsCollected')));
   }
 
-  /** Back to its first records, as from a backup: what comes takes the places of what was there. */
+  /** Keeps only the first records, like a restore from a backup. New events reuse the positions of the lost ones. */
   restoreTo(count: number): void {
     this.end = this.records[count]?.position ?? this.end;
     for (const { stream } of this.records.splice(count)) this.streams.get(stream)!.pop();
     for (const [stream, records] of this.streams) if (records.length === 0) this.streams.delete(stream);
   }
 
-  /** The first revision of a stream that its metadata leaves, as it was before a position. */
+  /** The first visible revision of a stream, by the "truncate before" (`$tb`) of its metadata as of a position. */
   truncatedBefore(stream: string, asOf = this.end): number {
     const metadata = this.streams.get(`$$${stream}`)?.findLast(({ position }) => position < asOf);
     return metadata ? ((JSON.parse(Buffer.from(metadata.data).toString()) as { $tb?: number }).$tb ?? 0) : 0;
@@ -113,21 +113,24 @@ export class StandInLog {
     return low;
   }
 
+  /** Appends without an expected revision. Only the ids in the cache show that it is a repeat. */
   private appendLoosely(stream: string, expected: Expected, events: readonly Proposed[]): Outcome {
     const current = this.streams.get(stream)?.at(-1)?.revision;
     if (expected === 'stream_exists' && current === undefined) return { is: 'wrong version', current };
-    const known = events.map(({ id }) => this.recentIds.get(id)).map((at) => (at?.stream === stream ? at : undefined));
-    if (!known[0]) return this.write(stream, events);
-    if (known.includes(undefined)) return { is: 'wrong version', current };
-    const last = known.at(-1)!;
+    const earlierRecords = events
+      .map(({ id }) => this.recentIds.get(id))
+      .map((at) => (at?.stream === stream ? at : undefined));
+    if (!earlierRecords[0]) return this.write(stream, events);
+    if (earlierRecords.includes(undefined)) return { is: 'wrong version', current };
+    const last = earlierRecords.at(-1)!;
     return { is: 'success', revision: last.revision, position: last.position };
   }
 
-  /** Behind the expected revision, the same ids in the same places are the same append. */
+  /** Recognises a repeated append: the events after the expected revision have the same ids in the same order. */
   private earlierWrite(records: readonly LogRecord[], at: number, events: readonly Proposed[]): Outcome | undefined {
-    const there = records.slice(at + 1, at + 1 + events.length);
-    if (there.length < events.length || events.some(({ id }, index) => there[index]!.id !== id)) return undefined;
-    const last = there.at(-1)!;
+    const stored = records.slice(at + 1, at + 1 + events.length);
+    if (stored.length < events.length || events.some(({ id }, index) => stored[index]!.id !== id)) return undefined;
+    const last = stored.at(-1)!;
     return { is: 'success', revision: last.revision, position: last.position };
   }
 

@@ -4,7 +4,7 @@ import { status, type ServiceError } from '@grpc/grpc-js';
 import { grpcError } from './faults';
 import { maxAppendSize, type Expected, type LogRecord, type Outcome, type Proposed } from './log';
 
-// Between the log and the wire. A uint64 is a string in the generated code.
+// Converts between the stand-in's log and gRPC messages. A uint64 is a string in the generated code.
 
 export const nameOf = (identifier: StreamIdentifier | undefined): string =>
   Buffer.from(identifier?.getStreamName_asU8() ?? []).toString('utf8');
@@ -75,8 +75,8 @@ export const streamDeleted = (stream: string): ServiceError =>
     'stream-name': stream,
   });
 
-/** `placed` where the read is of $all: only its answers have the position beside the event too. */
-export function eventResponse(record: LogRecord, placed: boolean): ReadResp {
+/** Only the answers to a read of $all repeat the position beside the event. */
+export function eventResponse(record: LogRecord, isReadOfAll: boolean): ReadResp {
   const position = String(record.position);
   const event = new ReadResp.ReadEvent.RecordedEvent()
     .setId(new UUID().setString(record.id))
@@ -90,7 +90,7 @@ export function eventResponse(record: LogRecord, placed: boolean): ReadResp {
   event.getMetadataMap().set('content-type', record.contentType);
   event.getMetadataMap().set('created', String(record.created));
   const read = new ReadResp.ReadEvent().setEvent(event);
-  if (placed) read.setCommitPosition(position);
+  if (isReadOfAll) read.setCommitPosition(position);
   else read.setNoPosition(new Empty());
   return new ReadResp().setEvent(read);
 }

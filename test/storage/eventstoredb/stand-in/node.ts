@@ -11,10 +11,11 @@ export type Version = '23.10.6' | '24.10.0';
 export interface Node {
   readonly log: StandInLog;
   readonly faults: Faults;
-  /** Whose habits it has where versions differ. */
+  /** The version of EventStoreDB that it imitates. */
   readonly version: Version;
   readonly subscriptions: Set<Subscriber>;
   readonly port: number;
+  /** The error with which it refuses a call that has these headers, if any. */
   refuses(metadata: Metadata): ServiceError | undefined;
 }
 

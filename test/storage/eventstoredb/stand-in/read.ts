@@ -9,7 +9,7 @@ import { Subscription } from './subscription';
 /** What a read of $all ends with where no event begins at its position. */
 const invalidPosition = { '23.10.6': 'Error', '24.10.0': 'InvalidPosition' };
 
-/** `Read`: a stream or $all, in either direction, to an end or for ever. */
+/** Handles the gRPC call `Read`. It reads one stream or $all in either direction, or begins a subscription. */
 export function handleRead(node: Node) {
   return (call: ReadCall): void => {
     call.on('error', () => undefined);
@@ -35,7 +35,7 @@ function read(node: Node, call: ReadCall): void {
   if (fault === 'not leader, unexplained') throw notLeader();
   const backwards = options.getReadDirection() === ReadReq.Options.ReadDirection.BACKWARDS;
   const count = Number(options.getCount());
-  const records = options.hasAll() ? ofAll(node, options, backwards, count) : ofStream(node, options, backwards);
+  const records = options.hasAll() ? readAll(node, options, backwards, count) : readStream(node, options, backwards);
   if (!records) {
     call.write(notFoundResponse(nameOf(options.getStream()!.getStreamIdentifier())));
     call.end();
@@ -47,21 +47,23 @@ function read(node: Node, call: ReadCall): void {
   setTimeout(() => call.end(), node.faults.readDelay ?? node.faults.delay);
 }
 
-function ofStream(node: Node, options: ReadReq.Options, backwards: boolean): readonly LogRecord[] | undefined {
+function readStream(node: Node, options: ReadReq.Options, backwards: boolean): readonly LogRecord[] | undefined {
   const from = options.getStream()!;
   const name = nameOf(from.getStreamIdentifier());
   if (node.log.tombstones.has(name)) throw streamDeleted(name);
-  const all = node.log.streams.get(name);
-  if (!all) return undefined;
-  const left = node.log.truncatedBefore(name);
-  if (from.hasStart()) return backwards ? all.slice(left, left + 1) : all.slice(left);
-  if (from.hasEnd()) return backwards ? all.slice(left).toReversed() : [];
-  const at = Number(from.getRevision());
-  return backwards ? all.slice(left, at + 1).toReversed() : all.slice(Math.max(at, left));
+  const records = node.log.streams.get(name);
+  if (!records) return undefined;
+  const firstVisible = node.log.truncatedBefore(name);
+  if (from.hasStart()) return backwards ? records.slice(firstVisible, firstVisible + 1) : records.slice(firstVisible);
+  if (from.hasEnd()) return backwards ? records.slice(firstVisible).toReversed() : [];
+  const revision = Number(from.getRevision());
+  return backwards
+    ? records.slice(firstVisible, revision + 1).toReversed()
+    : records.slice(Math.max(revision, firstVisible));
 }
 
 /** Forwards a position is included, backwards it is not. Only a page is copied, since a log may be long. */
-function ofAll(node: Node, options: ReadReq.Options, backwards: boolean, count: number): readonly LogRecord[] {
+function readAll(node: Node, options: ReadReq.Options, backwards: boolean, count: number): readonly LogRecord[] {
   const from = options.getAll()!;
   const { records } = node.log;
   const before = (end: number): LogRecord[] => records.slice(Math.max(0, end - count), end).toReversed();

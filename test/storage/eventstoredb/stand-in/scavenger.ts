@@ -9,7 +9,8 @@ export type ScavengeResult = 'Success' | 'Errored' | 'Stopped' | 'Interrupted';
 const points = '$scavengePoints';
 
 /**
- * The scavenges of one node. A run answers at once and works later. It removes what was hidden before its scavenge
+ * Imitates the scavenges of one EventStoreDB node, which delete hidden events from its disk. A "scavenge point" is an
+ * event that marks how far a run goes. A run answers at once and works later. It removes what was hidden before its
  * point, and it writes a new point only if this node has completed the latest one.
  */
 export class Scavenger {
@@ -38,7 +39,8 @@ export class Scavenger {
   }
 
   async run(): Promise<void> {
-    const scavengeId = (this.running = randomUUID());
+    const scavengeId = randomUUID();
+    this.running = scavengeId;
     const record = (type: string, data = {}): void =>
       this.log.writeSystemEvent(`$scavenges-${scavengeId}`, type, { scavengeId, ...data });
     record('$scavengeStarted');
@@ -47,7 +49,8 @@ export class Scavenger {
     const result = this.unfinished ? (this.results.shift() ?? 'Success') : 'Errored';
     const error = this.unfinished ? 'No space left.' : 'Failed to add new scavenge point: WrongExpectedVersion';
     if (result === 'Success') {
-      [this.completed, this.unfinished] = [this.unfinished, undefined];
+      this.completed = this.unfinished;
+      this.unfinished = undefined;
       this.onCompleted();
     }
     record('$scavengeCompleted', { result, error: result === 'Errored' ? error : null });

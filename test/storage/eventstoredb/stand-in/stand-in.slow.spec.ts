@@ -229,7 +229,7 @@ describe('subscriptions to $all', () => {
   test.each([
     ['23.10.6', 'Exception was thrown by handler.'],
     ['24.10.0', 'Trying to read from an invalid position.'],
-  ] as const)("in version %s fail if no event begins at their position", async (version, message) => {
+  ] as const)('in version %s fail if no event begins at their position', async (version, message) => {
     standIn.stop();
     standIn = await startStandIn({ version });
     client = EventStoreDBClient.connectionString(standIn.url);
@@ -250,7 +250,7 @@ describe('subscriptions to $all', () => {
     expect(seen.events).toEqual([]);
   });
 
-  test("can send an invalid checkpoint in version 24.10.0", async () => {
+  test('can send an invalid checkpoint in version 24.10.0', async () => {
     standIn.stop();
     standIn = await startStandIn({ version: '24.10.0' });
     client = EventStoreDBClient.connectionString(standIn.url);
@@ -263,7 +263,7 @@ describe('subscriptions to $all', () => {
     ['unavailable', ErrorType.UNAVAILABLE],
     ['cancelled', ErrorType.CANCELLED],
     ['too slow', ErrorType.TIMEOUT],
-  ] as const)("are cut as %s, and then fail with %s", async (cut, type) => {
+  ] as const)('are cut as %s, and then fail with %s', async (cut, type) => {
     const seen = subscribe();
     await until(() => seen.caughtUp === 1);
     standIn.cutSubscriptions(cut);

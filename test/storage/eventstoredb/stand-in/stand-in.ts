@@ -27,13 +27,13 @@ import { handleRead } from './read';
 import { Scavenger } from './scavenger';
 
 export interface StandInOptions {
-  /** Whose habits it has where versions differ. */
+  /** The version of EventStoreDB that it imitates. */
   readonly version?: Version;
   /** Listens with TLS and, where `login` is given, lets nobody else in. */
   readonly tls?: { readonly certificate: Buffer; readonly key: Buffer };
   /** "user:password" */
   readonly login?: string;
-  /** Of another node of its cluster. */
+  /** The log of another node, which makes both nodes of one cluster. */
   readonly log?: StandInLog;
 }
 
@@ -59,7 +59,7 @@ export class StandIn implements Node {
   instanceId: UUID = new UUID().setString(randomUUID());
   /** How often each method was called. */
   readonly calls = { append: 0, batchAppend: 0, read: 0, features: 0, gossip: 0 };
-  /** By itself, unless a test says of which others. */
+  /** It is the only node of its cluster, unless a test sets another one. */
   cluster: Cluster = { nodes: [this], leader: this };
   port = 0;
   private server: Server | undefined;
@@ -69,7 +69,7 @@ export class StandIn implements Node {
     // The nodes share one log, so it keeps what the disk of any of them keeps.
     this.scavenger = new Scavenger(this.log, () => {
       const reached = this.cluster.nodes.map(({ scavenger }) => scavenger.completed?.position ?? 0n);
-      this.log.scavenge(reached.reduce((one, other) => (one < other ? one : other)));
+      this.log.scavenge(reached.reduce((lowest, position) => (lowest < position ? lowest : position)));
     });
   }
 
@@ -92,12 +92,12 @@ export class StandIn implements Node {
     const serve = (service: ServiceDefinition, methods: Record<string, UntypedHandleCall>): void =>
       server.addService(
         service,
-        unless(() => this.faults.hanging, methods),
+        silenceWhile(() => this.faults.hanging, methods),
       );
     serve(StreamsService, {
-      append: (...call: Parameters<typeof append>) => (this.calls.append++, append(...call)),
-      batchAppend: (...call: Parameters<typeof batchAppend>) => (this.calls.batchAppend++, batchAppend(...call)),
-      read: (...call: Parameters<typeof read>) => (this.calls.read++, read(...call)),
+      append: this.countCalls('append', append),
+      batchAppend: this.countCalls('batchAppend', batchAppend),
+      read: this.countCalls('read', read),
       delete: unused,
       tombstone: unused,
     });
@@ -167,6 +167,13 @@ export class StandIn implements Node {
     return metadata.get('authorization')[0] === wanted ? undefined : unauthenticated();
   }
 
+  private countCalls<Args extends unknown[]>(method: keyof StandIn['calls'], handle: (...call: Args) => void) {
+    return (...call: Args): void => {
+      this.calls[method]++;
+      handle(...call);
+    };
+  }
+
   private clusterInfo(): ClusterInfo {
     const { nodes, leader } = this.cluster;
     return new ClusterInfo().setMembersList(nodes.map((node) => node.asMember(node === leader)));
@@ -183,11 +190,13 @@ export class StandIn implements Node {
 }
 
 /** The same methods, which leave a call unanswered while `isSilent`. */
-const unless = (isSilent: () => boolean, methods: Record<string, UntypedHandleCall>) =>
+const silenceWhile = (isSilent: () => boolean, methods: Record<string, UntypedHandleCall>) =>
   Object.fromEntries(
     Object.entries(methods).map(([name, method]) => [
       name,
-      (...call: unknown[]): void => void (isSilent() || Reflect.apply(method, undefined, call)),
+      (...call: unknown[]): void => {
+        if (!isSilent()) Reflect.apply(method, undefined, call);
+      },
     ]),
   );
 

@@ -9,7 +9,9 @@ import type { Node, ReadCall } from './node';
 
 const noPosition = 2n ** 64n - 1n;
 
-/** One subscriber: first what is there, then a notice that it has caught up, then what comes. */
+/**
+ * One subscription to the stand-in. It sends the stored events, then a notice that it has caught up, then new events.
+ */
 export class Subscription {
   private readonly options: ReadReq.Options;
   private readonly matches: (record: LogRecord) => boolean;
@@ -81,9 +83,10 @@ export class Subscription {
       for (let n = 0; n < this.node.faults.deliveries; n++) await this.send(record);
       this.lastSent = record.position;
     }
-    if (++this.considered % this.interval > 0) return;
-    const at = this.caughtUp ? record.position : (this.lastSent ?? record.position);
-    this.call.write(checkpointResponse(at, this.lastSent === undefined ? 0n : at));
+    this.considered++;
+    if (this.considered % this.interval > 0) return;
+    const position = this.caughtUp ? record.position : (this.lastSent ?? record.position);
+    this.call.write(checkpointResponse(position, this.lastSent === undefined ? 0n : position));
   }
 
   private withheld(): boolean {
@@ -104,18 +107,21 @@ export class Subscription {
     this.call.write(caughtUpResponse());
   }
 
-  /** With the defect of 24.10.0 to 24.10.4: from the start, where nothing matched, it is a position behind every end. */
+  /**
+   * Sends the checkpoint at the switch to live events. Versions 24.10.0 to 24.10.4 have a defect: if the subscription
+   * began at the start and nothing has matched, the checkpoint lies beyond the end of any log.
+   */
   private checkpointAtTheSwitch(): void {
     const fromStart = this.options.getAll()?.hasStart() ?? false;
     const broken =
       this.node.faults.brokenCheckpoint ||
       (fromStart && this.lastSent === undefined && this.considered < this.interval);
-    const at = broken ? noPosition : (this.node.log.records.at(-1)?.position ?? 0n);
-    this.call.write(checkpointResponse(at, at));
+    const position = broken ? noPosition : (this.node.log.records.at(-1)?.position ?? 0n);
+    this.call.write(checkpointResponse(position, position));
     this.considered = 0;
   }
 
-  /** Behind the position or revision that is asked for: it is excluded. */
+  /** The position after which the subscription begins. The event at that position is not sent. */
   private firstPosition(): bigint {
     const { log } = this.node;
     const all = this.options.getAll();
