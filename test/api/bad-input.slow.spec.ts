@@ -80,7 +80,7 @@ describe('Bad input to the API', () => {
     ]);
   });
 
-  it("does not include phone numbers and e-mail addresses in everyday spelling, which are accepted and normalised", async () => {
+  it('does not include phone numbers and e-mail addresses in everyday spelling, which are accepted and normalised', async () => {
     const person = { name: 'Almaz', phone: '0911 22-33-44', email: ' Almaz@Example.org ' };
     const shown = 'person { id phone email }';
     const { person: entered } = await village.by.coordinator.does('registerPerson', { person }, shown);
@@ -101,7 +101,7 @@ describe('Bad input to the API', () => {
     expect([status, body.errors[0].extensions.code]).toEqual([400, 'GRAPHQL_VALIDATION_FAILED']);
   });
 
-  it("is refused if it reuses the idempotency key of other input, and the first command stays", async () => {
+  it('is refused if it reuses the idempotency key of other input, and the first command stays', async () => {
     const { by } = village.members[1]!;
     const mine = demand({ enterpriseId: village.members[1]!.enterpriseId, idempotencyKey: 'once' });
     const first = await by.does('registerDemand', mine);
@@ -118,7 +118,7 @@ describe('Bad input to the API', () => {
     expect(bulkPurchase.demanded).toEqual({ quantity: { value: '200' }, members: 1 });
   });
 
-  describe("Outsiders", () => {
+  describe('Outsiders', () => {
     const one = `query ($id: ID!) { bulkPurchase(id: $id) { title } }`;
     const answerTo = async (who: Client, association: string, id: string) => {
       const { body } = await who.send(one, { id }, { association });
@@ -142,7 +142,7 @@ describe('Bad input to the API', () => {
       );
     });
 
-    it("cannot write into another association", async () => {
+    it('cannot write into another association', async () => {
       const close = 'mutation ($input: CloseDemandInput!) { closeDemand(input: $input) { userErrors { code } } }';
       const input = { idempotencyKey: 'close', purchaseId };
       for (const association of ['village', 'nowhere', 'No Where', '']) {
@@ -151,7 +151,7 @@ describe('Bad input to the API', () => {
       }
     });
 
-    it("cannot use another association’s token", async () => {
+    it('cannot use another association’s token', async () => {
       const { token: atLeast } = village.by.coordinator;
       const { body } = await other.by.coordinator.send('{ association { name } }', {}, { atLeast });
       expect(body.errors[0].extensions).toMatchObject({ code: 'BAD_USER_INPUT', reason: 'INVALID_TOKEN' });
@@ -174,7 +174,7 @@ describe('Bad input to the API', () => {
     });
   });
 
-  it("is refused if its sender lacks the role or mandate", async () => {
+  it('is refused if its sender lacks the role or mandate', async () => {
     const [first, second] = village.members;
     expect(await first!.by.isRefused('closeDemand', { purchaseId })).toBe('NOT_PERMITTED');
     expect(await first!.by.isRefused('registerDemand', demand({ enterpriseId: second!.enterpriseId }))).toBe(
@@ -186,7 +186,7 @@ describe('Bad input to the API', () => {
     );
   });
 
-  it("is refused in a joint sale: a share above one, an unknown grade, a weight entered by its owner", async () => {
+  it('is refused in a joint sale: a share above one, an unknown grade, a weight entered by its owner', async () => {
     const { coordinator, inspector } = village.by;
     const [first, second] = village.members;
     const terms = { target: kg(100), grades: ['sweet', 'bitter'], priceAlone: 'Two traders.' };
@@ -206,17 +206,17 @@ describe('Bad input to the API', () => {
   });
 });
 
-describe("The server refuses to start", () => {
-  it("with a bad setting, and prints a sentence that names it and a valid value, without a stack trace", async () => {
+describe('The server refuses to start', () => {
+  it('with a bad setting, and prints a sentence that names it and a valid value, without a stack trace', async () => {
     expect(await startFails({ JOINTLY_PORT: 'http' })).toMatch(/^JOINTLY_PORT is "http": .* A valid value: 4000\n$/);
   });
 
-  it("with a lock error if another server has its data directory open", async () => {
+  it('with a lock error if another server has its data directory open', async () => {
     const message = /^Another process has the log .* open\. Stop it first/;
     expect(await startFails({ JOINTLY_DATA_DIR: server.directory })).toMatch(message);
   });
 
-  it("with the wall clock if its log was made with a controlled clock", async () => {
+  it('with the wall clock if its log was made with a controlled clock', async () => {
     const stopped = await SpawnedServer.here();
     await stopped.stop();
     const wall = { JOINTLY_DATA_DIR: stopped.directory, JOINTLY_CLOCK: 'wall' };

@@ -4,7 +4,7 @@ import { afterTest, step } from '../support/harness/story';
 import { appoint, found } from '../support/scenes/village';
 import { personOf, pressInService, slot } from '../support/scenes/workshop';
 
-test("A calendar feed shows bookings to whoever has its address, until that address expires or is revoked", async () => {
+test('A calendar feed shows bookings to whoever has its address, until that address expires or is revoked', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2);

@@ -1,14 +1,14 @@
 import { auditServer } from 'graphql-http';
 import { SpawnedServer } from '../support/harness/spawned-server';
 
-describe("The GraphQL endpoint", () => {
+describe('The GraphQL endpoint', () => {
   let server: SpawnedServer;
   beforeAll(async () => {
     server = await SpawnedServer.here(undefined, { JOINTLY_CORS_ORIGINS: 'https://members.example.org' });
   });
   afterAll(() => server.discard());
 
-  it("passes all audits of the GraphQL over HTTP specification, including the recommended ones", async () => {
+  it('passes all audits of the GraphQL over HTTP specification, including the recommended ones', async () => {
     const authorization = `Bearer ${await server.token('operator')}`;
     const results = await auditServer({
       url: `${server.url}/graphql`,
@@ -20,7 +20,7 @@ describe("The GraphQL endpoint", () => {
     expect(unmet).toEqual([]);
   });
 
-  it("allows cross-origin requests only from the configured origins", async () => {
+  it('allows cross-origin requests only from the configured origins', async () => {
     const asks = async (origin: string) => {
       const method = { origin, 'access-control-request-method': 'POST' };
       const headers = { ...method, 'access-control-request-headers': 'authorization,jointly-association' };
@@ -32,7 +32,7 @@ describe("The GraphQL endpoint", () => {
     expect((await asks('https://elsewhere.example.org'))[0]).toBeNull();
   });
 
-  it("answers a repeated GET with 304 if nothing has changed", async () => {
+  it('answers a repeated GET with 304 if nothing has changed', async () => {
     const headers = { authorization: `Bearer ${await server.token('operator')}` };
     const url = `${server.url}/graphql?query=${encodeURIComponent('{ __typename }')}`;
     const tag = (await fetch(url, { headers })).headers.get('etag')!;
@@ -40,7 +40,7 @@ describe("The GraphQL endpoint", () => {
     expect([again.status, await again.text()]).toEqual([304, '']);
   });
 
-  it("compresses long answers for clients that accept gzip", async () => {
+  it('compresses long answers for clients that accept gzip', async () => {
     const headers = { authorization: `Bearer ${await server.token('operator')}`, 'content-type': 'application/json' };
     const body = JSON.stringify({ query: '{ __schema { types { name description } } }' });
     const answer = await fetch(`${server.url}/graphql`, { method: 'POST', headers, body });

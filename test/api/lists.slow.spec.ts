@@ -67,22 +67,27 @@ test('a client pages, sorts and filters lists', async () => {
     ['allProposals', 'statuses: [ACCEPTED]'],
   ] as const)
     await step(`gets the same ${list} from the end as from the start, one by one (${args})`, async () => {
-      const { values: all } = await page(list, `first: 100 ${args}`, 'id');
-      const [forward, backward]: [unknown[], unknown[]] = [[], []];
-      for (let after = '', more = true; more;) {
-        const one = await page(list, `first: 1 ${after} ${args}`, 'id');
-        expect(one.hasPreviousPage).toBe(forward.length > 0);
-        forward.push(...one.values);
-        [after, more] = [`after: "${one.endCursor}"`, one.hasNextPage];
+      const { values: ids } = await page(list, `first: 100 ${args}`, 'id');
+      const forward: unknown[] = [];
+      let after = '';
+      for (;;) {
+        const next = await page(list, `first: 1 ${after} ${args}`, 'id');
+        expect(next.hasPreviousPage).toBe(forward.length > 0);
+        forward.push(...next.values);
+        if (!next.hasNextPage) break;
+        after = `after: "${next.endCursor}"`;
       }
-      for (let before = '', more = true; more;) {
-        const one = await page(list, `last: 2 ${before} ${args}`, 'id');
-        expect(one.hasNextPage).toBe(backward.length > 0);
-        backward.unshift(...one.values);
-        [before, more] = [`before: "${one.startCursor}"`, one.hasPreviousPage];
+      const backward: unknown[] = [];
+      let before = '';
+      for (;;) {
+        const previous = await page(list, `last: 2 ${before} ${args}`, 'id');
+        expect(previous.hasNextPage).toBe(backward.length > 0);
+        backward.unshift(...previous.values);
+        if (!previous.hasPreviousPage) break;
+        before = `before: "${previous.startCursor}"`;
       }
-      expect(all.length).toBeGreaterThan(1);
-      expect({ forward, backward }).toEqual({ forward: all, backward: all });
+      expect(ids.length).toBeGreaterThan(1);
+      expect({ forward, backward }).toEqual({ forward: ids, backward: ids });
     });
 
   await step('gets what lies between two cursors', async () => {
@@ -112,7 +117,10 @@ test('a client pages, sorts and filters lists', async () => {
       const list = `participants(orderBy: NAME, ${args}) { nodes { enterprise { name } } pageInfo { endCursor } }`;
       const { bulkPurchase } = await client.ask(`{ bulkPurchase(id: "${purchaseId}") { ${list} } }`);
       const { nodes, pageInfo } = bulkPurchase.participants;
-      return [nodes.map((one: { enterprise: { name: string } }) => one.enterprise.name), pageInfo.endCursor];
+      return [
+        nodes.map((participant: { enterprise: { name: string } }) => participant.enterprise.name),
+        pageInfo.endCursor,
+      ];
     };
     const [names, cursor] = await partsFor(treasurer, 'first: 2');
     expect(names).toEqual(['Presser 1', 'Presser 2']);
@@ -196,7 +204,7 @@ test('a client pages, sorts and filters lists', async () => {
       // Items with the same due date may come in another order.
       const [then, found] = [a, b].map((list) =>
         now!.includes('DUE')
-          ? sortBy<object>(list.nodes ?? list, [(one) => JSON.stringify(one)])
+          ? sortBy<object>(list.nodes ?? list, [(entry) => JSON.stringify(entry)])
           : (list.nodes ?? list),
       );
       expect([now, found]).toEqual([now, then]);

@@ -36,7 +36,7 @@ describe('Importing a list of members', () => {
     expect(names.sort()).toEqual(['Hawi', 'Sara', 'Tola']);
   });
 
-  it("gives each member a different number, also while other members are registered concurrently", async () => {
+  it('gives each member a different number, also while other members are registered concurrently', async () => {
     const { by, clusterId } = await found(server, 'adama', 1);
     const artisan = { kind: 'ARTISAN', size: 'MICRO', sector: 'Oil', clusterId, isMember: true };
     const entered = await Promise.all(

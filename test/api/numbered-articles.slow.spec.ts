@@ -13,7 +13,7 @@ afterAll(() => server?.discard());
 const numbered = (...names: string[]) =>
   ['Code,Name,Unit,Price,VAT,Origin', ...names.map((name, at) => `${at + 1},${name},bag,10,0,Arsi`)].join('\n');
 
-it("An article is found by its number and by the code derived from its name, and keeps that code in the next price list", async () => {
+it('An article is found by its number and by the code derived from its name, and keeps that code in the next price list', async () => {
   const village = await found(server, 'village', 2);
   const { supplierId, by, members } = village;
   const { by: delegate, enterpriseId } = members[0]!;

@@ -2,7 +2,7 @@ import { SpawnedServer } from '../support/harness/spawned-server';
 import { afterTest } from '../support/harness/story';
 import { evidence, found, giveRole } from '../support/scenes/village';
 
-test("A member can have an agent’s e-mail address, but cannot have the agent as its contact person", async () => {
+test('A member can have an agent’s e-mail address, but cannot have the agent as its contact person', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 0, ['coordinator', 'treasurer']);
@@ -19,7 +19,7 @@ test("A member can have an agent’s e-mail address, but cannot have the agent a
   expect(enterprises.nodes).toEqual([{ name: 'Ambo Oil', mandates: [{ person: { name: 'Ambo Oil' } }] }]);
 });
 
-test("A coordinator’s member list can make another officer the contact of the coordinator’s firm, once a second person confirms", async () => {
+test('A coordinator’s member list can make another officer the contact of the coordinator’s firm, once a second person confirms', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 0, ['coordinator', 'treasurer']);

@@ -86,7 +86,7 @@ async function buyCheese(server: SpawnedServer, village: Village, baselines: rea
   return purchaseId;
 }
 
-test("A purchase shows the same saving in every report, also when the association bears an excess cost", async () => {
+test('A purchase shows the same saving in every report, also when the association bears an excess cost', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 4);
@@ -153,7 +153,7 @@ test("A purchase shows the same saving in every report, also when the associatio
   );
 });
 
-test("A programme sees no saving for a quarter in which only one member has a proven baseline price", async () => {
+test('A programme sees no saving for a quarter in which only one member has a proven baseline price', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3);

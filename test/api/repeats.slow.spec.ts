@@ -13,26 +13,26 @@ import { getNamedType, isLeafType, type GraphQLObjectType } from 'graphql';
 function selectionOf(name: string): string {
   const payload = getNamedType(schema.getMutationType()!.getFields()[name]!.type) as GraphQLObjectType;
   const ids = Object.values(payload.getFields()).filter(
-    (one) => /Ids?$/.test(one.name) && isLeafType(getNamedType(one.type)),
+    (payloadField) => /Ids?$/.test(payloadField.name) && isLeafType(getNamedType(payloadField.type)),
   );
-  return `${ids.map((one) => one.name).join(' ')} userErrors { code path }`;
+  return `${ids.map((idField) => idField.name).join(' ')} userErrors { code path }`;
 }
 
 /** After these, the sender's token is refused. */
 const endsSession = /^(signOutEverywhere|endSession)$/;
 
-test("Each mutation that is repeated with the same idempotency key gets its first answer again", async () => {
+test('Each mutation that is repeated with the same idempotency key gets its first answer again', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const { by, named } = await castFor(server, roles);
   const done: { name: string; send: () => Promise<unknown>; first: unknown }[] = [];
   const differences: string[] = [];
   const compare = async ({ name, send, first }: (typeof done)[number]) => {
-    const [was, is] = [first, await send()].map((one) => JSON.stringify(one));
+    const [was, is] = [first, await send()].map((response) => JSON.stringify(response));
     if (was !== is) differences.push(`${name} gave ${was}, and then ${is}`);
   };
 
-  await step("gets it at once, whether it was carried out or refused", async () => {
+  await step('gets it at once, whether it was carried out or refused', async () => {
     for (const { name, query, variables } of requestsAbout(named, 'repeated').flat()) {
       const document = query.replace('userErrors { code path }', selectionOf(name));
       const senders: Client[] = endsSession.test(name)
@@ -49,12 +49,12 @@ test("Each mutation that is repeated with the same idempotency key gets its firs
     expect(done.length).toBeGreaterThan(50);
   });
 
-  await step("gets it after all the other mutations have changed the data", async () => {
+  await step('gets it after all the other mutations have changed the data', async () => {
     for (const one of done) await compare(one);
   });
   expect(differences).toEqual([]);
 
-  await step("gets it for a change of prices, which builds on the version that it has proposed itself", async () => {
+  await step('gets it for a change of prices, which builds on the version that it has proposed itself', async () => {
     const village = await found(server, 'mill', 1);
     const { coordinator, approver } = village.by;
     const { agreementId, priceListId } = await agreed(village);

@@ -15,7 +15,7 @@ async function begin() {
   return { server, village: await found(server, 'village', 3) };
 }
 
-test("Somebody who may see only totals gets those of a joint action only if it has at least three participants", async () => {
+test('Somebody who may see only totals gets those of a joint action only if it has at least three participants', async () => {
   const { server, village } = await begin();
   const { agreementId } = await agreed(village);
   async function totalsOfRound(number: number, quantities: readonly string[]) {

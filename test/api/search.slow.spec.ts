@@ -42,7 +42,7 @@ const secondPayment = 'PAYMENTS ZZ9-Harvest';
 const fair = 'JOINT_ACTIONS Harvest fair';
 const round = 'JOINT_ACTIONS MILL-1';
 
-test("The search finds entries by name, number, reference and amount, and only those that the viewer may see", async () => {
+test('The search finds entries by name, number, reference and amount, and only those that the viewer may see', async () => {
   const server = await SpawnedServer.here(undefined, { JOINTLY_WORK_PER_PERSON: '1000000' });
   afterTest(() => server.discard());
   const { village, roundId, campaignId } = await villageWithThingsToFind(server);

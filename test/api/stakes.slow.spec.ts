@@ -46,7 +46,7 @@ async function fundPress() {
   return { ...scene, assetId: actionId as string };
 }
 
-test("A member’s stake in a machine begins as the money that it paid, and then follows the machine’s value and its shares", async () => {
+test('A member’s stake in a machine begins as the money that it paid, and then follows the machine’s value and its shares', async () => {
   const { server, village, coordinator, treasurer, agent, ama, bekele, chaltu, assetId, stakes } = await fundPress();
 
   await step('is the paid money before the purchase, and is hidden from competitors', async () => {

@@ -7,7 +7,7 @@ import { freshDirectory, spawnServer } from '../support/harness/spawned-server';
 /** SQLite, and on Node.js 20 what finds its binary. */
 const needed = ['better-sqlite3', ...(process.versions.node.startsWith('20.') ? ['bindings', 'file-uri-to-path'] : [])];
 
-test("A server that starts on the embedded log loads only its bundles and the packages that it needs", async () => {
+test('A server that starts on the embedded log loads only its bundles and the packages that it needs', async () => {
   const directory = freshDirectory();
   // With this, each thread prints the files that it loads.
   const server = spawnServer({ JOINTLY_DATA_DIR: directory, NODE_DEBUG: 'module' }, 'pipe');

@@ -5,7 +5,7 @@ import { dirname, join, resolve } from 'node:path';
 
 export const root = resolve(__dirname, '../..');
 
-/** A tree that the house's tools take for the product: its configuration, its packages, and the given files. */
+/** A temporary project on which a test runs the linters. It has Jointly's configuration and packages. */
 export interface Tree {
   readonly path: string;
   remove(): Promise<void>;
@@ -20,6 +20,7 @@ const configuration = [
   '.dependency-cruiser.cjs',
 ];
 
+/** Creates a temporary project with these source files, given by their paths. */
 export async function plant(files: Readonly<Record<string, string>>): Promise<Tree> {
   const path = await mkdtemp(join(tmpdir(), 'jointly-architecture-'));
   await mkdir(join(path, 'scripts'));
@@ -32,7 +33,9 @@ export async function plant(files: Readonly<Record<string, string>>): Promise<Tr
   return { path, remove: () => rm(path, { recursive: true }) };
 }
 
-/** What a tool of this repository prints as JSON when it is run in `cwd`; it may exit with 1 because it found something. */
+/**
+ * Runs a tool from node_modules, and parses the JSON that it prints. Its exit code is ignored, since findings set it.
+ */
 export async function runTool<Report>(cwd: string, tool: string, ...args: string[]): Promise<Report> {
   const script = join(root, 'node_modules', tool);
   return new Promise((done, fail) => {

@@ -131,7 +131,7 @@ describe('docker-compose.yml', () => {
     const members = databases.filter(([, { profiles }]) => profiles?.[0] === 'cluster');
     const addresses = members.map(([, { environment }]) => environment!.EVENTSTORE_REPLICATION_IP!);
     for (const [index, [, { environment, networks }]] of members.entries()) {
-      const others = addresses.filter((_, other) => other !== index).map((address) => `${address}:2113`);
+      const others = addresses.filter((_, otherIndex) => otherIndex !== index).map((address) => `${address}:2113`);
       expect(environment!.EVENTSTORE_GOSSIP_SEED).toBe(others.join(','));
       expect(networks).toEqual({ cluster: { ipv4_address: addresses[index] } });
     }
@@ -164,7 +164,7 @@ describe('Dockerfile', () => {
       .map((line) => line.split(' ').at(-1)!);
     const needed = ['apps', 'libs']
       .flatMap((top) =>
-        readdirSync(join(root, top), { recursive: true, encoding: 'utf8' }).map((one) => join(top, one)),
+        readdirSync(join(root, top), { recursive: true, encoding: 'utf8' }).map((file) => join(top, file)),
       )
       .filter((file) => /(?<!\.spec|\.fixture)\.tsx?$/.test(file))
       .flatMap((file) =>

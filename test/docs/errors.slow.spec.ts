@@ -15,7 +15,7 @@ describe('docs/reference/errors.md', () => {
     expect([...new Set(documented)].sort()).toEqual([...codes, 'NOT_TURNED_DOWN'].sort());
   });
 
-  it("lists no code twice within the faults or within the refusals", () => {
+  it('lists no code twice within the faults or within the refusals', () => {
     const refusals = page.indexOf('## Refusals\n');
     for (const part of [page.slice(0, refusals), page.slice(refusals)]) {
       const codes = codesIn(part);

@@ -33,7 +33,7 @@ const broken = (page: string, links: readonly string[]): string[] =>
 
 describe('Links between pages and into the source', () => {
   it.each(pages.map((page) => [relative(root, page), page]))(
-    "lead to existing files and headings in %s",
+    'lead to existing files and headings in %s',
     (_name, page) => {
       expect(broken(page, linksOf(page))).toEqual([]);
     },

@@ -47,7 +47,7 @@ it('The compose file gives nginx the limits and headers of the manual', () => {
 });
 
 describe('The proxy of the profile "cluster"', () => {
-  itWith(['nginx'], 'passes on what a server takes', async () => {
+  itWith(['nginx'], 'passes on subscriptions, queries and large uploads, but no request for the metrics', async () => {
     const server = await SpawnedServer.here();
     afterTest(() => server.discard());
     await found(server, 'village', 1);
@@ -55,23 +55,23 @@ describe('The proxy of the profile "cluster"', () => {
     const token = await server.token('coordinator@village');
     const headers = { authorization: `Bearer ${token}`, 'jointly-association': 'village' };
 
-    await step("passes on a subscription", async () => {
+    await step('passes on a subscription', async () => {
       const listener = new Listener(url, token, 'village');
       afterTest(() => listener.close());
       const heard = listener.subscribe('subscription { myTasksChanged { command } }');
       expect(await heard.message()).toEqual(expect.any(Array));
     });
 
-    await step("passes on a query", async () => {
+    await step('passes on a query', async () => {
       const client = (await Client.of(server, 'coordinator@village', 'village')).on({ url });
       expect((await client.ask('{ me { roles } }')).me.roles).toContain('COORDINATOR');
     });
 
-    await step("passes on no request for the metrics", async () => {
+    await step('passes on no request for the metrics', async () => {
       for (const path of ['/metrics', '/%6detrics', '/metrics?x']) expect((await fetch(url + path)).status).toBe(404);
     });
 
-    await step("passes on a paper of 10 MB", async () => {
+    await step('passes on a paper of 10 MB', async () => {
       const body = Buffer.alloc(10_000_000, '%PDF-1.7\n');
       const request = { method: 'POST', headers: { ...headers, 'content-type': 'application/pdf' }, body };
       expect((await fetch(`${url}/evidence`, request)).status).toBe(201);

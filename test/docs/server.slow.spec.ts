@@ -52,7 +52,7 @@ afterAll(() => server.discard());
 describe.each([
   ['caddy', startCaddy],
   ['nginx', startNginx],
-] as const)("The manual’s configuration file for %s", (program, start) => {
+] as const)('The manual’s configuration file for %s', (program, start) => {
   async function inFrontOf(serverPort: number) {
     const proxy = await start(port, serverPort);
     afterTest(() => proxy.stop());

@@ -73,7 +73,7 @@ describe('The page "Put it on a server"', () => {
   });
 });
 
-describe("The `jointly` command that \"Put it on a server\" installs", () => {
+describe('The `jointly` command that "Put it on a server" installs', () => {
   itWith(['a second user'], 'reads the settings as text, as systemd does', async () => {
     const lines = [
       '# JOINTLY_A=no',

@@ -5,7 +5,7 @@ import { itWith } from '../storage/faults/real-faults';
 const { load } = jest.requireActual<{ load(text: string): unknown }>('js-yaml');
 const file = '.github/workflows/ci.yml';
 
-describe("The CI workflow", () => {
+describe('The CI workflow', () => {
   it('calls .ci/run, and may only read the repository', () => {
     expect(load(readFileSync(file, 'utf8'))).toEqual(
       expect.objectContaining({

@@ -21,37 +21,42 @@ function isWide({ at }: Corrected): boolean {
 /** Entries that take in the place of another one with another value, such as that of another member. */
 const overlapping = (entries: readonly Corrected[]): Corrected[] =>
   entries.filter(
-    (one) =>
-      one.at.includes('*', 1) &&
-      entries.some((other) => JSON.stringify(other.now) !== JSON.stringify(one.now) && fits(one.at, other.at)),
+    (entry) =>
+      entry.at.includes('*', 1) &&
+      entries.some(
+        (otherEntry) => JSON.stringify(otherEntry.now) !== JSON.stringify(entry.now) && fits(entry.at, otherEntry.at),
+      ),
   );
 
-describe("Each difference from a release that accepted.json accepts", () => {
-  it("states its new value, unless any value is right", () => {
+describe('Each difference from a release that accepted.json accepts', () => {
+  it('states its new value, unless any value is right', () => {
     expect(placesOf(corrected.filter(lacksValue))).toEqual([]);
   });
 
-  it("names one field, and the answer or the person that it is about", () => {
+  it('names one field, and the answer or the person that it is about', () => {
     expect(placesOf(corrected.filter(isWide))).toEqual([]);
   });
 
-  it.each(releases)("overlaps no entry with another value for the release %s", (release) => {
+  it.each(releases)('overlaps no entry with another value for the release %s', (release) => {
     expect(placesOf(overlapping(corrected.filter((entry) => isAbout(release, entry))))).toEqual([]);
   });
 });
 
-describe("The checks of accepted.json", () => {
+describe('The checks of accepted.json', () => {
   const reason = 'It was wrong.';
 
-  it.each(['answer *.low', '*.reliability.low', 'answer *.savings[0].rate', 'answer results.data.*'])("refuse the pattern %s as too wide", (at) => {
-    expect(isWide({ at, now: '0.5', reason })).toBe(true);
-  });
+  it.each(['answer *.low', '*.reliability.low', 'answer *.savings[0].rate', 'answer results.data.*'])(
+    'refuse the pattern %s as too wide',
+    (at) => {
+      expect(isWide({ at, now: '0.5', reason })).toBe(true);
+    },
+  );
 
-  it("refuse a figure without a value, whatever reason is given", () => {
+  it('refuse a figure without a value, whatever reason is given', () => {
     expect(lacksValue({ at: 'answer results.data.saved', unpinned: 'It is long.', reason })).toBe(true);
   });
 
-  it("refuse a wildcard that applies one member’s value to all members", () => {
+  it('refuse a wildcard that applies one member’s value to all members', () => {
     const all = { at: 'answer members.data.nodes[*].low', now: '0.5', reason };
     expect(overlapping([all, { at: 'answer members.data.nodes[1].low', now: '0.6', reason }])).toEqual([all]);
   });

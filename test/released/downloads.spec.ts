@@ -14,11 +14,11 @@ it.each(names)('The download %s has its pinned headings in English, French and S
   expect({ en: headIn('en'), fr: headIn('fr'), es: headIn('es') }).toEqual(pinned[name]);
 });
 
-it("Every download that downloads.json lists still exists", () => {
+it('Every download that downloads.json lists still exists', () => {
   expect(Object.keys(pinned).filter((name) => !(name in downloadColumns))).toEqual([]);
 });
 
-it("Each column of a download has a heading of its own, and no heading is unused", () => {
+it('Each column of a download has a heading of its own, and no heading is unused', () => {
   const needed = names.flatMap((name) =>
     downloadColumns[name].map((column) => `downloads.${name.split('.')[0]}.${column}`),
   );

@@ -1,3 +1,5 @@
+// Builds GraphQL selections that ask for every field of a type, so that a test can look for errors or leaks in all of
+// them.
 import {
   getNamedType,
   isInterfaceType,
@@ -14,21 +16,25 @@ import {
 export type Given = Readonly<Record<string, string>>;
 
 /** A server takes 4,000 tokens in a document. */
-const mostTokens = 3_500;
+const maxTokens = 3_500;
 /** With a round's other fields, these would cost more than a request may. So each fills a document. */
 const costly = /: (earlierExtras|formerDepositArticles|goodsByPlace|newerPrices)\b/;
-const tokensIn = (selection: string): number =>
-  costly.test(selection) ? mostTokens : selection.match(/[{}():]|[^\s{}():]+/g)!.length;
+const countTokens = (selection: string): number =>
+  costly.test(selection) ? maxTokens : selection.match(/[{}():]|[^\s{}():]+/g)!.length;
 
 /** The depth that is left inside a field. Undefined if the field is not asked. */
 export type Descend = (field: GraphQLField<unknown, unknown>, depth: number) => number | undefined;
 
-const stepByStep: Descend = ({ type }, depth) =>
-  depth === 0 ? undefined : depth - Number(!getNamedType(type).name.endsWith('Connection'));
+/** Each nested object takes one step of the depth. A connection only wraps a list, and takes none. */
+const stepByStep: Descend = ({ type }, depth) => {
+  if (depth === 0) return undefined;
+  return getNamedType(type).name.endsWith('Connection') ? depth : depth - 1;
+};
 
 /**
- * Selections that together ask every field of a type, and those of the things in it as many steps away as `depth` says.
- * @param given for the arguments that a field can't do without
+ * Builds selections that together ask for every field of a type, and for those of nested objects down to `depth`.
+ * Each selection is small enough for one request.
+ * @param given the values for required arguments
  */
 export function everyField(
   schema: GraphQLSchema,
@@ -37,15 +43,22 @@ export function everyField(
   depth: number,
   descend = stepByStep,
 ): string[] {
-  const fields = typesOf(schema, type).flatMap((one) => {
-    const asked = Object.values(one.getFields()).flatMap((field) => selected(schema, field, given, depth, descend));
-    return one === type ? asked : asked.map((field) => `... on ${one.name} { ${field} }`);
+  const fields = typesOf(schema, type).flatMap((objectType) => {
+    const ownFields = Object.values(objectType.getFields()).flatMap((field) =>
+      selectField(schema, field, given, depth, descend),
+    );
+    return objectType === type ? ownFields : ownFields.map((field) => `... on ${objectType.name} { ${field} }`);
   });
+  return packIntoSelections(fields);
+}
+
+/** Joins fields into as few selections as the limit of tokens allows. */
+function packIntoSelections(fields: readonly string[]): string[] {
   const selections: string[] = [];
   let tokensInLast = Infinity;
   for (const field of fields) {
-    const tokens = tokensIn(field);
-    const fits = tokensInLast + tokens < mostTokens;
+    const tokens = countTokens(field);
+    const fits = tokensInLast + tokens < maxTokens;
     selections.push(fits ? `${selections.pop()} ${field}` : field);
     tokensInLast = fits ? tokensInLast + tokens : tokens;
   }
@@ -53,10 +66,12 @@ export function everyField(
 }
 
 /** An interface is asked as each type that it stands for. */
-const typesOf = (schema: GraphQLSchema, type: GraphQLNamedType) =>
-  isInterfaceType(type) ? schema.getPossibleTypes(type) : isObjectType(type) ? [type] : [];
+function typesOf(schema: GraphQLSchema, type: GraphQLNamedType) {
+  if (isInterfaceType(type)) return schema.getPossibleTypes(type);
+  return isObjectType(type) ? [type] : [];
+}
 
-function selected(
+function selectField(
   schema: GraphQLSchema,
   field: GraphQLField<unknown, unknown>,
   given: Given,
@@ -66,7 +81,7 @@ function selected(
   const type = getNamedType(field.type);
   // Types of one interface may disagree on whether a field of the same name can be null.
   const alias = `${field.name}_${String(field.type).replace(/\W/g, '_')}`;
-  const asked = `${alias}: ${field.name}${argumentsOf(field, given)}`;
+  const asked = `${alias}: ${field.name}${writeArguments(field, given)}`;
   if (isLeafType(type)) return [asked];
   const inside = descend(field, depth);
   if (inside === undefined) return [];
@@ -74,21 +89,33 @@ function selected(
 }
 
 /** Arguments whose names mean something else in other fields. */
-const givenByField: Readonly<Record<string, Given>> = {
+const valuesByField: Readonly<Record<string, Given>> = {
   contractCorrection: { prices: '["3"]' },
   knownArticles: { supplierId: '"supplier_1"' },
   tariffDifferences: { tariffId: '"tariff_1"', basis: 'HOUR', member: '"30"', nonMember: '"40"', minimumCharge: '"0"' },
 };
 
-/** @param all also those that can be left out, where there is a value */
-export function argumentsOf({ name, args }: GraphQLField<unknown, unknown>, forAll: Given, all = false): string {
-  const given = { ...forAll, ...givenByField[name] };
+/** Writes a query field in up to two ways: with only its required arguments, and with all that have a value. */
+export function listCalls(field: GraphQLField<unknown, unknown>, values: Given): string[] {
+  const shortest = writeArguments(field, values);
+  const longest = writeArguments(field, values, { withOptional: true });
+  return [...new Set([shortest, longest])].map((written) => `${field.name}${written}`);
+}
+
+/** Writes the arguments of a field in parentheses. Without any, the result is empty. */
+export function writeArguments(
+  { name, args }: GraphQLField<unknown, unknown>,
+  commonValues: Given,
+  { withOptional = false } = {},
+): string {
+  const values = { ...commonValues, ...valuesByField[name] };
   // A bank's list comes as `text` or as a file, so neither is required.
   // A cluster's months need one of two pairs of times.
   const needed = ['first', 'text', ...(name === 'months' ? ['start', 'end'] : [])];
-  const isNeeded = (one: GraphQLArgument) => isRequiredArgument(one) || needed.includes(one.name);
-  const asked = args.filter((one) => isNeeded(one) || (all && one.name in given));
-  const unknown = asked.find((one) => !(one.name in given));
+  const isNeeded = (argument: GraphQLArgument) => isRequiredArgument(argument) || needed.includes(argument.name);
+  const passed = args.filter((argument) => isNeeded(argument) || (withOptional && argument.name in values));
+  const unknown = passed.find((argument) => !(argument.name in values));
   if (unknown) throw new Error(`Say in the test which ${unknown.name} ${name} is asked with.`);
-  return asked.length > 0 ? `(${asked.map((one) => `${one.name}: ${given[one.name]}`).join(' ')})` : '';
+  if (passed.length === 0) return '';
+  return `(${passed.map((argument) => `${argument.name}: ${values[argument.name]}`).join(' ')})`;
 }

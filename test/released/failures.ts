@@ -1,3 +1,4 @@
+// Asks for every field of the API on the data of an earlier release, and collects the errors.
 import { join } from 'node:path';
 import { openDatabase } from '@jointly/sqlite';
 import { omit } from 'es-toolkit';
@@ -5,9 +6,9 @@ import { getNamedType, type GraphQLSchema } from 'graphql';
 import { Temporal } from 'temporal-polyfill';
 import { Client } from '../support/harness/client';
 import type { SpawnedServer } from '../support/harness/spawned-server';
-import { argumentsOf, everyField, type Given } from './every-field';
+import { everyField, listCalls, type Given } from './every-field';
 
-const typeOf: Readonly<Record<string, string>> = {
+const typesByIdPrefix: Readonly<Record<string, string>> = {
   enterprise: 'Enterprise',
   supplier: 'Supplier',
   cluster: 'Cluster',
@@ -39,17 +40,17 @@ export function idsIn(directory: string, association: string): Set<string> {
   return new Set(bodies.join().match(/\b[a-z][a-zA-Z]*_[0-9a-f]{16,32}(_\w+)?\b/g));
 }
 
-/** Things that an association's log names, by type. */
-function thingsIn(directory: string, association: string): Map<string, string[]> {
-  const things = new Map<string, string[]>();
+/** The ids that an association's log names, by their GraphQL type. */
+function readIdsByType(directory: string, association: string): Map<string, string[]> {
+  const idsByType = new Map<string, string[]>();
   for (const id of idsIn(directory, association)) {
-    const type = typeOf[id.slice(0, id.indexOf('_'))];
-    if (type) things.set(type, [...(things.get(type) ?? []), id]);
+    const type = typesByIdPrefix[id.slice(0, id.indexOf('_'))];
+    if (type) idsByType.set(type, [...(idsByType.get(type) ?? []), id]);
   }
-  return things;
+  return idsByType;
 }
 
-/** Values for the arguments that name no thing. */
+/** Values for the arguments that are not ids. */
 export function givenFor(timeZone: string, currency: string): Given {
   const month = (date: string) =>
     JSON.stringify(Temporal.PlainDate.from(date).toZonedDateTime(timeZone).toInstant().toString());
@@ -77,9 +78,9 @@ export function givenFor(timeZone: string, currency: string): Given {
 }
 
 /**
- * Asks every field of the API in an association. `askers` send each query, and each of the `people` looks at another thing
- * of each type.
- * @returns the errors that are no answer to whoever may not see something
+ * Asks for every field of the API in an association. The `askers` send every query. Besides, each of the `people` reads
+ * one object of each type through `node`, and each reads a different one.
+ * @returns the errors, except those that only say that something is missing or forbidden
  */
 export async function failuresIn(
   server: SpawnedServer,
@@ -87,43 +88,44 @@ export async function failuresIn(
   askers: readonly string[],
   schema: GraphQLSchema,
 ): Promise<string[]> {
-  const things = thingsIn(server.directory, association);
-  const of = (type: string): string => JSON.stringify(things.get(type)?.[0] ?? 'none');
+  const idsByType = readIdsByType(server.directory, association);
+  const firstId = (type: string): string => JSON.stringify(idsByType.get(type)?.[0] ?? 'none');
   const prefix = association === 'reop' ? '' : `${association}-`;
   const clients = await Promise.all(people.map((name) => Client.of(server, `${prefix}${name}`, association)));
   const { timeZone, currency } = (await clients[0]!.ask('{ association { timeZone currency } }')).association;
   const given: Given = {
     ...givenFor(timeZone, currency),
-    book: of('Consortium'),
-    actionId: of('SharedAsset'),
-    enterpriseId: of('Enterprise'),
-    clusterId: of('Cluster'),
-    partyId: of('Enterprise'),
-    purchaseId: of('BulkPurchase'),
-    id: of('BulkPurchase'),
+    book: firstId('Consortium'),
+    actionId: firstId('SharedAsset'),
+    enterpriseId: firstId('Enterprise'),
+    clusterId: firstId('Cluster'),
+    partyId: firstId('Enterprise'),
+    purchaseId: firstId('BulkPurchase'),
+    id: firstId('BulkPurchase'),
   };
   const queries = Object.values(schema.getQueryType()!.getFields()).flatMap((field) => {
     // The items of an earlier time take no further filters, and `end` takes the place of `asOf` in results.
     const values = ['accountItems', 'results'].includes(field.name) ? omit(given, ['asOf']) : given;
-    const asked = new Set([false, true].map((all) => `${field.name}${argumentsOf(field, values, all)}`));
-    // It takes one of its two arguments, whichever.
-    asked.delete('calendarFeed');
+    // `calendarFeed` needs one of its two optional arguments, so it is never asked without any.
+    const calls = listCalls(field, values).filter((call) => call !== 'calendarFeed');
     const selections = everyField(schema, getNamedType(field.type), given, 1);
-    return [...asked].flatMap((one) => selections.map((selection) => `{ ${one} { ${selection} } }`));
+    return calls.flatMap((call) => selections.map((selection) => `{ ${call} { ${selection} } }`));
   });
-  const nodesFor = (place: number) =>
-    [...things].flatMap(([type, ids]) => {
-      const id = ids[Math.floor((place * ids.length) / people.length)]!;
+  const nodesFor = (personIndex: number) =>
+    [...idsByType].flatMap(([type, ids]) => {
+      const id = ids[Math.floor((personIndex * ids.length) / people.length)]!;
       const selections = everyField(schema, schema.getType(type)!, given, 1);
       return selections.map((selection) => `{ node(id: "${id}") { ... on ${type} { ${selection} } } }`);
     });
   const failures = new Set<string>();
-  for (const [place, client] of clients.entries())
-    for (const document of [...(askers.includes(people[place]!) ? queries : []), ...nodesFor(place)]) {
+  for (const [personIndex, client] of clients.entries())
+    for (const document of [...(askers.includes(people[personIndex]!) ? queries : []), ...nodesFor(personIndex)]) {
       const { body } = await client.inTurn(document);
       for (const { message, path, extensions } of (body as Answer).errors ?? [])
-        if (!expected.has(extensions.code))
-          failures.add(`${people[place]} of ${association}: ${extensions.code} at ${path?.join('.')}: ${message}`);
+        if (!expectedCodes.has(extensions.code))
+          failures.add(
+            `${people[personIndex]} of ${association}: ${extensions.code} at ${path?.join('.')}: ${message}`,
+          );
     }
   return [...failures];
 }
@@ -137,4 +139,4 @@ interface Answer {
 }
 
 /** What somebody may not see, or what is not there. */
-const expected = new Set(['NOT_FOUND', 'FORBIDDEN']);
+const expectedCodes = new Set(['NOT_FOUND', 'FORBIDDEN']);

@@ -10,10 +10,10 @@ const enterpriseId = 'enterprise_aebd757e581a5fa2aca9397be8ec4820';
 const part = `bulkPurchase(id: "${committing}") { part(enterpriseId: "${enterpriseId}") { commitment { status counts } } }`;
 const compared = `bulkPurchase(id: "${tendering}") { offerComparison { quantity { value } } }`;
 
-it("In the data of release f4bd5063, a member that commits below the price and leaves no longer counts in its purchases", async () => {
+it('In the data of release f4bd5063, a member that commits below the price and leaves no longer counts in its purchases', async () => {
   const { server } = await releasedServer('f4bd5063');
   const [member, coordinator] = await Promise.all(
-    ['member-14', 'coordinator'].map((one) => Client.of(server, one, 'reop')),
+    ['member-14', 'coordinator'].map((subject) => Client.of(server, subject, 'reop')),
   );
   const commits = async (amount: string) => {
     const commitment = { quantity: { value: '150', unit: 'kg' }, maximumLandedUnitPrice: { amount, currency: 'ETB' } };

@@ -24,13 +24,15 @@ interface Address {
 export async function differencesOfPages(release: Release, server: SpawnedServer): Promise<string[]> {
   const addresses = JSON.parse(fileOf(release, 'pages.json').toString()) as Address[];
   const cookies = JSON.parse(readFileSync(join(server.directory, 'cookies.json'), 'utf8')) as Record<string, string>;
-  const found: string[] = [];
+  const messages: string[] = [];
   for (const { name, path, session, answer } of addresses) {
-    const is = await open(new URL(path, server.url), cookies[session] ?? '');
-    const hasGrown = [',', ';'].some((mark) => is.head?.startsWith(`${answer.head}${mark}`));
-    found.push(...differences(release, `page ${name}`, answer, hasGrown ? { ...is, head: answer.head } : is));
+    const current = await open(new URL(path, server.url), cookies[session] ?? '');
+    const hasGrown = [',', ';'].some((mark) => current.head?.startsWith(`${answer.head}${mark}`));
+    messages.push(
+      ...differences(release, `page ${name}`, answer, hasGrown ? { ...current, head: answer.head } : current),
+    );
   }
-  return found;
+  return messages;
 }
 
 async function open(address: URL, cookie: string): Promise<Answer> {
@@ -41,6 +43,7 @@ async function open(address: URL, cookie: string): Promise<Answer> {
   if (new URL(response.url).pathname.startsWith('/enter')) return { status: 'signed out' };
   if (status === 403 || status === 404) return { status: 'refused' };
   if (type !== 'text/csv') return { status, type };
+  // The pattern matches one CSV row. A quoted cell may contain line breaks.
   const [head = '', ...rows] = text.match(/(?:"[^"]*"|[^"\r\n])*\r?\n/g) ?? [];
   return { status, type, head: head.trimEnd(), rows: rows.length };
 }

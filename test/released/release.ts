@@ -55,7 +55,7 @@ interface Question {
 
 /** Questions about that data, with the answers of the release. */
 export const questionsOf = (release: Release): Question[] =>
-  (JSON.parse(fileOf(release, 'answers.json').toString()) as Question[]).map((one) => ({ ...one, release }));
+  (JSON.parse(fileOf(release, 'answers.json').toString()) as Question[]).map((question) => ({ ...question, release }));
 
 /** Where a server's answer differs from the released one. */
 export async function differencesAt(server: SpawnedServer, question: Question): Promise<string[]> {
@@ -98,22 +98,32 @@ export const isAbout = (release: Release, entry: Corrected): boolean =>
 /** Whether a result differs from the released one on purpose: `accepted.json` says so, with the reason. */
 export const isCorrected = (release: Release, at: string, now: unknown): boolean =>
   [...corrected, ...correctedHere].some(
-    (one) =>
-      isAbout(release, one) && (!('now' in one) || JSON.stringify(one.now) === JSON.stringify(now)) && fits(one.at, at),
+    (entry) =>
+      isAbout(release, entry) &&
+      (!('now' in entry) || JSON.stringify(entry.now) === JSON.stringify(now)) &&
+      fits(entry.at, at),
   );
 
-/** Where an answer lacks what the released one had, or says something else. New fields are no difference. */
-export function differences(release: Release, at: string, was: unknown, is: unknown): string[] {
-  const unlessCorrected = (now: unknown, says: string): string[] =>
-    isCorrected(release, at, now) ? [] : [`${at} ${says}`];
-  if (was === null || typeof was !== 'object')
-    return was === is ? [] : unlessCorrected(is, `was ${JSON.stringify(was)} and is ${JSON.stringify(is)}`);
-  if (is === null || typeof is !== 'object') return unlessCorrected(is, `is ${JSON.stringify(is)}`);
-  if (Array.isArray(was) && Array.isArray(is))
-    return [
-      ...(was.length === is.length ? [] : unlessCorrected(is.length, `had ${was.length} entries and has ${is.length}`)),
-      ...was.slice(0, is.length).flatMap((one, place) => differences(release, `${at}[${place}]`, one, is[place])),
-    ];
-  const now = is as Readonly<Record<string, unknown>>;
-  return Object.entries(was).flatMap(([key, before]) => differences(release, `${at}.${key}`, before, now[key]));
+/**
+ * Lists where an answer lacks what the released one had, or says something else. New fields are no difference.
+ * @param at the path of the compared values, such as "answer results.data.saved"
+ */
+export function differences(release: Release, at: string, released: unknown, current: unknown): string[] {
+  const unlessCorrected = (now: unknown, message: string): string[] =>
+    isCorrected(release, at, now) ? [] : [`${at} ${message}`];
+  if (released === null || typeof released !== 'object') {
+    if (released === current) return [];
+    return unlessCorrected(current, `was ${JSON.stringify(released)} and is ${JSON.stringify(current)}`);
+  }
+  if (current === null || typeof current !== 'object') return unlessCorrected(current, `is ${JSON.stringify(current)}`);
+  if (Array.isArray(released) && Array.isArray(current)) {
+    const inElements = released
+      .slice(0, current.length)
+      .flatMap((element, index) => differences(release, `${at}[${index}]`, element, current[index]));
+    if (released.length === current.length) return inElements;
+    const inLength = unlessCorrected(current.length, `had ${released.length} entries and has ${current.length}`);
+    return [...inLength, ...inElements];
+  }
+  const now = current as Readonly<Record<string, unknown>>;
+  return Object.entries(released).flatMap(([key, before]) => differences(release, `${at}.${key}`, before, now[key]));
 }

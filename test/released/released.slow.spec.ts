@@ -31,66 +31,69 @@ const askers: Record<Release, Record<string, readonly string[]>> = {
   fa96beda: { harbour: ['treasurer'] },
 };
 
-test.each(releases)("The data that commit %s wrote still opens, verifies and gives the same answers", async (release) => {
-  const { server, health } = await releasedServer(release);
-  afterTest(() => rmSync(server.directory, { recursive: true }));
-  afterTest(() => server.stop());
-  const expectSameAnswers = async (at: SpawnedServer): Promise<void> => {
-    const differences: string[] = [];
-    for (const question of questionsOf(release)) differences.push(...(await differencesAt(at, question)));
-    expect(differences).toEqual([]);
-  };
+test.each(releases)(
+  'The data that commit %s wrote still opens, verifies and gives the same answers',
+  async (release) => {
+    const { server, health } = await releasedServer(release);
+    afterTest(() => rmSync(server.directory, { recursive: true }));
+    afterTest(() => server.stop());
+    const expectSameAnswers = async (at: SpawnedServer): Promise<void> => {
+      const differences: string[] = [];
+      for (const question of questionsOf(release)) differences.push(...(await differencesAt(at, question)));
+      expect(differences).toEqual([]);
+    };
 
-  await step('opens with every process running', () => {
-    expect(health.processes.length).toBeGreaterThan(5);
-    expect(health.processes.filter(({ state }) => state !== 'running')).toEqual([]);
-  });
-
-  await step('has the same tables as a new log, unless the format version has changed', async () => {
-    const directory = freshDirectory();
-    await (await openSqliteEventStore({ directory, clock: 'controlled' })).close();
-    const released = layoutOf(join(server.directory, 'log'));
-    const fresh = layoutOf(directory);
-    rmSync(directory, { recursive: true });
-    expect(fresh.format === released.format ? fresh : released).toEqual(released);
-  });
-
-  await step('gives the same answers to queries as that release did', () => expectSameAnswers(server));
-
-  await step('passes "jointly audit verify"', async () => {
-    const { code, out } = await jointly(server.directory, ['audit', 'verify', server.directory]);
-    expect([code, out]).toEqual([0, expect.stringContaining('No fault was found')]);
-  });
-
-  await step('has no field that answers INTERNAL, whoever asks', async () => {
-    const failures: string[] = [];
-    for (const [association, who] of Object.entries(askers[release]))
-      failures.push(...(await failuresIn(server, association, who, schema)));
-    expect(failures).toEqual([]);
-  });
-
-  let restarted = server;
-  await step('gets no new event without processes.db, parks no process, and answers the same', async () => {
-    const { directory } = server;
-    await server.stop();
-    for (const file of readdirSync(directory)) if (file.startsWith('processes.db')) rmSync(join(directory, file));
-    const { length } = await eventsAfter(directory);
-    const again = await releasedServer(release, directory);
-    afterTest(() => again.server.stop());
-    expect(again.health.processes.filter(({ state }) => state !== 'running')).toEqual([]);
-    expect((await eventsAfter(directory)).slice(length)).toEqual([]);
-    await expectSameAnswers(again.server);
-    restarted = again.server;
-  });
-
-  // These come last, since the looks of an auditor are recorded.
-  if (release === '8a6b21a3')
-    await step('has the pinned calendars and figures of an auditor', () => expectPinnedValues(restarted));
-  if (release === '7afe978b' || release === 'fa96beda')
-    await step('has its pages and downloads at their addresses, in the sessions of before', async () => {
-      expect(await differencesOfPages(release, restarted)).toEqual([]);
+    await step('opens with every process running', () => {
+      expect(health.processes.length).toBeGreaterThan(5);
+      expect(health.processes.filter(({ state }) => state !== 'running')).toEqual([]);
     });
-});
+
+    await step('has the same tables as a new log, unless the format version has changed', async () => {
+      const directory = freshDirectory();
+      await (await openSqliteEventStore({ directory, clock: 'controlled' })).close();
+      const released = layoutOf(join(server.directory, 'log'));
+      const fresh = layoutOf(directory);
+      rmSync(directory, { recursive: true });
+      expect(fresh.format === released.format ? fresh : released).toEqual(released);
+    });
+
+    await step('gives the same answers to queries as that release did', () => expectSameAnswers(server));
+
+    await step('passes "jointly audit verify"', async () => {
+      const { code, out } = await jointly(server.directory, ['audit', 'verify', server.directory]);
+      expect([code, out]).toEqual([0, expect.stringContaining('No fault was found')]);
+    });
+
+    await step('has no field that answers INTERNAL, whoever asks', async () => {
+      const failures: string[] = [];
+      for (const [association, who] of Object.entries(askers[release]))
+        failures.push(...(await failuresIn(server, association, who, schema)));
+      expect(failures).toEqual([]);
+    });
+
+    let restarted = server;
+    await step('gets no new event without processes.db, parks no process, and answers the same', async () => {
+      const { directory } = server;
+      await server.stop();
+      for (const file of readdirSync(directory)) if (file.startsWith('processes.db')) rmSync(join(directory, file));
+      const { length } = await eventsAfter(directory);
+      const again = await releasedServer(release, directory);
+      afterTest(() => again.server.stop());
+      expect(again.health.processes.filter(({ state }) => state !== 'running')).toEqual([]);
+      expect((await eventsAfter(directory)).slice(length)).toEqual([]);
+      await expectSameAnswers(again.server);
+      restarted = again.server;
+    });
+
+    // These come last, since the looks of an auditor are recorded.
+    if (release === '8a6b21a3')
+      await step('has the pinned calendars and figures of an auditor', () => expectPinnedValues(restarted));
+    if (release === '7afe978b' || release === 'fa96beda')
+      await step('has its pages and downloads at their addresses, in the sessions of before', async () => {
+        expect(await differencesOfPages(release, restarted)).toEqual([]);
+      });
+  },
+);
 
 describe.each([
   ['f4bd5063', 'reop'],

@@ -10,8 +10,8 @@ import { freshDirectory } from '../support/harness/spawned-server';
 type Database = ReturnType<typeof openReadModel<typeof facts>>;
 
 /**
- * The figures of all members by the running totals, and the same figures by every single fact: now, and at moments
- * between which as much was recorded.
+ * Calculates participation and savings in two ways that have to agree: from the running totals, and from every single
+ * fact. It does so for the present, and for 25 past moments that are spread evenly over the facts.
  */
 export async function figuresOfAll(dataDirectory: string): Promise<{ byTotals: unknown[]; byFacts: unknown[] }> {
   const feed = openSqliteFeed(join(dataDirectory, 'log'));
@@ -22,46 +22,44 @@ export async function figuresOfAll(dataDirectory: string): Promise<{ byTotals: u
   await feed.close();
   const database = openReadModel(directory, facts);
 
-  const found: { byTotals: unknown; byFacts: unknown }[] = [];
+  const comparisons: { byTotals: unknown; byFacts: unknown }[] = [];
   for (const { key } of await database.selectFrom('times').select('key').where('key', '!=', platform).execute()) {
     const association = key as AssociationId;
     const indicators = new IndicatorQueries(new Reader(facts, database, association));
-    found.push({
+    comparisons.push({
       byTotals: [(await indicators.participation()).figure, (await indicators.savings()).figure],
-      byFacts: await byParts(database, association, indicators),
+      byFacts: await calculateFromStoredParts(database, association, indicators),
     });
-    found.push(...(await inThePast(indicators)));
+    comparisons.push(...(await compareAtPastMoments(indicators)));
   }
   await database.destroy();
-  return { byTotals: found.map(({ byTotals }) => byTotals), byFacts: found.map(({ byFacts }) => byFacts) };
+  return { byTotals: comparisons.map(({ byTotals }) => byTotals), byFacts: comparisons.map(({ byFacts }) => byFacts) };
 }
 
-async function byParts(database: Database, association: AssociationId, indicators: IndicatorQueries) {
+async function calculateFromStoredParts(database: Database, association: AssociationId, indicators: IndicatorQueries) {
   const { asOf } = await indicators.time();
   const statesOf = async <Name extends 'participation' | 'savings'>(name: Name): Promise<IndicatorStates[Name]> => {
     const parts = database
       .selectFrom(name as 'savings')
       .select('document')
       .where('association', '=', association);
-    const found = await parts.orderBy('key').execute();
-    return mergeStates(
-      found.map(({ document }) => (JSON.parse(document) as { state: object }).state as never),
-    ) as never;
+    const rows = await parts.orderBy('key').execute();
+    return mergeStates(rows.map(({ document }) => (JSON.parse(document) as { state: object }).state as never)) as never;
   };
   return [participation.view(await statesOf('participation'), asOf), savings.view(await statesOf('savings'), asOf)];
 }
 
 const moments = 25;
 
-async function inThePast(indicators: IndicatorQueries) {
+async function compareAtPastMoments(indicators: IndicatorQueries) {
   const recordedFacts: (Fact & { readonly recordedAt: Instant })[] = [];
   for await (const page of indicators.facts()) recordedFacts.push(...page);
   const times = Array.from(
     { length: moments },
     (_, n) => recordedFacts[Math.floor((recordedFacts.length * n) / moments)]?.recordedAt,
   );
-  const asked = times.filter((time) => time !== undefined);
-  const figures = await indicators.overTime({}, asked);
+  const existingTimes = times.filter((time) => time !== undefined);
+  const figures = await indicators.overTime({}, existingTimes);
   return figures.map(({ asOf, participation: taking, savings: saved }) => {
     const known = recordedFacts.filter(({ recordedAt }) => recordedAt <= asOf);
     return {
@@ -79,5 +77,5 @@ const inOrderOfReasons = <Figure extends { readonly declined: readonly { readonl
   figure: Figure,
 ): Figure => ({
   ...figure,
-  declined: [...figure.declined].sort((one, other) => (one.reason < other.reason ? -1 : 1)),
+  declined: [...figure.declined].sort((a, b) => (a.reason < b.reason ? -1 : 1)),
 });

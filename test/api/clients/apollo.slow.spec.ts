@@ -13,7 +13,9 @@ const page = readFileSync(join(__dirname, '../../../docs/graphql.md'), 'utf8');
 const screens = [...page.matchAll(/```graphql\n(.*?)```/gs)].flatMap(([, text]) => parse(text!).definitions);
 type Screen = 'Home' | 'PriceList' | 'Order' | 'Paid' | 'Purchase' | 'Week';
 const queryOf = (screen: Screen) =>
-  screens.find((one): one is OperationDefinitionNode => 'name' in one && one.name?.value === screen)!;
+  screens.find(
+    (definition): definition is OperationDefinitionNode => 'name' in definition && definition.name?.value === screen,
+  )!;
 
 interface Round {
   readonly basket: { id: string; lines: [{ article: { id: string } }] };
@@ -75,7 +77,8 @@ describe('An Apollo client with a normalised cache, whose mutations refetch the 
 
   it('keeps the basket on a member’s home when another query or a mutation reads other fields of it', async () => {
     const { agreementId } = await agreed(village);
-    const [roundId] = [await opened(village, agreementId, 1), await opened(village, agreementId, 2)];
+    const roundId = await opened(village, agreementId, 1);
+    await opened(village, agreementId, 2);
     const shown = await staysRight('Home', {}, 'setBasket', {
       roundId,
       enterpriseId,

@@ -20,7 +20,7 @@ export async function sendWith(url: string, token: string, query: string, variab
 export class Follower {
   events: Json[] = [];
   cursor: string | undefined;
-  /** The last sequence that survived, for each void cursor. */
+  /** A restore of the log makes the cursor void. For each restore, this has the last sequence that survived it. */
   readonly survived: number[] = [];
 
   constructor(
@@ -28,7 +28,10 @@ export class Follower {
     private readonly types?: readonly string[],
   ) {}
 
-  /** Reads one page, and resolves to whether there are more. @throws with the message of a lasting error */
+  /**
+   * Reads one page, and resolves to whether there are more. After a restore, it drops the events that the log has lost.
+   * @throws for an error that waiting does not mend
+   */
   async readPage(url: string): Promise<boolean> {
     const query = `query ($after: String, $types: [String!]) { eventFeed(first: 3, after: $after, types: $types) { ${feedFields} } }`;
     const { data, errors, extensions } = await sendWith(url, this.token, query, {
@@ -54,16 +57,19 @@ export class Follower {
 
   /** Asks the servers in turn, until one has no more. */
   async catchUp(...servers: readonly { readonly url: string }[]): Promise<this> {
-    for (let page = 0; await this.readPage(servers[page % servers.length]!.url); page++);
-    return this;
+    for (let page = 0; ; page++) {
+      const { url } = servers[page % servers.length]!;
+      const hasMore = await this.readPage(url);
+      if (!hasMore) return this;
+    }
   }
 
   /** The balance of each account in minor units, from the lines of all postings. */
   get totals(): Record<string, number> {
     const totals: Record<string, number> = {};
-    for (const { type, data } of this.events)
-      for (const { account, minor } of type === 'ItemPosted' ? data.lines : [])
-        totals[account] = (totals[account] ?? 0) + minor;
+    const postings = this.events.filter(({ type }) => type === 'ItemPosted');
+    for (const { data } of postings)
+      for (const { account, minor } of data.lines) totals[account] = (totals[account] ?? 0) + minor;
     return totals;
   }
 }
@@ -77,7 +83,7 @@ export async function totalsOfApi({ by }: Village): Promise<Record<string, numbe
 
 /** The treasurer enters an income or, below zero, an expense. The coordinator confirms it. */
 export async function book({ by }: Village, amount: number): Promise<void> {
-  const [verb, category] = amount > 0 ? ['enterIncome', 'DONATIONS'] : ['enterExpense', 'RENT'];
+  const [mutation, category] = amount > 0 ? ['enterIncome', 'DONATIONS'] : ['enterExpense', 'RENT'];
   const entry = {
     amount: birr(Math.abs(amount)),
     category,
@@ -85,18 +91,18 @@ export async function book({ by }: Village, amount: number): Promise<void> {
     reason: 'For the test.',
     reference: `Voucher ${amount}`,
   };
-  await by.coordinator.does('decide', verdict(await by.treasurer.does(verb, entry, proposals)));
+  await by.coordinator.does('decide', verdict(await by.treasurer.does(mutation, entry, proposals)));
 }
 
 /** The treasurer makes a key, and the coordinator approves it. */
 export async function approvedKey({ by }: Village, scopes: readonly string[], endsAt = '2026-12-01T00:00:00Z') {
-  const made = await by.treasurer.does(
+  const created = await by.treasurer.does(
     'createProgramKey',
     { name: 'Books', scopes, endsAt },
     `programKeyId secret ${proposals}`,
   );
-  await by.coordinator.does('decide', verdict(made));
-  return { programKeyId: made['programKeyId'] as string, secret: made['secret'] as string };
+  await by.coordinator.does('decide', verdict(created));
+  return { programKeyId: created['programKeyId'] as string, secret: created['secret'] as string };
 }
 
 export async function resume({ by }: Village, programKeyId: string): Promise<void> {

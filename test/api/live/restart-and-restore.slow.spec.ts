@@ -80,7 +80,7 @@ describe('With the embedded log', () => {
   });
 });
 
-test("With two servers on EventStoreDB, a program that follows the feed gets each event once, and learns of a restore", async () => {
+test('With two servers on EventStoreDB, a program that follows the feed gets each event once, and learns of a restore', async () => {
   const standIn = await startStandIn();
   const settings: Record<string, string> = {
     JOINTLY_EVENT_STORE_URL: standIn.url,
@@ -122,7 +122,7 @@ test("With two servers on EventStoreDB, a program that follows the feed gets eac
       scopes: ['MONEY'],
       endsAt: '2026-02-01T00:00:00Z',
     });
-    await tasks.message((all) => all.length > before.length);
+    await tasks.message((currentTasks) => currentTasks.length > before.length);
     await Promise.all([program.close(), person.close()]);
   });
 

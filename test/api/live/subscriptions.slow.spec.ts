@@ -57,7 +57,7 @@ it('A member’s subscription reports its own demand, and sends nothing for a co
 });
 
 it.each(['savings { sequence }', 'savings { when: asOf }', 'reliability { __typename }'])(
-  "A subscription to %s is refused, since its answer would change with every event",
+  'A subscription to %s is refused, since its answer would change with every event',
   async (fields) => {
     const query = `subscription ($id: ID!) { enterpriseChanged(id: $id) { ${fields} } }`;
     const heard = (await connect('delegate0@village')).subscribe(query, { id: village.members[0]!.enterpriseId });
@@ -76,7 +76,7 @@ it('A treasurer’s subscription reports a new task', async () => {
   const before = await heard.message();
   const person = { name: 'Hawi', login: { subject: 'hawi' } };
   await village.by.coordinator.does('grantRole', { person, role: 'MEDIATOR' }, proposals);
-  expect(await heard.message((all) => all.length > before.length)).toContainEqual({ command: 'decide' });
+  expect(await heard.message((tasks) => tasks.length > before.length)).toContainEqual({ command: 'decide' });
 });
 
 it('A subscription ends when its subscriber loses their role', async () => {
@@ -119,7 +119,7 @@ it('A person has ten connections at most, and a limited number of subscriptions'
   await more[0]!.message();
 });
 
-it("A person has 50 subscriptions at most, even if each has a low query cost", async () => {
+it('A person has 50 subscriptions at most, even if each has a low query cost', async () => {
   const listener = await connect('delegate2@village');
   const cheap = `subscription { enterpriseChanged(id: "${village.members[2]!.enterpriseId}") { id } }`;
   await Promise.all(Array.from({ length: 50 }, () => listener.subscribe(cheap).message()));
@@ -138,12 +138,15 @@ it.each([
     `subscription { enterpriseChanged(id: "a") { ${'mandates { enterprise { '.repeat(8)} id ${'} } '.repeat(8)} } }`,
     'GRAPHQL_VALIDATION_FAILED',
   ],
-])("An invalid subscription ends with an error that says why, and the connection stays open: %#", async (query, code) => {
-  const listener = await connect('delegate0@village');
-  const other = listener.subscribe(tasks);
-  expect(await listener.subscribe(query).ending()).toMatchObject({ code });
-  await other.message();
-});
+])(
+  'An invalid subscription ends with an error that says why, and the connection stays open: %#',
+  async (query, code) => {
+    const listener = await connect('delegate0@village');
+    const other = listener.subscribe(tasks);
+    expect(await listener.subscribe(query).ending()).toMatchObject({ code });
+    await other.message();
+  },
+);
 
 it('A subscription that is sent over HTTP gets an error that says to use a WebSocket', async () => {
   const { body } = await village.by.coordinator.send(tasks);

@@ -10,7 +10,7 @@ const members = 26;
 // The members are invited at night, when no message is sent, so that one check in the morning writes to all of them.
 // The gateway answers nobody until the number has changed, however long a busy machine takes for that. So the server must
 // not give these requests up meanwhile and go on to the next person.
-it("A person whose telephone number changes while a batch of messages is being sent gets theirs at the new number", async () => {
+it('A person whose telephone number changes while a batch of messages is being sent gets theirs at the new number', async () => {
   const receivers = await Receivers.start();
   const server = await SpawnedServer.here(undefined, receivers.settings);
   let answer = (): void => undefined;

@@ -5,7 +5,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { found, opening } from '../../support/scenes/village';
 import { isReachedBy, Receivers } from './receivers';
 
-test("A person stops and restarts their messages, and chooses their hour and language", async () => {
+test('A person stops and restarts their messages, and chooses their hour and language', async () => {
   const receivers = await Receivers.start();
   const server = await SpawnedServer.here(undefined, receivers.settings);
   const village = await found(server, 'village', 2);

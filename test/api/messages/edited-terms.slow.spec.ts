@@ -5,7 +5,7 @@ import { cheeseDelivered } from '../../support/scenes/cheese';
 import { birr, evidence, found } from '../../support/scenes/village';
 import { isReachedBy, Receivers } from './receivers';
 
-test("A participant gets one message when the terms of a purchase or a campaign are edited", async () => {
+test('A participant gets one message when the terms of a purchase or a campaign are edited', async () => {
   const phone = '+251911000001';
   const receivers = await Receivers.start();
   const server = await SpawnedServer.here(undefined, receivers.settings);
@@ -22,7 +22,7 @@ test("A participant gets one message when the terms of a purchase or a campaign 
   const purchaseId = await cheeseDelivered(server, village);
   await isReachedBy(village, member?.personId ?? '', { phone });
 
-  await step("is told that the required quality of a purchase was edited", async () => {
+  await step('is told that the required quality of a purchase was edited', async () => {
     // Members are committed, so a second person approves the edit.
     const edit = await coordinator.does(
       'correctEntry',
@@ -34,7 +34,7 @@ test("A participant gets one message when the terms of a purchase or a campaign 
     await receivers.told(phone, 'required quality');
   });
 
-  await step("is told that the rule for sales of a campaign was edited", async () => {
+  await step('is told that the rule for sales of a campaign was edited', async () => {
     const opening = { clusterId, title: 'Fair', purpose: 'Find buyers', salesRule: 'Orders at the fair' };
     const { campaignId } = await coordinator.does('openCampaign', opening, 'campaignId');
     const budget = { campaignId, lines: [{ name: 'Stands', amount: birr(900) }], assetIds: [], evidence };

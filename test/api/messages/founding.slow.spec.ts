@@ -3,7 +3,7 @@ import { jointly } from '../../support/harness/command-line';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { Receivers } from './receivers';
 
-it("Founding officers get mails in the association’s language, and the API reports that no SMS gateway is set up", async () => {
+it('Founding officers get mails in the association’s language, and the API reports that no SMS gateway is set up', async () => {
   const receivers = await Receivers.start();
   const withoutGateway = Object.entries(receivers.settings).filter(([name]) => !name.includes('HOOK'));
   const server = await SpawnedServer.here(undefined, Object.fromEntries(withoutGateway));

@@ -5,7 +5,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { isReachedBy, Receivers } from './receivers';
 
-test("The only coordinator loses her phone, is signed out at once, and signs in again with the help of two people", async () => {
+test('The only coordinator loses her phone, is signed out at once, and signs in again with the help of two people', async () => {
   const page = '/village/people/lost-phone';
   const receivers = await Receivers.start();
   const server = await SpawnedServer.here(undefined, receivers.settings);
@@ -30,7 +30,7 @@ test("The only coordinator loses her phone, is signed out at once, and signs in 
 
   /** Sends the page's form for this mutation. */
   async function send(who: Browsing, mutation: string, more: Record<string, string> = {}): Promise<number> {
-    const form = (await read(who)).split('<form').find((one) => one.includes(`value="${mutation}"`))!;
+    const form = (await read(who)).split('<form').find((html) => html.includes(`value="${mutation}"`))!;
     const hidden = [...form.matchAll(/type="hidden" name="(\w+)" value="(.*?)"/g)].map(([, name, value]) => [
       name!,
       value!,
@@ -63,7 +63,7 @@ test("The only coordinator loses her phone, is signed out at once, and signs in 
     expect(codes()).toEqual(['+251911000002']);
   });
 
-  await step("A day later she signs in with half a code from each of the two", async () => {
+  await step('A day later she signs in with half a code from each of the two', async () => {
     await moveClock(server, '2026-01-06T12:00:00Z');
     expect(await halfOf(otherDelegate)).toBeUndefined();
     const newPhone = await withCode(server, `${await halfOf(delegate)} ${await halfOf(treasurer)}`, origin);

@@ -7,7 +7,7 @@ import { birr, evidence, found, kg } from '../../support/scenes/village';
 import { local } from '../../support/scenes/workshop';
 import { isReachedBy, Receivers } from './receivers';
 
-test("A member who sells and holds shares gets one message for each change to a meeting or a joint sale", async () => {
+test('A member who sells and holds shares gets one message for each change to a meeting or a joint sale', async () => {
   const phone = '+251911000001';
   const receivers = await Receivers.start();
   const server = await SpawnedServer.here(undefined, receivers.settings);
@@ -24,7 +24,7 @@ test("A member who sells and holds shares gets one message for each change to a 
   const { coordinator, approver, verifier } = village.by;
   await isReachedBy(village, member?.personId ?? '', { phone });
 
-  await step("is told that a meeting has moved", async () => {
+  await step('is told that a meeting has moved', async () => {
     const proposal = { clusterId, title: 'REOP plc', rules: statutes(), registrationDueAt: '2027-01-01T00:00:00Z' };
     const { consortiumId } = await coordinator.does('proposeConsortium', proposal, 'consortiumId');
     await foundCompany(village, consortiumId);
@@ -36,7 +36,7 @@ test("A member who sells and holds shares gets one message for each change to a 
     await receivers.told(phone, 'has changed');
   });
 
-  await step("is told that the last day for deliveries has moved", async () => {
+  await step('is told that the last day for deliveries has moved', async () => {
     const terms = { target: kg(100), grades: ['export'], priceAlone: 'Two traders' };
     const item = { name: 'Beans', unit: 'kg', unitDecimals: 0 };
     const { saleId } = await coordinator.does('openJointSale', { clusterId, title: 'Cocoa', item, terms }, 'saleId');
@@ -81,7 +81,7 @@ test("A member who sells and holds shares gets one message for each change to a 
     await receivers.told(phone, 'no longer counts as yours');
   });
 
-  await step("is told that the title of a meeting, which names its place, was edited", async () => {
+  await step('is told that the title of a meeting, which names its place, was edited', async () => {
     const { consortia } = await coordinator.ask(
       '{ consortia(first: 1) { nodes { id meetings(first: 1) { nodes { id } } } } }',
     );
@@ -91,7 +91,7 @@ test("A member who sells and holds shares gets one message for each change to a 
     await receivers.told(phone, 'Assembly in the hall');
   });
 
-  await step("is told that a question on the agenda was edited", async () => {
+  await step('is told that a question on the agenda was edited', async () => {
     const { consortia } = await coordinator.ask(
       '{ consortia(first: 1) { nodes { id meetings(first: 1) { nodes { id items { id } } } } } }',
     );
@@ -103,7 +103,7 @@ test("A member who sells and holds shares gets one message for each change to a 
     expect(receivers.posts.filter(({ to, text }) => to === phone && text.includes('A question for'))).toHaveLength(1);
   });
 
-  await step("is told that the agenda was changed, and that its proxy has ended", async () => {
+  await step('is told that the agenda was changed, and that its proxy has ended', async () => {
     const { consortia } = await coordinator.ask(
       '{ consortia(first: 1) { nodes { meetings(first: 1) { nodes { id } } } } }',
     );

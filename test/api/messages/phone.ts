@@ -13,12 +13,12 @@ export class Phone {
     private link: URL,
   ) {}
 
-  /** Says how much the member takes on the page behind the link, and looks at the price first if there is one. */
+  /** Enters the member's quantity on the page behind the link. It asks for the price first, as the form does. */
   async takes(quantity: string): Promise<void> {
     if (!this.cookie) await this.signIn();
     const typed = { 'quantity.value': quantity };
-    const asked = await this.send(this.link, { ...hidden(await this.page()), ...typed, ask: 'price' });
-    const { status } = await this.send(this.link, { ...hidden(await asked.text()), ...typed });
+    const priced = await this.send(this.link, { ...readHiddenFields(await this.page()), ...typed, ask: 'price' });
+    const { status } = await this.send(this.link, { ...readHiddenFields(await priced.text()), ...typed });
     if (status !== 303) throw new Error(`The answer of ${this.number} was not taken: ${status}.`);
   }
 
@@ -50,8 +50,8 @@ export class Phone {
   }
 }
 
-/** What the form for the answer sends besides what is typed. */
-function hidden(page: string): Record<string, string> {
+/** Reads the hidden fields of the form with which a member answers. */
+function readHiddenFields(page: string): Record<string, string> {
   const form = /<form[^>]* id="answer".*?<\/form>/s.exec(page)?.[0] ?? '';
   const fields = form.matchAll(/<input type="hidden" name="(.*?)" value="(.*?)"/g);
   return Object.fromEntries([...fields].map(([, name, value]) => [name!, value!.replaceAll('&quot;', '"')]));

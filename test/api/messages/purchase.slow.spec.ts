@@ -13,7 +13,7 @@ const atMeeting = all.slice(10, 13);
 const byCall = all.slice(13);
 const note = { uri: 'file:calls.pdf', sha256: 'd'.repeat(64) };
 
-test("A purchase sends each of 15 members the messages that concern it, from the invitation to the last payment", async () => {
+test('A purchase sends each of 15 members the messages that concern it, from the invitation to the last payment', async () => {
   let purchaseId: string;
   /** The number of posts that were checked already. */
   let checked = 0;

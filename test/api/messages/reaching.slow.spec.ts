@@ -30,7 +30,7 @@ afterAll(async () => {
 /** Sends the page's form that has this field, with its hidden values. */
 async function send(who: Browsing, path: string, typed: Record<string, string>): Promise<Response> {
   const forms = (await (await who(path)).text()).split('<form');
-  const form = forms.find((one) => one.includes(`name="${Object.keys(typed)[0]}"`))!;
+  const form = forms.find((html) => html.includes(`name="${Object.keys(typed)[0]}"`))!;
   const hidden = [...form.matchAll(/type="hidden" name="([\w.]+)" value="(.*?)"/g)].map(([, name, value]) => [
     name!,
     value!.replaceAll('&quot;', '"'),
@@ -60,7 +60,7 @@ const post = (path: string, fields: Record<string, string>, cookie = '') =>
 const cookiesOf = ({ headers }: Response): string =>
   headers
     .getSetCookie()
-    .map((one) => one.split(';')[0])
+    .map((setCookie) => setCookie.split(';')[0])
     .join('; ');
 
 test('Messages reach a member at the contact that an officer approved', async () => {
@@ -126,7 +126,7 @@ test('Messages reach a member at the contact that an officer approved', async ()
     receivers.unknown = mail;
     await invite('Bottles', '09');
     const refused = async () => (await by.ask('{ myMessages { refused } }')).myMessages.refused;
-    expect(await eventually(refused, (all) => all.length > 0)).toEqual(['EMAIL']);
+    expect(await eventually(refused, (channels) => channels.length > 0)).toEqual(['EMAIL']);
     await invite('Labels', '10');
     await receivers.told(phone, 'Labels');
     expect(receivers.triesOfUnknown).toBe(1);

@@ -48,16 +48,19 @@ export class Receivers {
       authOptional: true,
       closeTimeout: 100,
       disabledCommands: ['STARTTLS'],
-      onConnect: (_session, done) => void all.greetsAfter.then(() => done()),
+      onConnect: (_session, done) => void receivers.greetsAfter.then(() => done()),
       onRcptTo: ({ address }, _session, done) => {
-        const isUnknown = address === all.unknown;
-        if (isUnknown) all.triesOfUnknown++;
+        const isUnknown = address === receivers.unknown;
+        if (isUnknown) receivers.triesOfUnknown++;
         done(isUnknown ? Object.assign(new Error('5.1.1 No such user'), { responseCode: 550 }) : undefined);
       },
       onData: (stream, { envelope }, done) => {
         void buffer(stream).then((mail) => {
-          if (all.isDown) return done(new Error('Come back later'));
-          all.mails.push({ to: (envelope.rcptTo as { address: string }[])[0]!.address, ...readMail(mail.toString()) });
+          if (receivers.isDown) return done(new Error('Come back later'));
+          receivers.mails.push({
+            to: (envelope.rcptTo as { address: string }[])[0]!.address,
+            ...readMail(mail.toString()),
+          });
           done();
         });
       },
@@ -66,18 +69,24 @@ export class Receivers {
       void text(request).then((body) => {
         const headers = request.headers as Record<string, string>;
         const { type, data } = new Webhook(secret).verify(body, headers) as { type: string; data: Posted };
-        const status = all.isDown ? 503 : data.to === all.unknown ? 422 : 204;
-        if (status === 503) all.failures++;
-        if (status === 204) all.posts.push({ ...data, type, id: headers['webhook-id']! });
-        void all.answersAfter.then(() => response.writeHead(status).end());
+        const status = receivers.chooseStatus(data.to);
+        if (status === 503) receivers.failures++;
+        if (status === 204) receivers.posts.push({ ...data, type, id: headers['webhook-id']! });
+        void receivers.answersAfter.then(() => response.writeHead(status).end());
       });
     });
-    const all = new Receivers(smtp, http);
+    const receivers = new Receivers(smtp, http);
     await Promise.all([
       new Promise<void>((done) => smtp.listen(0, '127.0.0.1', done)),
       new Promise<void>((done) => http.listen(0, '127.0.0.1', done)),
     ]);
-    return all;
+    return receivers;
+  }
+
+  /** The HTTP status with which the gateway answers a text message to this number. */
+  private chooseStatus(number: string): number {
+    if (this.isDown) return 503;
+    return number === this.unknown ? 422 : 204;
   }
 
   get settings(): Record<string, string> {
@@ -91,22 +100,25 @@ export class Receivers {
     };
   }
 
-  /** Resolves when both together received so many messages. */
+  /** Resolves when the mail server and the gateway together have received this many messages. */
   have(count: number): Promise<void> {
     return this.until(() => this.mails.length + this.posts.length >= count, `${count} messages`);
   }
 
-  /** Resolves when somebody at this address was told this. @param from the number of earlier posts to leave out */
-  told(to: string, what: string, from = 0): Promise<void> {
-    const isIt = (one: Received): boolean => one.to === to && one.text.includes(what);
-    return this.until(() => this.posts.slice(from).some(isIt) || this.mails.some(isIt), `"${what}" to ${to}`);
+  /** Resolves when a message with these words has reached the address. It ignores the first `skippedPosts` posts. */
+  told(to: string, words: string, skippedPosts = 0): Promise<void> {
+    const isAwaited = (message: Received): boolean => message.to === to && message.text.includes(words);
+    const hasArrived = () => this.posts.slice(skippedPosts).some(isAwaited) || this.mails.some(isAwaited);
+    return this.until(hasArrived, `"${words}" to ${to}`);
   }
 
-  /** @param what what is missing if it does not come */
-  async until(isSo: () => boolean, what: string): Promise<void> {
-    for (let tries = 0; !isSo(); tries++) {
-      const all = [...this.posts, ...this.mails].map(({ to, text }) => `${to}: ${text}`);
-      if (tries > 1_200) throw new Error(`There was no ${what}, only ${all.length}:\n${all.slice(-20).join('\n')}`);
+  /** Waits for a condition, for about a minute at most. `awaited` describes it in the error. */
+  async until(condition: () => boolean, awaited: string): Promise<void> {
+    for (let tries = 0; !condition(); tries++) {
+      if (tries > 1_200) {
+        const messages = [...this.posts, ...this.mails].map(({ to, text }) => `${to}: ${text}`);
+        throw new Error(`There was no ${awaited}, only ${messages.length}:\n${messages.slice(-20).join('\n')}`);
+      }
       await new Promise((wait) => setTimeout(wait, 50));
     }
   }
@@ -120,16 +132,17 @@ export class Receivers {
   }
 }
 
-const unquoted = (text: string): string =>
+/** Decodes the quoted-printable encoding, in which "=C3=A8" stands for "è". */
+const decodeQuotedPrintable = (text: string): string =>
   Buffer.from(
     text.replace(/=([0-9A-F]{2})/g, (_, code: string) => String.fromCharCode(parseInt(code, 16))),
     'latin1',
   ).toString();
 
 /** A header with other than English letters is a row of encoded words (RFC 2047). */
-const decoded = (header: string): string =>
+const decodeHeader = (header: string): string =>
   header
-    .replace(/\s*=\?UTF-8\?Q\?(.*?)\?=/g, (_, word: string) => unquoted(word.replaceAll('_', ' ')))
+    .replace(/\s*=\?UTF-8\?Q\?(.*?)\?=/g, (_, word: string) => decodeQuotedPrintable(word.replaceAll('_', ' ')))
     .replace(/\r\n/g, '');
 
 /** Reads a mail of one part, as the server writes them. */
@@ -141,8 +154,8 @@ function readMail(mail: string) {
   return {
     id: /<(.*)@/.exec(field('Message-ID'))![1]!,
     head,
-    subject: decoded(field('Subject')),
-    text: isQuoted ? unquoted(body.replace(/=\r\n/g, '')) : body,
+    subject: decodeHeader(field('Subject')),
+    text: isQuoted ? decodeQuotedPrintable(body.replace(/=\r\n/g, '')) : body,
   };
 }
 

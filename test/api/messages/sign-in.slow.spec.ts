@@ -3,7 +3,7 @@ import { found, type Village } from '../../support/scenes/village';
 import { isReachedBy, Receivers } from './receivers';
 import { eventually, moveClock, proposals, verdict } from '../../support/harness/client';
 
-describe("Sign-in codes by message", () => {
+describe('Sign-in codes by message', () => {
   let receivers: Receivers;
   let server: SpawnedServer;
   let village: Village;
@@ -32,7 +32,7 @@ describe("Sign-in codes by message", () => {
   const then = '/village/purchases?for=firm';
   const ask = (to: string): Promise<Response> => send('/enter', { to, then });
 
-  it("are sent separately for each person on a shared telephone, and lead back to the page", async () => {
+  it('are sent separately for each person on a shared telephone, and lead back to the page', async () => {
     expect(await (await ask('0911 00 00 01')).text()).toContain('a code is on its way');
     await receivers.have(2);
     expect(new Set(receivers.posts.map(({ type, to }) => `${type} ${to}`))).toEqual(
@@ -48,7 +48,7 @@ describe("Sign-in codes by message", () => {
     }
   });
 
-  it("are never sent to an unconfirmed or unknown number", async () => {
+  it('are never sent to an unconfirmed or unknown number', async () => {
     const before = receivers.posts.length;
     const answers = await Promise.all(['+251911000003', '+251911000009'].map(async (to) => (await ask(to)).text()));
     expect(answers[0]).toBe(answers[1]!.replaceAll('000009', '000003'));
@@ -57,7 +57,7 @@ describe("Sign-in codes by message", () => {
     expect(receivers.posts.every(({ to }) => to === '+251911000001')).toBe(true);
   });
 
-  it("can be requested on the first page, which names no association", async () => {
+  it('can be requested on the first page, which names no association', async () => {
     const page = await (await fetch(`${server.url}/enter`)).text();
     expect(page).toMatch(/name="then" value="\/".*Send me a code/);
     const before = receivers.posts.length;
@@ -66,7 +66,7 @@ describe("Sign-in codes by message", () => {
     expect(receivers.posts.slice(before).map(({ type }) => type)).toEqual(['sign_in.code', 'sign_in.code']);
   });
 
-  it("go by e-mail to somebody who types their e-mail address, since the telephone may be lost", async () => {
+  it('go by e-mail to somebody who types their e-mail address, since the telephone may be lost', async () => {
     await isReachedBy(village, village.members[0]!.personId, { email: 'one@example.org' });
     const before = receivers.posts.length;
     await ask('one@example.org');
@@ -74,7 +74,7 @@ describe("Sign-in codes by message", () => {
     expect(receivers.mails.map(({ to }) => to)).toEqual(['one@example.org']);
   });
 
-  it("are sent automatically to people with a known contact once two officers approve a sign-in sheet", async () => {
+  it('are sent automatically to people with a known contact once two officers approve a sign-in sheet', async () => {
     const { by, members } = await found(server, 'hamlet', 2, ['coordinator', 'treasurer']);
     await isReachedBy({ ...village, by }, members[0]!.personId, { phone: '+251911000021' });
     const personIds = members.map(({ personId }) => personId);

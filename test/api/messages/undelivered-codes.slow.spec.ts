@@ -11,7 +11,7 @@ async function approveCodes({ by, members }: Village): Promise<void> {
   await by.treasurer.does('decide', verdict(await by.coordinator.does('prepareSignInSheet', { personIds }, proposals)));
 }
 
-test("A sign-in code for a number that does not exist goes by e-mail, or else two officers each pass on half of it", async () => {
+test('A sign-in code for a number that does not exist goes by e-mail, or else two officers each pass on half of it', async () => {
   const receivers = await Receivers.start();
   const server = await SpawnedServer.here(undefined, receivers.settings);
   afterTest(() => server.discard().then(() => receivers.stop()));
@@ -46,7 +46,7 @@ async function codeOn(server: SpawnedServer) {
   return (await coordinator.ask('{ signInSheets { codes { isSent hasFailed } } }')).signInSheets[0].codes[0];
 }
 
-test("A wrong key for the SMS provider is reported from the start, and sign-in codes fail until it is corrected", async () => {
+test('A wrong key for the SMS provider is reported from the start, and sign-in codes fail until it is corrected', async () => {
   const sms = await startSmsProvider();
   const settings = { ...sms.settings, JOINTLY_PUBLIC_URL: 'http://127.0.0.1:4310' };
   let server = await SpawnedServer.here(undefined, { ...settings, JOINTLY_SMS_SECRET: 'mistyped' });
@@ -73,7 +73,7 @@ test("A wrong key for the SMS provider is reported from the start, and sign-in c
   expect(await codeOn(server)).toEqual({ isSent: true, hasFailed: false });
 });
 
-test("The health report mentions a sign-in code whose delivery is being retried, and a restart sends a new one", async () => {
+test('The health report mentions a sign-in code whose delivery is being retried, and a restart sends a new one', async () => {
   const receivers = await Receivers.start();
   // In a process of its own, so that its tries end with it.
   let server = await SpawnedServer.start(undefined, receivers.settings);

@@ -47,7 +47,7 @@ afterAll(async () => {
   await receivers?.stop();
 });
 
-const lastTo = (to: string) => [...receivers.mails, ...receivers.posts].findLast((one) => one.to === to)!;
+const lastTo = (to: string) => [...receivers.mails, ...receivers.posts].findLast((message) => message.to === to)!;
 const lastSubject = (): string => receivers.mails.findLast(({ to }) => to === mail)!.subject;
 
 /** Does something at night, when nothing is sent. In the morning, the members with a mail and a phone are told. */
@@ -59,7 +59,7 @@ async function overnight(day: string, happens: () => Promise<unknown>, what: str
   await moveClock(server, `2026-${day}T05:00:00.000Z`);
   const since = () => [...receivers.mails.slice(mails), ...receivers.posts.slice(posts)];
   await receivers.until(
-    () => to.every((one) => since().some((got) => got.to === one && got.text.includes(what))),
+    () => to.every((address) => since().some((got) => got.to === address && got.text.includes(what))),
     what,
   );
 }
@@ -73,8 +73,8 @@ const payment = (member: number, amount: number) => ({
 });
 
 test('Members get messages about a purchase and an order round', async () => {
-  await step("Messages about a purchase", async () => {
-    await step("invite members, and remind them on the day before the deadline", async () => {
+  await step('Messages about a purchase', async () => {
+    await step('invite members, and remind them on the day before the deadline', async () => {
       const { coordinator } = village.by;
       const invite = async () => {
         const terms = { demandClosesAt: '2026-01-20T21:00:00Z', commitmentsCloseAt: '2026-02-10T21:00:00Z' };
@@ -95,7 +95,7 @@ test('Members get messages about a purchase and an order round', async () => {
       expect(lastSubject()).toMatch(/^Reminder: Join the purchase/);
     });
 
-    await step("say that there is a price, and then that the goods are ordered", async () => {
+    await step('say that there is a price, and then that the goods are ordered', async () => {
       const { coordinator, verifier, approver } = village.by;
       const answer = { purchaseId, termsVersion: 1, quantity: kg(200) };
       for (const { by, enterpriseId } of village.members) await by.does('registerDemand', { ...answer, enterpriseId });
@@ -133,7 +133,7 @@ test('Members get messages about a purchase and an order round', async () => {
       );
     });
 
-    await step("say where and when to collect the goods, and that a member’s share was cut", async () => {
+    await step('say where and when to collect the goods, and that a member’s share was cut', async () => {
       const { coordinator, inspector } = village.by;
       const deliver = async () => {
         const delivery = { purchaseId, quantity: kg(900), collection: 'At the store, Friday 9 to 12' };
@@ -145,7 +145,7 @@ test('Members get messages about a purchase and an order round', async () => {
       expect(lastTo(mail).text).toContain('Niger seed: you get 180 kg instead of 200 kg.');
     });
 
-    await step("announce a member’s invoice, with its amount unless the phone is shared", async () => {
+    await step('announce a member’s invoice, with its amount unless the phone is shared', async () => {
       const invoice = {
         purchaseId,
         supplierId: village.supplierId,
@@ -164,7 +164,7 @@ test('Members get messages about a purchase and an order round', async () => {
       expect(lastTo(sharedPhone).text).not.toContain('ETB');
     });
 
-    await step("say that a bill is overdue unless a payment awaits approval, and then that it is paid", async () => {
+    await step('say that a bill is overdue unless a payment awaits approval, and then that it is paid', async () => {
       const { treasurer, cashier } = village.by;
       const entered = await treasurer.does('enterPayments', { payments: [payment(0, 1800)] }, proposals);
       const before = lastTo(mail);
@@ -183,10 +183,10 @@ test('Members get messages about a purchase and an order round', async () => {
     });
   });
 
-  await step("Messages about an order round", async () => {
+  await step('Messages about an order round', async () => {
     let roundId: string;
 
-    await step("say that it is open, and then that it is ordered", async () => {
+    await step('say that it is open, and then that it is ordered', async () => {
       const { coordinator } = village.by;
       const open = async () => {
         const { agreementId } = await agreed(village);
@@ -227,7 +227,7 @@ test('Members get messages about a purchase and an order round', async () => {
       await overnight('04-12', () => coordinator.does('placeRoundOrder', { roundId }), 'We have ordered');
     });
 
-    await step("say where to collect the goods, which article was cut, and what to pay", async () => {
+    await step('say where to collect the goods, which article was cut, and what to pay', async () => {
       const { inspector, treasurer } = village.by;
       const arrive = () =>
         inspector.does('recordRoundReceipt', { roundId, lines: [{ article: 'F1', quantity: '15' }] });
@@ -247,7 +247,7 @@ test('Members get messages about a purchase and an order round', async () => {
       await receivers.told(frenchPhone, 'mai');
     });
 
-    await step("say what a member took, also weeks after the delivery", async () => {
+    await step('say what a member took, also weeks after the delivery', async () => {
       const members = [{ enterpriseId: village.members[0]!.enterpriseId, lines: [{ article: 'S1', quantity: '9' }] }];
       const handOut = () => village.by.inspector.does('recordRoundHandOut', { roundId, members });
       await overnight('04-28', handOut, 'Salt: 9 pieces (ordered: 10 pieces). You are billed for what you took.', [

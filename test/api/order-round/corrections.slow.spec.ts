@@ -29,7 +29,7 @@ beforeAll(async () => {
 afterAll(() => server.discard());
 
 const minor = ({ amount }: { amount: string }): number => Math.round(Number(amount) * 100);
-const sum = (all: number[]): number => all.reduce((one, other) => one + other, 0);
+const sum = (amounts: number[]): number => amounts.reduce((total, amount) => total + amount, 0);
 const line = (article: string, quantity: number) => ({ article, quantity: `${quantity}` });
 const on = (day: string) => moveClock(server, `${day}T08:00:00.000Z`);
 const leaves = ({ enterpriseId }: Member) =>

@@ -18,7 +18,7 @@ const ofCluster = async (by: Client, id: string, fields: string) =>
 const tasksOf = async (by: Client, command: string): Promise<object[]> => {
   await caughtUp(server);
   return (await by.ask('{ me { toDo { command dueAt } } }')).me.toDo.filter(
-    (one: { command: string }) => one.command === command,
+    (task: { command: string }) => task.command === command,
   );
 };
 const endsAt = '2030-01-01T00:00:00Z';

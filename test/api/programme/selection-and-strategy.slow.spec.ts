@@ -26,17 +26,17 @@ const ofCluster = async (by: Client, id: string, fields: string) =>
 const tasksOf = async (by: Client, command: string): Promise<object[]> => {
   await caughtUp(server);
   return (await by.ask('{ me { toDo { command dueAt } } }')).me.toDo.filter(
-    (one: { command: string }) => one.command === command,
+    (task: { command: string }) => task.command === command,
   );
 };
 const reachedBy = async (by: Client): Promise<string[]> =>
   (await by.ask('{ programmeStrategy { targets { reached } } }')).programmeStrategy.targets.map(
-    (one: { reached: string }) => one.reached,
+    (target: { reached: string }) => target.reached,
   );
 const endsAt = '2030-01-01T00:00:00Z';
 const few = ['coordinator', 'treasurer'] as const;
 
-test("A programme ranks clusters, and adds up their diagnostics in one strategy (Montenegro)", async () => {
+test('A programme ranks clusters, and adds up their diagnostics in one strategy (Montenegro)', async () => {
   const village = await found(server, 'montenegro', 1, few);
   const clusters: string[] = [];
 
@@ -110,7 +110,7 @@ test("A programme ranks clusters, and adds up their diagnostics in one strategy 
   });
 });
 
-it("A cluster records a partner cluster, a club of 43 and 3 joint ventures (Samara and Slovenia)", async () => {
+it('A cluster records a partner cluster, a club of 43 and 3 joint ventures (Samara and Slovenia)', async () => {
   const { clusterId, by } = await found(server, 'samara', 0, few);
   const { twinId } = await by.coordinator.does(
     'twinCluster',
@@ -131,7 +131,7 @@ it("A cluster records a partner cluster, a club of 43 and 3 joint ventures (Sama
   await by.coordinator.does('adoptClusterPlan', { clusterId, vision: 'We supply the EU.', endsAt, targets });
   const cluster = await ofCluster(by.coordinator, clusterId, 'targets { reached } twins { results { participants } }');
   expect(cluster.targets).toEqual([{ reached: '3' }]);
-  expect(cluster.twins[0].results.map((one: { participants: number | null }) => one.participants)).toEqual([
+  expect(cluster.twins[0].results.map((result: { participants: number | null }) => result.participants)).toEqual([
     43,
     null,
     null,
@@ -140,7 +140,7 @@ it("A cluster records a partner cluster, a club of 43 and 3 joint ventures (Sama
   await expectSoundLog(server, 'samara');
 });
 
-it("A programme trains 15 brokers, 9 of them women, who write 10 diagnostics and plans and lead trainings (South Africa)", async () => {
+it('A programme trains 15 brokers, 9 of them women, who write 10 diagnostics and plans and lead trainings (South Africa)', async () => {
   const village = await found(server, 'southafrica', 1, few);
   const { clusterId, by, members } = village;
   const training = { topic: 'Cluster brokers', place: 'Stellenbosch', heldAt: '2025-03-01T00:00:00Z', evidence };

@@ -8,7 +8,7 @@ import { appoint, birr, evidence, found, giveRole, guest, kg, type Village } fro
 import { personOf } from '../../support/scenes/workshop';
 
 /** More cases of the UNIDO paper on cluster development, whose figures come out of what was recorded. */
-describe("Established clusters", () => {
+describe('Established clusters', () => {
   let server: SpawnedServer;
   beforeEach(async () => {
     server = await SpawnedServer.here();

@@ -1,7 +1,7 @@
-// What an app sends to sign in, and with its tokens.
+// The requests with which an app signs in, refreshes its tokens and uses them.
 import type { Client } from '../../support/harness/client';
 
-interface At {
+interface Address {
   readonly url: string;
 }
 
@@ -11,7 +11,7 @@ export type OAuthAnswer = { readonly status: number } & Readonly<
 >;
 
 export async function post(
-  { url }: At,
+  { url }: Address,
   path: string,
   fields: Record<string, string>,
   headers = {},
@@ -20,25 +20,25 @@ export async function post(
   return { ...((await answer.json()) as OAuthAnswer), status: answer.status };
 }
 
-export const exchange = (server: At, code: string, more = {}, headers = {}): Promise<OAuthAnswer> =>
-  post(server, 'token', { grant_type: 'authorization_code', code, ...more }, headers);
+export const exchange = (server: Address, code: string, otherFields = {}, headers = {}): Promise<OAuthAnswer> =>
+  post(server, 'token', { grant_type: 'authorization_code', code, ...otherFields }, headers);
 
-export const refresh = (server: At, { refresh_token }: Pick<OAuthAnswer, 'refresh_token'>): Promise<OAuthAnswer> =>
+export const refresh = (server: Address, { refresh_token }: Pick<OAuthAnswer, 'refresh_token'>): Promise<OAuthAnswer> =>
   post(server, 'token', { grant_type: 'refresh_token', refresh_token });
 
 /** The body of a GraphQL answer. The request does not name the association. */
-export async function ask({ url }: At, { access_token }: Pick<OAuthAnswer, 'access_token'>, query: string) {
+export async function ask({ url }: Address, { access_token }: Pick<OAuthAnswer, 'access_token'>, query: string) {
   const headers = { 'content-type': 'application/json', authorization: `Bearer ${access_token}` };
   const answer = await fetch(`${url}/graphql`, { method: 'POST', headers, body: JSON.stringify({ query }) });
   return answer.json();
 }
 
 /** The name of the person behind an access token, or the code of the error. */
-export async function whoHas(server: At, tokens: Pick<OAuthAnswer, 'access_token'>): Promise<string> {
+export async function whoHas(server: Address, tokens: Pick<OAuthAnswer, 'access_token'>): Promise<string> {
   const { data, errors } = await ask(server, tokens, '{ me { person { name } } }');
   return errors?.[0].extensions.code ?? data.me.person.name;
 }
 
-/** A whole code for the holder of a token. */
-export const ownCode = async (who: Client): Promise<string> =>
-  (await who.does('giveOwnSignInCode', {}, 'signInSheets { codes { half } }'))['signInSheets'].at(-1).codes[0].half;
+/** Gets a sign-in code for the client's own person. Such a code is not split, so its `half` is all of it. */
+export const ownCode = async (client: Client): Promise<string> =>
+  (await client.does('giveOwnSignInCode', {}, 'signInSheets { codes { half } }'))['signInSheets'].at(-1).codes[0].half;

@@ -43,22 +43,22 @@ const wait = (count: number) => moveClock(server, (now = later(now, days(count))
 const endSession = (id: string) =>
   `mutation { endSession(input: { idempotencyKey: "${id}", sessionId: "${id}" }) { userErrors { code } } }`;
 
-describe("An app", () => {
-  it("signs a member in with a code that is sent by message, and gets the same answer for unknown numbers", async () => {
+describe('An app', () => {
+  it('signs a member in with a code that is sent by message, and gets the same answer for unknown numbers', async () => {
     await isReachedBy(village, member(7).personId, { phone: '+251911000001' });
     expect(await post(server, 'code', { to: '+251911000009' })).toEqual({ status: 202 });
     expect(await post(server, 'code', { to: '0911 00 00 01', association: 'village' })).toEqual({ status: 202 });
     const sent = () => receivers.posts.filter(({ type }) => type === 'sign_in.code');
     const [message] = await eventually(
       async () => sent(),
-      (all) => all.length > 0,
+      (messages) => messages.length > 0,
     );
     const tokens = await exchange(server, message!.parts['code']!);
     expect(tokens).toMatchObject({ status: 200, token_type: 'Bearer', expires_in: 900, association: 'village' });
     expect(await whoHas(server, tokens)).toBe('Delegate of Presser 7');
   });
 
-  it("signs in with both halves of a code in any order, sent as JSON, and the answer is marked no-store", async () => {
+  it('signs in with both halves of a code in any order, sent as JSON, and the answer is marked no-store', async () => {
     const [halves] = await codesFor(village, [member(0).personId]);
     const answer = await fetch(`${server.url}/oauth/token`, {
       method: 'POST',
@@ -68,7 +68,7 @@ describe("An app", () => {
     expect([answer.status, answer.headers.get('cache-control')]).toEqual([200, 'no-store']);
   });
 
-  it("gets the same new token if it repeats a refresh the next day after a lost answer", async () => {
+  it('gets the same new token if it repeats a refresh the next day after a lost answer', async () => {
     const first = await signIn(0);
     const lost = await refresh(server, first);
     await wait(1);
@@ -78,7 +78,7 @@ describe("An app", () => {
     expect(await whoHas(server, await refresh(server, second))).toBe('Delegate of Presser 0');
   });
 
-  it("loses the session if it sends a refresh token again after its successor was used", async () => {
+  it('loses the session if it sends a refresh token again after its successor was used', async () => {
     const first = await signIn(0);
     const otherApp = await signIn(0);
     const third = await refresh(server, await refresh(server, first));
@@ -88,7 +88,7 @@ describe("An app", () => {
     expect(await whoHas(server, await refresh(server, otherApp))).toBe('Delegate of Presser 0');
   });
 
-  it("stays signed in after an older copy of the stored sessions was put back", async () => {
+  it('stays signed in after an older copy of the stored sessions was put back', async () => {
     const first = await signIn(0);
     const folder = join(server.directory, 'sign-in');
     const copy = join(server.directory, 'sign-in-copy');
@@ -98,7 +98,7 @@ describe("An app", () => {
     expect(await whoHas(server, await refresh(server, third))).toBe('Delegate of Presser 0');
   });
 
-  it("signs out with either the access token or the refresh token", async () => {
+  it('signs out with either the access token or the refresh token', async () => {
     for (const kind of ['access_token', 'refresh_token'] as const) {
       const tokens = await signIn(0);
       expect(await post(server, 'revoke', { token: tokens[kind] })).toEqual({ status: 200 });
@@ -108,7 +108,7 @@ describe("An app", () => {
     expect(await post(server, 'revoke', { token: 'nothing' })).toEqual({ status: 200 });
   });
 
-  it("discovers the endpoints, and learns from a header or a status that its session has ended", async () => {
+  it('discovers the endpoints, and learns from a header or a status that its session has ended', async () => {
     const metadata = await (await fetch(`${server.url}/.well-known/oauth-authorization-server`)).json();
     expect(metadata).toMatchObject({ issuer: server.url, token_endpoint: `${server.url}/oauth/token` });
     const { access_token: token } = await signIn(0);
@@ -123,7 +123,7 @@ describe("An app", () => {
     expect(await askWith({ prefer: 'handling=strict' })).toEqual([401, 'Bearer error="invalid_token"']);
   });
 
-  it("can’t get or read sign-in codes with its access token", async () => {
+  it('can’t get or read sign-in codes with its access token', async () => {
     const tokens = await signIn(0);
     await ownCode(member(0).by);
     const asked = 'mutation { giveOwnSignInCode(input: { idempotencyKey: "more" }) { userErrors { code } } }';
@@ -131,7 +131,7 @@ describe("An app", () => {
     expect((await ask(server, tokens, '{ signInSheets { codes { half } } }')).data.signInSheets).toEqual([]);
   });
 
-  it("can’t use the access token and the refresh token in place of each other, nor a changed token", async () => {
+  it('can’t use the access token and the refresh token in place of each other, nor a changed token', async () => {
     const { access_token, refresh_token } = await signIn(0);
     expect(await whoHas(server, { access_token: refresh_token })).toBe('UNAUTHENTICATED');
     for (const sent of [access_token, refresh_token.replace('.1.', '.2.'), refresh_token.slice(0, -1), '.'])
@@ -143,7 +143,7 @@ describe("An app", () => {
   });
 });
 
-describe("The token endpoint", () => {
+describe('The token endpoint', () => {
   const form = 'application/x-www-form-urlencoded';
   it.each([
     [form, '', 'invalid_request', 'grant_type is missing'],
@@ -158,7 +158,7 @@ describe("The token endpoint", () => {
     ['application/json', 'null', 'invalid_request', 'grant_type is missing'],
     ['application/json', '{', 'invalid_request', 'JSON object'],
     ['text/plain', 'grant_type=refresh_token', 'invalid_request', 'x-www-form-urlencoded'],
-  ])("answers bad request %# with 400, an error code and a description", async (type, body, error, words) => {
+  ])('answers bad request %# with 400, an error code and a description', async (type, body, error, words) => {
     const answer = await fetch(`${server.url}/oauth/token`, {
       method: 'POST',
       headers: { 'content-type': type },

@@ -27,7 +27,7 @@ afterAll(async () => {
 const authorize = (query: string, redirect: RequestRedirect = 'manual') =>
   fetch(`${metadata['authorization_endpoint']}?${query}`, { redirect, headers: { accept: 'text/html' } });
 
-it("The OAuth discovery document lists exactly the supported endpoints, grants and authentication methods", () => {
+it('The OAuth discovery document lists exactly the supported endpoints, grants and authentication methods', () => {
   expect(metadata).toEqual({
     issuer: server.url,
     authorization_endpoint: `${server.url}/oauth/authorize`,

@@ -18,7 +18,7 @@ const folder = join(__dirname, '../../../docs/examples/member-app');
 
 const files = readdirSync(folder).filter((name) => /\.(tsx?|mjs|json)$/.test(name));
 
-it("The example app refers to no file outside its folder, and asks for the package versions that it is tested with", () => {
+it('The example app refers to no file outside its folder, and asks for the package versions that it is tested with', () => {
   expect(files.filter((name) => readFileSync(join(folder, name), 'utf8').includes('../'))).toEqual([]);
   const [own, root] = [folder, join(folder, '../../..')].map((place) => {
     const { dependencies, devDependencies } = JSON.parse(readFileSync(join(place, 'package.json'), 'utf8'));
@@ -27,7 +27,7 @@ it("The example app refers to no file outside its folder, and asks for the packa
   expect(root).toMatchObject(own);
 });
 
-describeInBrowser("A member who uses the example app on another origin", () => {
+describeInBrowser('A member who uses the example app on another origin', () => {
   let server: SpawnedServer;
   let village: Village;
   let app: ChildProcess;
@@ -82,7 +82,7 @@ describeInBrowser("A member who uses the example app on another origin", () => {
     await approver.does('decide', verdict(award));
   }
 
-  it("orders after its token has expired, is told if the order does not count, fills a basket and reports a payment", async () => {
+  it('orders after its token has expired, is told if the order does not count, fills a basket and reports a payment', async () => {
     const phone = await signedIn();
     await phone.getByText('Nothing to do.').waitFor();
     await purchaseWithOffer();

@@ -35,7 +35,7 @@ describe('With two servers on one log', () => {
 
   const newCode = (n = 0) => ownCode(village.members[n]!.by);
 
-  it("parallel refreshes all get the same new token, and write nothing to the log", async () => {
+  it('parallel refreshes all get the same new token, and write nothing to the log', async () => {
     let tokens = await exchange(here, await newCode());
     const before = standIn.log.records.length;
     for (let round = 0; round < 3; round++) {
@@ -48,7 +48,7 @@ describe('With two servers on one log', () => {
     expect(standIn.log.records.slice(before).filter(({ stream }) => stream.includes('village'))).toEqual([]);
   });
 
-  it("reusing an old refresh token at one server ends the session at the other at once", async () => {
+  it('reusing an old refresh token at one server ends the session at the other at once', async () => {
     const first = await exchange(here, await newCode());
     const third = await refresh(here, await refresh(here, first));
     expect(await whoHas(here, third)).toBe(name);
@@ -65,7 +65,7 @@ describe('With two servers on one log', () => {
     expect((await enterWith(there, forApp)).status).toBe(422);
   });
 
-  it("an app can repeat a sign-in whose answer was lost with the same idempotency key, until its first refresh", async () => {
+  it('an app can repeat a sign-in whose answer was lost with the same idempotency key, until its first refresh', async () => {
     const code = await newCode();
     const key = { idempotency_key: randomUUID() };
     const lost = await exchange(here, code, key);

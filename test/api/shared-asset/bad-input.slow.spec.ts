@@ -118,7 +118,7 @@ describe('bad input about shared assets', () => {
     expect(userErrors[0]).toMatchObject({ code, path });
   });
 
-  it("is refused if its sender lacks the role or mandate", async () => {
+  it('is refused if its sender lacks the role or mandate', async () => {
     const [first, second] = village.members;
     const { coordinator, inspector, agent, treasurer } = village.by;
     expect(await first!.by.isRefused('requestBooking', wish({ enterpriseId: second!.enterpriseId }))).toBe(
@@ -137,7 +137,7 @@ describe('bad input about shared assets', () => {
     expect((await village.by.coordinator.does('requestBooking', paper, 'bookingId')).bookingId).toBeNull();
   });
 
-  it("is refused if it reuses the idempotency key of another slot, and the first booking stays", async () => {
+  it('is refused if it reuses the idempotency key of another slot, and the first booking stays', async () => {
     const { by } = village.members[0]!;
     const mine = wish({ ...slot(7, '14:00', '15:00'), idempotencyKey: 'one-hour' });
     const first = await by.does('requestBooking', mine, 'bookingId');
@@ -147,7 +147,7 @@ describe('bad input about shared assets', () => {
     );
   });
 
-  it("is refused if it names a withdrawn pledge, or shares out a surplus where nothing was earned", async () => {
+  it('is refused if it names a withdrawn pledge, or shares out a surplus where nothing was earned', async () => {
     const { coordinator, treasurer } = village.by;
     const assetId = await pressInService(village);
     await coordinator.does('openFunding', { actionId: assetId, target: birr('500'), closesAt: '2026-02-01T00:00:00Z' });
@@ -198,7 +198,7 @@ describe('bad input about shared assets', () => {
       expect([status, body.errors[0].extensions.code]).toEqual([400, 'GRAPHQL_VALIDATION_FAILED']);
     });
 
-    it("gets the same answer for an asset of another association as for an unknown one", async () => {
+    it('gets the same answer for an asset of another association as for an unknown one', async () => {
       const ask = async (association: string, id: string) => {
         const { body } = await other.by.coordinator.send(ofAsset('title'), { id }, { association });
         return {

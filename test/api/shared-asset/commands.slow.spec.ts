@@ -21,7 +21,7 @@ const statusOf = `query ($id: ID!) {
   }
 }`;
 
-test("Members and officers use a shared asset’s approvals, holds, waitlist, meter, maintenance and joint runs", async () => {
+test('Members and officers use a shared asset’s approvals, holds, waitlist, meter, maintenance and joint runs', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3);
@@ -102,22 +102,17 @@ test("Members and officers use a shared asset’s approvals, holds, waitlist, me
       const { enterpriseId } = village.members[index % 2]!;
       await by.does('requestBooking', { assetId, enterpriseId, ...slot(date, '09:00', '10:00') });
     }
-    const page = async (after: string | null) =>
-      (
-        await by.ask(
-          `query ($after: String, $start: DateTime) {
-            myBookings(first: 1, after: $after, start: $start) {
-              nodes { start } pageInfo { hasNextPage endCursor }
-            }
-          }`,
-          { after, start: local(19, '00:00') },
-        )
-      ).myBookings;
+    const query = `query ($after: String, $start: DateTime) {
+      myBookings(first: 1, after: $after, start: $start) { nodes { start } pageInfo { hasNextPage endCursor } }
+    }`;
+    const page = async (after: string | null) => (await by.ask(query, { after, start: local(19, '00:00') })).myBookings;
     const starts: string[] = [];
-    for (let after: string | null = null, more = true; more;) {
+    let after: string | null = null;
+    for (;;) {
       const { nodes, pageInfo } = await page(after);
       starts.push(...nodes.map(({ start }: { start: string }) => start.slice(8, 10)));
-      [after, more] = [pageInfo.endCursor, pageInfo.hasNextPage];
+      if (!pageInfo.hasNextPage) break;
+      after = pageInfo.endCursor as string;
     }
     expect(starts).toEqual(['19', '20', '21', '22']);
   });

@@ -3,7 +3,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { found, type Village } from '../../support/scenes/village';
 import { local, ofAsset, pressInService, slot } from '../../support/scenes/workshop';
 
-test("A time slot that many members want goes to exactly one, and then to the first on the waitlist", async () => {
+test('A time slot that many members want goes to exactly one, and then to the first on the waitlist', async () => {
   const clients = 30;
   let winner: Village['members'][number];
   let bookingId: string;

@@ -4,7 +4,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { appoint, birr, found, kg, type Village } from '../../support/scenes/village';
 import { ofAsset, personOf, press, pressInService, slot, testingRun } from '../../support/scenes/workshop';
 
-test("Competitors who share an asset learn nothing of each other’s bookings, pledges and use", async () => {
+test('Competitors who share an asset learn nothing of each other’s bookings, pledges and use', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 4);

@@ -22,7 +22,10 @@ export class Closures {
     this.ask('Debugger.enable');
   }
 
-  /** The values of the variables around a function, by name. Undefined for a function of Node or of a package. */
+  /**
+   * Returns a lookup for the variables that a function closes over. It asks the debugger for the function's hidden
+   * property `[[Scopes]]`. The result is undefined for a function of Node or of a package.
+   */
   around(code: object): ((name: string) => { readonly value: unknown } | undefined) | undefined {
     passed.inspected = code;
     const { objectId } = this.ask('Runtime.evaluate', { expression: 'inspected' }).result;
@@ -30,6 +33,7 @@ export class Closures {
     const internal = (name: string) =>
       internalProperties.find((internalProperty) => internalProperty.name === name)?.value;
     if (!this.ownScripts.has(internal('[[FunctionLocation]]')?.value.scriptId ?? '')) return undefined;
+    // The debugger only has a handle on the scopes. This call hands the real object back through the global.
     const functionDeclaration = 'function () { globalThis.inspected = this; }';
     this.ask('Runtime.callFunctionOn', { objectId: internal('[[Scopes]]')!.objectId, functionDeclaration });
     const scopes = Array.from(passed.inspected as Scopes).filter(({ description }) => description !== 'Global');

@@ -9,12 +9,18 @@ export const givenByAll = ['IDEMPOTENCY_KEY_REUSED', 'INVALID_INPUT', 'NOT_PERMI
 
 let lists: Map<string, string> | undefined;
 
+/** Reads the line "- Refusals: …" of each mutation in the reference, by the mutation's name. */
 function readLists(): Map<string, string> {
   const text = readdirSync(referenceFolder)
     .map((file) => readFileSync(join(referenceFolder, file), 'utf8'))
     .join('');
-  const found = text.split('\n### ').map((part) => [/^\w*/.exec(part)![0], /^- Refusals.*/m.exec(part)?.[0]]);
-  return new Map(found.filter((entry): entry is [string, string] => entry[1] !== undefined));
+  const linesByMutation = new Map<string, string>();
+  for (const section of text.split('\n### ')) {
+    const name = /^\w*/.exec(section)![0];
+    const refusalsLine = /^- Refusals.*/m.exec(section)?.[0];
+    if (refusalsLine !== undefined) linesByMutation.set(name, refusalsLine);
+  }
+  return linesByMutation;
 }
 
 export function requireListed(mutation: string, code: string): void {

@@ -19,16 +19,28 @@ export interface Operation {
   readonly refusals: readonly string[];
 }
 
-const listed = (of: object, list: string): Class[] =>
-  ((Reflect.getMetadata(list, of) ?? []) as unknown[]).filter((one): one is Class => typeof one === 'function');
+/** A resolver class, and the Nest module that provides it. A resolver that is derived from a command has no module. */
+interface Provided {
+  readonly resolver: Class;
+  readonly module?: Class;
+}
+
+/** Reads the classes that a decorator has stored on its target, such as the `providers` of a module. */
+function readClasses(target: object, metadataKey: string): Class[] {
+  const entries = (Reflect.getMetadata(metadataKey, target) ?? []) as unknown[];
+  return entries.filter((entry): entry is Class => typeof entry === 'function');
+}
+
+function listResolvers(): Provided[] {
+  const ofModules = readClasses(AppModule, 'imports').flatMap((module) =>
+    readClasses(module, 'providers').map((resolver) => ({ resolver, module })),
+  );
+  const derived = listDerivedFields().map((resolver) => ({ resolver }));
+  return [...ofModules, ...derived].filter(({ resolver }) => isResolver(resolver));
+}
 
 export function operationsOf(schema: GraphQLSchema): Operation[] {
-  const provided = [
-    ...listed(AppModule, 'imports').flatMap((module) =>
-      listed(module, 'providers').map((one) => [one, module] as const),
-    ),
-    ...listDerivedFields().map((one) => [one, undefined] as const),
-  ].filter(([one]) => isResolver(one));
+  const resolvers = listResolvers();
   const finder = new RefusalFinder();
   const types = {
     Query: schema.getQueryType(),
@@ -37,10 +49,12 @@ export function operationsOf(schema: GraphQLSchema): Operation[] {
   };
   const operations = (Object.keys(types) as Root[]).flatMap((root) =>
     Object.values(types[root]!.getFields()).map((field): Operation => {
-      const [resolver, module] = provided.find(([{ prototype }]) => resolves(prototype[field.name], root))!;
-      const about = module?.name.replace(/Module$/, '') ?? categoryOf(field.name) ?? getNamedType(field.type).name;
-      const refusals = root === 'Mutation' ? refusalsOf(field, resolver, finder) : [];
-      return { root, field, subject: subjectOf(lowerFirst(about)), refusals };
+      const { resolver, module } = resolvers.find((provided) =>
+        resolves(provided.resolver.prototype[field.name], root),
+      )!;
+      const topic = module?.name.replace(/Module$/, '') ?? categoryOf(field.name) ?? getNamedType(field.type).name;
+      const refusals = root === 'Mutation' ? findRefusals(field, resolver, finder) : [];
+      return { root, field, subject: subjectOf(lowerFirst(topic)), refusals };
     }),
   );
   finder.close();
@@ -53,10 +67,11 @@ const resolves = (method: object | undefined, root: Root): boolean =>
 const categoryOf = (mutation: string): string | undefined =>
   allAggregates.find(({ commands }) => commands.some(({ type }) => type === upperFirst(mutation)))?.category;
 
-function refusalsOf({ name, args }: Operation['field'], resolver: Class, finder: RefusalFinder): string[] {
+function findRefusals({ name, args }: Operation['field'], resolver: Class, finder: RefusalFinder): string[] {
   // `decide` sends the step that a proposal names, so its code does not lead to them.
   const commands = allCommands.filter(({ type, isStep }) => (name === 'decide' ? isStep : type === upperFirst(name)));
-  const services = listed(resolver, 'design:paramtypes').filter((one) => !['Queries', 'Mutations'].includes(one.name));
+  const injected = readClasses(resolver, 'design:paramtypes');
+  const services = injected.filter((service) => !['Queries', 'Mutations'].includes(service.name));
   const input = getNamedType(args[0]!.type);
   const hasTime = isInputObjectType(input) && 'occurredAt' in input.getFields();
   const starts = [resolver, ...commands, hasTime && 'OCCURRED_IN_THE_FUTURE'];

@@ -12,21 +12,21 @@ const commonFields = ['idempotencyKey', 'consistencyToken', 'userErrors', 'propo
 
 const inCode = (words: readonly string[]): string => words.map((word) => `\`${word}\``).join(', ');
 const fileOf = (subject: string): string => `${kebabCase(subject)}.md`;
-const paragraphs = (...all: readonly string[]): string => `${all.filter(Boolean).join('\n\n')}\n`;
+const paragraphs = (...texts: readonly string[]): string => `${texts.filter(Boolean).join('\n\n')}\n`;
 
 /** The text of each page, by the name of its file. */
 export function referencePages(schema: GraphQLSchema): Record<string, string> {
-  const all = operationsOf(schema);
-  const pages = uniq([...subjects, ...all.map(({ subject }) => subject)]).map(
-    (subject) => [subject, all.filter((one) => one.subject === subject)] as const,
+  const allOperations = operationsOf(schema);
+  const pages = uniq([...subjects, ...allOperations.map(({ subject }) => subject)]).map(
+    (subject) => [subject, allOperations.filter((operation) => operation.subject === subject)] as const,
   );
   return Object.fromEntries([
-    ['README.md', firstPage(pages)],
-    ...pages.map(([subject, operations]) => [fileOf(subject), page(subject, operations)]),
+    ['README.md', renderIndexPage(pages)],
+    ...pages.map(([subject, operations]) => [fileOf(subject), renderSubjectPage(subject, operations)]),
   ]);
 }
 
-const firstPage = (pages: readonly (readonly [string, readonly Operation[]])[]): string =>
+const renderIndexPage = (pages: readonly (readonly [string, readonly Operation[]])[]): string =>
   paragraphs(
     '# API reference',
     'All operations by subject. `npm run generated` makes these pages from the code. Begin with the [ten operations of a member’s app](../../graphql.md#a-members-app). The fields of each type are described in GraphiQL and in [schema.graphql](../../../schema.graphql).',
@@ -37,18 +37,22 @@ const firstPage = (pages: readonly (readonly [string, readonly Operation[]])[]):
     ]),
   );
 
-const page = (subject: string, operations: readonly Operation[]): string =>
+const renderSubjectPage = (subject: string, operations: readonly Operation[]): string =>
   paragraphs(
     `# ${subject}`,
     'Part of the [API reference](README.md). [Errors](../errors.md#refusals) explains each refusal.',
     ...Object.entries(headings).flatMap(([root, heading]) => {
-      const entries = operations.filter((operation) => operation.root === root).map(entry);
+      const entries = operations.filter((operation) => operation.root === root).map(renderOperation);
       return entries.length > 0 ? [`## ${heading}`, ...entries] : [];
     }),
   );
 
-function entry({ root, field: { name, description, deprecationReason, args, type }, refusals }: Operation): string {
-  const about = deprecationReason ? `Deprecated. ${deprecationReason}` : description;
+function renderOperation({
+  root,
+  field: { name, description, deprecationReason, args, type },
+  refusals,
+}: Operation): string {
+  const summary = deprecationReason ? `Deprecated. ${deprecationReason}` : description;
   const input = getNamedType(args[0]?.type);
   const payload = getNamedType(type);
   const facts =
@@ -60,7 +64,7 @@ function entry({ root, field: { name, description, deprecationReason, args, type
         }
       : { Arguments: signatures(args, []), Returns: inCode([String(type)]) };
   const lines = Object.entries(facts).flatMap(([label, text]) => (text ? [`- ${label}: ${text}`] : []));
-  return `### ${name}\n\n${about}\n\n${lines.join('\n')}`;
+  return `### ${name}\n\n${summary}\n\n${lines.join('\n')}`;
 }
 
 interface Typed {

@@ -16,7 +16,7 @@ describe('The reference of the API', () => {
     expect(text.match(/(?<=^### ).*/gm)!.sort()).toEqual(names.sort());
   });
 
-  it("lists each refusal under a mutation, except those that come only from bids, sign-in and an auditor’s reads", () => {
+  it('lists each refusal under a mutation, except those that come only from bids, sign-in and an auditor’s reads', () => {
     const codes = Object.values(allRefusals).flatMap(Object.keys);
     expect(codes.filter((code) => !text.includes(`\`${code}\``)).sort()).toEqual([
       'BID_IS_LATE',
@@ -28,7 +28,7 @@ describe('The reference of the API', () => {
     ]);
   });
 
-  it("is enforced in tests: a refusal that it does not list for a mutation fails the test", () => {
+  it('is enforced in tests: a refusal that it does not list for a mutation fails the test', () => {
     expect(() => requireListed('reportPayment', 'PAYMENT_REPORTED')).not.toThrow();
     expect(() => requireListed('setBasket', 'PAYMENT_REPORTED')).toThrow('does not list');
   });

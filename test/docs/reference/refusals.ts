@@ -5,14 +5,20 @@ import { valuesUsedBy } from './uses';
 
 const codes = new Set(Object.values(allRefusals).flatMap(Object.keys));
 
-/** What a command, an aggregate or a query only lists. It is not run with them. */
+/**
+ * These properties of a command, an aggregate or a query only list things, and don't run them. The search skips them.
+ */
 const onlyListed = ['steps', 'commands', 'input', 'waitsFor', 'aggregates'];
 
 export class RefusalFinder {
   private readonly closures = new Closures();
   private readonly uses = new Map<unknown, unknown[]>();
 
-  /** @param services the classes whose methods the code may call */
+  /**
+   * Follows every value that `starts` use, then every value that those use, and so on. Returns the refusal codes among
+   * them.
+   * @param services the classes whose methods the code may call
+   */
   reachedFrom(starts: readonly unknown[], services: readonly { readonly prototype: object }[] = []): string[] {
     const methods = new Map(services.flatMap(methodsOf));
     const reached = new Set(starts);
@@ -26,7 +32,8 @@ export class RefusalFinder {
   }
 
   private usedBy(value: unknown): unknown[] {
-    if (!this.uses.has(value)) this.uses.set(value, typeof value === 'function' ? this.read(value) : partsOf(value));
+    if (!this.uses.has(value))
+      this.uses.set(value, typeof value === 'function' ? this.read(value) : listContents(value));
     return this.uses.get(value)!;
   }
 
@@ -34,16 +41,20 @@ export class RefusalFinder {
     // The rule about an officer's own firm tries what follows from a command, and passes on none of its refusals.
     if ((code as { readonly name: string }).name === 'tryOut') return [];
     const outside = this.closures.around(code);
-    return [...(outside ? valuesUsedBy(code, outside) : []), ...partsOf({ ...code })];
+    return [...(outside ? valuesUsedBy(code, outside) : []), ...listContents({ ...code })];
   }
 }
 
+/** The methods of a class by ".name", which is how `valuesUsedBy` reports a call of one. */
 const methodsOf = ({ prototype }: { readonly prototype: object }): [unknown, unknown][] =>
   Object.entries(Object.getOwnPropertyDescriptors(prototype)).map(([name, { value }]) => [`.${name}`, value]);
 
-/** A list of codes says which refusals to look out for, so only its other entries count. */
-function partsOf(value: unknown): unknown[] {
-  if (Array.isArray(value)) return value.filter((one) => typeof one !== 'string');
+/**
+ * The values in an array or a plain object. Strings in an array are left out: code looks for these refusals, and gives
+ * none.
+ */
+function listContents(value: unknown): unknown[] {
+  if (Array.isArray(value)) return value.filter((entry) => typeof entry !== 'string');
   if (!value || Object.getPrototypeOf(value) !== Object.prototype) return [];
   return Object.entries(value).flatMap(([name, part]) => (onlyListed.includes(name) ? [] : [part]));
 }

@@ -1,4 +1,5 @@
-// Finds the values that a function uses: its texts, and what it names outside itself.
+// Finds the values that a function uses, by parsing its source: the strings that may be refusal codes, and the values
+// of the variables that it closes over.
 import { memoize } from 'es-toolkit';
 import ts from 'typescript';
 
@@ -11,8 +12,9 @@ const { SyntaxKind: Kind } = ts;
 export function valuesUsedBy(code: object, outside: Lookup): unknown[] {
   const used: unknown[] = [];
   const visit = (node: ts.Node, outer: Lookup): void => {
-    const own = namesDeclaredIn(node);
-    const lookup: Lookup = own.length > 0 ? (name) => (own.includes(name) ? undefined : outer(name)) : outer;
+    const localNames = namesDeclaredIn(node);
+    const lookup: Lookup =
+      localNames.length > 0 ? (name) => (localNames.includes(name) ? undefined : outer(name)) : outer;
     const found = valueOf(node, lookup);
     if (found) return void used.push(found.value);
     if (ts.isStringLiteral(node) && canBeCode(node)) used.push(node.text);
@@ -43,9 +45,13 @@ function isReference(node: ts.Identifier): boolean {
   return ts.isShorthandPropertyAssignment(node.parent) || (name !== node && propertyName !== node);
 }
 
-/** A text in a list or a `case` is only looked for. A single word is mostly a state, unless it is an argument. */
-const canBeCode = ({ parent, text }: ts.StringLiteral): boolean =>
-  text.includes('_') ? !ts.isArrayLiteralExpression(parent) && !ts.isCaseClause(parent) : ts.isCallExpression(parent);
+/** Whether a string may be a refusal code that the function gives. */
+function canBeCode({ parent, text }: ts.StringLiteral): boolean {
+  // A single word, such as 'OPEN', is mostly a state, unless it is passed to a function.
+  if (!text.includes('_')) return ts.isCallExpression(parent);
+  // A code in a list or in a `case` is only compared with.
+  return !ts.isArrayLiteralExpression(parent) && !ts.isCaseClause(parent);
+}
 
 /** Leaves out what is only compared, and branches for an option that this command was not given. */
 function partsThatCanRun(node: ts.Node, lookup: Lookup): ts.Node[] {
@@ -66,14 +72,16 @@ function partsThatCanRun(node: ts.Node, lookup: Lookup): ts.Node[] {
   return children;
 }
 
+function listDeclarations(node: ts.Node): ts.VariableDeclarationList[] {
+  if (ts.isBlock(node))
+    return node.statements.filter(ts.isVariableStatement).map(({ declarationList }) => declarationList);
+  if (ts.isForOfStatement(node) && ts.isVariableDeclarationList(node.initializer)) return [node.initializer];
+  return [];
+}
+
 function namesDeclaredIn(node: ts.Node): string[] {
   if (ts.isFunctionLike(node)) return node.parameters.flatMap(({ name }) => namesIn(name));
-  const lists = ts.isBlock(node)
-    ? node.statements.filter(ts.isVariableStatement).map(({ declarationList }) => declarationList)
-    : ts.isForOfStatement(node) && ts.isVariableDeclarationList(node.initializer)
-      ? [node.initializer]
-      : [];
-  return lists.flatMap(({ declarations }) => declarations.flatMap(({ name }) => namesIn(name)));
+  return listDeclarations(node).flatMap(({ declarations }) => declarations.flatMap(({ name }) => namesIn(name)));
 }
 
 const namesIn = (name: ts.BindingName): string[] =>

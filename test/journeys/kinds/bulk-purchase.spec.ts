@@ -7,7 +7,7 @@ import { birr, evidence, found, kg, opening, plan, type Village } from '../../su
 /** What officers had accepted so far, enterprises' own mutations aside. */
 const mutationsOf = ({ by }: Village): number => Object.values(by).reduce((sum, { accepted }) => sum + accepted, 0);
 
-test("A bulk purchase goes from its opening to its last payment, and shows what each member saved", async () => {
+test('A bulk purchase goes from its opening to its last payment, and shows what each member saved', async () => {
   let purchaseId = '';
   let server = await SpawnedServer.start();
   afterTest(() => server.discard());

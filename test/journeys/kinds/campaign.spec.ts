@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found, type Village } from '../../support/scenes/village';
 
-test("A campaign is funded by members and a grant, and refunds what is left over", async () => {
+test('A campaign is funded by members and a grant, and refunds what is left over', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   afterTest(repeatLater(() => server));
@@ -136,7 +136,7 @@ test("A campaign is funded by members and a grant, and refunds what is left over
     const { id } = (await who.ask('{ me { person { id } } }')).me.person;
     const [halves] = await codesFor(village, [id]);
     const entered = await enterWith(server, halves!.join(''));
-    const cookies = entered.headers.getSetCookie().map((one) => one.split(';')[0]);
+    const cookies = entered.headers.getSetCookie().map((setCookie) => setCookie.split(';')[0]);
     return { cookie: cookies.join('; '), origin: server.url };
   };
 

@@ -13,8 +13,8 @@ interface Story {
 export async function checkClusterFigures({ server, village, purchaseId }: Story): Promise<void> {
   await step('moves the targets of its cluster, of which members see savings rounded down', async () => {
     const query = '{ clusters(first: 1) { nodes { targets { name first reached } } } }';
-    const seenBy = async (who: Client): Promise<Record<string, string>[] | null> =>
-      (await who.ask(query, {}, village.by.cashier.token)).clusters.nodes[0].targets;
+    const seenBy = async (client: Client): Promise<Record<string, string>[] | null> =>
+      (await client.ask(query, {}, village.by.cashier.token)).clusters.nodes[0].targets;
     const visible = (await seenBy(village.by.agent))!.map(
       ({ name, first, reached }) => `${name}: ${first}, ${reached}`,
     );
@@ -50,7 +50,7 @@ export async function checkClusterFigures({ server, village, purchaseId }: Story
       ties { members linked density withoutAgent withoutFirst enterprises { id } actions { places action { id } } }
       months(start: "2026-01-02T00:00:00Z", end: "2026-05-31T00:00:00Z") { members actions takingPart saved kept linked }
     } }`;
-    const seenBy = async (who: Client) => (await who.ask(query, { id: clusterId }, by.cashier.token)).cluster;
+    const seenBy = async (client: Client) => (await client.ask(query, { id: clusterId }, by.cashier.token)).cluster;
     const { ties, months } = await seenBy(by.treasurer);
     const counts = { members: 3, linked: 3, density: '1', withoutAgent: 3, withoutFirst: 2 };
     expect(ties).toMatchObject({ ...counts, actions: [{ action: { id: purchaseId } }] });
@@ -70,7 +70,7 @@ export async function checkClusterFigures({ server, village, purchaseId }: Story
   await step('counts in the figures of its cluster, and not in those of another', async () => {
     const { clusterId, by } = village;
     const next = { name: 'Weavers', sector: 'Cloth', territory: 'Addis Ababa', stage: 'PRE_CLUSTER' };
-    const { clusterId: other } = await by.coordinator.does('createCluster', next, 'clusterId');
+    const { clusterId: otherClusterId } = await by.coordinator.does('createCluster', next, 'clusterId');
     const query = `query ($clusterId: ID!) {
       participation(clusterId: $clusterId) { actions obligations { k n } }
       savings(clusterId: $clusterId) { realised { saving { amount } } }
@@ -82,7 +82,7 @@ export async function checkClusterFigures({ server, village, purchaseId }: Story
       savings: [{ realised: { saving: { amount: '7670.00' } } }],
       participationRate: { k: 3, n: 3 },
     });
-    expect(await figuresOf(other)).toEqual({
+    expect(await figuresOf(otherClusterId)).toEqual({
       participation: { actions: 0, obligations: { k: 0, n: 0 } },
       savings: [],
       participationRate: { k: 0, n: 0 },
@@ -101,9 +101,9 @@ export async function checkClusterFigures({ server, village, purchaseId }: Story
     );
     await treasurer.does('decide', verdict(granted, 'FOR', undefined, login));
     const ministry = await Client.of(server, 'ministry', 'village');
-    const totals = async (who: Client) =>
+    const totals = async (client: Client) =>
       (
-        await who.ask(
+        await client.ask(
           '{ quarterTotals(at: "2026-02-01T00:00:00Z") { start members takingPart saved { amount } } }',
           {},
           treasurer.token,

@@ -4,7 +4,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { birr, found, kg } from '../../support/scenes/village';
 import { ofAsset, personOf, pressInService, slot, testingRun } from '../../support/scenes/workshop';
 
-test("A member’s dispute puts its bill on hold until two uninvolved mediators decide", async () => {
+test('A member’s dispute puts its bill on hold until two uninvolved mediators decide', async () => {
   let lineId: string;
   let disputeId: string;
 
@@ -64,7 +64,7 @@ test("A member’s dispute puts its bill on hold until two uninvolved mediators 
     await inspector.does('recordHandOver', use);
     await moveClock(server, '2026-01-06T08:00:00.000Z');
     await inspector.does('recordReturn', use);
-    [{ id: lineId }] = await eventually(owed, (all) => all.length > 0);
+    [{ id: lineId }] = await eventually(owed, (bills) => bills.length > 0);
     const opened = await claims(lineId);
     disputeId = opened['disputeId'];
     expect(opened['dispute']).toEqual({

@@ -67,7 +67,7 @@ test('an export company buys, sells, goes to a fair, pays its bills and shares i
     const shown = await read(roundId, 'OrderRound', 'book { id } agreement { book { id } } orderTotal { amount }');
     expect(shown).toEqual({ book: { id: book }, agreement: { book: { id: book } }, orderTotal: { amount: '840.00' } });
     // Each member owes 20 × 5, and an eighth of the freight.
-    expect((await openAmounts()).toSorted((one, other) => one - other)).toEqual([-840, ...eachMember(105)]);
+    expect((await openAmounts()).toSorted((a, b) => a - b)).toEqual([-840, ...eachMember(105)]);
     expect(await settle()).toBe(8_000);
   });
 

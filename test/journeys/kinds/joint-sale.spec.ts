@@ -19,7 +19,7 @@ async function readSale({ by }: Village, id: string, fields: string) {
 async function readCredits(village: Village, saleId: string): Promise<string[]> {
   const { parts } = await readSale(village, saleId, 'parts(first: 5) { nodes { credited { amount } } }');
   const amounts: string[] = parts.nodes.map((part: { credited: { amount: string } }) => part.credited.amount);
-  return amounts.sort((one, other) => Number(one) - Number(other));
+  return amounts.sort((a, b) => Number(a) - Number(b));
 }
 
 async function deliver({ by: { inspector }, members }: Village, saleId: string): Promise<void> {
@@ -44,7 +44,7 @@ async function receivePayment({ by: { cashier, treasurer }, supplierId }: Villag
   await treasurer.does('decide', verdict(await cashier.does('enterPayments', { payments: [payment] }, proposals)));
 }
 
-test("A joint sale finds a buyer for what members promise, and shares the proceeds by weight", async () => {
+test('A joint sale finds a buyer for what members promise, and shares the proceeds by weight', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   afterTest(repeatLater(() => server));

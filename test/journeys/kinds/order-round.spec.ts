@@ -37,7 +37,7 @@ const line = (article: string, quantity: number, most?: number) => ({
 const amount = (value: string) => ({ amount: value });
 
 // Each test continues where the one before it ended.
-test("An order round goes from the price list to the members’ bills over HTTP", async () => {
+test('An order round goes from the price list to the members’ bills over HTTP', async () => {
   afterTest(repeatLater(() => server));
   await step('imports nothing of a price list with wrong rows, and names each of them', async () => {
     const { coordinator } = village.by;

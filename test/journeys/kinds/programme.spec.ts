@@ -5,7 +5,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { statutes } from '../../support/scenes/statutes';
 import { evidence, found, giveRole, opening, plan } from '../../support/scenes/village';
 
-test("A cluster’s programme shows its totals and tasks to people whose role is limited to that cluster", async () => {
+test('A cluster’s programme shows its totals and tasks to people whose role is limited to that cluster', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   afterTest(repeatLater(() => server));

@@ -18,7 +18,7 @@ async function recordAudit(auditor: Client, holder: object, subject: string, pas
   return verdict(await auditor.does('recordMarkAudit', { ...holder, subject, passed, findings, evidence }, proposals));
 }
 
-test("A member gets the licence for a quality mark, loses it after a failed audit, and gets it back", async () => {
+test('A member gets the licence for a quality mark, loses it after a failed audit, and gets it back', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   afterTest(repeatLater(() => server));

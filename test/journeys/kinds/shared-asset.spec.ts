@@ -4,7 +4,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found, type Village } from '../../support/scenes/village';
 import { hireRate, hourly, local, ofAsset, paysInFull, personOf, press, slot } from '../../support/scenes/workshop';
 
-test("A filter press is funded, booked and billed, and its surplus goes to its shareholders", async () => {
+test('A filter press is funded, booked and billed, and its surplus goes to its shareholders', async () => {
   let assetId: string;
   let bookingId: string;
   /** The booking, by its id and whose it is. */

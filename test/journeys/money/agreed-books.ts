@@ -17,9 +17,9 @@ export interface BookAsked {
 }
 
 const minor = ({ amount }: Amount): number => Math.round(Number(amount) * 100);
-const sum = (all: readonly Amount[]): number => all.reduce((total, one) => total + minor(one), 0) / 100;
+const sum = (amounts: readonly Amount[]): number => amounts.reduce((total, amount) => total + minor(amount), 0) / 100;
 const amountsOf = (lines: readonly { readonly amount: Amount }[]): Amount[] => lines.map(({ amount }) => amount);
-const line = 'account amount { amount }';
+const lineFields = 'account amount { amount }';
 
 /** The sum of each account, without those that come to zero. */
 function byAccount(lines: readonly Line[]): Record<string, number> {
@@ -29,25 +29,32 @@ function byAccount(lines: readonly Line[]): Record<string, number> {
   return Object.fromEntries(sums.filter(([, total]) => total !== 0));
 }
 
-/** The money in each place, by the cash book and by the trial balance. */
-async function money(treasurer: Client, { book }: BookAsked) {
+/** Reads the money in the bank and in cash, and expects that the cash book and the trial balance agree on it. */
+async function readAgreedMoney(treasurer: Client, { book }: BookAsked) {
   const { trialBalance, cashBook } = await treasurer.ask(
     `query ($book: ID) { trialBalance(book: $book) { account amount: balance { amount } }
-      cashBook(first: 100, book: $book) { nodes { movements { ${line} balance { amount } } } } }`,
+      cashBook(first: 100, book: $book) { nodes { movements { ${lineFields} balance { amount } } } } }`,
     { book },
   );
   expect(sum(amountsOf(trialBalance))).toBe(0);
   const { bank = 0, cash = 0 } = byAccount(trialBalance);
-  const movements = (cashBook.nodes as { movements: (Line & { balance: Amount })[] }[]).flatMap((one) => one.movements);
+  const movements = (cashBook.nodes as { movements: (Line & { balance: Amount })[] }[]).flatMap(
+    (entry) => entry.movements,
+  );
   for (const [place, balance] of Object.entries({ BANK: bank, CASH: cash })) {
-    const own = movements.filter(({ account }) => account === place);
-    expect([sum(amountsOf(own)), Number(own.at(-1)?.balance.amount ?? 0)]).toEqual([balance, balance]);
+    const placeMovements = movements.filter(({ account }) => account === place);
+    expect([sum(amountsOf(placeMovements)), Number(placeMovements.at(-1)?.balance.amount ?? 0)]).toEqual([
+      balance,
+      balance,
+    ]);
   }
   return { bank, cash };
 }
 
-/** What a member owes less its credit, by its statement, its open items and the debts by age. */
-async function owedBy(treasurer: Client, partyId: string, { book }: BookAsked): Promise<number> {
+/**
+ * Reads what a member owes less its credit, and expects that its statement, its open items and the debts by age agree.
+ */
+async function readAgreedDebt(treasurer: Client, partyId: string, { book }: BookAsked): Promise<number> {
   const { memberStatement, accountItems, debtsByAge } = await treasurer.ask(
     `query ($book: ID, $partyId: ID!) {
       memberStatement(first: 100, book: $book, partyId: $partyId, byDate: true) { nodes { balance { amount } } }
@@ -56,32 +63,34 @@ async function owedBy(treasurer: Client, partyId: string, { book }: BookAsked): 
     { book, partyId },
   );
   const items = accountItems.nodes as (Line & { inFavourOf: string })[];
-  const [debts, credit] = [false, true].map((isCredit) =>
-    sum(amountsOf(items.filter(({ inFavourOf }) => (inFavourOf === 'PARTY') === isCredit))),
-  );
+  const debts = sum(amountsOf(items.filter(({ inFavourOf }) => inFavourOf !== 'PARTY')));
+  const credit = sum(amountsOf(items.filter(({ inFavourOf }) => inFavourOf === 'PARTY')));
   const aged = (debtsByAge.nodes as (Line & { party?: { id: string } })[]).filter(({ party }) => party?.id === partyId);
   const balance = Number(memberStatement.nodes.at(-1)?.balance.amount ?? 0);
-  expect(balance).toBeCloseTo(debts! - credit!);
+  expect(balance).toBeCloseTo(debts - credit);
   expect(sum(amountsOf(aged))).toBe(debts);
   return balance;
 }
 
-export const agreedBalances = async (treasurer: Client, asked: BookAsked) => ({
-  ...(await money(treasurer, asked)),
-  owed: await Promise.all(asked.memberIds.map((id) => owedBy(treasurer, id, asked))),
+export const agreedBalances = async (treasurer: Client, selection: BookAsked) => ({
+  ...(await readAgreedMoney(treasurer, selection)),
+  owed: await Promise.all(selection.memberIds.map((id) => readAgreedDebt(treasurer, id, selection))),
 });
 
-/** A calendar year in Addis Ababa, by its annual statement, its journal and its cash book. */
+/**
+ * Reads the totals of a calendar year, and expects that its annual statement, its journal and its cash book agree.
+ * @param number chooses one closing of a year that was closed several times
+ */
 export async function agreedYear(treasurer: Client, year: number, book?: string, number?: number) {
   const period = 'book: $book, periodStartsAt: $start, periodEndsAt: $end';
   const total = 'total { amount }';
   const { statement, openingBalances, journal, cashBook } = await treasurer.ask(
     `query ($book: ID, $start: DateTime, $end: DateTime, $number: Int) {
       statement: annualStatement(book: $book, yearEndsAt: $end, number: $number) {
-        accounts { ${line} } surplus { amount } lateEntryCount closing { number }
+        accounts { ${lineFields} } surplus { amount } lateEntryCount closing { number }
         income { ${total} } expenses { ${total} } assets { ${total} } liabilities { ${total} } funds { ${total} } }
-      openingBalances(book: $book, periodStartsAt: $start) { ${line} }
-      journal(first: 100, ${period}) { nodes { lines { ${line} } } }
+      openingBalances(book: $book, periodStartsAt: $start) { ${lineFields} }
+      journal(first: 100, ${period}) { nodes { lines { ${lineFields} } } }
       cashBook(last: 1, account: BANK, book: $book, periodEndsAt: $end) { nodes { movements { balance { amount } } } } }`,
     { book, number, start: `${year - 1}-12-31T21:00:00Z`, end: `${year}-12-31T21:00:00Z` },
   );

@@ -43,7 +43,7 @@ async function evidenceFor(reader: Client, id: string) {
   return node.evidence;
 }
 
-test("A bank statement is evidence only of the payments that it lists, and opens only for those who keep the book", async () => {
+test('A bank statement is evidence only of the payments that it lists, and opens only for those who keep the book', async () => {
   await step('opens for the treasurer who approves its rows, and not for an officer who keeps no books', async () => {
     const { treasurer, cashier, verifier } = village.by;
     const id = await entered(treasurer, { bankList: '02.02.2026;Presser 2;70.00' });
@@ -100,14 +100,17 @@ test("A bank statement is evidence only of the payments that it lists, and opens
     );
   });
 
-  await step("opens for the second officer of the consortium that it belongs to, and not for the member who paid", async () => {
-    const [chair, treasurer, payer] = village.members.map(({ by }) => by);
-    const id = await entered(chair!, { bankList: '02.02.2026;Shoes;70.00' }, { book });
-    expect((await evidenceFor(treasurer!, id)).path).toEqual(expect.any(String));
-    expect((await evidenceFor(payer!, id)).path).toBeNull();
-  });
+  await step(
+    'opens for the second officer of the consortium that it belongs to, and not for the member who paid',
+    async () => {
+      const [chair, treasurer, payer] = village.members.map(({ by }) => by);
+      const id = await entered(chair!, { bankList: '02.02.2026;Shoes;70.00' }, { book });
+      expect((await evidenceFor(treasurer!, id)).path).toEqual(expect.any(String));
+      expect((await evidenceFor(payer!, id)).path).toBeNull();
+    },
+  );
 
-  await step("stays closed to a consortium’s officer who cites its hash, if it is the association’s", async () => {
+  await step('stays closed to a consortium’s officer who cites its hash, if it is the association’s', async () => {
     const { treasurer } = village.by;
     const { sha256 } = await evidenceFor(treasurer, await entered(treasurer, { bankList: '02.02.2026;All;70.00' }));
     const chair = village.members[0]!.by;

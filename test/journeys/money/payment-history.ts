@@ -25,7 +25,7 @@ export const names = [
 type Name = (typeof names)[number];
 type Amounts = Partial<Record<Name, number>>;
 
-const each = (amount: number, ...members: readonly Name[]): Amounts =>
+const sameAmountFor = (amount: number, ...members: readonly Name[]): Amounts =>
   Object.fromEntries(members.map((name) => [name, amount]));
 const inArrears = ['slipping', 'tiny', 'oneBill', 'split', 'backdated'] as const;
 const builtUp = ['steady', 'usualDefault', 'largeDefault'] as const;
@@ -46,13 +46,14 @@ export async function agree(expiresAt: string, terms: object = {}): Promise<void
   ({ agreementId } = await agreed(village, prices, { freight: birr(0), expiresAt, ...terms }));
 }
 
-const lineFor = (amount: number) =>
-  amount === 11.44
-    ? { article: 'SMALL', quantity: '1' }
-    : amount < 1000
-      ? { article: 'ONE', quantity: `${amount}` }
-      : { article: 'BIG', quantity: `${amount / 1000}` };
+/** A basket line that costs exactly this amount. */
+function lineFor(amount: number) {
+  if (amount === 11.44) return { article: 'SMALL', quantity: '1' };
+  if (amount < 1000) return { article: 'ONE', quantity: `${amount}` };
+  return { article: 'BIG', quantity: `${amount / 1000}` };
+}
 
+/** Opens a round in which each of these members fills a basket for its amount. Returns the id of the round. */
 export async function filled(amounts: Amounts, closesAt: string): Promise<string> {
   const round = { agreementId, number: ++number, clusterId: village.clusterId, closesAt };
   const { roundId } = await village.by.coordinator.does('openOrderRound', round, 'roundId');
@@ -61,8 +62,8 @@ export async function filled(amounts: Amounts, closesAt: string): Promise<string
   return roundId;
 }
 
-/** An order round whose bills are due on the 15th of the month. */
-async function billed(month: number, amounts: Amounts): Promise<void> {
+/** Plays an order round whose bills are due on the 15th of the month. */
+async function billRound(month: number, amounts: Amounts): Promise<void> {
   const { coordinator, inspector, treasurer } = village.by;
   await moveClock(server, fifteenth(month, -30));
   const roundId = await filled(amounts, fifteenth(month, -25));
@@ -82,12 +83,12 @@ export const openBills = async (name: Name): Promise<{ id: string }[]> =>
   (await delegateOf(name).ask('{ myObligations { id } }')).myObligations;
 
 /** Pays the latest bills of these members. */
-export async function paid(amounts: Amounts, paidAt: string, more: object = {}): Promise<void> {
+export async function paid(amounts: Amounts, paidAt: string, otherInput: object = {}): Promise<void> {
   const payments = [];
   for (const [name, amount] of Object.entries(amounts) as [Name, number][]) {
     const bills = await eventually(
       () => openBills(name),
-      (all) => all.length > 0,
+      (unpaid) => unpaid.length > 0,
     );
     const party = { kind: 'MEMBER', id: idOf(name) };
     payments.push({
@@ -99,7 +100,7 @@ export async function paid(amounts: Amounts, paidAt: string, more: object = {}):
       obligationId: bills.at(-1)!.id,
     });
   }
-  const entered = await village.by.treasurer.does('enterPayments', { payments, ...more }, proposals);
+  const entered = await village.by.treasurer.does('enterPayments', { payments, ...otherInput }, proposals);
   await village.by.cashier.does('decide', verdict(entered));
 }
 
@@ -108,8 +109,9 @@ export async function latestPayment(name: Name): Promise<string> {
   return (await village.by.treasurer.ask(query, { id: idOf(name) })).accountItems.nodes.at(-1).id;
 }
 
+/** Bills these amounts for a month. The amounts in `paying` are paid at once, and the rest stays open. */
 async function month(nth: number, amounts: Amounts, paying = amounts): Promise<void> {
-  await billed(nth, amounts);
+  await billRound(nth, amounts);
   await paid(paying, fifteenth(nth, -30));
 }
 
@@ -124,14 +126,18 @@ export const expected = async (name: Name, asOf?: string): Promise<string> =>
 
 async function playHistory(): Promise<void> {
   await agree('2026-12-31T00:00:00Z');
-  for (let nth = -9; nth <= 0; nth++) await month(nth, each(20_000, ...builtUp));
+  for (let nth = -9; nth <= 0; nth++) await month(nth, sameAmountFor(20_000, ...builtUp));
   await agree('2027-11-01T00:00:00Z');
-  const usual = { small: 11.44, ...each(40_000, ...inArrears) };
-  await month(1, { ...usual, ...each(20_000, ...builtUp) });
-  await month(2, { ...usual, ...each(20_000, ...builtUp) }, { small: 11.44, ...each(20_000, ...builtUp) });
+  const usual = { small: 11.44, ...sameAmountFor(40_000, ...inArrears) };
+  await month(1, { ...usual, ...sameAmountFor(20_000, ...builtUp) });
+  await month(
+    2,
+    { ...usual, ...sameAmountFor(20_000, ...builtUp) },
+    { small: 11.44, ...sameAmountFor(20_000, ...builtUp) },
+  );
   await month(3, { ...usual, usualDefault: 20_000, largeDefault: 2_000_000 }, { small: 11.44 });
   await moveClock(server, fifteenth(2, 15));
-  await paidFebruary();
+  await payFebruaryLate();
   await month(4, { tiny: 1, oneBill: 40_000, split: 2_000 });
   for (let bill = 2; bill <= 20; bill++) await month(4, { tiny: 1, split: 2_000 });
   await moveClock(server, firstOfMay);
@@ -142,10 +148,13 @@ async function playHistory(): Promise<void> {
 }
 
 /** Without an item, a payment settles the bill that is due first. */
-async function paidFebruary(): Promise<void> {
+async function payFebruaryLate(): Promise<void> {
   const payments = inArrears.map((name) => ({
     party: { kind: 'MEMBER', id: idOf(name) },
-    ...{ direction: 'IN', amount: birr(40_000), paidAt: fifteenth(2, 15), reference: name },
+    direction: 'IN',
+    amount: birr(40_000),
+    paidAt: fifteenth(2, 15),
+    reference: name,
   }));
   await village.by.cashier.does(
     'decide',

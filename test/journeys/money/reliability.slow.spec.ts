@@ -9,7 +9,7 @@ import { birr, evidence, opening } from '../../support/scenes/village';
 beforeAll(start, 600_000);
 afterAll(() => server.discard());
 
-test("A year of members’ payments gives the reliability figures of the manual’s examples", async () => {
+test('A year of members’ payments gives the reliability figures of the manual’s examples', async () => {
   await step('Reliability through the API', async () => {
     await step('gives the figures of the examples to six digits', async () => {
       expect(await reliability('small', 'expected low high n months goodRecord formulaVersion')).toEqual({
@@ -153,7 +153,7 @@ test("A year of members’ payments gives the reliability figures of the manual�
       });
       await member.does('makeCommitment', { ...wanted, maximumLandedUnitPrice: birr(10) });
       const owed = async () => (await member.ask('{ myObligations { open { amount } } }')).myObligations;
-      expect(await eventually(owed, (all) => all.length > 0)).toEqual([{ open: { amount: '1500.00' } }]);
+      expect(await eventually(owed, (bills) => bills.length > 0)).toEqual([{ open: { amount: '1500.00' } }]);
     });
   });
 

@@ -187,7 +187,7 @@ const commit = (village: Village, enterpriseId: EnterpriseId, index: number) =>
     termsVersion: 1,
   });
 
-it("A purchase with a thousand members and six cost lines is confirmed, delivered and charged exactly to the cent", async () => {
+it('A purchase with a thousand members and six cost lines is confirmed, delivered and charged exactly to the cent', async () => {
   const village = await delivered();
   // Members' shares go on being told; what builds on them waits.
   const arrives = { quantity: kg(1) };

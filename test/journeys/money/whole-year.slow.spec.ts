@@ -30,7 +30,7 @@ const auditedStep = (title: string, run: () => Promise<void>): Promise<void> =>
   });
 
 const at = (day: string): string => `${day}T07:00:00Z`;
-const endOf = (one: number): string => `${one}-12-31T21:00:00Z`;
+const endOf = (calendarYear: number): string => `${calendarYear}-12-31T21:00:00Z`;
 const on = (day: string) => moveClock(server, `${day}T08:00:00.000Z`);
 const party = ({ enterpriseId: id }: Member) => ({ kind: 'MEMBER', id });
 
@@ -55,8 +55,8 @@ async function reversesLastPayment(more: object): Promise<void> {
 
 const spends = (category: string, amount: number, day: string) =>
   approved('enterExpense', { book, category, amount: birr(amount), paidAt: at(day), reason: 'As agreed.', evidence });
-const closes = (one: number, cash: number) =>
-  approved('closeYear', { book, yearEndsAt: endOf(one), cashCounted: birr(cash) });
+const closes = (calendarYear: number, cash: number) =>
+  approved('closeYear', { book, yearEndsAt: endOf(calendarYear), cashCounted: birr(cash) });
 
 async function chargesDues(amount: number, dueOn: string): Promise<string> {
   const period = { periodStartsAt: endOf(year - 1), periodEndsAt: endOf(year), dueAt: at(dueOn) };

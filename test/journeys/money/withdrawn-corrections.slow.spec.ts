@@ -16,7 +16,7 @@ async function listTasks(officer: Client): Promise<string[]> {
   return me.toDo.map(({ command }: { command: string }) => command);
 }
 
-test("An invoice is valid again when its correction is withdrawn, and no task asks for a new one", async () => {
+test('An invoice is valid again when its correction is withdrawn, and no task asks for a new one', async () => {
   const { server, village } = await startVillage();
   const purchaseId = await cheeseDelivered(server, village);
   const { treasurer } = village.by;
@@ -35,7 +35,7 @@ test("An invoice is valid again when its correction is withdrawn, and no task as
   expect(bulkPurchase.invoices).toEqual([false, false, true].map((voided) => ({ voided })));
 });
 
-test("A task asks for the cost of a machine’s joint run after its only cost was withdrawn", async () => {
+test('A task asks for the cost of a machine’s joint run after its only cost was withdrawn', async () => {
   const { server, village } = await startVillage();
   const { coordinator } = village.by;
   const run = testingRun(await pressInService(village));

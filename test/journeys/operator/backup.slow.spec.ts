@@ -9,7 +9,7 @@ import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-ser
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 
-test("An installation is backed up while it runs, restored while it is stopped, and then works again", async () => {
+test('An installation is backed up while it runs, restored while it is stopped, and then works again', async () => {
   /** Consistency tokens of what is in the backup, and of what is not. */
   let kept = '';
   let lost = '';

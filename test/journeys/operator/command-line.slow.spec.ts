@@ -13,7 +13,7 @@ import { Client, eventually } from '../../support/harness/client';
 import { enterWith } from '../../support/harness/sign-in';
 import { afterTest, step } from '../../support/harness/story';
 
-test("An operator founds an association, gives sign-in links and rebuilds read models at the command line", async () => {
+test('An operator founds an association, gives sign-in links and rebuilds read models at the command line', async () => {
   let server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const directory = server.directory;

@@ -20,7 +20,7 @@ const doctor = (settings: Settings, ...options: string[]) =>
     const env = { PATH: '/nowhere', ...settings };
     execFile(process.execPath, ['dist/apps/cli/src/main.js', 'doctor', ...options], { env }, (error, out, err) => {
       const lines = out.split('\n').map((line) => line.replace(/ +/g, ' '));
-      const line = (subject: string) => lines.find((one) => one.replace(/^\w+ /, '').startsWith(subject));
+      const line = (subject: string) => lines.find((printed) => printed.replace(/^\w+ /, '').startsWith(subject));
       resolve({ code: error?.code ?? 0, out: out + err, line });
     });
   });
@@ -71,7 +71,7 @@ const filesIn = (directory: string): string[] =>
     (name) => `${String(name)} ${statSync(join(directory, String(name))).mtimeMs}`,
   );
 
-test("`jointly doctor` reports each fault of an installation, and says what to do", async () => {
+test('`jointly doctor` reports each fault of an installation, and says what to do', async () => {
   const folder = freshDirectory();
   const port = await freePort();
   const dataDir = join(folder, 'data');

@@ -15,11 +15,11 @@ describe('The version of package.json', () => {
     expect(jointly(option)).toMatchObject({ status: 0, stdout: `${version}\n` });
   });
 
-  it("is not printed just because the value of an option begins with -V", () => {
+  it('is not printed just because the value of an option begins with -V', () => {
     expect(jointly('store', 'verify', '--data-dir', '-Vega').stderr).toContain('-Vega');
   });
 
-  it("is logged at the start, whatever the log level", async () => {
+  it('is logged at the start, whatever the log level', async () => {
     const directory = freshDirectory();
     const server = spawnServer({ JOINTLY_DATA_DIR: directory, JOINTLY_LOG_LEVEL: 'silent' });
     const [printed] = await once(server.stdout, 'data');

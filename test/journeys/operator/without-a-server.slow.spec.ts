@@ -66,7 +66,7 @@ describe('An operator, while no server runs,', () => {
     expect([code, err]).toEqual([1, expect.stringMatching(/^jointly: .* set JOINTLY_MASTER_KEY.*\n$/)]);
   });
 
-  itWith(['a mounted tmpfs'], 'hears in a sentence that the disk for a backup is full', async () => {
+  itWith(['a mounted tmpfs'], 'is told in one sentence that the disk for a backup is full', async () => {
     const disk = new SmallDisk(at('disk'), 1);
     try {
       const { code, err } = await jointly(['store', 'backup', join(disk.path, 'backup')]);

@@ -90,7 +90,7 @@ test('A volunteer creates the first association in a browser', async () => {
     await other.goto(link);
     await Promise.all([submit(page, founding), submit(other, { ...founding, name: 'Health ' })]);
     await Promise.all([page.goto(link), other.goto(link)]);
-    const headings = await Promise.all([page, other].map((one) => one.locator('h1').innerText()));
+    const headings = await Promise.all([page, other].map((browserPage) => browserPage.locator('h1').innerText()));
     expect([...headings].sort()).toEqual(['Health is ready', 'This server is set up already']);
     expect((await jointly(server.directory, ['sign-in'])).out.trim().split('\n')).toHaveLength(3);
     const winner = headings[0] === 'Health is ready' ? page : other;

@@ -3,7 +3,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found, giveRole, kg, opening } from '../../support/scenes/village';
 
-test("An auditor reads only what the permit covers, and each access is logged", async () => {
+test('An auditor reads only what the permit covers, and each access is logged', async () => {
   const open = async (): Promise<string> => {
     const { coordinator } = village.by;
     const { purchaseId: id } = await coordinator.does('openBulkPurchase', opening(village), 'purchaseId');
@@ -100,7 +100,7 @@ test("An auditor reads only what the permit covers, and each access is logged", 
     eventually(
       async () =>
         (await history(village.by.coordinator, personId)).body.data.history.nodes.map(({ says }: never) => says),
-      (all: string[]) => all.some((says) => says.includes('looked at the records')),
+      (sentences: string[]) => sentences.some((says) => says.includes('looked at the records')),
     );
 
   await step('reads the whole purchase that the permit names, and the access is logged', async () => {
@@ -156,36 +156,38 @@ test("An auditor reads only what the permit covers, and each access is logged", 
     });
   });
 
-  await step("reads the books of a permit’s period and the joint actions that touch it, and no other money", async () => {
-    const { treasurer, cashier, coordinator } = village.by;
-    const donate = async (amount: number, paidAt: string) => {
-      await moveClock(server, paidAt);
-      const income = {
-        category: 'DONATIONS',
-        amount: birr(amount),
-        paidAt,
-        reason: 'A gift',
-        reference: `G-${amount}`,
+  await step(
+    'reads the books of a permit’s period and the joint actions that touch it, and no other money',
+    async () => {
+      const { treasurer, cashier, coordinator } = village.by;
+      const donate = async (amount: number, paidAt: string) => {
+        await moveClock(server, paidAt);
+        const income = {
+          category: 'DONATIONS',
+          amount: birr(amount),
+          paidAt,
+          reason: 'A gift',
+          reference: `G-${amount}`,
+        };
+        await cashier.does('decide', verdict(await treasurer.does('enterIncome', income, proposals)));
       };
-      await cashier.does('decide', verdict(await treasurer.does('enterIncome', income, proposals)));
-    };
-    await donate(1_000, '2026-01-06T09:00:00.000Z');
-    await donate(7_000, '2026-01-07T09:00:00.000Z');
-    await donate(230, '2026-01-09T09:00:00.000Z');
-    await donate(54_321, '2026-01-12T09:00:00.000Z');
-    await coordinator.does('closeDemand', { purchaseId });
-    const laterId = await open();
-    const scope = { purpose: 'One week', start: '2026-01-08T00:00:00Z', end: '2026-01-11T00:00:00Z' };
-    const ofWeek = await giveRole(server, village, 'week@bank', {
-      role: 'AUDITOR',
-      scope,
-      end: '2026-03-01T00:00:00Z',
-    });
-    const { accountItems } = await treasurer.ask('{ accountItems(first: 9) { nodes { id } } }');
-    const early = '"2026-01-06T12:00:00Z"';
-    const late = '"2027-01-01T00:00:00Z"';
-    const seen = await ofWeek.ask(
-      `query ($touching: ID!, $later: ID!, $before: ID!, $after: ID!) {
+      await donate(1_000, '2026-01-06T09:00:00.000Z');
+      await donate(7_000, '2026-01-07T09:00:00.000Z');
+      await donate(230, '2026-01-09T09:00:00.000Z');
+      await donate(54_321, '2026-01-12T09:00:00.000Z');
+      await coordinator.does('closeDemand', { purchaseId });
+      const laterId = await open();
+      const scope = { purpose: 'One week', start: '2026-01-08T00:00:00Z', end: '2026-01-11T00:00:00Z' };
+      const ofWeek = await giveRole(server, village, 'week@bank', {
+        role: 'AUDITOR',
+        scope,
+        end: '2026-03-01T00:00:00Z',
+      });
+      const { accountItems } = await treasurer.ask('{ accountItems(first: 9) { nodes { id } } }');
+      const early = '"2026-01-06T12:00:00Z"';
+      const late = '"2027-01-01T00:00:00Z"';
+      const seen = await ofWeek.ask(
+        `query ($touching: ID!, $later: ID!, $before: ID!, $after: ID!) {
         touching: bulkPurchase(id: $touching) { id }
         savingTrace(actionId: $touching) { within { id } }
         later: bulkPurchase(id: $later) { id }
@@ -202,24 +204,25 @@ test("An auditor reads only what the permit covers, and each access is logged", 
         annualStatement { surplus { amount } }
         bookSummary { money { amount } }
       }`,
-      { touching: purchaseId, later: laterId, before: accountItems.nodes[0].id, after: accountItems.nodes[3].id },
-    );
-    const balances = (amount: string) => [{ balance: { amount } }, { balance: { amount: `-${amount}` } }];
-    expect(seen).toEqual({
-      ...{ touching: { id: purchaseId }, savingTrace: { within: { id: purchaseId } } },
-      ...{ later: null, before: null, after: null, financialYears: [], annualStatement: null, bookSummary: null },
-      accountItems: { nodes: [{ amount: { amount: '230.00' } }] },
-      cashBook: { nodes: [{ movements: [{ balance: { amount: '8230.00' } }] }] },
-      cashBookTotals: { received: { amount: '230.00' } },
-      journal: { totalCount: 1 },
-      ...{ opening: balances('8000.00'), recorded: balances('8000.00'), closing: balances('8230.00') },
-    });
-    const { body } = await ofWeek.send(`{ trialBalance(periodEndsAt: ${late}) { account } }`);
-    expect(body.extensions.permittedPeriod).toEqual({
-      start: '2026-01-08T00:00:00.000Z',
-      end: '2026-01-11T00:00:00.000Z',
-    });
-  });
+        { touching: purchaseId, later: laterId, before: accountItems.nodes[0].id, after: accountItems.nodes[3].id },
+      );
+      const balances = (amount: string) => [{ balance: { amount } }, { balance: { amount: `-${amount}` } }];
+      expect(seen).toEqual({
+        ...{ touching: { id: purchaseId }, savingTrace: { within: { id: purchaseId } } },
+        ...{ later: null, before: null, after: null, financialYears: [], annualStatement: null, bookSummary: null },
+        accountItems: { nodes: [{ amount: { amount: '230.00' } }] },
+        cashBook: { nodes: [{ movements: [{ balance: { amount: '8230.00' } }] }] },
+        cashBookTotals: { received: { amount: '230.00' } },
+        journal: { totalCount: 1 },
+        ...{ opening: balances('8000.00'), recorded: balances('8000.00'), closing: balances('8230.00') },
+      });
+      const { body } = await ofWeek.send(`{ trialBalance(periodEndsAt: ${late}) { account } }`);
+      expect(body.extensions.permittedPeriod).toEqual({
+        start: '2026-01-08T00:00:00.000Z',
+        end: '2026-01-11T00:00:00.000Z',
+      });
+    },
+  );
 
   await step('gets ASSOCIATION_UNKNOWN once the permit has expired', async () => {
     await moveClock(server, '2026-03-01T00:00:00.000Z');
@@ -227,7 +230,7 @@ test("An auditor reads only what the permit covers, and each access is logged", 
     expect(body).toMatchObject({ data: { history: null }, errors: [{ extensions: { code: 'ASSOCIATION_UNKNOWN' } }] });
   });
 
-  await step("gets a signed checkpoint to keep, and so does a coordinator", async () => {
+  await step('gets a signed checkpoint to keep, and so does a coordinator', async () => {
     const { checkpoint } = await village.by.coordinator.ask('{ checkpoint { size note onPaper key } }');
     expect(checkpoint.note).toContain(`\n${checkpoint.size}\n`);
     expect(checkpoint.onPaper).toMatch(new RegExp(`^${checkpoint.size} [A-Za-z0-9+/]{32}$`));

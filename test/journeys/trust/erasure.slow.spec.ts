@@ -18,7 +18,7 @@ function everythingKept(directory: string): string {
     .join('\n');
 }
 
-test("An erased person has no name and no login, also after a restart or after older keys are put back", async () => {
+test('An erased person has no name and no login, also after a restart or after older keys are put back', async () => {
   let server = await SpawnedServer.here();
   afterTest(() => server.discard());
   let village = await found(server, 'village', 0);

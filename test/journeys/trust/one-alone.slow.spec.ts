@@ -7,7 +7,7 @@ import { birr, evidence, found, kg, opening } from '../../support/scenes/village
 /** Sixty-four zeros prove that nobody looked. */
 const made = { uri: 'file:nothing.pdf', sha256: '0'.repeat(64) };
 
-test("A coordinator who acts alone cannot get around the second person with made-up people, firms or papers", async () => {
+test('A coordinator who acts alone cannot get around the second person with made-up people, firms or papers', async () => {
   let purchaseId: string;
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
@@ -119,7 +119,7 @@ test("A coordinator who acts alone cannot get around the second person with made
   await step('can’t commit a member to a purchase', async () => {
     const { coordinator, approver, verifier } = village.by;
     const [member, ...others] = village.members;
-    const enterpriseIds = village.members.map((one) => one.enterpriseId);
+    const enterpriseIds = village.members.map((member) => member.enterpriseId);
     purchaseId = (await coordinator.does('openBulkPurchase', opening(village), 'purchaseId')).purchaseId;
     await coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds });
     for (const one of others)

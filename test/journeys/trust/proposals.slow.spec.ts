@@ -8,7 +8,7 @@ import { hireRate, pressInService, slot } from '../../support/scenes/workshop';
 
 const nothing = { consistencyToken: null, userErrors: [] };
 
-test("A proposal waits only for the people who may decide it, and is decided by its id", async () => {
+test('A proposal waits only for the people who may decide it, and is decided by its id', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   afterTest(repeatLater(() => server));
@@ -109,7 +109,7 @@ test("A proposal waits only for the people who may decide it, and is decided by 
     expect(answer.proposals).toEqual([{ status: 'ACCEPTED' }]);
   });
 
-  await step("waits for a treasurer who did not enter it, if it is a payment", async () => {
+  await step('waits for a treasurer who did not enter it, if it is a payment', async () => {
     const { treasurer, cashier } = village.by;
     const party = { kind: 'MEMBER', id: village.members[0]!.enterpriseId };
     const payment = {

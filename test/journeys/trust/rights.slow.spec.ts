@@ -36,7 +36,7 @@ it('A coordinator reads a bank statement straight after the founding, with its c
   expect(await coordinator.ask(query, {}, consistencyToken)).toEqual({ bankRows: [{ certainty: 'UNKNOWN' }] });
 });
 
-it("A member can’t open a training’s signed attendance list, nor cite it as its own evidence", async () => {
+it('A member can’t open a training’s signed attendance list, nor cite it as its own evidence', async () => {
   const { coordinator } = village.by;
   const uploaded = await fetch(`${server.url}/evidence`, {
     method: 'POST',

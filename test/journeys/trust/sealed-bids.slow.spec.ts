@@ -2,7 +2,7 @@ import { cpSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { buildSchema, getNamedType } from 'graphql';
 import { startBucket } from '../../storage/papers/bucket-stand-in';
-import { argumentsOf, everyField, type Given } from '../../released/every-field';
+import { everyField, writeArguments, type Given } from '../../released/every-field';
 import { Client, eventually, moveClock, proposals, verdict } from '../../support/harness/client';
 import { jointly } from '../../support/harness/command-line';
 import { signedIn } from '../../support/harness/sign-in';
@@ -38,7 +38,7 @@ function everyQuestion(ids: Readonly<Record<string, string>>): string[] {
   const { calendarFeed: _newSecretEachTime, ...queries } = schema.getQueryType()!.getFields();
   return Object.values(queries).flatMap((field) =>
     everyField(schema, getNamedType(field.type), given, 1).map(
-      (selection) => `{ ${field.name}${argumentsOf(field, given)} { ${selection} } }`,
+      (selection) => `{ ${field.name}${writeArguments(field, given)} { ${selection} } }`,
     ),
   );
 }
@@ -73,7 +73,7 @@ async function invited({ by }: Village, purchaseId: string, supplierIds: readonl
 }
 
 /** Two installations with the same history. A supplier bids in one of them, and in the other it only looks. */
-test("No role learns anything about sealed bids before they are opened", async () => {
+test('No role learns anything about sealed bids before they are opened', async () => {
   const servers: SpawnedServer[] = [];
   const first = await SpawnedServer.here();
   const village = await found(first, 'village', 3);

@@ -1,20 +1,20 @@
-const many = (count: number, one: (n: number) => string, between = ' '): string =>
-  Array.from({ length: count }, (_, n) => one(n)).join(between);
+const repeat = (count: number, write: (n: number) => string, separator = ' '): string =>
+  Array.from({ length: count }, (_, n) => write(n)).join(separator);
 
 /** Documents that are small to send and, without a limit, large to answer. */
 export const hostileDocuments: Readonly<Record<string, string>> = {
   'a thousand levels deep': `${'{ me '.repeat(1_000)}{ roles }${' }'.repeat(1_000)}`,
   'a value a thousand lists deep': `{ node(id: ${'['.repeat(1_000)}${']'.repeat(1_000)}) { id } }`,
-  'one question under a thousand names': `{ ${many(1_000, (n) => `a${n}: savings { basis }`)} }`,
-  'one field a thousand times, to be compared with each other': `{ ${many(900, () => 'me { roles }')} }`,
-  'fields that could be merged, deep within each other': `{ ${many(60, () => `me { ${many(10, () => 'person { name }')} }`)} }`,
+  'one question under a thousand names': `{ ${repeat(1_000, (n) => `a${n}: savings { basis }`)} }`,
+  'one field a thousand times, to be compared with each other': `{ ${repeat(900, () => 'me { roles }')} }`,
+  'fields that could be merged, deep within each other': `{ ${repeat(60, () => `me { ${repeat(10, () => 'person { name }')} }`)} }`,
   'fragments that hold each other': '{ ...A } fragment A on Query { me { roles } ...B } fragment B on Query { ...A }',
   'a fragment that holds itself': '{ me { ...A } } fragment A on Me { roles ...A }',
-  'fragments that double each other twenty times': `{ ...F0 } ${many(20, (n) => `fragment F${n} on Query { ...F${n + 1} ...F${n + 1} }`)} fragment F20 on Query { me { roles } }`,
-  'a hundred fragments, each compared with all': `{ ${many(100, (n) => `...F${n}`)} } ${many(100, (n) => `fragment F${n} on Query { me { roles } a: me { roles } }`)}`,
+  'fragments that double each other twenty times': `{ ...F0 } ${repeat(20, (n) => `fragment F${n} on Query { ...F${n + 1} ...F${n + 1} }`)} fragment F20 on Query { me { roles } }`,
+  'a hundred fragments, each compared with all': `{ ${repeat(100, (n) => `...F${n}`)} } ${repeat(100, (n) => `fragment F${n} on Query { me { roles } a: me { roles } }`)}`,
   'a thousand directives': `{ me { roles ${'@include(if: true) '.repeat(1_000)} } }`,
   'a thousand directives that nobody knows': `{ me { roles ${'@skipp '.repeat(1_000)} } }`,
-  'a thousand variables': `query (${many(900, (n) => `$v${n}: Int`)}) { me { roles } }`,
+  'a thousand variables': `query (${repeat(900, (n) => `$v${n}: Int`)}) { me { roles } }`,
   'the schema, again and again': `{ __schema { types { fields { type { fields { type { fields { type { fields { name } } } } } } } } } }`,
   'a subscription': 'subscription { me { roles } }',
   'two mutations':

@@ -29,14 +29,14 @@ test('Every list that is sent empty gets an answer or a clear refusal', async ()
   const { coordinator, treasurer, inspector, agent } = village.by;
   const named = { ...cast, clusterId, supplierId, buyerId: supplierId, custodian: cast['personId']! };
 
-  await step("is answered in all queries and mutations", async () => {
+  await step('is answered in all queries and mutations', async () => {
     const requests = requestsAbout(named);
     const some = ['enterPayments input.payments', 'setBaskets input.baskets.lines', 'OrderRound.basketQuote lines'];
     expect(requests.map(({ name }) => name)).toEqual(expect.arrayContaining(some));
     expect(await findFaults(requests, [coordinator, treasurer, inspector, agent, ...Object.values(by)])).toEqual([]);
   });
 
-  await step("is answered in the later steps of a round", async () => {
+  await step('is answered in the later steps of a round', async () => {
     const roundId = await opened(village, cast['agreementId']!, 2);
     const [{ by: member, enterpriseId }] = members as [(typeof members)[0]];
     await member.does('setBasket', { roundId, enterpriseId, lines: [{ article: 'S1', quantity: '100' }] });

@@ -26,7 +26,7 @@ type Values = Readonly<Record<string, unknown>>;
 type Emptied = readonly [path: string, value: unknown];
 
 /** What an input needs beyond its required fields, so that a request gets as far as its list. */
-function alsoGiven(type: string, named: Named): Values {
+function listExtraFields(type: string, named: Named): Values {
   const text = '18/01/27;80000.00;REOP';
   const party = { kind: 'MEMBER', id: named['enterpriseId'] };
   const payment = { party, direction: 'IN', amount: birr(5), paidAt: '2026-01-05T00:00:00Z', reference: 'Dues' };
@@ -40,6 +40,7 @@ function alsoGiven(type: string, named: Named): Values {
   return byType[type] ?? {};
 }
 
+/** Builds one value of this input type for each list that it contains, at any depth. In each, that list is empty. */
 function listEmptied(name: string, whole: GraphQLInputType, named: Named): Emptied[] {
   const type = getNullableType(whole);
   if (isListType(type)) {
@@ -47,7 +48,7 @@ function listEmptied(name: string, whole: GraphQLInputType, named: Named): Empti
     return [[name, []], ...within];
   }
   if (!isInputObjectType(type)) return [];
-  const others = { ...(sample(name, type, named) as Values), ...alsoGiven(type.name, named) };
+  const others = { ...(sample(name, type, named) as Values), ...listExtraFields(type.name, named) };
   return Object.values(type.getFields()).flatMap((field) =>
     listEmptied(field.name, field.type, named).map(([path, value]): Emptied => [
       `${name}.${path}`,
@@ -56,7 +57,7 @@ function listEmptied(name: string, whole: GraphQLInputType, named: Named): Empti
   );
 }
 
-const isGiven = (argument: GraphQLArgument): boolean =>
+const isAlwaysPassed = (argument: GraphQLArgument): boolean =>
   isRequiredArgument(argument) || ['first', 'text'].includes(argument.name);
 
 /** All fields that need no argument, since each of them may stumble over an empty list. */
@@ -65,18 +66,18 @@ function selectAll({ type }: Field, depth = 1): string {
   if (!isCompositeType(whole)) return '';
   const fields = depth > 0 && isObjectType(whole) ? Object.values(whole.getFields()) : [];
   const selected = fields
-    .filter(({ args }) => !args.some(isGiven))
+    .filter(({ args }) => !args.some(isAlwaysPassed))
     .map((field) => `${field.name} ${selectAll(field, depth - 1)}`);
   return `{ __typename ${selected.join(' ')} }`;
 }
 
-/** The field with the arguments that it needs, and with these. */
+/** Writes a field with `values` as its arguments, and with samples for the other arguments that it needs. */
 function call({ name, args }: Field, named: Named, values: Values = {}): string {
-  const about = { ...named, id: named[name] ?? 'none' };
-  const given = args
-    .filter((argument) => argument.name in values || isGiven(argument))
-    .map(({ name, type }) => `${name}: ${print(astFromValue(values[name] ?? sample(name, type, about), type)!)}`);
-  return given.length > 0 ? `${name}(${given.join(', ')})` : name;
+  const ids = { ...named, id: named[name] ?? 'none' };
+  const passed = args
+    .filter((argument) => argument.name in values || isAlwaysPassed(argument))
+    .map(({ name, type }) => `${name}: ${print(astFromValue(values[name] ?? sample(name, type, ids), type)!)}`);
+  return passed.length > 0 ? `${name}(${passed.join(', ')})` : name;
 }
 
 const callsWithEmptyList = (field: Field, named: Named) =>
@@ -98,8 +99,8 @@ function findRoutes(): Map<GraphQLObjectType, readonly Field[]> {
   return routes;
 }
 
-const singleFirst = (one: Field, other: Field): number =>
-  Number(isListType(getNullableType(one.type))) - Number(isListType(getNullableType(other.type)));
+const listRank = ({ type }: Field): number => (isListType(getNullableType(type)) ? 1 : 0);
+const singleFirst = (a: Field, b: Field): number => listRank(a) - listRank(b);
 
 export const queriesWithEmptyList = (named: Named) =>
   [...findRoutes()].flatMap(([type, route]) =>
@@ -115,8 +116,9 @@ export const queriesWithEmptyList = (named: Named) =>
 /** Each has the word KEY in place of its idempotency key. */
 export const mutationsWithEmptyList = (named: Named) =>
   Object.values(schema.getMutationType()!.getFields()).flatMap((field) =>
-    callsWithEmptyList(field, named).map(({ name, call }) => ({
-      name,
-      query: `mutation { ${call.replace('idempotencyKey: "something"', 'idempotencyKey: "KEY"')} ${selectAll(field).replace('{', '{ userErrors { code path }')} }`,
-    })),
+    callsWithEmptyList(field, named).map(({ name, call }) => {
+      const callWithKey = call.replace('idempotencyKey: "something"', 'idempotencyKey: "KEY"');
+      const selection = selectAll(field).replace('{', '{ userErrors { code path }');
+      return { name, query: `mutation { ${callWithKey} ${selection} }` };
+    }),
   );

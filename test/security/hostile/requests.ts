@@ -21,42 +21,46 @@ const json = (value: unknown, headers: Hostile['headers'] = {}): Hostile => ({
   body: Buffer.from(typeof value === 'string' ? value : JSON.stringify(value)),
 });
 
-/** The same with something else in one place: `at` says in which. */
-function spoilt(whole: unknown, at: number, by: unknown): unknown {
+/** Copies a nested value, and replaces one of its innermost values. The random number `position` chooses which one. */
+function replaceOneValue(whole: unknown, position: number, replacement: unknown): unknown {
   const names = typeof whole === 'object' && whole !== null ? Object.keys(whole) : [];
-  if (names.length === 0) return by;
+  if (names.length === 0) return replacement;
   const parts = whole as Record<string, unknown>;
-  const name = names[at % names.length]!;
-  const part = spoilt(parts[name], Math.floor(at / names.length), by);
+  const name = names[position % names.length]!;
+  const part = replaceOneValue(parts[name], Math.floor(position / names.length), replacement);
   return Array.isArray(whole) ? [part] : { ...parts, [name]: part };
 }
 
-const anywhere = fc.nat(2 ** 30);
+const anyPosition = fc.nat(2 ** 30);
 
-/** Mutations that would be taken, but for one value, a few bytes, or their end. */
+/**
+ * Valid mutations that are broken in one of three ways: a value is replaced, bytes are overwritten, or the end is cut.
+ */
 function brokenMutations(named: Named): Arbitrary<Hostile>[] {
-  // Who asks all this stays who they are.
+  // Mutations that could sign the sender out are left out.
   const sound = requestsAbout(named, 'hostile')[0].filter(({ name }) => !/^signOutEverywhere|LostPhone$/.test(name));
   const whole = fc.constantFrom(...sound);
   return [
     fc
-      .tuple(whole, anywhere, fc.constantFrom(...values))
-      .map(([{ query, variables }, at, by]) => json({ query, variables: spoilt(variables, at, by) })),
-    fc.tuple(whole, anywhere, fc.uint8Array({ minLength: 1, maxLength: 4 })).map(([mutation, at, bytes]) => {
+      .tuple(whole, anyPosition, fc.constantFrom(...values))
+      .map(([{ query, variables }, position, replacement]) =>
+        json({ query, variables: replaceOneValue(variables, position, replacement) }),
+      ),
+    fc.tuple(whole, anyPosition, fc.uint8Array({ minLength: 1, maxLength: 4 })).map(([mutation, position, bytes]) => {
       const broken = json(mutation);
-      broken.body.set(bytes, at % (broken.body.length - 4));
+      broken.body.set(bytes, position % (broken.body.length - 4));
       return broken;
     }),
-    fc.tuple(whole, anywhere).map(([mutation, at]) => {
+    fc.tuple(whole, anyPosition).map(([mutation, position]) => {
       const { body, ...rest } = json(mutation);
-      return { ...rest, body: body.subarray(0, at % body.length) };
+      return { ...rest, body: body.subarray(0, position % body.length) };
     }),
   ];
 }
 
 const tokens =
   '{ } ( ) [ ] : $a ! ... on fragment query mutation subscription me association __schema a " """ \\u @include(if:$a) # 1e999 &';
-const soup = fc
+const randomTokens = fc
   .array(fc.constantFrom(...tokens.split(' ')), { maxLength: 40 })
   .map((words) => json({ query: words.join(' ') }));
 
@@ -97,7 +101,7 @@ const forms = fc
 export const hostileRequests = (named: Named): Arbitrary<Hostile> =>
   fc.oneof(
     ...brokenMutations(named),
-    soup,
+    randomTokens,
     fc.json().map((text) => json(text)),
     oddHeaders,
     forgedTokens,

@@ -8,7 +8,10 @@ import type { Named } from './samples';
 
 const audit = { scope: { purpose: 'Grant 7' }, end: '2026-12-01T00:00:00Z' };
 
-/** An association with somebody in each role, who holds no other, and one of everything that can be asked about. */
+/**
+ * Founds an association with one person for each role, and one object of each kind that the API can be asked about.
+ * In the result, `named` has the ids of these objects, and `by` has a client for each role.
+ */
 export async function castFor(server: SpawnedServer, roles: readonly string[]) {
   const village = await found(server, 'village', 1);
   const { coordinator, treasurer } = village.by;
@@ -72,7 +75,7 @@ export async function castFor(server: SpawnedServer, roles: readonly string[]) {
     partyId: enterpriseId,
     memberId: enterpriseId,
     fromEnterpriseId: enterpriseId,
-    // Of a part that there is not, its whole stands for it: so much is known of where it would belong.
+    // The scene has none of most of these parts, so the id of their joint action stands in for them.
     costId: assetId,
     figureId: village.clusterId,
     maintenanceId: assetId,
@@ -92,7 +95,7 @@ export async function castFor(server: SpawnedServer, roles: readonly string[]) {
     guaranteeId: consortiumId,
     decisionId: consortiumId,
     meetingId: consortiumId,
-    // By the questions that are about one thing.
+    // The `id` arguments of queries, by the name of the query.
     sharedAsset: assetId,
     booking: bookingId,
     bookingSeries: seriesId,
@@ -115,13 +118,13 @@ export async function castFor(server: SpawnedServer, roles: readonly string[]) {
   await coordinator.does('nameCustodians', { assetId, custodians: [await enter('custodian')] });
   for (const role of roles) {
     const grant = { personId: await enter(role), role, ...(role === 'AUDITOR' && audit) };
-    const given = await coordinator.does('grantRole', grant, proposals);
-    await treasurer.does('decide', verdict(given, 'FOR', undefined, { subject: role }));
+    const granted = await coordinator.does('grantRole', grant, proposals);
+    await treasurer.does('decide', verdict(granted, 'FOR', undefined, { subject: role }));
   }
   // Nobody decides on their own phone, so it is that of somebody who asks nothing.
   const owner = await enter('owner of a phone');
   const phones = { reportLostPhone: owner, confirmLostPhone: owner, cancelLostPhone: owner };
   const by: Record<string, Client> = { delegate };
-  for (const who of ['custodian', ...roles, 'operator']) by[who] = await Client.of(server, who, 'village');
+  for (const subject of ['custodian', ...roles, 'operator']) by[subject] = await Client.of(server, subject, 'village');
   return { village, named: { ...named, ...phones } as Named, by };
 }

@@ -1,3 +1,4 @@
+// Writes the text of docs/reference/permissions.md.
 import { allCommands } from '@jointly/domain';
 import { operations } from './requests';
 
@@ -24,31 +25,40 @@ Any command in a joint action also takes somebody else if it [favours the sender
 [Two officers](../domain.md#two-officers) says who the second person is in a small association.
 `;
 
-/** The answer in a command's description. Undefined for the system's commands and the second person's. */
-function findAnswer(description: string): readonly [people: string, why: string] | undefined {
+/**
+ * Reads from a command's description how many people it takes, and when or why. The result is undefined for the
+ * commands of the system and of the second person.
+ */
+function readWhoActs(description: string): readonly [people: string, why: string] | undefined {
   if (/^(The system|Another) /.test(description)) return undefined;
   const [, why] = /One person is enough: (.*)\.$/.exec(description) ?? [];
-  return why ? ['one', why] : ['two', /It takes two people ?([^.]*)\./.exec(description)?.[1] || 'always'];
+  if (why) return ['one', why];
+  const condition = /It takes two people ?([^.]*)\./.exec(description)?.[1];
+  return ['two', condition || 'always'];
 }
 
 /** A table as Prettier would write it. */
-function tableOf(heads: readonly string[], rows: readonly (readonly string[])[]): string {
-  const widths = heads.map((head, at) => Math.max(head.length, ...rows.map((row) => row[at]!.length)));
-  const line = (cells: readonly string[]) => `| ${cells.map((cell, at) => cell.padEnd(widths[at]!)).join(' | ')} |`;
+function renderTable(heads: readonly string[], rows: readonly (readonly string[])[]): string {
+  const widths = heads.map((head, column) => Math.max(head.length, ...rows.map((row) => row[column]!.length)));
+  const line = (cells: readonly string[]) =>
+    `| ${cells.map((cell, column) => cell.padEnd(widths[column]!)).join(' | ')} |`;
   return [...[heads, widths.map((width) => '-'.repeat(width)), ...rows].map(line), ''].join('\n');
 }
 
 export function pageOf(open: readonly (readonly [who: string, operations: ReadonlySet<string>])[]): string {
-  const heads = ['', ...open.map(([who]) => who.toLowerCase().replace('_', ' '))];
-  const rows = operations.map((name) => [`\`${name}\``, ...open.map(([, may]) => (may.has(name) ? '✓' : ''))]);
+  const heads = ['', ...open.map(([role]) => role.toLowerCase().replace('_', ' '))];
+  const rows = operations.map((name) => [`\`${name}\``, ...open.map(([, allowed]) => (allowed.has(name) ? '✓' : ''))]);
   const answers = allCommands
     .filter(({ isStep }) => !isStep)
-    .toSorted((one, other) => (one.type < other.type ? -1 : 1))
+    .toSorted((a, b) => (a.type < b.type ? -1 : 1))
     .flatMap(({ type, description }) => {
-      const answer = findAnswer(description);
+      const answer = readWhoActs(description);
       return answer ? [[`\`${type}\``, ...answer]] : [];
     });
-  return [introduction, tableOf(heads, rows), whoActs, tableOf(['command', 'people', 'when, or why'], answers)].join(
-    '\n',
-  );
+  return [
+    introduction,
+    renderTable(heads, rows),
+    whoActs,
+    renderTable(['command', 'people', 'when, or why'], answers),
+  ].join('\n');
 }

@@ -42,7 +42,7 @@ describe('Every query and mutation of the API', () => {
     expect(await size()).toBe(before);
   });
 
-  it("is open to exactly the roles that docs/reference/permissions.md lists (`npm run permissions` writes it)", async () => {
+  it('is open to exactly the roles that docs/reference/permissions.md lists (`npm run permissions` writes it)', async () => {
     const page = resolve(__dirname, '../../../docs/reference/permissions.md');
     const open: Record<string, ReadonlySet<string>> = {};
     // Those who can take others' rights away come last.

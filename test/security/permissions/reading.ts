@@ -4,46 +4,46 @@ import type { Client } from '../../support/harness/client';
 import { crawl, firstOfEachKind } from '../../support/harness/crawl';
 import type { Browsing } from '../../support/harness/sign-in';
 import type { SpawnedServer } from '../../support/harness/spawned-server';
-import { argumentsOf, everyField, type Descend, type Given } from '../../released/every-field';
+import { everyField, listCalls, type Descend, type Given } from '../../released/every-field';
 import { givenFor, idsIn } from '../../released/failures';
 import { schema } from './requests';
 
-/** Of people and enterprises there are many that differ in nothing. */
-const mostOfAType: Readonly<Record<string, number>> = { Person: 1, Enterprise: 1 };
+/** There are many people and enterprises that are alike, so one of each is enough. */
+const maxObjectsByType: Readonly<Record<string, number>> = { Person: 1, Enterprise: 1 };
 
 /**
- * Values are asked to their end, and lists of things one step deep. A link to a single thing is answered like `node`,
- * which is asked for each thing anyway.
+ * Plain values, such as amounts, are read to any depth. Lists of entities are read one step deep. A link to a single
+ * entity is not followed, since each entity is read through `node` anyway.
  */
 const intoLists: Descend = ({ name, type }, depth) => {
   const named = getNamedType(type);
-  const isThing = isInterfaceType(named) || (isObjectType(named) && named.getInterfaces().length > 0);
-  if (!isThing) return name === 'edges' || (depth === 0 && named.name.endsWith('Connection')) ? undefined : depth;
+  const isEntity = isInterfaceType(named) || (isObjectType(named) && named.getInterfaces().length > 0);
+  if (!isEntity) return name === 'edges' || (depth === 0 && named.name.endsWith('Connection')) ? undefined : depth;
   return depth > 0 && isListType(getNullableType(type)) ? depth - 1 : undefined;
 };
 
 /**
- * Every query with every field, and every field of each thing that the log names.
- * @param knowing a person who finds all things
+ * Builds documents that ask for every field of every query, and of each entity that the log names.
+ * @param knowing a person who may see all entities
  * @param first the ids to begin with
  */
 export async function everyQuestion(server: SpawnedServer, knowing: Client, first: string[], about: Given) {
   const given = { ...givenFor('Africa/Addis_Ababa', 'ETB'), first: '20', ...about };
   const questions = Object.values(schema.getQueryType()!.getFields()).flatMap((field) => {
-    const asked = new Set([false, true].map((all) => `${field.name}${argumentsOf(field, given, all)}`));
+    const calls = listCalls(field, given);
     const type = getNamedType(field.type);
     const selections = type.name === 'Node' ? [] : everyField(schema, type, given, 1, intoLists);
-    return [...asked].flatMap((one) => selections.map((selection) => `{ ${one} { ${selection} } }`));
+    return calls.flatMap((call) => selections.map((selection) => `{ ${call} { ${selection} } }`));
   });
   const idsByType = new Map<string, string[]>();
   for (const id of new Set([...first, ...idsIn(server.directory, 'village')])) {
     const { body } = await knowing.inTurn('query ($id: ID!) { node(id: $id) { __typename } }', { id });
     const type = body.data.node?.__typename as string | undefined;
-    if (type) idsByType.set(type, [...(idsByType.get(type) ?? []), id].slice(0, mostOfAType[type]));
+    if (type) idsByType.set(type, [...(idsByType.get(type) ?? []), id].slice(0, maxObjectsByType[type]));
   }
   // One request asks all things of a type.
   for (const [type, ids] of idsByType) {
-    const nodes = ids.map((id, at) => `${type}${at}: node(id: "${id}") { ...Fields }`).join(' ');
+    const nodes = ids.map((id, index) => `${type}${index}: node(id: "${id}") { ...Fields }`).join(' ');
     for (const selection of everyField(schema, schema.getType(type)!, given, 1, intoLists))
       questions.push(`{ ${nodes} } fragment Fields on ${type} { ${selection} }`);
   }
@@ -87,8 +87,10 @@ export async function pagesFor(open: Browsing, paths: readonly string[]): Promis
 
 /** The papers and calendars whose addresses are in what was read. */
 export function filesIn(read: readonly [string, string][], { url }: SpawnedServer): Promise<[string, string][]> {
-  const found = read.flatMap(([where, text]) =>
+  const addresses = read.flatMap(([where, text]) =>
     [...text.matchAll(/\/(evidence|calendar)\/[\w.-]+/g)].map(([path]) => [path, where] as const),
   );
-  return Promise.all([...new Map(found)].map(async ([path, where]) => [where, await (await fetch(url + path)).text()]));
+  return Promise.all(
+    [...new Map(addresses)].map(async ([path, where]) => [where, await (await fetch(url + path)).text()]),
+  );
 }

@@ -26,38 +26,45 @@ export interface Request {
   readonly variables: object;
 }
 
-/** Each mutation, with something that fits it, and those apart that take somebody away. */
+/**
+ * Builds a request with a valid input for each mutation. The second list has the erasures, which have to be sent last.
+ */
 export function requestsAbout(named: Named, idempotencyKey: string): readonly [Request[], Request[]] {
-  const all = mutations.map(({ name, args: [input] }) => {
-    const part = named[name];
-    const about = {
+  const requests = mutations.map(({ name, args: [input] }) => {
+    // An id under the mutation's own name replaces the usual ids, for this mutation only.
+    const partId = named[name];
+    const ids = {
       ...named,
-      ...(part && (name.endsWith('LostPhone') ? { personId: part } : { itemId: part, costId: part, invoiceId: part })),
+      ...(partId &&
+        (name.endsWith('LostPhone') ? { personId: partId } : { itemId: partId, costId: partId, invoiceId: partId })),
     };
     return {
       name,
       query: `mutation ($input: ${String(input!.type)}) { ${name}(input: $input) { userErrors { code path } } }`,
-      variables: { input: { ...(sample('input', input!.type, about) as object), idempotencyKey } },
+      variables: { input: { ...(sample('input', input!.type, ids) as object), idempotencyKey } },
     };
   });
   const erases = ({ name }: Request): boolean => name.startsWith('erase');
-  return [all.filter((one) => !erases(one)), all.filter(erases)];
+  return [requests.filter((request) => !erases(request)), requests.filter(erases)];
 }
 
-/** All questions: of one member, or of everything that each can be asked about. Together they would cost too much. */
+/**
+ * Builds one document for each query, since one document with all of them would cost too much.
+ * @param ofMember whether the queries are also filtered by one member, where they can be
+ */
 export const questionsAbout = (named: Named, ofMember: boolean): string[] =>
-  questions.map((question) => `{ ${asked(question, named, ofMember)} }`);
+  questions.map((question) => `{ ${writeQuery(question, named, ofMember)} }`);
 
-function asked({ name, args, type }: Operation, named: Named, ofMember: boolean): string {
-  const about = { ...named, id: named[name] ?? 'none' };
-  const given = args
+function writeQuery({ name, args, type }: Operation, named: Named, ofMember: boolean): string {
+  const ids = { ...named, id: named[name] ?? 'none' };
+  const passed = args
     .filter(
       (arg) =>
         isRequiredArgument(arg) ||
         ['first', 'text'].includes(arg.name) ||
         (ofMember && /^(enterprise|party)Id$/.test(arg.name)),
     )
-    .map((arg) => `${arg.name}: ${print(astFromValue(sample(arg.name, arg.type, about), arg.type)!)}`);
+    .map((arg) => `${arg.name}: ${print(astFromValue(sample(arg.name, arg.type, ids), arg.type)!)}`);
   const selection = isCompositeType(getNamedType(type)) ? '{ __typename }' : '';
-  return `${name}${given.length > 0 ? `(${given.join(', ')})` : ''} ${selection}`;
+  return `${name}${passed.length > 0 ? `(${passed.join(', ')})` : ''} ${selection}`;
 }

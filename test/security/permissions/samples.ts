@@ -7,7 +7,7 @@ import {
   type GraphQLInputType,
 } from 'graphql';
 
-/** Ids of things that there are, by the fields that name them. */
+/** The ids of existing objects, by the name of the input field that takes them. */
 export type Named = Readonly<Record<string, string>>;
 
 const byType: Readonly<Record<string, unknown>> = {
@@ -41,10 +41,10 @@ const byField: Readonly<Record<string, unknown>> = {
   'String value': '1',
 };
 
-/** Fields that may be absent only if another one is there. */
-const given: ReadonlySet<string> = new Set(['GrantRoleInput.personId']);
+/** Optional fields that a sample needs, since the input must have either them or an alternative. */
+const alsoNeeded: ReadonlySet<string> = new Set(['GrantRoleInput.personId']);
 
-/** Something that fits a field: what its type must have, with a signed paper. */
+/** Builds a valid value for a field. An input object gets its required fields, and `evidence` if it takes that. */
 export function sample(field: string, type: GraphQLInputType, named: Named): unknown {
   if (isNonNullType(type)) return sample(field, type.ofType, named);
   if (isListType(type)) return [sample(field.replace(/s$/, ''), type.ofType, named)];
@@ -52,7 +52,12 @@ export function sample(field: string, type: GraphQLInputType, named: Named): unk
   if (!isInputObjectType(type))
     return type.name === 'ID' ? (named[field] ?? 'none') : (byField[`${type.name} ${field}`] ?? byType[type.name]);
   const needed = Object.values(type.getFields()).filter(
-    (one) => isRequiredInputField(one) || one.name === 'evidence' || given.has(`${type.name}.${one.name}`),
+    (inputField) =>
+      isRequiredInputField(inputField) ||
+      inputField.name === 'evidence' ||
+      alsoNeeded.has(`${type.name}.${inputField.name}`),
   );
-  return Object.fromEntries(needed.map((one) => [one.name, sample(one.name, one.type, named)]));
+  return Object.fromEntries(
+    needed.map((inputField) => [inputField.name, sample(inputField.name, inputField.type, named)]),
+  );
 }

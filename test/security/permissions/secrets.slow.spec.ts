@@ -47,7 +47,7 @@ const patternOf = (marker: string): RegExp =>
     ? new RegExp(`(?<![\\w.-])(251)?${[...marker.replace('.', '')].join('[., ]?')}(?![\\w-])`)
     : new RegExp(marker);
 
-test("Each confidential value of an association reaches exactly the people who may see it", async () => {
+test('Each confidential value of an association reaches exactly the people who may see it', async () => {
   // Lists with all fields of their entries cost more than one request may.
   jest.replaceProperty(limits, 'cost', Infinity);
   jest.replaceProperty(limits, 'tokens', Infinity);
@@ -91,7 +91,8 @@ test("Each confidential value of an association reaches exactly the people who m
     const answers = await answersTo(questions, Object.values(readers));
     // Everybody also tries the addresses that only others have links to.
     const paths = new Set(['/village']);
-    const [unexpected, missing]: string[][] = [[], []];
+    const unexpected: string[] = [];
+    const missing: string[] = [];
     const { COORDINATOR, owner, ...others } = readers;
     for (const [who, reader] of Object.entries({ COORDINATOR, owner, ...others })) {
       const pages = await pagesFor(await signedIn(server, reader!), [...paths]);
@@ -102,8 +103,8 @@ test("Each confidential value of an association reaches exactly the people who m
         const pattern = patternOf(marker);
         const found = read.filter(([, text]) => pattern.test(text)).map(([where]) => where);
         const mayRead = readersOf[secret as Secret].includes(who);
-        if (found.length > 0 && !mayRead) unexpected!.push(`${who} finds ${secret} in ${found.slice(0, 3).join(', ')}`);
-        if (found.length === 0 && mayRead) missing!.push(`${who} does not find ${secret}`);
+        if (found.length > 0 && !mayRead) unexpected.push(`${who} finds ${secret} in ${found.slice(0, 3).join(', ')}`);
+        if (found.length === 0 && mayRead) missing.push(`${who} does not find ${secret}`);
       }
     }
     expect({ unexpected, missing }).toEqual({ unexpected: [], missing: [] });

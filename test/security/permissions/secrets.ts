@@ -39,9 +39,9 @@ export type Secret = keyof typeof markers;
 const paidAt = '2026-01-05T06:00:00Z';
 
 /** Uploads a PDF with this text. */
-export async function upload(server: SpawnedServer, who: string, text: string): Promise<object> {
+export async function upload(server: SpawnedServer, subject: string, text: string): Promise<object> {
   const headers = {
-    authorization: `Bearer ${await server.token(`${who}@village`)}`,
+    authorization: `Bearer ${await server.token(`${subject}@village`)}`,
     'content-type': 'application/pdf',
   };
   const answer = await fetch(`${server.url}/evidence`, { method: 'POST', headers, body: `%PDF-1.7 ${text}` });
@@ -79,7 +79,7 @@ async function hideInMoney(server: SpawnedServer, { by: { treasurer, cashier }, 
   const paper = (secret: Secret) => upload(server, 'treasurer', markers[secret]);
   const approved = async (mutation: string, input: object) =>
     cashier.does('decide', verdict(await treasurer.does(mutation, input, proposals)));
-  const party = (place: number) => ({ kind: 'MEMBER', id: members[place]!.enterpriseId });
+  const party = (index: number) => ({ kind: 'MEMBER', id: members[index]!.enterpriseId });
   await approved('proposeOpeningList', {
     datedAt: '2026-01-01T00:00:00Z',
     lines: [
@@ -89,8 +89,12 @@ async function hideInMoney(server: SpawnedServer, { by: { treasurer, cashier }, 
     ],
     evidence: await paper('the paper of the opening list'),
   });
-  const payment = (place: number, amount: string, reference: string) => ({
-    ...{ party: party(place), direction: 'IN', amount: birr(amount), paidAt, reference },
+  const payment = (index: number, amount: string, reference: string) => ({
+    party: party(index),
+    direction: 'IN',
+    amount: birr(amount),
+    paidAt,
+    reference,
   });
   const statement = await paper('the bank statement');
   const payments = [
@@ -167,7 +171,10 @@ async function hideInRegister(server: SpawnedServer, { by: { coordinator, treasu
     longitude: '39.270000',
   });
   await coordinator.does('recordTraining', {
-    ...{ clusterId, topic: 'Storage', place: 'Store', heldAt: '2026-01-02T00:00:00Z' },
+    clusterId,
+    topic: 'Storage',
+    place: 'Store',
+    heldAt: '2026-01-02T00:00:00Z',
     enterpriseIds: members.map((member) => member.enterpriseId),
     evidence: await upload(server, 'coordinator', markers['the signed list of a training']),
   });

@@ -39,7 +39,7 @@ describe('An association’s data', () => {
   /** What people without a part can do: look at themselves and their sessions, and get codes to sign in with. */
   const nothing = ['me', 'myMessages', 'sessions', 'signInSheets'];
 
-  it("can be read by a mediator until the role is revoked, after which they can only sign in and out", async () => {
+  it('can be read by a mediator until the role is revoked, after which they can only sign in and out', async () => {
     const mediator = cast.by['MEDIATOR']!;
     expect(await reads(mediator)).toContain('enterprises');
     const paper = await paperFor(mediator);
@@ -61,7 +61,7 @@ describe('An association’s data', () => {
     const entered = await enterWith(server, signInSheets[0].codes[0].half);
     const cookie = entered.headers
       .getSetCookie()
-      .map((one) => one.split(';')[0])
+      .map((setCookie) => setCookie.split(';')[0])
       .join('; ');
     const pageAt = (path: string) => fetch(server.url + path, { headers: { cookie }, redirect: 'manual' });
     const [home, members, day] = await Promise.all(['/village', '/village/members', '/my-day'].map(pageAt));

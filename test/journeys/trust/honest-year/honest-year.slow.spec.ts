@@ -72,7 +72,7 @@ async function readReview(officers: Officers, after: string | null = null): Prom
   return pageInfo.hasNextPage ? [...nodes, ...(await readReview(officers, pageInfo.endCursor))] : nodes;
 }
 
-test("A year of honest bookkeeping by two officers who are members raises no audit mark and no finding", async () => {
+test('A year of honest bookkeeping by two officers who are members raises no audit mark and no finding', async () => {
   const server = await SpawnedServer.here(undefined, { JOINTLY_WORK_PER_PERSON: '1000000' });
   afterTest(() => server.discard());
   const officers = await Officers.on(server);

@@ -4,7 +4,7 @@ import { birr, kg, opening } from '../../../support/scenes/village';
 import { hourly, personOf, press, slot } from '../../../support/scenes/workshop';
 import { day, paper, type Officers } from './officers';
 
-/** The last member only owes its dues. */
+/** The indexes of the members that buy. The fifth member only owes its dues. */
 const buyers = [0, 1, 2, 3];
 
 /** Flour gets dearer by 2 % a month, and salt goes up and down. */
@@ -67,9 +67,9 @@ export async function buySeed(officers: Officers): Promise<string> {
   const { purchaseId } = await coordinator.does('openBulkPurchase', opening(village), 'purchaseId');
   const enterpriseIds = buyers.map((place) => officers.firm(place).enterpriseId);
   await coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds });
-  const allSend = async (verb: string, more: object = {}) => {
-    const wanted = { purchaseId, quantity: kg(150), termsVersion: 1, ...more };
-    for (const place of buyers) await village.members[place]!.by.does(verb, { ...wanted, ...officers.firm(place) });
+  const allSend = async (mutation: string, otherInput: object = {}) => {
+    const wanted = { purchaseId, quantity: kg(150), termsVersion: 1, ...otherInput };
+    for (const place of buyers) await village.members[place]!.by.does(mutation, { ...wanted, ...officers.firm(place) });
   };
   await allSend('registerDemand');
   await coordinator.does('closeDemand', { purchaseId });
@@ -98,7 +98,8 @@ export async function usePress(officers: Officers): Promise<void> {
   const wanted = { assetId, ...officers.firm(0), ...slot(6, '11:00', '13:00') };
   const { bookingId } = await coordinator.does('requestBooking', wanted, 'bookingId');
   await officers.goTo(1, 6);
-  for (const verb of ['recordHandOver', 'recordReturn']) await officers.do(verb, { bookingId, condition: 'GOOD' });
+  for (const mutation of ['recordHandOver', 'recordReturn'])
+    await officers.do(mutation, { bookingId, condition: 'GOOD' });
   const cost = { assetId, category: 'ENERGY', variable: true, amount: birr(25), evidence: paper('Diesel') };
   await officers.do('recordAssetCost', cost);
 }

@@ -24,22 +24,23 @@ export class Officers {
     const village = await found(server, 'village', 5, ['coordinator', 'treasurer']);
     const { coordinator, treasurer } = village.by;
     const people = new Map<string, Client>();
-    for (const one of [coordinator, treasurer, ...village.members.map(({ by }) => by)])
-      people.set(await personOf(one), one);
+    for (const client of [coordinator, treasurer, ...village.members.map(({ by }) => by)])
+      people.set(await personOf(client), client);
     const officers = new Officers(server, village, people);
-    for (const [place, personId] of [...people.keys()].slice(0, 2).entries()) {
-      const mandate = { ...officers.firm(place), personId, scopes: ['COMMIT', 'BOOK'], evidence: paper(personId) };
+    for (const [index, personId] of [...people.keys()].slice(0, 2).entries()) {
+      const mandate = { ...officers.firm(index), personId, scopes: ['COMMIT', 'BOOK'], evidence: paper(personId) };
       await officers.do('appointDelegate', mandate, coordinator);
     }
     return officers;
   }
 
-  firm(place: number) {
-    return { enterpriseId: this.village.members[place]!.enterpriseId };
+  /** The input field that names the member with this index. */
+  firm(index: number) {
+    return { enterpriseId: this.village.members[index]!.enterpriseId };
   }
 
-  party(place: number) {
-    return { kind: 'MEMBER', id: this.firm(place).enterpriseId };
+  party(index: number) {
+    return { kind: 'MEMBER', id: this.firm(index).enterpriseId };
   }
 
   async goTo(month: number, date: number): Promise<void> {
@@ -48,11 +49,11 @@ export class Officers {
   }
 
   /** Sends a mutation. If it needs approval, the first person whom it waits for approves it. */
-  async do(verb: string, input: object, by = this.village.by.treasurer, selection = ''): Promise<Payload> {
-    const payload = await by.does(verb, input, `${selection} proposals { id noApprover waitsFor { id } }`);
+  async do(mutation: string, input: object, by = this.village.by.treasurer, selection = ''): Promise<Payload> {
+    const payload = await by.does(mutation, input, `${selection} proposals { id noApprover waitsFor { id } }`);
     for (const proposal of payload['proposals']) {
       const second = this.people.get(proposal.waitsFor[0]?.id);
-      if (!second) throw new Error(`Nobody can approve ${verb}: ${proposal.noApprover}`);
+      if (!second) throw new Error(`Nobody can approve ${mutation}: ${proposal.noApprover}`);
       await second.does('decide', verdict({ proposals: [proposal] }));
     }
     await caughtUp(this.server);
@@ -67,11 +68,11 @@ export class Officers {
   }
 
   /** The coordinator enters the payments of the treasurer's firm. A negative amount is paid out. */
-  pay(party: { kind: string; id: string }, amount: number, paidAt: string, more: object): Promise<Payload> {
+  pay(party: { kind: string; id: string }, amount: number, paidAt: string, paymentFields: object): Promise<Payload> {
     const { coordinator, treasurer } = this.village.by;
     const payment = { party, direction: amount > 0 ? 'IN' : 'OUT', amount: birr(Math.abs(amount).toFixed(2)), paidAt };
     const by = party.id === this.firm(1).enterpriseId ? coordinator : treasurer;
-    return this.do('enterPayments', { payments: [{ ...payment, reference: 'Transfer', ...more }] }, by);
+    return this.do('enterPayments', { payments: [{ ...payment, reference: 'Transfer', ...paymentFields }] }, by);
   }
 
   spend(category: string, amount: number, paidAt: string, reason: string, paperName: string): Promise<Payload> {
