@@ -1,4 +1,5 @@
 // People who use the API in the demonstration.
+import { orThrow } from '@jointly/kernel';
 import { Failure, GraphQLClient, type Payload } from '@jointly/terminal';
 import { takePapersOf } from './evidence';
 
@@ -24,7 +25,7 @@ export const proposalSelection = 'proposals { id }';
 export class Actor {
   private readonly client: GraphQLClient;
   /** The number of mutations so far. Each gets an idempotency key of its own. */
-  private done = 0;
+  private mutationCount = 0;
 
   constructor(
     private readonly url: string,
@@ -37,7 +38,8 @@ export class Actor {
 
   /** Sends one mutation, after the papers that it names. @throws Refused, Failure */
   async do<Selected>(mutation: string, input: Input, selection = ''): Promise<Selected & Payload> {
-    const idempotencyKey = `${this.subject}-${++this.done}`;
+    this.mutationCount++;
+    const idempotencyKey = `${this.subject}-${this.mutationCount}`;
     for (const file of takePapersOf(input)) await this.upload(file);
     return this.client.mutate(mutation, { idempotencyKey, ...input }, selection);
   }
@@ -46,23 +48,24 @@ export class Actor {
     const sender = { authorization: `Bearer ${this.token}`, 'jointly-association': this.association };
     const headers = { ...sender, 'content-type': 'application/pdf' };
     const answer = await fetch(`${this.url}/evidence`, { method: 'POST', headers, body: new Uint8Array(file) });
-    const said = await answer.text();
-    if (!answer.ok) throw new Failure(`A paper was not accepted: ${said}`);
+    const explanation = await answer.text();
+    if (!answer.ok) throw new Failure(`A paper was not accepted: ${explanation}`);
   }
 
-  /** Sends a mutation that creates something. @returns the field `id` of its answer. @throws Refused, Failure */
-  async create(mutation: string, input: Input, id: string): Promise<string> {
-    return (await this.do<Record<string, string>>(mutation, input, id))[id]!;
+  /** Sends a mutation that creates something. @returns the field `idField` of its answer. @throws Refused, Failure */
+  async create(mutation: string, input: Input, idField: string): Promise<string> {
+    const payload = await this.do<Record<string, string>>(mutation, input, idField);
+    return orThrow(payload[idField], `the ${idField} of ${mutation}`);
   }
 
   /**
-   * Sends a mutation that needs a second person, and has `other` approve it. If it gives rights to `holder`, `other` also
-   * enters how that person signs in.
+   * Sends a mutation that needs a second person, and has `approver` approve it. If it gives rights to `holder`, the
+   * approver also enters how that person signs in.
    * @throws Refused, Failure
    */
-  async propose(mutation: string, input: Input, other: Actor, holder?: Actor): Promise<void> {
+  async propose(mutation: string, input: Input, approver: Actor, holder?: Actor): Promise<void> {
     const proposed = await this.do<Proposing>(mutation, input, proposalSelection);
-    await other.decide(proposed, { login: holder && { subject: holder.subject } });
+    await approver.decide(proposed, { login: holder && { subject: holder.subject } });
   }
 
   /** Approves the proposals of somebody else's mutation, unless `decision` has another verdict. @throws Refused, Failure */
@@ -79,14 +82,17 @@ export class Actor {
 
   /** The value of the only root field of a query. @throws Failure */
   async read<Value>(document: string, variables: Input = {}): Promise<Value> {
-    return Object.values(await this.ask<Record<string, Value>>(document, variables))[0]!;
+    const data = await this.ask<Record<string, Value>>(document, variables);
+    return orThrow(Object.values(data)[0], 'the root field of the answer');
   }
 
-  /** @throws Failure */
+  /** Sends a query, and returns all of its root fields. @throws Failure */
   ask<Data>(document: string, variables: Input = {}): Promise<Data> {
     return this.client.query(document, variables);
   }
 }
+
+const workerCount = 8;
 
 /** Runs the work for several items at a time. Resolves with all results, in the order of `items`. */
 export async function inParallel<Item, Result>(
@@ -94,10 +100,11 @@ export async function inParallel<Item, Result>(
   work: (item: Item, index: number) => Promise<Result>,
 ): Promise<Result[]> {
   const results: Result[] = [];
+  // All workers share this iterator, so each item is taken once.
   const queue = items.entries();
   const worker = async (): Promise<void> => {
     for (const [index, item] of queue) results[index] = await work(item, index);
   };
-  await Promise.all(Array.from({ length: 8 }, worker));
+  await Promise.all(Array.from({ length: workerCount }, worker));
   return results;
 }

@@ -2,13 +2,15 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { mapValues } from 'es-toolkit';
-import { days, instant, later, type Instant } from '@jointly/kernel';
+import { days, instant, later, orThrow, type Instant } from '@jointly/kernel';
 import { inParallel } from './actor';
-import type { Cast } from './founding';
+import { requireMember, type Cast } from './founding';
 import { castsOf, guestsOf, undecided, type Played } from './guests';
 import { signInCodeOf } from './sign-in';
 
 const queryFile = join(__dirname, '../../../../docs/examples/results.graphql');
+
+const hourMs = 3_600_000;
 
 /** The variables of the queries in docs/examples. */
 export const variables = ({ cast, consortia, equipment, saleId, campaignId, mark, story, now }: Played) => ({
@@ -20,17 +22,19 @@ export const variables = ({ cast, consortia, equipment, saleId, campaignId, mark
   underwayId: story.underway,
   enterpriseId: undecided(cast).enterpriseId,
   assetId: Object.values(equipment.cuttingTable.assets)[0],
-  bookerId: equipment.cuttingTable.cast.members[0]!.enterpriseId,
-  ...mondayMorning(now),
+  bookerId: requireMember(equipment.cuttingTable.cast, 0).enterpriseId,
+  ...chooseBookingTime(now),
 });
 
 /** Two hours in the morning of the Monday after next, in Atuntaqui, where the cutting table is. */
-function mondayMorning(now: Instant): { date: string; bookFrom: Instant; bookUntil: Instant } {
+function chooseBookingTime(now: Instant): { date: string; bookFrom: Instant; bookUntil: Instant } {
   const midnight = instant(now.slice(0, 10));
-  const toMonday = (8 - new Date(midnight).getUTCDay()) % 7;
+  // `getUTCDay` counts from Sunday, which is 0.
+  const daysToMonday = (8 - new Date(midnight).getUTCDay()) % 7;
+  const monday = later(midnight, days(daysToMonday + 7));
   // 13:00 UTC is 8:00 in Atuntaqui.
-  const bookFrom = later(later(midnight, days(toMonday + 7)), 13 * 3_600_000);
-  return { date: bookFrom.slice(0, 10), bookFrom, bookUntil: later(bookFrom, 2 * 3_600_000) };
+  const bookFrom = later(monday, 13 * hourMs);
+  return { date: bookFrom.slice(0, 10), bookFrom, bookUntil: later(bookFrom, 2 * hourMs) };
 }
 
 /** The output for people. */
@@ -42,22 +46,22 @@ export const invitationTo = (page: string): string =>
  * are listed by association.
  */
 export async function announcementAsJson(played: Played, startPage: string): Promise<string> {
-  const { url, directory, cast, equipment, story, operatorToken } = played;
-  const casts = castsOf(played);
-  const tokens = Object.assign({ platform: { operator: operatorToken } }, ...casts.map(tokensOf)) as Tokens;
-  tokens[cast.plan.association.id]!['auditor'] = played.auditor.token;
-  const members = Object.fromEntries(casts.map((one) => [one.plan.association.id, idsOf(one)]));
+  const { url, directory, equipment, story, operatorToken } = played;
+  const association = played.cast.plan.association.id;
+  const tokens: Tokens = { platform: { operator: operatorToken } };
+  const members: Record<string, string[]> = {};
+  for (const cast of castsOf(played)) {
+    Object.assign(tokens, collectTokens(cast));
+    members[cast.plan.association.id] = listMemberIds(cast);
+  }
+  const officerTokens = orThrow(tokens[association], 'the tokens of the oil pressers');
+  officerTokens['auditor'] = played.auditor.token;
   const assets = Object.fromEntries(
     Object.values(equipment).map((sharing) => [sharing.cast.plan.association.id, sharing.assets]),
   );
-  const association = cast.plan.association.id;
-  const query = readFileSync(queryFile, 'utf8');
-  const example = { query, variables: variables(played) };
-  const people = await inParallel(guestsOf(played), async ({ role, by }) => [
-    role,
-    `${url}/enter/${await signInCodeOf(by)}`,
-  ]);
-  const shown = {
+  const example = { query: readFileSync(queryFile, 'utf8'), variables: variables(played) };
+  const links = await createSignInLinks(played);
+  return JSON.stringify({
     url,
     dataDirectory: directory,
     association,
@@ -65,16 +69,27 @@ export async function announcementAsJson(played: Played, startPage: string): Pro
     purchases: story,
     assets,
     tokens,
-    links: Object.fromEntries(people) as object,
-  };
-  return JSON.stringify({ ...shown, ...example, startPage });
+    links,
+    ...example,
+    startPage,
+  });
 }
 
-const idsOf = ({ members }: Cast): string[] => members.map(({ enterpriseId }) => enterpriseId);
+/** Creates a link for each role, which signs its person in once. */
+async function createSignInLinks(played: Played): Promise<Record<string, string>> {
+  const links = await inParallel(guestsOf(played), async ({ role, by }) => {
+    const code = await signInCodeOf(by);
+    return [role, `${played.url}/enter/${code}`] as const;
+  });
+  return Object.fromEntries(links);
+}
+
+const listMemberIds = ({ members }: Cast): string[] => members.map(({ enterpriseId }) => enterpriseId);
 
 type Tokens = Record<string, Record<string, string>>;
 
-const tokensOf = ({ plan, by, members }: Cast): Tokens => ({
-  [plan.association.id]: mapValues(by, ({ token }) => token),
-  ...Object.fromEntries(members.map(({ enterpriseId, by: { token } }) => [enterpriseId, { delegate: token }])),
-});
+function collectTokens({ plan, by: officers, members }: Cast): Tokens {
+  const tokens: Tokens = { [plan.association.id]: mapValues(officers, ({ token }) => token) };
+  for (const { enterpriseId, by: delegate } of members) tokens[enterpriseId] = { delegate: delegate.token };
+  return tokens;
+}

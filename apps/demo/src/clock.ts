@@ -38,16 +38,18 @@ export class ServerClock {
 
   /** Does something when the clock passes this time. `act` may make appointments, but must not move the clock. */
   at(at: Instant, act: () => Promise<unknown>): void {
-    const next = this.appointments.findIndex((other) => other.at > at);
+    const next = this.appointments.findIndex((appointment) => appointment.at > at);
     this.appointments.splice(next < 0 ? Infinity : next, 0, { at, act });
   }
 
   /** Moves the clock to a time, unless it has passed already, and keeps the appointments on the way. */
   async passTo(to: Instant): Promise<void> {
-    while (this.appointments[0] && this.appointments[0].at <= to) {
-      const { at, act } = this.appointments.shift()!;
-      await this.moveTo(at);
-      await act();
+    let next = this.appointments[0];
+    while (next && next.at <= to) {
+      this.appointments.shift();
+      await this.moveTo(next.at);
+      await next.act();
+      next = this.appointments[0];
     }
     await this.moveTo(to);
   }

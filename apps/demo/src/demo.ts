@@ -67,7 +67,7 @@ export async function demo({ json, port }: DemoOptions): Promise<void> {
   });
   stopWith(server);
   try {
-    const played = await playOn(server.url, directory, json ? silent : terminalProgress());
+    const played = await playAllStories(server.url, directory, json ? silent : terminalProgress());
     const startPage = await serveStartPage(played);
     console.log(json ? await announcementAsJson(played, startPage) : invitationTo(startPage));
   } catch (error) {
@@ -77,29 +77,33 @@ export async function demo({ json, port }: DemoOptions): Promise<void> {
   await server.ended;
 }
 
-async function playOn(url: string, directory: string, progress: Progress): Promise<Played> {
-  const casting = actorFactory(url, await openLocalIssuer(directory));
-  const { token: operatorToken } = await casting(oilProducers.association.id, 'operator');
+/** Plays the stories of all associations in the order of their dates, and waits until the read models show them. */
+async function playAllStories(url: string, directory: string, progress: Progress): Promise<Played> {
+  const createActor = actorFactory(url, await openLocalIssuer(directory));
+  const { token: operatorToken } = await createActor(oilProducers.association.id, 'operator');
   const clock = await ServerClock.of(url, operatorToken);
-  const playScene = scenePlayer(casting, clock, progress);
+  const playScene = scenePlayer(createActor, clock, progress);
   const consortia = await foundConsortia(playScene);
   const mark = await markShoes(consortia.guarantees.cast, clock, progress);
   const exporters = await foundExportCompany(playScene);
+
   await clock.passTo(sharingBegins);
   const equipment = await shareEquipment(playScene, clock);
   const saleId = await sellCocoa(equipment.nursery.cast, clock, progress);
   const campaignId = await goToFair(equipment.cuttingTable.cast, clock, progress);
+
   await clock.passTo(purchasesBegin);
   progress.begin('Fifty oil producers found their association', oilProducers.members.length);
-  const cast = await foundAssociation(oilProducers, casting, () => progress.step());
+  const cast = await foundAssociation(oilProducers, createActor, () => progress.step());
   progress.end();
   await planAhead(cast);
   const leader = await electLeader(cast, clock);
   const story = await play(cast, clock, progress);
   await revisePlan(cast, [...story.settled, story.failed]);
   await prepareRefinery(cast, clock.now);
-  const auditor = await inviteAuditor(cast, clock, casting);
+  const auditor = await inviteAuditor(cast, clock, createActor);
   await orderSupplies(consortia.guarantees.cast, clock, progress);
+
   await eventually('the read models do not catch up', async () => (await isCaughtUp(url)) || undefined);
   return {
     url,

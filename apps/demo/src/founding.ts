@@ -1,4 +1,5 @@
 // Founds the associations of the demonstration.
+import { orThrow } from '@jointly/kernel';
 import type { LocalIssuer } from '@jointly/privacy';
 import type { Progress } from '@jointly/terminal';
 import { Actor, inParallel, type Proposing } from './actor';
@@ -25,30 +26,36 @@ export interface Cast<Plan extends MemberPlan = MemberPlan, Supplier extends str
   readonly suppliers: Readonly<Record<Supplier, string>>;
 }
 
+/** Returns the member at this index in the association's list. */
+export const requireMember = ({ plan, members }: Cast, index: number): Member =>
+  orThrow(members[index], `member ${index} of ${plan.association.name}`);
+
 /** The association that buys seed jointly. */
 export type OilCast = Cast<OilPresser, SupplierKey>;
 
 /** Creates the actor for a person of an association. `subject` is the subject of their token. */
 export type ActorFactory = (associationId: string, subject: string) => Promise<Actor>;
 
-const tokenLifetime = 30 * 86_400;
+const tokenLifetimeSeconds = 30 * 86_400;
 
 /** Creates people who can use the API of the server at `url`. The server's own issuer signs their tokens. */
-export const actorFactory =
-  (url: string, issuer: LocalIssuer): ActorFactory =>
-  async (associationId, subject) =>
-    new Actor(url, associationId, subject, await issuer.mint(subject, tokenLifetime));
+export function actorFactory(url: string, issuer: LocalIssuer): ActorFactory {
+  return async (associationId, subject) => {
+    const token = await issuer.mint(subject, tokenLifetimeSeconds);
+    return new Actor(url, associationId, subject, token);
+  };
+}
 
 /**
  * Founds an association as its operator and officers would: people with their roles, a cluster, suppliers and members.
  */
 export async function foundAssociation<Plan extends MemberPlan, Supplier extends string>(
   plan: AssociationPlan<Plan, Supplier>,
-  casting: ActorFactory,
+  createActor: ActorFactory,
   step: () => void,
 ): Promise<Cast<Plan, Supplier>> {
-  const actorFor = (who: string): Promise<Actor> => casting(plan.association.id, `${plan.logins}${who}`);
-  const by = await employ(plan, await casting(plan.association.id, 'operator'), actorFor);
+  const actorFor = (login: string): Promise<Actor> => createActor(plan.association.id, `${plan.logins}${login}`);
+  const by = await createAssociationWithOfficers(plan, await createActor(plan.association.id, 'operator'), actorFor);
   const { coordinator } = by;
   const clusterId = await coordinator.create('createCluster', plan.cluster, 'clusterId');
   const account = { holder: plan.association.name, provider: 'Cooperative Bank', number: '1000 2345 6789' };
@@ -57,7 +64,7 @@ export async function foundAssociation<Plan extends MemberPlan, Supplier extends
     const supplierId = await coordinator.create('registerSupplier', { name }, 'supplierId');
     return [key, supplierId] as const;
   });
-  const members = await admitAll(plan, actorFor, by, clusterId, step);
+  const members = await admitMembers(plan, actorFor, by, clusterId, step);
   return {
     plan,
     clusterId,
@@ -79,41 +86,40 @@ export interface Scene<People extends Cast = Cast> {
  * Plays a part of the story in an association of its own, and shows a progress bar with this title: one step for
  * each member, and `steps` more.
  */
-export type PlayScene = <Made extends object>(
+export type PlayScene = <Result extends object>(
   plan: AssociationPlan,
   title: string,
   steps: number,
-  play: (scene: Scene) => Promise<Made>,
-) => Promise<Made & { readonly cast: Cast }>;
+  play: (scene: Scene) => Promise<Result>,
+) => Promise<Result & { readonly cast: Cast }>;
 
-export const scenePlayer =
-  (casting: ActorFactory, clock: ServerClock, progress: Progress): PlayScene =>
-  async (plan, title, steps, play) => {
+export function scenePlayer(createActor: ActorFactory, clock: ServerClock, progress: Progress): PlayScene {
+  return async (plan, title, steps, play) => {
     const step = (): void => progress.step();
     progress.begin(title, plan.members.length + steps);
-    const cast = await foundAssociation(plan, casting, step);
-    const made = await play({ cast, clock, step });
+    const cast = await foundAssociation(plan, createActor, step);
+    const result = await play({ cast, clock, step });
     progress.end();
-    return { cast, ...made };
+    return { cast, ...result };
   };
+}
 
-async function employ(
+async function createAssociationWithOfficers(
   { association, officers }: AssociationPlan,
   operator: Actor,
-  actorFor: (who: string) => Promise<Actor>,
+  actorFor: (login: string) => Promise<Actor>,
 ): Promise<Cast['by']> {
-  const { id: associationId, ...founded } = association;
+  const { id: associationId, ...details } = association;
   const names = Object.keys(offices) as Office[];
-  const by = Object.fromEntries(
-    await inParallel(names, async (office) => [office, await actorFor(office)] as const),
-  ) as Cast['by'];
+  const actorsByOffice = await inParallel(names, async (office) => [office, await actorFor(office)] as const);
+  const by = Object.fromEntries(actorsByOffice) as Cast['by'];
   const person = (office: Office) => ({ name: officers[office], login: { subject: by[office].subject } });
-  const others = names.filter((office) => office !== 'coordinator');
+  const otherOffices = names.filter((office) => office !== 'coordinator');
   await operator.do('createAssociation', {
     associationId,
-    ...founded,
+    ...details,
     coordinator: person('coordinator'),
-    officers: others.map((office) => ({ person: person(office), role: offices[office] })),
+    officers: otherOffices.map((office) => ({ person: person(office), role: offices[office] })),
   });
   return by;
 }
@@ -122,9 +128,9 @@ async function employ(
  * Members are registered one after another, so that the register has the order of the list. They are confirmed
  * together.
  */
-async function admitAll<Plan extends MemberPlan>(
+async function admitMembers<Plan extends MemberPlan>(
   plan: AssociationPlan<Plan>,
-  actorFor: (who: string) => Promise<Actor>,
+  actorFor: (login: string) => Promise<Actor>,
   { coordinator, treasurer }: Cast['by'],
   clusterId: string,
   step: () => void,
@@ -141,7 +147,7 @@ async function admitAll<Plan extends MemberPlan>(
     const login = { subject: by.subject };
     const { name, size, delegate } = member;
     const registrationNumber = `${registration}/${String(index + 1).padStart(4, '0')}`;
-    const { enterpriseId, proposals } = await coordinator.do<Entered>(
+    const { enterpriseId, proposals } = await coordinator.do<RegisteredEnterprise>(
       'registerEnterprise',
       {
         name,
@@ -168,6 +174,6 @@ async function admitAll<Plan extends MemberPlan>(
   return members;
 }
 
-interface Entered extends Proposing {
+interface RegisteredEnterprise extends Proposing {
   readonly enterpriseId: string;
 }

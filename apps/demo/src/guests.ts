@@ -1,7 +1,7 @@
 // The people as whom a visitor can try the demonstration.
 import type { Instant } from '@jointly/kernel';
 import type { Actor } from './actor';
-import type { Cast, Member, OilCast } from './founding';
+import { requireMember, type Cast, type Member, type OilCast } from './founding';
 import type { Consortia } from './play/consortium/story';
 import type { SharedEquipment } from './play/equipment/story';
 import type { ExportCompany } from './play/export-company/company';
@@ -38,6 +38,7 @@ export interface Played {
 export interface Guest {
   /** The key of the person's link in `--json`. */
   readonly role: string;
+  /** The person's name, and that of their enterprise or association. */
   readonly who: string;
   readonly by: Actor;
 }
@@ -54,27 +55,33 @@ export const officer = ({ plan, by }: Cast, office: Office, role: string = offic
   by: by[office],
 });
 
-export const guestsOf = ({ cast, consortia, equipment, leader, auditor }: Played): readonly Guest[] => [
-  member('member who has not committed yet', undecided(cast)),
-  ...(Object.keys(offices) as Office[]).map((office) => officer(cast, office)),
-  { role: 'auditor', who: auditorPlan.name, by: auditor },
-  member('member who committed', cast.members[0]!),
-  member('leader of a network', leader),
-  member('member who shares a machine', equipment.cuttingTable.cast.members[0]!),
-  officer(equipment.cuttingTable.cast, 'treasurer', 'treasurer of members who share a machine'),
-  member('member who sells cocoa', equipment.nursery.cast.members[0]!),
-  member('chair of a company', consortia.company.cast.members[0]!),
-  member('member who orders from a price list', consortia.guarantees.cast.members[0]!),
-  officer(consortia.guarantees.cast, 'coordinator', 'coordinator of order rounds'),
-  officer(consortia.guarantees.cast, 'treasurer', 'treasurer of order rounds'),
-];
+export function guestsOf({ cast: oilPressers, consortia, equipment, leader, auditor }: Played): readonly Guest[] {
+  const garmentMakers = equipment.cuttingTable.cast;
+  const cocoaFamilies = equipment.nursery.cast;
+  const shoemakers = consortia.guarantees.cast;
+  return [
+    member('member who has not committed yet', undecided(oilPressers)),
+    ...(Object.keys(offices) as Office[]).map((office) => officer(oilPressers, office)),
+    { role: 'auditor', who: auditorPlan.name, by: auditor },
+    member('member who committed', requireMember(oilPressers, 0)),
+    member('leader of a network', leader),
+    member('member who shares a machine', requireMember(garmentMakers, 0)),
+    officer(garmentMakers, 'treasurer', 'treasurer of members who share a machine'),
+    member('member who sells cocoa', requireMember(cocoaFamilies, 0)),
+    member('chair of a company', requireMember(consortia.company.cast, 0)),
+    member('member who orders from a price list', requireMember(shoemakers, 0)),
+    officer(shoemakers, 'coordinator', 'coordinator of order rounds'),
+    officer(shoemakers, 'treasurer', 'treasurer of order rounds'),
+  ];
+}
 
 /** The people of each association, the oil pressers first. */
 export const castsOf = ({ cast, equipment, consortia, exporters }: Played): Cast[] => [
   cast,
-  ...[...Object.values(equipment), ...Object.values(consortia)].map((other) => other.cast),
+  ...Object.values(equipment).map((sharing) => sharing.cast),
+  ...Object.values(consortia).map((consortium) => consortium.cast),
   exporters.cast,
 ];
 
 /** The first member who may still commit to the current purchase of seed. All members before it have committed. */
-export const undecided = ({ members }: OilCast): Member => members[committedUnderway]!;
+export const undecided = (cast: OilCast): Member => requireMember(cast, committedUnderway);

@@ -1,12 +1,13 @@
-import { spawn, type ChildProcess } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import type { Readable } from 'node:stream';
 import { Failure } from '@jointly/terminal';
 
 const entry = join(__dirname, '../../api/src/main.js');
-/** As with `npm start`. The larger space for young objects makes the server collect garbage less often. */
-const memory = ['--max-semi-space-size=32'];
+/** `npm start` uses the same. The larger space for young objects makes the server collect garbage less often. */
+const memoryOptions = ['--max-semi-space-size=32'];
 
 /** A server that ends with this process. */
 export interface ServerProcess {
@@ -18,13 +19,13 @@ export interface ServerProcess {
 
 /** @throws Failure if the server ends before it listens; it has then printed the reason on standard error */
 export async function startServer(settings: Readonly<Record<string, string>>): Promise<ServerProcess> {
-  const child = spawn(process.execPath, [...memory, entry], {
-    env: { ...ofTheMachine(process.env), ...settings },
+  const child = spawn(process.execPath, [...memoryOptions, entry], {
+    env: { ...withoutJointlySettings(process.env), ...settings },
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   const ended = new Promise<void>((resolve) => child.once('exit', () => resolve()));
   process.once('exit', () => child.kill());
-  const url = await Promise.race([addressOf(child), ended]);
+  const url = await Promise.race([readAddress(child.stdout), ended]);
   if (url === undefined) throw new Failure('The server did not start.');
   return { url, ended, stop: () => child.kill() };
 }
@@ -33,13 +34,13 @@ export async function startServer(settings: Readonly<Record<string, string>>): P
  * The environment without the settings of the person's own installation, so that the demonstration does not use its log
  * and keys.
  */
-const ofTheMachine = (environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv =>
+const withoutJointlySettings = (environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv =>
   Object.fromEntries(Object.entries(environment).filter(([name]) => !name.startsWith('JOINTLY_')));
 
 /** Reads the server's address from its output. The rest of the output is its log, and is kept out of the way. */
-function addressOf({ stdout }: ChildProcess): Promise<string> {
+function readAddress(output: Readable): Promise<string> {
   return new Promise((resolve) => {
-    createInterface({ input: stdout! }).on('line', (line) => {
+    createInterface({ input: output }).on('line', (line) => {
       if (line.startsWith('{"listening":')) resolve((JSON.parse(line) as { listening: string }).listening);
       else process.stderr.write(`${line}\n`);
     });

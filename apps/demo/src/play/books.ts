@@ -7,8 +7,8 @@ import { pay, paymentsOf } from './payments';
 import { birr } from './purchase';
 import { readOpenItems } from './questions';
 
-/** Midnight in Addis Ababa. */
-const startOf = (year: number): string => `${year - 1}-12-31T21:00:00.000Z`;
+/** A year begins at midnight in Addis Ababa, which is three hours ahead of UTC. */
+const startOfYear = (year: number): string => `${year - 1}-12-31T21:00:00.000Z`;
 
 /** Enters the starting money now. Dues, expenses and the closing follow as the clock moves on. */
 export async function keepBooks(cast: Cast, clock: ServerClock): Promise<void> {
@@ -24,7 +24,7 @@ export async function keepBooks(cast: Cast, clock: ServerClock): Promise<void> {
     const entry = { ...expense, paidAt, amount: birr(amount), evidence: paper(receipt, `Received: ${amount} birr`) };
     clock.at(paidAt, () => cashier.propose('enterIncomeOrExpense', entry, treasurer));
   }
-  const counted = { yearEndsAt: startOf(closing.year + 1), cashCounted: birr(closing.cashCounted) };
+  const counted = { yearEndsAt: startOfYear(closing.year + 1), cashCounted: birr(closing.cashCounted) };
   clock.at(morningOf(closing.closedOn), () =>
     treasurer.propose('closeYear', { ...counted, isBankCompared: true }, coordinator),
   );
@@ -32,12 +32,12 @@ export async function keepBooks(cast: Cast, clock: ServerClock): Promise<void> {
 
 function chargeDues({ by }: Cast, clock: ServerClock, year: number): Promise<void> {
   const rates = Object.entries(duesRates).map(([size, amount]) => ({ size, amount: birr(amount) }));
-  const period = { periodStartsAt: startOf(year), periodEndsAt: startOf(year + 1) };
+  const period = { periodStartsAt: startOfYear(year), periodEndsAt: startOfYear(year + 1) };
   const run = { ...period, title: `Dues ${year}`, rates, dueAt: clock.in(45) };
   return by.treasurer.propose('proposeDues', run, by.coordinator);
 }
 
-/** No other bill is open at this time. */
+/** Records that every member has paid its dues. It pays all open bills, since no other bill is open at this time. */
 async function collectDues(cast: Cast, clock: ServerClock, paidAt: string): Promise<void> {
   const bills = await readOpenItems(cast, {}, (open) => open.length >= cast.members.length);
   await pay(

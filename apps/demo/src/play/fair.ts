@@ -1,15 +1,16 @@
+import { orThrow } from '@jointly/kernel';
 import type { Progress } from '@jointly/terminal';
 import { inParallel } from '../actor';
 import type { ServerClock } from '../clock';
 import { paper } from '../evidence';
-import type { Cast, Scene } from '../founding';
+import { requireMember, type Cast, type Scene } from '../founding';
 import { budget, costs, fair, granted, orders, paidAfterwards, pledged } from '../story/fair';
 import { pay } from './payments';
 import { eventually, readOpenItems } from './questions';
 
 /**
  * Garment makers go to a fair together. The municipality pays its part afterwards, and the chamber advances it.
- * `clock` counts in days.
+ * @returns the id of the campaign
  */
 export async function goToFair(cast: Cast, clock: ServerClock, progress: Progress): Promise<string> {
   const { by, members, suppliers, clusterId } = cast;
@@ -38,16 +39,16 @@ export async function goToFair(cast: Cast, clock: ServerClock, progress: Progres
 
   const bill = { campaignId, line: 'Stands', amount: costs.stands, supplierId: suppliers['fair'] };
   await treasurer.do('recordCampaignCost', { ...bill, evidence: paper('Invoice of the fair') });
-  const ids = members.map(({ enterpriseId }) => enterpriseId);
-  await settle({ cast, clock }, [...ids, suppliers['chamber'], suppliers['fair']]);
+  const partyIds = members.map(({ enterpriseId }) => enterpriseId);
+  await settle({ cast, clock }, [...partyIds, suppliers['chamber'], suppliers['fair']]);
 
   await clock.pass(2);
-  for (const [place, amount] of orders) {
-    const { by: delegate, enterpriseId } = members[place]!;
+  for (const [index, amount] of orders) {
+    const { by: delegate, enterpriseId } = requireMember(cast, index);
     const sold = { campaignId, enterpriseId, amount };
     await delegate.propose('reportCampaignSales', sold, verifier);
   }
-  await coordinator.do('endCampaign', { campaignId, enterpriseIds: ids });
+  await coordinator.do('endCampaign', { campaignId, enterpriseIds: partyIds });
   await settle({ cast, clock }, [suppliers['municipality']], paidAfterwards.amount);
   await settle({ cast, clock }, [suppliers['chamber']]);
   progress.end();
@@ -60,21 +61,25 @@ export async function goToFair(cast: Cast, clock: ServerClock, progress: Progres
  */
 async function settle(
   { cast, clock }: Pick<Scene, 'cast' | 'clock'>,
-  ids: readonly (string | undefined)[],
+  partyIds: readonly (string | undefined)[],
   amount?: string,
 ): Promise<void> {
   const items = await eventually('not everybody is charged for the fair', async () => {
-    const theirs = (await readOpenItems(cast)).filter(
-      ({ party, open }) => party && ids.includes(party.id) && (!amount || open.amount === amount),
+    const openItems = await readOpenItems(cast);
+    const matching = openItems.filter(
+      ({ party, open }) => party && partyIds.includes(party.id) && (!amount || open.amount === amount),
     );
-    return new Set(theirs.map(({ party }) => party!.id)).size === ids.length ? theirs : undefined;
+    const chargedParties = new Set(matching.map(({ party }) => party?.id));
+    return chargedParties.size === partyIds.length ? matching : undefined;
   });
-  const payments = items.map(({ party, inFavourOf, open }) => ({
-    party: { kind: party!.id.startsWith('supplier') ? 'SUPPLIER' : 'MEMBER', id: party!.id },
-    direction: inFavourOf === 'PARTY' ? 'OUT' : 'IN',
-    amount: open,
-
-    reference: fair.title,
-  }));
+  const payments = items.map(({ party, inFavourOf, open }) => {
+    const { id } = orThrow(party, 'the party of an open item');
+    return {
+      party: { kind: id.startsWith('supplier') ? 'SUPPLIER' : 'MEMBER', id },
+      direction: inFavourOf === 'PARTY' ? 'OUT' : 'IN',
+      amount: open,
+      reference: fair.title,
+    };
+  });
   await pay({ cast, clock }, payments);
 }

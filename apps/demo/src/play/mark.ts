@@ -1,3 +1,4 @@
+import { orThrow } from '@jointly/kernel';
 import type { Progress } from '@jointly/terminal';
 import { proposalSelection, inParallel, type Actor, type Proposing, type Nodes } from '../actor';
 import type { ServerClock } from '../clock';
@@ -22,7 +23,7 @@ export async function markShoes(cast: Cast, clock: ServerClock, progress: Progre
   const setUp = { ...criteria, evidence: paper(criteria.title) };
   const markId = await coordinator.create('setUpQualityMark', setUp, 'markId');
   // Returns the proposal to accept the result, which the coordinator decides on.
-  const recordAudit = (by: Actor, { enterpriseId, name }: Member, result: (typeof found)[keyof typeof found]) =>
+  const recordAudit = (by: Actor, { enterpriseId, name }: Member, result: { readonly findings: string }) =>
     by.do<Proposing>(
       'recordMarkAudit',
       { markId, enterpriseId, ...result, evidence: paper(`Report on ${name}`, result.findings) },
@@ -45,8 +46,8 @@ export async function markShoes(cast: Cast, clock: ServerClock, progress: Progre
   await clock.pass(21);
   await coordinator.decide(await recordAudit(verifier, maker, found.mended));
   progress.end();
-  const { holders } = await coordinator.read<{ holders: Nodes<{ code: string }> }>(firstHolder, { id: markId });
-  return { markId, code: holders.nodes[0]!.code };
+  const { holders } = await coordinator.read<{ holders: Nodes<{ code: string }> }>(firstHolderQuery, { id: markId });
+  return { markId, code: orThrow(holders.nodes[0], 'a holder of the mark').code };
 }
 
-const firstHolder = 'query Holders($id: ID!) { qualityMark(id: $id) { holders(first: 1) { nodes { code } } } }';
+const firstHolderQuery = 'query Holders($id: ID!) { qualityMark(id: $id) { holders(first: 1) { nodes { code } } } }';

@@ -1,4 +1,5 @@
 // The oil pressers order packaging, round after round.
+import { orThrow } from '@jointly/kernel';
 import { mapValues } from 'es-toolkit';
 import { morningOf, type ServerClock } from '../clock';
 import type { OilCast } from '../founding';
@@ -35,7 +36,7 @@ async function playRound(cast: OilCast, clock: ServerClock, agreementId: string,
     'roundId',
   );
   const ordered: Line[] = [];
-  for (const [place, { by, enterpriseId, season }] of orderingIn(cast, index).entries()) {
+  for (const [place, { by, enterpriseId, season }] of chooseOrderingMembers(cast, index).entries()) {
     const lines = basketOf(season, place + index);
     await by.do('setBasket', { roundId, enterpriseId, lines });
     ordered.push(...lines);
@@ -47,14 +48,23 @@ async function playRound(cast: OilCast, clock: ServerClock, agreementId: string,
   });
 }
 
+/** The indexes of the rounds in which the defaulter orders. */
+const roundsOfDefaulter = [1, 2, 4];
+
 /** Members early in the list order most often, and the others take turns. The defaulter orders in three rounds. */
-function orderingIn({ members }: OilCast, index: number) {
-  const others = members.filter(({ name }) => ![...bystanders, defaulter, leaver.name].includes(name));
-  const rank = (place: number): number => place * (1 + ((place + 2 * index) % 3 === 0 ? 0 : 2));
-  const ordering = [...others.keys()]
-    .sort((one, other) => rank(one) - rank(other))
-    .slice(0, packagingRounds[index]!.orders);
-  return members.filter(
-    (member) => ordering.includes(others.indexOf(member)) || (member.name === defaulter && [1, 2, 4].includes(index)),
-  );
+function chooseOrderingMembers({ members }: OilCast, roundIndex: number) {
+  const { orders } = orThrow(packagingRounds[roundIndex], 'the plan of the packaging round');
+  const excludedNames = [...bystanders, defaulter, leaver.name];
+  const regulars = members.filter(({ name }) => !excludedNames.includes(name));
+  // Those with the lowest ranks order. Every third member has its turn, and the rank of the others is tripled.
+  const rank = (place: number): number => {
+    const hasTurn = (place + 2 * roundIndex) % 3 === 0;
+    return hasTurn ? place : 3 * place;
+  };
+  const placesByRank = [...regulars.keys()].sort((first, second) => rank(first) - rank(second));
+  const chosenPlaces = placesByRank.slice(0, orders);
+  return members.filter((member) => {
+    if (member.name === defaulter) return roundsOfDefaulter.includes(roundIndex);
+    return chosenPlaces.includes(regulars.indexOf(member));
+  });
 }

@@ -1,5 +1,5 @@
 // Payments in the demonstration.
-import { groupBy, instant } from '@jointly/kernel';
+import { groupBy, instant, orThrow } from '@jointly/kernel';
 import { afterDays, type ServerClock } from '../clock';
 import { paper } from '../evidence';
 import type { Cast, Member, Scene } from '../founding';
@@ -33,34 +33,39 @@ export function payByBank(cast: Cast, clock: ServerClock, payments: readonly Pay
 }
 
 /** How many bills each member has had. */
-const billed = new WeakMap<Member, number>();
+const billCounts = new WeakMap<Member, number>();
 
-function nextDaysLate(member: Member): number {
-  const earlier = billed.get(member) ?? 0;
-  billed.set(member, earlier + 1);
+/** Counts a new bill of the member, and returns how many days late it is paid. Infinity means never. */
+function takeNextDelay(member: Member): number {
+  const earlier = billCounts.get(member) ?? 0;
+  billCounts.set(member, earlier + 1);
   return daysLate[member.name]?.[earlier] ?? 0;
+}
+
+interface ScheduledPayment {
+  readonly at: string;
+  readonly payment: Payment;
 }
 
 /** Members pay their bills after 21 days, or as late as their habit is. The supplier is paid from their money. */
 export function payInTime(cast: Cast, clock: ServerClock, title: string, owed: readonly Owed[]): void {
-  const ofMembers = cast.members.flatMap((member) => {
+  const punctualAt = clock.in(21);
+  const schedule: ScheduledPayment[] = [];
+  for (const member of cast.members) {
     const [bill] = itemsOf(owed, member.enterpriseId);
-    const late = bill ? nextDaysLate(member) : Infinity;
-    if (!bill || late === Infinity) return [];
-    const payment = settling(bill, 'MEMBER', `${title}, ${member.name}`);
-    return [{ at: late > 0 ? afterDays(bill.dueAt, late) : clock.in(21), payment }];
-  });
-  const toSupplier = owed
-    .filter(({ inFavourOf }) => inFavourOf !== 'ASSOCIATION')
-    .map((bill) => ({ at: clock.in(21), payment: settling(bill, 'SUPPLIER', title) }));
-  for (const [at, list] of groupBy([...ofMembers, ...toSupplier], (one) => one.at))
-    clock.at(instant(at), () =>
-      payByBank(
-        cast,
-        clock,
-        list.map(({ payment }) => payment),
-      ),
-    );
+    if (!bill) continue;
+    const delay = takeNextDelay(member);
+    if (delay === Infinity) continue;
+    const at = delay > 0 ? afterDays(bill.dueAt, delay) : punctualAt;
+    schedule.push({ at, payment: settling(bill, 'MEMBER', `${title}, ${member.name}`) });
+  }
+  const supplierBills = owed.filter(({ inFavourOf }) => inFavourOf !== 'ASSOCIATION');
+  for (const bill of supplierBills) schedule.push({ at: punctualAt, payment: settling(bill, 'SUPPLIER', title) });
+
+  for (const [at, dueTogether] of groupBy(schedule, (scheduled) => scheduled.at)) {
+    const payments = dueTogether.map(({ payment }) => payment);
+    clock.at(instant(at), () => payByBank(cast, clock, payments));
+  }
 }
 
 /** The payment of all that is open of a bill. */
@@ -74,4 +79,4 @@ export const settling = ({ id, party, open }: Owed, kind: 'MEMBER' | 'SUPPLIER',
 
 /** The payments of these members' bills. Each names its payer. */
 export const paymentsOf = (bills: readonly Owed[]): Payment[] =>
-  bills.map((bill) => settling(bill, 'MEMBER', bill.party!.name));
+  bills.map((bill) => settling(bill, 'MEMBER', orThrow(bill.party, 'the member who owes a bill').name));

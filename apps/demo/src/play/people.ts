@@ -1,25 +1,29 @@
 // A member leaves, neighbours elect a leader, and an auditor is invited.
-import { instant } from '@jointly/kernel';
+import { instant, orThrow } from '@jointly/kernel';
 import type { Actor } from '../actor';
 import type { ServerClock } from '../clock';
 import { paper } from '../evidence';
 import type { ActorFactory, Cast, Member } from '../founding';
 import { auditor, leaver, network } from '../story/habits';
 
-const named = ({ members }: Cast, name: string): Member => members.find((member) => member.name === name)!;
+const requireMemberNamed = ({ members }: Cast, name: string): Member =>
+  orThrow(
+    members.find((member) => member.name === name),
+    `the member ${name}`,
+  );
 
 export function planLeaving(cast: Cast, clock: ServerClock): void {
-  const leaving = { enterpriseId: named(cast, leaver.name).enterpriseId, reason: leaver.reason };
+  const leaving = { enterpriseId: requireMemberNamed(cast, leaver.name).enterpriseId, reason: leaver.reason };
   clock.at(instant(leaver.at), () => cast.by.coordinator.propose('endMembership', leaving, cast.by.treasurer));
 }
 
-/** @returns the member whose delegate now orders for the network */
+/** Neighbours form a network and elect its leader. @returns the member whose delegate orders for the network */
 export async function electLeader(cast: Cast, clock: ServerClock): Promise<Member> {
   const { coordinator, verifier } = cast.by;
-  const members = network.members.map((name) => named(cast, name));
+  const members = network.members.map((name) => requireMemberNamed(cast, name));
   const networkId = await coordinator.create('formNetwork', { name: network.name }, 'networkId');
   for (const { by, enterpriseId } of members) await by.do('joinNetwork', { networkId, enterpriseId });
-  const leader = members[0]!;
+  const leader = orThrow(members[0], 'the first member of the network');
   const evidence = paper(`Minutes of the ${network.name}`, `${leader.delegate} was elected as leader for one year.`);
   const election = { networkId, personId: await leader.by.person(), scopes: ['COMMIT'], end: clock.in(365), evidence };
   await coordinator.propose('electLeader', election, verifier, leader.by);
@@ -27,8 +31,8 @@ export async function electLeader(cast: Cast, clock: ServerClock): Promise<Membe
 }
 
 /** The auditor may see everything for 90 days. */
-export async function inviteAuditor({ plan, by }: Cast, clock: ServerClock, casting: ActorFactory): Promise<Actor> {
-  const invited = await casting(plan.association.id, 'auditor');
+export async function inviteAuditor({ plan, by }: Cast, clock: ServerClock, createActor: ActorFactory): Promise<Actor> {
+  const invited = await createActor(plan.association.id, 'auditor');
   const permit = { role: 'AUDITOR', scope: { purpose: auditor.purpose }, end: clock.in(90) };
   const person = { name: auditor.name, login: { subject: invited.subject } };
   await by.coordinator.propose('grantRole', { ...permit, person }, by.treasurer, invited);

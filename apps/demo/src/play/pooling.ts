@@ -26,7 +26,7 @@ const commitmentDays = 35;
  */
 export async function pool(plan: PurchasePlan, scene: Scene<OilCast>): Promise<PurchaseInPlay> {
   const { cast, clock } = scene;
-  const play = { ...scene, plan, purchaseId: await open(plan, cast, clock) };
+  const play = { ...scene, plan, purchaseId: await openPurchase(plan, cast, clock) };
   await invite(play);
   await clock.pass(3);
   await respond(play);
@@ -41,7 +41,7 @@ export async function pool(plan: PurchasePlan, scene: Scene<OilCast>): Promise<P
   return play;
 }
 
-function open(plan: PurchasePlan, { by, clusterId }: OilCast, clock: ServerClock): Promise<string> {
+function openPurchase(plan: PurchasePlan, { by, clusterId }: OilCast, clock: ServerClock): Promise<string> {
   const { title, item: name, minimumQuantity, minimumMembers } = plan;
   return by.coordinator.create(
     'openBulkPurchase',
@@ -74,20 +74,20 @@ const declineReasons = ['COST', 'COORDINATION', 'COST', 'TRUST', 'CULTURE'];
 async function respond(play: PurchaseInPlay): Promise<void> {
   const { cast, clock, purchaseId, step } = play;
   const interested = responding(play);
-  await inParallel(cast.members, async (member, place) => {
+  await inParallel(cast.members, async (member, index) => {
     const { by, enterpriseId } = member;
     if (interested.includes(member)) {
       const quantity = kilograms(wanted(play, member));
       await by.do('registerDemand', { purchaseId, enterpriseId, quantity, termsVersion: 1 });
-    } else if (place % 3 === 1 && isMember(member, clock)) {
-      const reason = declineReasons[place % declineReasons.length];
+    } else if (index % 3 === 1 && isMember(member, clock)) {
+      const reason = declineReasons[index % declineReasons.length];
       await by.do('declineInvitation', { purchaseId, enterpriseId, reason });
     }
     step();
   });
 }
 
-const inWords = (tiers: readonly Tier[]): string[] =>
+const describeTiers = (tiers: readonly Tier[]): string[] =>
   tiers.map(({ from, price }) => `From ${from} kg: ${price} birr a kg`);
 
 async function agreeOnBaseline({ plan, cast, clock, purchaseId }: PurchaseInPlay): Promise<void> {
@@ -98,15 +98,15 @@ async function agreeOnBaseline({ plan, cast, clock, purchaseId }: PurchaseInPlay
     schedule: schedule(plan.alone),
     source: 'Price lists of three retailers in Addis Ababa',
     quotedAt: clock.in(-2),
-    evidence: paper('Prices of three retailers in Addis Ababa', plan.item, ...inWords(plan.alone)),
+    evidence: paper('Prices of three retailers in Addis Ababa', plan.item, ...describeTiers(plan.alone)),
   };
   await agent.propose('declareBaseline', baseline, verifier);
 }
 
 async function award({ plan, cast, clock, purchaseId }: PurchaseInPlay): Promise<void> {
   const { coordinator, approver } = cast.by;
-  const record = (supplier: SupplierKey, tiers: readonly Tier[], freight: string) => {
-    const lines = [plan.item, ...inWords(tiers), `Freight: ${freight} birr`];
+  const recordOffer = (supplier: SupplierKey, tiers: readonly Tier[], freight: string) => {
+    const lines = [plan.item, ...describeTiers(tiers), `Freight: ${freight} birr`];
     const offer = {
       purchaseId,
       supplierId: cast.suppliers[supplier],
@@ -118,8 +118,8 @@ async function award({ plan, cast, clock, purchaseId }: PurchaseInPlay): Promise
     return coordinator.create('recordOffer', offer, 'offerId');
   };
   const { second } = plan;
-  if (second) await record(second.supplier, [{ from: '1000', price: second.price }], second.freight);
-  const offerId = await record(plan.supplier, plan.offer, plan.freight);
+  if (second) await recordOffer(second.supplier, [{ from: '1000', price: second.price }], second.freight);
+  const offerId = await recordOffer(plan.supplier, plan.offer, plan.freight);
   await coordinator.propose('awardDirectly', { offerId, reason: plan.awardReason }, approver);
 }
 

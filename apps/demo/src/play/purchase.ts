@@ -6,6 +6,7 @@ import { bystanders, leaver } from '../story/habits';
 import type { OilPresser } from '../story/oil-pressers';
 import type { PurchasePlan, Tier } from '../story/purchases';
 
+/** A scene in which the oil pressers make one bulk purchase. */
 export interface PurchaseInPlay extends Scene<OilCast> {
   readonly plan: PurchasePlan;
   readonly purchaseId: string;
@@ -41,11 +42,12 @@ export const schedule = (tiers: readonly Tier[]) => tiers.map(({ from, price }) 
 /** The members who ask for the goods, in the order of the list. */
 export const responding = ({ plan, cast, clock }: PurchaseInPlay): readonly Member<OilPresser>[] =>
   cast.members.filter(
-    (member, place) =>
-      place < plan.responding &&
-      !plan.without.includes(place) &&
+    (member, index) =>
+      index < plan.responding &&
+      !plan.without.includes(index) &&
       !bystanders.includes(member.name) &&
       isMember(member, clock),
   );
 
+/** Whether the enterprise is still a member. One of them leaves during the story. */
 export const isMember = ({ name }: Member, { now }: ServerClock): boolean => name !== leaver.name || now < leaver.at;

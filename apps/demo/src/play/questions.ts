@@ -17,7 +17,7 @@ export interface Contract {
   readonly unitPrice: string;
 }
 
-const contract = `query Contract($id: ID!) {
+const contractQuery = `query Contract($id: ID!) {
   bulkPurchase(id: $id) {
     confirmation { quantity { value } unitPrice { amount } }
   }
@@ -26,11 +26,11 @@ const contract = `query Contract($id: ID!) {
 export async function readContract({ cast, purchaseId }: PurchaseInPlay): Promise<Contract> {
   const { confirmation } = await cast.by.coordinator.read<{
     confirmation: { quantity: { value: string }; unitPrice: Money };
-  }>(contract, { id: purchaseId });
+  }>(contractQuery, { id: purchaseId });
   return { quantity: confirmation.quantity.value, unitPrice: confirmation.unitPrice.amount };
 }
 
-const open = `query Open($actionId: ID, $book: ID) {
+const openItemsQuery = `query Open($actionId: ID, $book: ID) {
   accountItems(open: true, actionId: $actionId, book: $book, first: 100) {
     nodes {
       id
@@ -54,11 +54,11 @@ export interface Owed {
 /** The open items of a book or a joint action. Waits until `isComplete`, since bills follow their cause a moment later. */
 export const readOpenItems = (
   { by, plan }: Cast,
-  of: { readonly actionId?: string; readonly book?: string } = {},
+  filter: { readonly actionId?: string; readonly book?: string } = {},
   isComplete = (_owed: readonly Owed[]): boolean => true,
 ): Promise<readonly Owed[]> =>
   eventually(`not everybody is billed in ${plan.association.name}`, async () => {
-    const { nodes } = await by.treasurer.read<Nodes<Owed>>(open, of);
+    const { nodes } = await by.treasurer.read<Nodes<Owed>>(openItemsQuery, filter);
     return isComplete(nodes) ? nodes : undefined;
   });
 
@@ -79,8 +79,8 @@ export function isShared(owed: readonly Owed[], advance = '0'): boolean {
 
 /** Repeats a question until it has an answer. @throws Failure with the reason `otherwise`, after half a minute */
 export async function eventually<Answer>(otherwise: string, ask: () => Promise<Answer | undefined>): Promise<Answer> {
-  const giveUp = Date.now() + 30_000;
-  while (Date.now() < giveUp) {
+  const giveUpAt = Date.now() + 30_000;
+  while (Date.now() < giveUpAt) {
     const answer = await ask();
     if (answer !== undefined) return answer;
     await pause(40);

@@ -1,7 +1,8 @@
+import { orThrow } from '@jointly/kernel';
 import type { Progress } from '@jointly/terminal';
 import type { ServerClock } from '../clock';
 import { paper } from '../evidence';
-import type { Cast } from '../founding';
+import { requireMember, type Cast } from '../founding';
 import { baskets, pickUp, priceList, terms, wholesaler } from '../story/supplies';
 import type { Money } from './questions';
 import type { Proposing } from '../actor';
@@ -13,17 +14,17 @@ import type { Proposing } from '../actor';
 export async function orderSupplies(cast: Cast, clock: ServerClock, progress: Progress): Promise<void> {
   progress.begin('Shoemakers order from a price list', 3);
   const agreementId = await agree(cast, clock, { supplier: wholesaler, code: 'CUIR', priceList, terms });
-  const open = (number: number): Promise<string> => {
+  const openRound = (number: number): Promise<string> => {
     const round = { agreementId, number, clusterId: cast.clusterId, closesAt: clock.in(5), pickUp };
     return cast.by.coordinator.create('openOrderRound', round, 'roundId');
   };
   progress.step();
-  const first = await open(1);
-  await fillBaskets(cast, first, [0, 1, 2, 3, 4, 5]);
-  await placeOrder(cast, first);
-  await receiveAndBill(cast, first, wholesaler, 'F-0412');
+  const firstRoundId = await openRound(1);
+  await fillBaskets(cast, firstRoundId, [0, 1, 2, 3, 4, 5]);
+  await placeOrder(cast, firstRoundId);
+  await receiveAndBill(cast, firstRoundId, wholesaler, 'F-0412');
   progress.step();
-  await fillBaskets(cast, await open(2), [1, 2, 3, 4]);
+  await fillBaskets(cast, await openRound(2), [1, 2, 3, 4]);
   progress.end();
 }
 
@@ -44,12 +45,7 @@ export async function agree(
   const { supplier: name, code, priceList: text } = offered;
   const supplierId = await coordinator.create('registerSupplier', { name }, 'supplierId');
   const priceListId = await coordinator.create('importPriceListFile', { supplierId, text }, 'priceListId');
-  const rows = text.split('\n').map((row) => row.split(';'));
-  const prices = (column: string) =>
-    rows
-      .slice(1)
-      .filter(([, article]) => article)
-      .map((row) => `${row[1]}: ${row[rows[0]!.indexOf(column)]}`);
+  const prices = (column: string): string[] => listPrices(text, column);
   const proposed = await coordinator.do<Proposing & { agreementId: string }>(
     'proposeSupplyTerms',
     {
@@ -66,15 +62,26 @@ export async function agree(
   return proposed.agreementId;
 }
 
+/** Lists each article of a price list with its price in this column, such as "Heels: 400". */
+function listPrices(priceListText: string, column: string): string[] {
+  const [header, ...rows] = priceListText.split('\n').map((row) => row.split(';'));
+  const priceIndex = orThrow(header, 'the header of the price list').indexOf(column);
+  const nameIndex = 1;
+  // A row without a name is the heading of a group of articles.
+  return rows.filter((row) => row[nameIndex]).map((row) => `${row[nameIndex]}: ${row[priceIndex]}`);
+}
+
 /** Members fill their baskets one after another, since that order decides ties. */
-async function fillBaskets({ members }: Cast, roundId: string, places: readonly number[]): Promise<void> {
-  for (const place of places) {
-    const { by, enterpriseId } = members[place]!;
-    const lines = Object.entries(baskets[place]!).map(([article, quantity]) => ({ article, quantity: `${quantity}` }));
+async function fillBaskets(cast: Cast, roundId: string, memberIndexes: readonly number[]): Promise<void> {
+  for (const index of memberIndexes) {
+    const { by, enterpriseId } = requireMember(cast, index);
+    const basket = orThrow(baskets[index], `the basket of member ${index}`);
+    const lines = Object.entries(basket).map(([article, quantity]) => ({ article, quantity: `${quantity}` }));
     await by.do('setBasket', { roundId, enterpriseId, lines });
   }
 }
 
+/** Closes the round at once, and places its order with the supplier. */
 export async function placeOrder({ by: { coordinator } }: Cast, roundId: string): Promise<void> {
   await coordinator.do('changeRoundDeadline', { roundId });
   await coordinator.do('placeRoundOrder', { roundId });

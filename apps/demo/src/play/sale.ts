@@ -1,18 +1,18 @@
 import { sumBy } from 'es-toolkit';
-import { Decimal } from '@jointly/kernel';
+import { Decimal, orThrow } from '@jointly/kernel';
 import type { Progress } from '@jointly/terminal';
 import { inParallel, type Nodes, type WithId } from '../actor';
 import type { ServerClock } from '../clock';
 import { paper } from '../evidence';
-import type { Cast, Member, Scene } from '../founding';
+import { requireMember, type Cast, type Member, type Scene } from '../founding';
 import { harvest, saleTerms, type Grade } from '../story/cocoa';
 import { pay } from './payments';
 import { eventually, itemsOf, readOpenItems, totalOpen, type Money } from './questions';
 
 const kilograms = (value: number) => ({ value: value.toFixed(0), unit: 'kg' });
 const cordobas = (amount: string) => ({ amount, currency: 'NIO' });
-const prices = (of: Readonly<Record<Grade, string>>) =>
-  Object.entries(of).map(([grade, amount]) => ({ grade, unitPrice: cordobas(amount) }));
+const prices = (amounts: Readonly<Record<Grade, string>>) =>
+  Object.entries(amounts).map(([grade, amount]) => ({ grade, unitPrice: cordobas(amount) }));
 
 interface SaleInPlay extends Scene {
   readonly saleId: string;
@@ -26,25 +26,27 @@ export async function sellCocoa(cast: Cast, clock: ServerClock, progress: Progre
   const opening = { clusterId: cast.clusterId, title: 'Cocoa of the first harvest', ...saleTerms };
   const saleId = await coordinator.create('openJointSale', opening, 'saleId');
   const play = { cast, clock, saleId, step: () => progress.step() };
-  await promise(play);
-  await contract(play);
-  const advances = await collect(play);
+  await promiseHarvest(play);
+  await contractWithExporter(play);
+  await weighDeliveries(play);
+  const advances = await awaitCredits(play);
+  await sendLots(play);
   await payOut(play, advances);
   // Members have seven days to deliver. Their final parts can only be calculated after that.
   await clock.pass(8);
-  await receive(play);
+  await receiveProceeds(play);
   await treasurer.propose('shareSaleProceeds', { saleId }, verifier);
   await payOut(play, await awaitCredits(play, advances));
   progress.end();
   return saleId;
 }
 
-async function promise({ cast, saleId, step }: SaleInPlay): Promise<void> {
+async function promiseHarvest({ cast, saleId, step }: SaleInPlay): Promise<void> {
   const { coordinator } = cast.by;
   for (const { name, families } of harvest) {
     const networkId = await coordinator.create('formNetwork', { name }, 'networkId');
     await inParallel(families, async ({ place, promised }) => {
-      const { by, enterpriseId } = cast.members[place]!;
+      const { by, enterpriseId } = requireMember(cast, place);
       await by.do('joinNetwork', { networkId, enterpriseId });
       const grades = Object.entries(promised).map(([grade, value]) => ({ grade, quantity: kilograms(value) }));
       await by.do('promiseToSell', { saleId, enterpriseId, promised: grades });
@@ -53,15 +55,16 @@ async function promise({ cast, saleId, step }: SaleInPlay): Promise<void> {
   }
 }
 
-async function contract({ cast, clock, saleId }: SaleInPlay): Promise<void> {
+async function contractWithExporter({ cast, clock, saleId }: SaleInPlay): Promise<void> {
   const { coordinator, approver, verifier } = cast.by;
   const traders = { prices: prices({ fermented: '72', ordinary: '52' }), evidence: paper('Prices of two traders') };
   await verifier.do('noteGatePrices', { saleId, ...traders, notedAt: clock.now });
   const until = { deliveryDueAt: clock.in(7), expiresAt: clock.in(3) };
-  for (const [buyer, fermented, ordinary] of [
-    ['exporter', '98', '66'],
-    ['roaster', '94', '61'],
-  ] as const) {
+  const offers = [
+    { buyer: 'exporter', fermented: '98', ordinary: '66' },
+    { buyer: 'roaster', fermented: '94', ordinary: '61' },
+  ];
+  for (const { buyer, fermented, ordinary } of offers) {
     const offer = { buyerId: cast.suppliers[buyer], prices: prices({ fermented, ordinary }), ...until };
     await coordinator.do('recordSaleOffer', { saleId, ...offer, evidence: paper(`Offer of the ${buyer}`) });
   }
@@ -69,16 +72,12 @@ async function contract({ cast, clock, saleId }: SaleInPlay): Promise<void> {
   await coordinator.propose('proposeSaleContract', chosen, approver);
 }
 
-/**
- * Each family's cocoa is weighed, and the family confirms the weight. Each network sends its lots to the buyer, one for
- * each grade. Returns the advances that the families are owed.
- */
-async function collect(play: SaleInPlay): Promise<Credits> {
-  const { cast, clock, saleId, step } = play;
-  const { inspector, coordinator } = cast.by;
+/** Each family's cocoa is weighed, and the family confirms the weight. The family is then owed an advance. */
+async function weighDeliveries({ cast, clock, saleId, step }: SaleInPlay): Promise<void> {
+  const { inspector } = cast.by;
   for (const { families, part: deliveredShare } of harvest)
     await inParallel(families, async ({ place, promised }) => {
-      const { by, enterpriseId, name } = cast.members[place]!;
+      const { by, enterpriseId, name } = requireMember(cast, place);
       for (const [grade, value] of Object.entries(promised)) {
         const weighed = { grade, quantity: kilograms(value * deliveredShare), weighedAt: clock.now };
         const slip = { saleId, enterpriseId, ...weighed, plots: [`P${place + 1}`], evidence: paper(`Slip, ${name}`) };
@@ -86,14 +85,19 @@ async function collect(play: SaleInPlay): Promise<Credits> {
       }
       step();
     });
-  const credits = await awaitCredits(play);
+}
+
+/** Each network sends one lot for each grade to the buyer, who accepts or rejects it. */
+async function sendLots(play: SaleInPlay): Promise<void> {
+  const { cast, saleId } = play;
+  const { inspector, coordinator } = cast.by;
   const parts = await readParts(play);
   for (const { name, families, part: deliveredShare, rejected } of harvest)
     for (const grade of ['fermented', 'ordinary'] as const) {
-      const ids = new Set(families.map(({ place }) => cast.members[place]!.enterpriseId));
+      const ids = new Set(families.map(({ place }) => requireMember(cast, place).enterpriseId));
       const deliveries = parts
         .filter(({ enterprise }) => ids.has(enterprise.id))
-        .flatMap((own) => own.deliveries.filter((delivery) => delivery.grade === grade))
+        .flatMap((part) => part.deliveries.filter((delivery) => delivery.grade === grade))
         .map(({ id: deliveryId }) => ({ deliveryId }));
       const lot = { saleId, reference: `${name}, ${grade}`, deliveries };
       const lotId = await inspector.create('sendSaleLot', lot, 'lotId');
@@ -101,12 +105,12 @@ async function collect(play: SaleInPlay): Promise<Credits> {
       const accepted = kilograms(grade === rejected ? 0 : sent);
       await coordinator.do('recordSaleLotResult', { lotId, accepted, evidence: paper(`Report on ${name}`) });
     }
-  return credits;
 }
 
 /** Amounts in córdobas by member. */
 type Credits = ReadonlyMap<string, Decimal>;
 
+/** One member's part in the sale. */
 interface Part {
   readonly enterprise: WithId;
   readonly credited: Money;
@@ -132,24 +136,27 @@ const awaitCredits = (play: SaleInPlay, paid: Credits = new Map()): Promise<Cred
     const owed = (id: string): Decimal =>
       totalOpen(items.filter(({ party, inFavourOf }) => party?.id === id && inFavourOf === 'PARTY'));
     const parts = await readParts(play);
-    const credits = parts.map(({ enterprise, credited }) => {
-      return [enterprise.id, new Decimal(credited.amount).minus(paid.get(enterprise.id) ?? 0)] as const;
-    });
-    return credits.every(([id, amount]) => amount.eq(owed(id))) ? new Map(credits) : undefined;
+    const credits = new Map<string, Decimal>();
+    for (const { enterprise, credited } of parts) {
+      const unpaid = new Decimal(credited.amount).minus(paid.get(enterprise.id) ?? 0);
+      if (!unpaid.eq(owed(enterprise.id))) return undefined;
+      credits.set(enterprise.id, unpaid);
+    }
+    return credits;
   });
 
 async function payOut({ cast, clock, step }: SaleInPlay, credits: Credits): Promise<void> {
-  const named = new Map(cast.members.map((member): [string, Member] => [member.enterpriseId, member]));
+  const membersById = new Map(cast.members.map((member): [string, Member] => [member.enterpriseId, member]));
   const payments = [...credits].map(([id, amount]) => {
     step();
     const owed = { party: { kind: 'MEMBER', id }, direction: 'OUT', amount: cordobas(amount.toFixed(2)) };
-    return { ...owed, reference: `Cocoa, ${named.get(id)!.name}` };
+    return { ...owed, reference: `Cocoa, ${orThrow(membersById.get(id), `the member ${id}`).name}` };
   });
   await pay({ cast, clock }, payments);
 }
 
 /** The exporter pays for the lots that it accepted. */
-async function receive({ cast, clock }: SaleInPlay): Promise<void> {
+async function receiveProceeds({ cast, clock }: SaleInPlay): Promise<void> {
   const id = cast.suppliers['exporter'];
   const bills = itemsOf(await readOpenItems(cast), id);
   const payment = { party: { kind: 'SUPPLIER', id }, direction: 'IN', amount: cordobas(totalOpen(bills).toFixed(2)) };

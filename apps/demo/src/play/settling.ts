@@ -1,5 +1,6 @@
-import { Decimal } from '@jointly/kernel';
+import { Decimal, orThrow } from '@jointly/kernel';
 import { paper } from '../evidence';
+import { requireMember } from '../founding';
 import { payByBank, payInTime, settling } from './payments';
 import { readContract, isShared, itemsOf, owedByMembers, readOpenItems, type Owed } from './questions';
 import { birr, kilograms, type PurchaseInPlay } from './purchase';
@@ -15,8 +16,8 @@ export async function settle(play: PurchaseInPlay): Promise<void> {
   const contract = await readContract(play);
   const accepted = await receive(play, new Decimal(contract.quantity));
   await clock.pass(2);
-  const invoiceId = await invoice(play, accepted, contract.unitPrice);
-  if (plan.credited) await credit(play, invoiceId, plan.credited);
+  const invoiceId = await recordInvoice(play, accepted, contract.unitPrice);
+  if (plan.credited) await recordCreditNote(play, invoiceId, plan.credited);
   // A credit note reaches the bills a moment after the invoice, so the price is compared too.
   const price = accepted
     .times(contract.unitPrice)
@@ -29,7 +30,10 @@ export async function settle(play: PurchaseInPlay): Promise<void> {
     (items) => isShared(items, plan.advance) && owedByMembers(items).eq(price),
   );
   payInTime(cast, clock, plan.title, owed);
-  if (plan.paidTwice !== undefined) payTwice(play, itemsOf(owed, cast.members[plan.paidTwice]!.enterpriseId)[0]!);
+  if (plan.paidTwice !== undefined) {
+    const [bill] = itemsOf(owed, requireMember(cast, plan.paidTwice).enterpriseId);
+    payTwice(play, orThrow(bill, 'the bill that is paid twice'));
+  }
 }
 
 function payAhead({ cast, clock, plan, purchaseId }: PurchaseInPlay, amount: string): Promise<void> {
@@ -65,7 +69,7 @@ async function receive({ plan, cast, clock, purchaseId }: PurchaseInPlay, ordere
  * Records the supplier's invoice for the accepted goods and the freight. Each member is charged its part. Returns the
  * invoice's id.
  */
-function invoice({ plan, cast, clock, purchaseId }: PurchaseInPlay, kg: Decimal, price: string): Promise<string> {
+function recordInvoice({ plan, cast, clock, purchaseId }: PurchaseInPlay, kg: Decimal, price: string): Promise<string> {
   const goods = kg.times(price);
   const number = `${plan.supplier.toUpperCase()}-${clock.now.slice(0, 10)}`;
   const lines = [
@@ -90,7 +94,11 @@ function invoice({ plan, cast, clock, purchaseId }: PurchaseInPlay, kg: Decimal,
 }
 
 /** The supplier reduces its invoice, which reduces what each member owes. */
-async function credit({ plan, cast, purchaseId }: PurchaseInPlay, invoiceId: string, amount: string): Promise<void> {
+async function recordCreditNote(
+  { plan, cast, purchaseId }: PurchaseInPlay,
+  invoiceId: string,
+  amount: string,
+): Promise<void> {
   await cast.by.treasurer.do('recordInvoice', {
     purchaseId,
     credits: invoiceId,

@@ -21,12 +21,12 @@ export interface Story {
  * middle of its commitments. Between them, members order packaging, and the treasurer keeps the books.
  */
 export async function play(cast: OilCast, clock: ServerClock, progress: Progress): Promise<Story> {
-  const members = cast.members.length;
+  const memberCount = cast.members.length;
   await keepBooks(cast, clock);
   await orderPackaging(cast, clock);
   planLeaving(cast, clock);
   /** Plays one purchase. Two days after its award, `act` continues it. The progress bar counts `steps`. */
-  const scene = async (
+  const playPurchase = async (
     plan: PurchasePlan,
     steps: number,
     act: (purchase: PurchaseInPlay) => Promise<void>,
@@ -48,13 +48,18 @@ export async function play(cast: OilCast, clock: ServerClock, progress: Progress
     await settle(purchase);
   };
   // Each member has two steps: it states its demand, and commits.
-  const done = [await scene(first!, 2 * members, playToEnd), await scene(second!, 2 * members, playToEnd)];
-  const abandoned = await scene(failed, members + failed.responding, async (purchase) => {
+  const settledIds = [
+    await playPurchase(first, 2 * memberCount, playToEnd),
+    await playPurchase(second, 2 * memberCount, playToEnd),
+  ];
+  const failedId = await playPurchase(failed, memberCount + failed.responding, async (purchase) => {
     await commit(purchase);
     // At the deadline the commitments are below the minimum, and the purchase fails by itself.
     await clock.pass(28);
   });
-  done.push(await scene(third!, 2 * members, playToEnd));
-  const open = await scene(underway, members + committedUnderway, (purchase) => commit(purchase, committedUnderway));
-  return { settled: done, failed: abandoned, underway: open };
+  settledIds.push(await playPurchase(third, 2 * memberCount, playToEnd));
+  const underwayId = await playPurchase(underway, memberCount + committedUnderway, (purchase) =>
+    commit(purchase, committedUnderway),
+  );
+  return { settled: settledIds, failed: failedId, underway: underwayId };
 }

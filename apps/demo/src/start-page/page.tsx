@@ -1,4 +1,5 @@
 // The page that the demo's one link opens.
+import { orThrow } from '@jointly/kernel';
 import { uniqBy, upperFirst } from 'es-toolkit';
 import { render } from 'preact-render-to-string';
 import { variables } from '../announcement';
@@ -26,6 +27,11 @@ export function visitorsOf(played: Played): Guest[] {
   return uniqBy([...guestsOf(played), ...exporters, ...coordinators], ({ by }) => by);
 }
 
+interface SectionProps {
+  readonly played: Played;
+  readonly visitors: readonly Guest[];
+}
+
 const Person = ({ role, who, by }: Guest) => (
   <li>
     <a href={`/as/${by.subject}`}>{upperFirst(role)}</a>
@@ -34,8 +40,28 @@ const Person = ({ role, who, by }: Guest) => (
   </li>
 );
 
+/** The roles to try first, and GraphiQL. */
+function Tours({ played, visitors }: SectionProps) {
+  const guides = Object.keys(tours).map((tourRole) => {
+    const visitor = visitors.find(({ role }) => role === tourRole);
+    return orThrow(visitor, `the ${tourRole}`);
+  });
+  return (
+    <ul class="cards">
+      {guides.map((guide) => (
+        <Person {...guide} />
+      ))}
+      <li>
+        <a href={`${played.url}/graphiql#token=${played.cast.by.coordinator.token}`}>GraphiQL</a>
+        <small>For developers</small>
+        Query the same data as the coordinator.
+      </li>
+    </ul>
+  );
+}
+
 export function startPage(played: Played): string {
-  const { url, cast, mark } = played;
+  const { url, mark } = played;
   const visitors = visitorsOf(played);
   return `<!doctype html>${render(
     <html lang="en">
@@ -48,16 +74,7 @@ export function startPage(played: Played): string {
         <main>
           <h1>Jointly demo</h1>
           <p>Choose a role. Come back to this page to try another. All names and figures are invented.</p>
-          <ul class="cards">
-            {Object.keys(tours).map((first) => (
-              <Person {...visitors.find(({ role }) => role === first)!} />
-            ))}
-            <li>
-              <a href={`${url}/graphiql#token=${cast.by.coordinator.token}`}>GraphiQL</a>
-              <small>For developers</small>
-              Query the same data as the coordinator.
-            </li>
-          </ul>
+          <Tours played={played} visitors={visitors} />
           <h2>What members do together</h2>
           <ul class="cards">
             {listSights(played).map(({ name, title, who, about }) => (
@@ -83,7 +100,7 @@ export function startPage(played: Played): string {
   )}`;
 }
 
-const ForDevelopers = ({ played, visitors }: { played: Played; visitors: readonly Guest[] }) => (
+const ForDevelopers = ({ played, visitors }: SectionProps) => (
   <>
     <h2>For developers and auditors</h2>
     <p>Send GraphQL requests with a bearer token to</p>

@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { orThrow } from '@jointly/kernel';
 import type { Actor } from '../actor';
 import type { Played } from '../guests';
 import { signInCodeOf } from '../sign-in';
@@ -16,7 +17,10 @@ export async function serveStartPage(played: Played): Promise<string> {
   server.on('request', ({ url, headers }, response) => {
     // The page has tokens, so another site must not read it under a name of its own.
     if (headers.host !== host) response.writeHead(303, { location: `http://${host}/` }).end();
-    else answer(played, url!, response).catch((error) => response.writeHead(502).end(String(error)));
+    else
+      answer(played, orThrow(url, 'the URL of the request'), response).catch((error) =>
+        response.writeHead(502).end(String(error)),
+      );
   });
   return `http://${host}/`;
 }
@@ -26,11 +30,11 @@ export async function serveStartPage(played: Played): Promise<string> {
  * path shows the page.
  */
 async function answer(played: Played, path: string, response: ServerResponse): Promise<void> {
-  const [, wish, subject] = path.split('/');
-  const sight = wish === 'see' ? listSights(played).find(({ name }) => name === subject) : undefined;
+  const [, action, subject] = path.split('/');
+  const sight = action === 'see' ? listSights(played).find(({ name }) => name === subject) : undefined;
   const person = sight?.by ?? visitorsOf(played).find(({ by }) => by.subject === subject)?.by;
   if (!person) response.writeHead(200, { 'content-type': 'text/html; charset=utf-8' }).end(startPage(played));
-  else if (wish === 'code') response.end(await signInCodeOf(person));
+  else if (action === 'code') response.end(await signInCodeOf(person));
   else await signIn(played.url, person, sight?.path ?? '', response);
 }
 

@@ -3,6 +3,7 @@ import type { Actor } from '../actor';
 import { variables } from '../announcement';
 import { member, officer, type Played } from '../guests';
 
+/** A card on the start page. Its link signs a person in and opens one page of the console. */
 interface Sight {
   /** The last part of its link on the start page. */
   readonly name: string;

@@ -1,4 +1,5 @@
 // The packaging that the oil pressers order from a price list. Prices are in birr.
+import { orThrow } from '@jointly/kernel';
 import { sumBy } from 'es-toolkit';
 
 export const packagingSupplier = 'Akaki Packaging';
@@ -35,10 +36,13 @@ export interface Line {
   readonly quantity: string;
 }
 
-/** Three articles, which vary with `turn`. A larger press orders more of them. */
+/**
+ * Chooses three articles, which vary with `turn`. A larger press orders more of them: one that presses 1,800 kg in a
+ * `season` orders 2, 2 and 1.
+ */
 export const basketOf = (season: number, turn: number): Line[] =>
   [0, 1, 3].map((offset) => ({
-    article: articles[(turn + offset) % articles.length]!,
+    article: orThrow(articles[(turn + offset) % articles.length], 'an article'),
     quantity: `${Math.ceil(season / (900 + 300 * offset))}`,
   }));
 

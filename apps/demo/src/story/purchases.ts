@@ -63,7 +63,7 @@ const wholesale: readonly Tier[] = [
 ];
 
 /** These purchases are played one after another, each to its end. */
-export const settled: readonly PurchasePlan[] = [
+export const settled: readonly [PurchasePlan, PurchasePlan, PurchasePlan] = [
   {
     title: 'Niger seed for the rainy season',
     opensOn: '2025-05-12',
@@ -145,7 +145,7 @@ export const settled: readonly PurchasePlan[] = [
 
 /** Nine members commit to less than the minimum, so this purchase fails when commitments close. */
 export const failed: PurchasePlan = {
-  ...settled[1]!,
+  ...settled[1],
   title: 'Sesame for roasting',
   opensOn: '2025-10-13',
   item: 'Sesame, white, for roasting',
@@ -159,7 +159,7 @@ export const failed: PurchasePlan = {
 
 /** This purchase is in the middle of its commitments when the demonstration is ready. */
 export const underway: PurchasePlan = {
-  ...settled[0]!,
+  ...settled[0],
   title: 'Sunflower seed, first joint order',
   opensOn: '2026-03-30',
   item: 'Sunflower seed, high oil',

@@ -1,4 +1,4 @@
-import { days, later } from '@jointly/kernel';
+import { days, later, orThrow } from '@jointly/kernel';
 import { inParallel, type Nodes, type WithId } from '../../actor';
 import { paper } from '../../evidence';
 import type { Member, Scene } from '../../founding';
@@ -32,7 +32,7 @@ export async function foundConsortium(scene: Scene, { rules, ...plan }: Plan): P
     registrationNumber: `${cast.plan.registration}/C`,
     evidence: paper('Extract of the register'),
   });
-  // Every founder pays the consortium for its share. It has no officers yet, so the association's record this.
+  // Every founder pays the consortium for its share. It has no officers yet, so those of the association record this.
   const book = consortiumId;
   const bills = await readOpenItems(cast, { book }, (open) => open.length === cast.members.length);
   await payByBank(
@@ -61,7 +61,8 @@ export async function meet(play: ConsortiumInPlay, title: string, agenda: readon
   const { meetings } = await cast.by.coordinator.read<{ meetings: Nodes<{ items: WithId[] }> }>(agendaQuery, {
     id: consortiumId,
   });
-  return { endsAt, items: meetings.nodes[0]!.items.map(({ id }) => id) };
+  const meeting = orThrow(meetings.nodes[0], 'the meeting that was called');
+  return { endsAt, items: meeting.items.map(({ id }) => id) };
 }
 
 /** Each of these members casts its own ballot. */
@@ -77,11 +78,17 @@ export async function vote(
   });
 }
 
+interface VoteCount {
+  readonly votesFor: number;
+  readonly votesAgainst: number;
+  readonly abstained: number;
+}
+
 /** Records a vote that tellers counted in the room. Another officer compares it with the signed list. */
 export async function report(
   { cast, step }: ConsortiumInPlay,
   itemId: string,
-  [votesFor, votesAgainst, abstained]: readonly [number, number, number],
+  { votesFor, votesAgainst, abstained }: VoteCount,
   chair: Member,
 ): Promise<void> {
   const evidence = paper('Signed list', `For: ${votesFor}`, `Against: ${votesAgainst}`, `Abstained: ${abstained}`);

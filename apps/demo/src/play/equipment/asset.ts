@@ -4,6 +4,7 @@ import type { Cast, Member, Scene } from '../../founding';
 import { pay, paymentsOf } from '../payments';
 import { itemsOf, readOpenItems } from '../questions';
 
+/** A scene in which members use one shared asset. */
 export interface AssetInPlay extends Scene {
   readonly assetId: string;
   /** The UTC offset of the asset's time zone. */
@@ -19,8 +20,8 @@ export interface Sharing {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Access rules for a workshop. `own` replaces some of them. */
-export const accessRules = (own: Fields = {}) => ({
+/** Access rules for a workshop. `overrides` replaces some of them. */
+export const accessRules = (overrides: Fields = {}) => ({
   approval: 'NONE',
   nonMembers: false,
   openingHours: [],
@@ -34,7 +35,7 @@ export const accessRules = (own: Fields = {}) => ({
   lateReleaseOutcome: '0.5',
   returnGraceHours: 4,
   reviewDays: 0,
-  ...own,
+  ...overrides,
 });
 
 /** Monday to Friday, from one time of day until another. */
@@ -79,13 +80,13 @@ export async function request(
   when: When,
 ): Promise<Proposing & { readonly bookingId: string }> {
   const booking = { assetId, enterpriseId, ...when };
-  const asked = await by.do<Proposing & { readonly bookingId: string }>(
+  const payload = await by.do<Proposing & { readonly bookingId: string }>(
     'requestBooking',
     booking,
     `bookingId ${proposalSelection}`,
   );
   step();
-  return asked;
+  return payload;
 }
 
 /**
@@ -96,14 +97,14 @@ export async function use(
   { cast, clock, step }: AssetInPlay,
   bookingId: string,
   when: When,
-  readings?: readonly [string, string],
+  readings?: { readonly before: string; readonly after: string },
 ): Promise<void> {
   const { inspector } = cast.by;
 
   await clock.passTo(when.start);
-  await inspector.do('recordHandOver', { bookingId, condition: 'GOOD', reading: readings?.[0] });
+  await inspector.do('recordHandOver', { bookingId, condition: 'GOOD', reading: readings?.before });
   await clock.passTo(when.end);
-  await inspector.do('recordReturn', { bookingId, condition: 'GOOD', reading: readings?.[1] });
+  await inspector.do('recordReturn', { bookingId, condition: 'GOOD', reading: readings?.after });
   step();
 }
 

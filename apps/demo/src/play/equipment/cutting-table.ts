@@ -1,4 +1,4 @@
-import { days, later } from '@jointly/kernel';
+import { days, later, orThrow } from '@jointly/kernel';
 import type { Nodes, WithId } from '../../actor';
 import { paper } from '../../evidence';
 import type { Member, Scene } from '../../founding';
@@ -17,6 +17,7 @@ import {
   type When,
 } from './asset';
 
+/** The UTC offset of Atuntaqui. */
 const offset = '-05:00';
 const dollars = (amount: string) => ({ amount, currency: 'USD' });
 
@@ -29,7 +30,7 @@ export const cuttingTableSteps = 17;
  */
 export async function shareCuttingTable(scene: Scene): Promise<Sharing> {
   const { cast, clock } = scene;
-  const play = { ...scene, offset, assetId: await prepare(scene) };
+  const play = { ...scene, offset, assetId: await setUpCuttingTable(scene) };
   const [imbabura, norte, natabuela, andrade, roque, punto] = cast.members as [
     Member,
     Member,
@@ -43,7 +44,7 @@ export async function shareCuttingTable(scene: Scene): Promise<Sharing> {
   const wednesday = slot(play, '03-12', '08:00', '12:00');
   const friday = slot(play, '03-14', '08:00', '11:00');
 
-  const weekly = await everyMonday(play, imbabura, monday);
+  const [firstMonday, , thirdMonday] = await bookThreeMondays(play, imbabura, monday);
   const released = await book(play, norte, tuesday);
   const promoted = await book(play, punto, { ...tuesday, orWait: true });
   const midweek = await book(play, natabuela, wednesday);
@@ -54,25 +55,27 @@ export async function shareCuttingTable(scene: Scene): Promise<Sharing> {
   await norte.by.do('releaseBooking', { bookingId: released });
   await punto.by.do('confirmBooking', { bookingId: promoted });
 
-  await use(play, weekly[0]!, monday, ['1240.5', '1244.2']);
-  await use(play, promoted, tuesday, ['1244.2', '1247.8']);
+  await use(play, orThrow(firstMonday, 'the first weekly booking'), monday, { before: '1240.5', after: '1244.2' });
+  await use(play, promoted, tuesday, { before: '1244.2', after: '1247.8' });
   // The custodian recorded 1258.2 by mistake.
-  await use(play, midweek, wednesday, ['1247.8', '1258.2']);
-  await correct(play, '1251.5');
+  await use(play, midweek, wednesday, { before: '1247.8', after: '1258.2' });
+  await correctLastReading(play, '1251.5');
   await breakDown(play);
-  await excuse(play, roque, missed);
+  await excuseNoShow(play, roque, missed);
 
   // The breakdown has displaced Andrade's booking on Friday and the second of the three Mondays.
-  const instead = slot(play, '03-18', '08:00', '11:00');
-  await use(play, await book(play, andrade, instead), instead, ['1251.5', '1254']);
-  await use(play, weekly[2]!, slot(play, '03-24', '08:00', '12:00'), ['1254', '1257.6']);
-  await costs(play);
+  const replacement = slot(play, '03-18', '08:00', '11:00');
+  const rebooked = await book(play, andrade, replacement);
+  await use(play, rebooked, replacement, { before: '1251.5', after: '1254' });
+  const lastMonday = slot(play, '03-24', '08:00', '12:00');
+  await use(play, orThrow(thirdMonday, 'the third weekly booking'), lastMonday, { before: '1254', after: '1257.6' });
+  await recordCosts(play);
   await collect(play, [imbabura], 2);
   await collect(play, [punto, natabuela, andrade]);
   return { cast, assets: { 'the cutting table': play.assetId } };
 }
 
-async function prepare(scene: Scene): Promise<string> {
+async function setUpCuttingTable(scene: Scene): Promise<string> {
   const { cast, clock } = scene;
   const { coordinator } = cast.by;
   const assetId = await register(cast, {
@@ -109,7 +112,7 @@ async function prepare(scene: Scene): Promise<string> {
  * A member that did not come disputes the no-show. Two people who are not involved agree: the fee stays, but the
  * no-show no longer counts against the member.
  */
-async function excuse({ cast }: AssetInPlay, { by, enterpriseId }: Member, bookingId: string): Promise<void> {
+async function excuseNoShow({ cast }: AssetInPlay, { by, enterpriseId }: Member, bookingId: string): Promise<void> {
   const { coordinator, treasurer, agent, verifier } = cast.by;
   for (const mediator of [agent, verifier]) {
     const role = { personId: await mediator.person(), role: 'MEDIATOR' };
@@ -126,14 +129,14 @@ async function excuse({ cast }: AssetInPlay, { by, enterpriseId }: Member, booki
   await agent.propose('proposeDisputeOutcome', outcome, verifier);
 }
 
-const ownBookings = `query OwnBookings($id: ID!) {
+const ownBookingsQuery = `query OwnBookings($id: ID!) {
   sharedAsset(id: $id) {
     bookings(first: 50) { nodes { id series { id } } }
   }
 }`;
 
 /** Books the same time on three Mondays. */
-async function everyMonday(
+async function bookThreeMondays(
   { assetId }: AssetInPlay,
   { by, enterpriseId }: Member,
   first: When,
@@ -147,21 +150,21 @@ async function everyMonday(
     onConflict: 'REFUSE',
   };
   const seriesId = await by.create('requestRecurringBooking', series, 'seriesId');
-  const { bookings } = await by.read<{ bookings: Nodes<WithId & { series: WithId | null }> }>(ownBookings, {
+  const { bookings } = await by.read<{ bookings: Nodes<WithId & { series: WithId | null }> }>(ownBookingsQuery, {
     id: assetId,
   });
   return bookings.nodes.filter(({ series }) => series?.id === seriesId).map(({ id }) => id);
 }
 
-const lastReading = `query LastReading($id: ID!) {
+const lastReadingQuery = `query LastReading($id: ID!) {
   sharedAsset(id: $id) { readings(first: 1) { nodes { id } } }
 }`;
 
 /** Corrects the wrong reading, and with it the bill. */
-async function correct({ assetId, cast, step }: AssetInPlay, reading: string): Promise<void> {
+async function correctLastReading({ assetId, cast, step }: AssetInPlay, reading: string): Promise<void> {
   const { inspector, treasurer } = cast.by;
-  const { readings } = await inspector.read<{ readings: Nodes<WithId> }>(lastReading, { id: assetId });
-  const readingId = readings.nodes[0]!.id;
+  const { readings } = await inspector.read<{ readings: Nodes<WithId> }>(lastReadingQuery, { id: assetId });
+  const readingId = orThrow(readings.nodes[0], 'the last reading').id;
   await inspector.propose('correctMeterReading', { readingId, reading, reason: 'A 1 was read as an 8' }, treasurer);
   step();
 }
@@ -184,10 +187,10 @@ async function breakDown(play: AssetInPlay): Promise<void> {
   step();
 }
 
-async function costs({ assetId, cast }: AssetInPlay): Promise<void> {
+async function recordCosts({ assetId, cast }: AssetInPlay): Promise<void> {
   const { treasurer } = cast.by;
-  const cost = (category: string, amount: string, variable: boolean) =>
+  const recordCost = (category: string, amount: string, { variable }: { variable: boolean }) =>
     treasurer.do('recordAssetCost', { assetId, category, variable, amount: dollars(amount) });
-  await cost('ENERGY', '24.00', true);
-  await cost('MAINTENANCE', '60.00', false);
+  await recordCost('ENERGY', '24.00', { variable: true });
+  await recordCost('MAINTENANCE', '60.00', { variable: false });
 }

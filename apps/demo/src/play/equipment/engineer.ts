@@ -13,6 +13,7 @@ import {
   type Sharing,
 } from './asset';
 
+/** The UTC offset of Adıyaman. */
 const offset = '+03:00';
 const lira = (amount: string) => ({ amount, currency: 'TRY' });
 
@@ -25,7 +26,7 @@ export const engineerSteps = 11;
  */
 export async function shareEngineer(scene: Scene): Promise<Sharing> {
   const { cast } = scene;
-  const play = { ...scene, offset, assetId: await prepare(scene) };
+  const play = { ...scene, offset, assetId: await setUpEngineer(scene) };
   const [firat, nemrut, kahta, perre] = cast.members as [Member, Member, Member, Member];
   const visits = [
     { member: firat, when: slot(play, '04-01', '09:00', '12:00') },
@@ -53,7 +54,7 @@ export async function shareEngineer(scene: Scene): Promise<Sharing> {
   return { cast, assets: { 'the engineer': play.assetId } };
 }
 
-async function prepare(scene: Scene): Promise<string> {
+async function setUpEngineer(scene: Scene): Promise<string> {
   const { cast, clock } = scene;
   const { coordinator } = cast.by;
   const assetId = await register(cast, {

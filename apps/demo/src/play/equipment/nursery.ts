@@ -1,8 +1,9 @@
 import { paper } from '../../evidence';
 import { inParallel } from '../../actor';
-import type { Cast, Scene } from '../../founding';
+import { requireMember, type Cast, type Scene } from '../../founding';
 import { accessRules, at, book, collect, register, slot, use, type AssetInPlay, type Sharing } from './asset';
 
+/** The UTC offset of Nicaragua. */
 const offset = '-06:00';
 const cordobas = (amount: string) => ({ amount, currency: 'NIO' });
 const plants = (value: string) => ({ value, unit: 'plant' });
@@ -13,14 +14,14 @@ export const nurserySteps = 36;
 /** Families found, own and use a nursery and its tools together. */
 export async function shareNursery(scene: Scene): Promise<Sharing> {
   const { cast } = scene;
-  const play = { ...scene, offset, assetId: await propose(cast) };
+  const play = { ...scene, offset, assetId: await registerNursery(cast) };
   await fund(play);
-  await own(play);
+  await acquireAndIssueShares(play);
   await raiseSeedlings(play);
   return { cast, assets: { 'the nursery': play.assetId, 'the tools': await lendTools(scene) } };
 }
 
-const propose = (cast: Cast): Promise<string> =>
+const registerNursery = (cast: Cast): Promise<string> =>
   register(cast, {
     title: 'Nursery of Bonanza',
     kind: 'FACILITY',
@@ -51,7 +52,7 @@ async function fund(play: AssetInPlay): Promise<void> {
   await collect(play, cast.members);
 }
 
-async function own({ assetId, cast }: AssetInPlay): Promise<void> {
+async function acquireAndIssueShares({ assetId, cast }: AssetInPlay): Promise<void> {
   const { coordinator, treasurer } = cast.by;
   const bought = {
     assetId,
@@ -85,8 +86,8 @@ async function raiseSeedlings(play: AssetInPlay): Promise<void> {
     },
     'runId',
   );
-  await inParallel(cast.members, async ({ by, enterpriseId }, place) => {
-    const quantity = plants(String(800 + 150 * place));
+  await inParallel(cast.members, async ({ by, enterpriseId }, index) => {
+    const quantity = plants(String(800 + 150 * index));
     await by.do('joinRun', { runId, enterpriseId, quantity });
     step();
   });
@@ -105,14 +106,16 @@ async function lendTools(scene: Scene): Promise<string> {
     owner: { kind: 'ASSOCIATION' },
     rules: accessRules({ maximumMinutes: 4_320 }),
   });
-  const given = { price: cordobas('0.00'), salvage: cordobas('0.00'), lifeYears: 5 };
-  await coordinator.do('recordAcquisition', { assetId, ...given });
+  const donated = { price: cordobas('0.00'), salvage: cordobas('0.00'), lifeYears: 5 };
+  await coordinator.do('recordAcquisition', { assetId, ...donated });
   await coordinator.do('commissionAsset', { assetId });
   const play = { ...scene, offset, assetId };
-  const [first, second] = cast.members;
-  const days = [slot(play, '04-28', '07:00', '16:00'), slot(play, '04-29', '07:00', '16:00')] as const;
-  const bookings = [await book(play, first!, days[0]), await book(play, second!, days[1])] as const;
+  const monday = slot(play, '04-28', '07:00', '16:00');
+  const tuesday = slot(play, '04-29', '07:00', '16:00');
+  const mondayBooking = await book(play, requireMember(cast, 0), monday);
+  const tuesdayBooking = await book(play, requireMember(cast, 1), tuesday);
 
-  for (const place of [0, 1] as const) await use(play, bookings[place], days[place]);
+  await use(play, mondayBooking, monday);
+  await use(play, tuesdayBooking, tuesday);
   return assetId;
 }

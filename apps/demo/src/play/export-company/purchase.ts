@@ -9,17 +9,18 @@ const priced = (price: string) => [{ from: '1', unitPrice: shillings(price) }];
 
 export async function buyVarnish(company: ExportCompany): Promise<void> {
   const { cast, clock, chair } = company;
-  const purchaseId = await pool(company);
+  const purchaseId = await poolDemand(company);
   await award(company, purchaseId);
   const order = { purchaseId, quantity: litres(varnish.litres), maximumLandedUnitPrice: shillings(varnish.alone) };
   for (const { by, enterpriseId } of cast.members)
     await by.do('makeCommitment', { ...order, enterpriseId, termsVersion: 1 });
   await chair.by.do('confirmPurchase', { purchaseId });
   clock.at(clock.in(5), () => receive(company, purchaseId));
+  // Each member pays its bill, and the supplier is paid.
   clock.at(clock.in(20), () => settleBook(company, cast.members.length + 1, varnish.title));
 }
 
-async function pool({ cast, clock, chair, consortiumId: book }: ExportCompany): Promise<string> {
+async function poolDemand({ cast, clock, chair, consortiumId: book }: ExportCompany): Promise<string> {
   const minimum = { minimumQuantity: litres(200), minimumMembers: 5 };
   const terms = { ...purchaseTerms, ...minimum, demandClosesAt: clock.in(7), commitmentsCloseAt: clock.in(14) };
   const item = { name: 'Clear wood varnish', unit: 'litre', unitDecimals: 0 };

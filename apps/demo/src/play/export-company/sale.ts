@@ -22,10 +22,10 @@ export async function sellStools(company: ExportCompany): Promise<void> {
   });
 }
 
-/** For a mutation that needs a second person only above a limit. */
-async function sendWithApproval(sender: Actor, mutation: string, input: Record<string, unknown>, other: Actor) {
+/** Sends a mutation that needs a second person only above a limit, and has it approved if it does. */
+async function sendWithApproval(sender: Actor, mutation: string, input: Record<string, unknown>, approver: Actor) {
   const sent = await sender.do<Proposing>(mutation, input, proposalSelection);
-  if (sent.proposals.length > 0) await other.decide(sent);
+  if (sent.proposals.length > 0) await approver.decide(sent);
 }
 
 async function collectOffer({ cast, clock, chair, consortiumId: book }: ExportCompany): Promise<string> {

@@ -8,9 +8,10 @@ import { sellStools } from './sale';
 
 /** Joiners found an export company now. It buys and sells as the clock moves on. */
 export const foundExportCompany = (playScene: PlayScene): Promise<ExportCompany> =>
-  playScene(joiners, 'Joiners found an export company', 3 * joiners.members.length, found);
+  playScene(joiners, 'Joiners found an export company', 3 * joiners.members.length, foundAndElect);
 
-async function found(scene: Scene): Promise<ExportCompany> {
+/** Founds the company, elects its chair and treasurer, and schedules its purchase and its sale. */
+async function foundAndElect(scene: Scene): Promise<ExportCompany> {
   const { cast, clock } = scene;
   const play = await foundConsortium(scene, exportCompany);
   const [chair, treasurer] = cast.members as [Member, Member];
