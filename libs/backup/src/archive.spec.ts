@@ -54,7 +54,7 @@ describe('the file of a backup', () => {
     await expect(read(await buffer(write([entry(name, Buffer.from('x'))])))).rejects.toThrow(/was not made by/);
   });
 
-  it('is not ended as if it were whole when its source fails', async () => {
+  it('fails, and does not end like a whole file, when its source fails', async () => {
     function* failing(): Iterable<Entry> {
       yield entry('a', randomBytes(100_000));
       throw new Error('The disk is gone.');
@@ -62,7 +62,7 @@ describe('the file of a backup', () => {
     await expect(buffer(write(failing()))).rejects.toThrow('The disk is gone.');
   });
 
-  it('reads no further ahead than a few files while its place is slow', async () => {
+  it('reads only a few files ahead while its destination is slow', async () => {
     let taken = 0;
     function* many(): Iterable<Entry> {
       while (taken < 500) yield entry(`${taken++}`, randomBytes(500_000));

@@ -16,6 +16,8 @@ export interface Entry {
   readonly content: Bytes | readonly Uint8Array[];
 }
 
+type FileHandler = (name: string, content: Bytes) => Promise<void>;
+
 /** Photos don't shrink, and the log shrinks well at the fastest level. */
 const compression = { level: 1, chunkSize: 65_536 };
 
@@ -55,14 +57,11 @@ async function fill(tar: Pack, entries: AsyncIterable<Entry>): Promise<void> {
 }
 
 /**
- * Gives each file to `take`, which has to read it to its end. The backup is known to be whole only when this resolves.
+ * Gives each file to `handleFile`, which has to read it to its end. The backup is known to be whole only when this
+ * resolves.
  * @throws BackupFailed
  */
-export async function readArchive(
-  bytes: Bytes,
-  secret: string,
-  take: (name: string, content: Bytes) => Promise<void>,
-): Promise<void> {
+export async function readArchive(bytes: Bytes, secret: string, handleFile: FileHandler): Promise<void> {
   const source = bytes[Symbol.asyncIterator]();
   const tar = extract();
   try {
@@ -70,32 +69,34 @@ export async function readArchive(
     decrypter.addIdentity(secret);
     const decoding = pipeline(await decrypter.decrypt(toWebStream(source)), createGunzip(), asStream(tar));
     // If one of the two fails, the other does too. A full disk must not be taken for a damaged file.
-    const results = await Promise.allSettled([takeEach(tar, take), decoding]);
-    const errors = results.flatMap((result) => (result.status === 'rejected' ? [result.reason as Error] : []));
-    const error = errors.find(isOfMachine) ?? errors[0];
+    const results = await Promise.allSettled([handleEachFile(tar, handleFile), decoding]);
+    const errors = results.filter((result) => result.status === 'rejected').map(({ reason }) => reason as Error);
+    const error = errors.find(isStorageFault) ?? errors[0];
     if (error) throw error;
   } catch (error) {
-    throw explained(error as Error);
+    throw explainError(error as Error);
   } finally {
     tar.destroy();
     await source.return?.();
   }
 }
 
-async function takeEach(tar: ReturnType<typeof extract>, take: Parameters<typeof readArchive>[2]): Promise<void> {
+async function handleEachFile(tar: ReturnType<typeof extract>, handleFile: FileHandler): Promise<void> {
   for await (const entry of tar) {
     const { name, type } = entry.header;
-    if (type !== 'file' || name.split(/[/\\]/).some((part) => part === '' || part === '..'))
+    // An absolute path, or one with "..", could lead out of the folder that the backup is unpacked into.
+    const isUnsafePath = name.split(/[/\\]/).some((part) => part === '' || part === '..');
+    if (type !== 'file' || isUnsafePath)
       throw new BackupFailed('This file was not made by `jointly backup create`. Name another one.');
-    await take(name, entry as Bytes);
+    await handleFile(name, entry as Bytes);
   }
 }
 
 /** Whether it is a fault of a disk or a bucket. All others come from the content. */
-const isOfMachine = (error: Error): boolean => error instanceof NamedError || 'syscall' in error;
+const isStorageFault = (error: Error): boolean => error instanceof NamedError || 'syscall' in error;
 
-function explained(error: Error): Error {
-  if (isOfMachine(error)) return error;
+function explainError(error: Error): Error {
+  if (isStorageFault(error)) return error;
   if (error.message.includes('no identity matched'))
     return new BackupFailed(
       'This secret does not open the backup. Use the secret whose public key was set when the backup was made.',

@@ -12,12 +12,13 @@ import { requireRoom } from './places/folder';
 import type { InstallationPlaces } from './settings';
 import { storedFiles, type SharedKind, type StoredFiles } from './stored-files';
 
-type Known = Omit<Manifest, 'format' | 'events' | 'papers' | 'bids'>;
+type ManifestHeader = Omit<Manifest, 'format' | 'events' | 'papers' | 'bids'>;
 
-const entryOf = (name: string, bytes: Buffer): Entry => ({ name, size: bytes.length, content: [bytes] });
+const toEntry = (name: string, bytes: Buffer): Entry => ({ name, size: bytes.length, content: [bytes] });
 
+/** Reads the files of an installation as the entries of an archive. The manifest comes last. */
 export class Contents {
-  /** Both are complete once all entries were read. */
+  /** The manifest and the lost papers are complete once all entries were read. */
   manifest: Manifest;
   lostPapers: LostPaper[] = [];
   private readonly shared: StoredFiles;
@@ -28,10 +29,10 @@ export class Contents {
   constructor(
     private readonly places: InstallationPlaces,
     private readonly work: string,
-    known: Known,
+    header: ManifestHeader,
   ) {
     this.shared = storedFiles(places.papersDir ?? places.dataDir);
-    this.manifest = { format: backupFormat, ...known, events: 0, papers: 0, bids: 0 };
+    this.manifest = { format: backupFormat, ...header, events: 0, papers: 0, bids: 0 };
   }
 
   async *entries(): AsyncIterable<Entry> {
@@ -43,23 +44,26 @@ export class Contents {
       const path = join(this.work, name);
       yield { name, size: statSync(path).size, content: createReadStream(path) };
     }
-    yield entryOf('keys/master.key', Buffer.from(`${masterKey.toString('base64url')}\n`));
+    yield toEntry('keys/master.key', Buffer.from(`${masterKey.toString('base64url')}\n`));
     yield* this.files('auth', storedFiles(this.places.dataDir));
     yield* this.files('sign-in');
     // A paper is stored before the event that names it. So those read after the log are all that it needs.
     yield* this.files('evidence');
     const keys = openKeys(join(this.work, 'keys'), masterKey);
-    const stateOf = (name: string): PaperState => this.papers.get(name) ?? 'missing';
-    this.lostPapers = await findLostPapers(join(this.work, 'log'), keys, stateOf).finally(() => keys.store.close());
+    const getPaperState = (name: string): PaperState => this.papers.get(name) ?? 'missing';
+    this.lostPapers = await findLostPapers(join(this.work, 'log'), keys, getPaperState).finally(() =>
+      keys.store.close(),
+    );
     this.manifest = { ...this.manifest, papers: this.papers.size, bids: this.hashesOfBids.size };
-    yield entryOf(manifestName, Buffer.from(`${JSON.stringify(this.manifest, null, 2)}\n`));
+    yield toEntry(manifestName, Buffer.from(`${JSON.stringify(this.manifest, null, 2)}\n`));
   }
 
   private async *files(kind: SharedKind | 'auth', from = this.shared): AsyncIterable<Entry> {
     for await (const name of from.names(kind)) {
       const bytes = await from.read(name);
-      if (bytes && isPaper(name)) this.papers.set(name, await stateOfPaper(name, [bytes]));
-      if (bytes) yield entryOf(name, bytes);
+      if (!bytes) continue;
+      if (isPaper(name)) this.papers.set(name, await stateOfPaper(name, [bytes]));
+      yield toEntry(name, bytes);
     }
   }
 
@@ -67,10 +71,11 @@ export class Contents {
   private async *bids(): AsyncIterable<Entry> {
     for await (const name of this.shared.names('bids')) {
       const bytes = await this.shared.read(name);
-      const digest = bytes && hash('sha256', bytes);
-      if (!bytes || !digest || this.hashesOfBids.get(name) === digest) continue;
+      if (!bytes) continue;
+      const digest = hash('sha256', bytes);
+      if (this.hashesOfBids.get(name) === digest) continue;
       this.hashesOfBids.set(name, digest);
-      yield entryOf(name, bytes);
+      yield toEntry(name, bytes);
     }
   }
 

@@ -16,13 +16,13 @@ export async function copyKeysAround(
   places: InstallationPlaces,
   to: string,
 ): Promise<Buffer> {
-  const later = `${to}-later`;
+  const laterCopy = `${to}-later`;
   await copyKeys(places.dataDir, to);
   const masterKey = findMasterKey(places, to);
   await copyLog();
-  await copyKeys(places.dataDir, later);
-  addNewKeys(later, to, masterKey);
-  rmSync(later, { recursive: true });
+  await copyKeys(places.dataDir, laterCopy);
+  addNewKeys(laterCopy, to, masterKey);
+  rmSync(laterCopy, { recursive: true });
   return masterKey;
 }
 
@@ -48,13 +48,13 @@ function findMasterKey({ dataDir, masterKey }: InstallationPlaces, copy: string)
   // After an interrupted change of the master key there are two files, and one of them is valid.
   const files = ['master.key', 'master.key.next'].map((name) => join(from, name)).filter((path) => existsSync(path));
   const texts = masterKey ? [masterKey] : files.map((path) => readFileSync(path, 'utf8'));
-  const valid = texts.map((text) => Buffer.from(text.trim(), 'base64')).find((key) => opens(copy, key));
+  const valid = texts.map((text) => Buffer.from(text.trim(), 'base64')).find((key) => canOpen(copy, key));
   if (valid) return valid;
-  const why = texts.length > 0 ? `The master key does not open ${from}.` : `There is no master key in ${from}.`;
-  throw new BackupFailed(`${why} Run this with the settings of the server, such as JOINTLY_MASTER_KEY.`);
+  const reason = texts.length > 0 ? `The master key does not open ${from}.` : `There is no master key in ${from}.`;
+  throw new BackupFailed(`${reason} Run this with the settings of the server, such as JOINTLY_MASTER_KEY.`);
 }
 
-function opens(keyDirectory: string, masterKey: Buffer): boolean {
+function canOpen(keyDirectory: string, masterKey: Buffer): boolean {
   try {
     openStore(keyDirectory, masterKey).close();
     return true;

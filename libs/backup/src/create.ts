@@ -13,6 +13,7 @@ import type { BackupSettings, InstallationPlaces } from './settings';
 import { backupFolder, changeRecord, readRecord, targetOf } from './state';
 import { inWorkFolder } from './work-folder';
 
+/** Says which installation is backed up, and where to. */
 export interface BackupOrder extends BackupSettings, InstallationPlaces {
   /** A folder or a bucket. Old backups are deleted only if it is `backupTo`. */
   readonly to: string;
@@ -38,70 +39,80 @@ interface MadeBackup {
  */
 export async function createBackup(order: BackupOrder): Promise<MadeBackup> {
   const { dataDir } = order;
-  const identity = identityOf(dataDir);
+  const identity = readLogIdentity(dataDir);
   const lock = await writingTo(dataDir, async () => holdLock(backupFolder(dataDir))).catch((error: unknown) => {
     throw error instanceof LogLocked ? new BackupRuns() : error;
   });
   try {
     const place = openPlace(order.to, dataDir);
-    const { name, ...made } = await write(order, identity, place);
+    const { name, ...backup } = await writeBackup(order, identity, place);
     const isDaily = order.backupTo !== undefined && openPlace(order.backupTo).shown === place.shown;
-    if (isDaily || !order.backupTo) record(order, name, made);
-    return { ...made, removed: [], ...(isDaily && (await removeOld(order, identity, place, name))) };
+    if (isDaily || !order.backupTo) recordSuccess(order, name, backup);
+    if (!isDaily) return { ...backup, removed: [] };
+    return { ...backup, ...(await removeOldBackups(order, identity, place, name)) };
   } finally {
     lock.close();
   }
 }
 
-function identityOf(dataDir: string): LogIdentity {
+function readLogIdentity(dataDir: string): LogIdentity {
   const log = new LogRows(join(dataDir, 'log'));
   log.close();
   return log.identity;
 }
 
-async function write(order: BackupOrder, { logId, clock }: LogIdentity, place: Place) {
+async function writeBackup(order: BackupOrder, { logId, clock }: LogIdentity, place: Place) {
   const { version } = order;
   const settings = Object.keys(process.env).filter((name) => name.startsWith('JOINTLY_') && process.env[name]);
   const encrypter = encrypterFor(order.backupPublicKey);
   await place.removeDrafts((name) => isBackupOf(logId, name));
-  const time = await unusedTime(place, logId);
+  const time = await waitForUnusedTime(place, logId);
   const name = backupName(time, logId);
   const work = join(backupFolder(order.dataDir), 'work');
   const { lastComplete } = readRecord(order.dataDir);
-  const known = { version, createdAt: time.toISOString(), logId, clock, settings, lastComplete };
-  const contents = new Contents(order, work, known);
+  const header = { version, createdAt: time.toISOString(), logId, clock, settings, lastComplete };
+  const contents = new Contents(order, work, header);
   const size = await inWorkFolder(work, () => place.write(name, writeArchive(contents.entries(), encrypter)));
   return { name, path: place.shown + name, size, manifest: contents.manifest, lostPapers: contents.lostPapers };
 }
 
 /** Names count in seconds, and a backup never replaces another. */
-async function unusedTime(place: Place, logId: string): Promise<Date> {
+async function waitForUnusedTime(place: Place, logId: string): Promise<Date> {
   const taken = new Set((await place.list()).map(({ name }) => name));
-  for (let time = new Date(); ; time = await sleep(200).then(() => new Date()))
-    if (!taken.has(backupName(time, logId))) return time;
+  let time = new Date();
+  while (taken.has(backupName(time, logId))) {
+    await sleep(200);
+    time = new Date();
+  }
+  return time;
 }
 
-function record(order: BackupOrder, name: string, made: Pick<MadeBackup, 'manifest' | 'lostPapers'>): void {
-  const missingPapers = made.lostPapers.length;
+function recordSuccess(order: BackupOrder, name: string, backup: Pick<MadeBackup, 'manifest' | 'lostPapers'>): void {
+  const missingPapers = backup.lostPapers.length;
   changeRecord(order.dataDir, {
     target: targetOf(order),
-    lastGoodAt: made.manifest.createdAt,
+    lastGoodAt: backup.manifest.createdAt,
     failure: undefined,
     missingPapers,
     ...(missingPapers === 0 && { lastComplete: name }),
   });
 }
 
-/** The last backup with all papers stays too, since it may have the only copy of one. */
-async function removeOld(order: BackupOrder, { logId }: LogIdentity, place: Place, newest: string) {
+/**
+ * Deletes all but the newest `backupKeep` backups of this installation. The last backup with all papers stays too,
+ * since it may have the only copy of one.
+ */
+async function removeOldBackups(order: BackupOrder, { logId }: LogIdentity, place: Place, newest: string) {
   const { lastComplete } = readRecord(order.dataDir);
   const removed: string[] = [];
   try {
     const names = (await backupsIn(place)).map(({ name }) => name);
-    const own = names.filter((name) => isBackupOf(logId, name)).toReversed();
+    const ownNames = names.filter((name) => isBackupOf(logId, name)).toReversed();
     // Those with a later date than the newest were made while the clock was ahead.
-    const others = [...own.filter((name) => name < newest), ...own.filter((name) => name > newest)];
-    for (const name of others.slice(order.backupKeep - 1).filter((old) => old !== lastComplete)) {
+    const newestFirst = [...ownNames.filter((name) => name < newest), ...ownNames.filter((name) => name > newest)];
+    // The newest backup is not in this list, and counts as one of those that are kept.
+    const expired = newestFirst.slice(order.backupKeep - 1).filter((name) => name !== lastComplete);
+    for (const name of expired) {
       await place.remove(name);
       removed.push(name);
     }

@@ -15,23 +15,26 @@ export type Outcome =
 const dailyHour = 2;
 const checkEveryMs = 2_000;
 const retryAfterMs = 15 * 60_000;
+/** The pause after another process was found making a backup. */
+const retryWhenBusyMs = 60_000;
 /** A backup that hangs, as on a lost network disk, must not keep later ones from being made. */
 const longestMs = 12 * 3_600_000;
 
 /** A backup is due if there has been none since the last daily hour, or none with these settings. */
 export function isDue({ lastGoodAt, target, failure }: BackupRecord, ownTarget: string, now: Date): boolean {
   if (failure || !lastGoodAt || target !== ownTarget) return true;
-  const day = now.getDate() - Number(now.getHours() < dailyHour);
+  const day = now.getHours() < dailyHour ? now.getDate() - 1 : now.getDate();
+  const lastDailyHour = new Date(now.getFullYear(), now.getMonth(), day, dailyHour);
   const last = new Date(lastGoodAt);
   // A backup from the future was made while the clock was wrong.
-  return last < new Date(now.getFullYear(), now.getMonth(), day, dailyHour) || last > now;
+  return last < lastDailyHour || last > now;
 }
 
 /** Makes the daily backup of a running server, in a process of its own. */
 export class DailyBackup {
   private readonly stopping = new AbortController();
   private running: Promise<void> = Promise.resolve();
-  /** What a full disk did not take. */
+  /** The change of the record that could not be written, as on a full disk. */
   private unrecorded: BackupRecord = {};
   private retryAt = 0;
 
@@ -41,7 +44,7 @@ export class DailyBackup {
   ) {}
 
   get state(): BackupState {
-    return backupState(this.order, new Date(), this.record);
+    return backupState(this.order, new Date(), this.readCurrentRecord());
   }
 
   start(): void {
@@ -56,24 +59,25 @@ export class DailyBackup {
   /** Makes a backup if one is due. After a failure, the next one is due a while later, or after a restart. */
   async check(now = new Date()): Promise<void> {
     const { backupTo: to } = this.order;
-    if (!to || this.isPausing(now) || !isDue(this.record, targetOf(this.order), now)) return;
+    if (!to || this.isPausing(now) || !isDue(this.readCurrentRecord(), targetOf(this.order), now)) return;
     if (!hasAssociation(this.order.dataDir)) return;
-    if (!this.record.firstDueAt) this.note({ firstDueAt: now.toISOString() });
+    if (!this.readCurrentRecord().firstDueAt) this.note({ firstDueAt: now.toISOString() });
     const { signal } = this.stopping;
-    const outcome = await inOwnProcess({ ...this.order, to }, signal);
+    const outcome = await backUpInOwnProcess({ ...this.order, to }, signal);
     if (signal.aborted) return;
-    // This also holds after a success, in case that the disk did not take its record.
-    this.retryAt = Math.max(now.getTime(), Date.now()) + (outcome.is === 'busy' ? 60_000 : retryAfterMs);
+    // There is a pause after a success too, since the disk may have failed to record the success.
+    this.retryAt = Math.max(now.getTime(), Date.now()) + (outcome.is === 'busy' ? retryWhenBusyMs : retryAfterMs);
     this.report(outcome);
   }
 
-  /** A longer pause than the usual one began while the clock was ahead. */
+  /** A pause that is longer than the usual one began while the clock was ahead, so it is ignored. */
   private isPausing(now: Date): boolean {
-    const left = this.retryAt - now.getTime();
-    return left > 0 && left <= retryAfterMs;
+    const remainingMs = this.retryAt - now.getTime();
+    return remainingMs > 0 && remainingMs <= retryAfterMs;
   }
 
-  private get record(): BackupRecord {
+  /** Reads the stored record, and adds the unrecorded change. An unrecorded failure is dropped after a good backup. */
+  private readCurrentRecord(): BackupRecord {
     const stored = readRecord(this.order.dataDir);
     const { failure } = this.unrecorded;
     if (failure && stored.lastGoodAt && stored.lastGoodAt > failure.at) this.unrecorded = {};
@@ -86,7 +90,8 @@ export class DailyBackup {
 
   private async run(): Promise<void> {
     const { signal } = this.stopping;
-    while (await sleep(checkEveryMs, true, { signal }).catch(() => false))
+    const waitUnlessStopped = (): Promise<boolean> => sleep(checkEveryMs, true, { signal }).catch(() => false);
+    while (await waitUnlessStopped())
       await this.check().catch((error: Error) => {
         this.retryAt = Date.now() + retryAfterMs;
         this.report({ is: 'failed', cause: error.message });
@@ -110,7 +115,7 @@ export class DailyBackup {
 function hasAssociation(dataDir: string): boolean {
   const log = new LogRows(join(dataDir, 'log'));
   try {
-    // The first is the installation's own.
+    // The log has one tree for each association, and one for the installation itself.
     return log.trees().length > 1;
   } finally {
     log.close();
@@ -118,7 +123,7 @@ function hasAssociation(dataDir: string): boolean {
 }
 
 /** The order has secrets, so it is sent as a message and not as an argument. */
-function inOwnProcess(order: BackupOrder, signal: AbortSignal): Promise<Outcome> {
+function backUpInOwnProcess(order: BackupOrder, signal: AbortSignal): Promise<Outcome> {
   const child = fork(join(__dirname, 'daily.worker.js'), { execArgv: ['--max-old-space-size=256'], signal });
   const limit = setTimeout(() => child.kill('SIGKILL'), longestMs).unref();
   child.once('close', () => clearTimeout(limit));
@@ -130,14 +135,10 @@ function inOwnProcess(order: BackupOrder, signal: AbortSignal): Promise<Outcome>
       // A process that is busy with a long step does not end by itself. The next backup removes what it leaves.
       setTimeout(() => child.kill('SIGKILL'), 1_000).unref();
     });
-    child.once('close', (code, endedBy) =>
-      resolve(
-        outcome ?? {
-          is: 'failed',
-          cause: `Its process ended with ${endedBy ?? code}. Check the memory and the disks.`,
-        },
-      ),
-    );
+    child.once('close', (code, endedBy) => {
+      const cause = `Its process ended with ${endedBy ?? code}. Check the memory and the disks.`;
+      resolve(outcome ?? { is: 'failed', cause });
+    });
     child.send(order);
   });
 }

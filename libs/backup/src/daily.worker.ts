@@ -4,10 +4,10 @@ import { createBackup, type BackupOrder } from './create';
 import type { Outcome } from './daily';
 import { BackupRuns } from './failure';
 
-// Each of these lets the work folder be removed.
+// These events end the process through `process.exit`, whose listener removes the work folder.
 for (const ending of ['disconnect', 'SIGTERM', 'SIGINT']) process.once(ending, () => process.exit(1));
 
-async function outcomeOf(order: BackupOrder): Promise<Outcome> {
+async function tryBackup(order: BackupOrder): Promise<Outcome> {
   try {
     const { path, size, lostPapers, whyNotRemoved } = await createBackup(order);
     return { is: 'made', path, size, missingPapers: lostPapers.length, whyNotRemoved };
@@ -17,7 +17,7 @@ async function outcomeOf(order: BackupOrder): Promise<Outcome> {
 }
 
 process.once('message', (order: BackupOrder) => {
-  void outcomeOf(order).then((outcome) => process.send?.(outcome, () => process.exit(0)));
+  void tryBackup(order).then((outcome) => process.send?.(outcome, () => process.exit(0)));
   try {
     setPriority(constants.priority.PRIORITY_BELOW_NORMAL);
   } catch {

@@ -14,7 +14,7 @@ export interface LostPaper {
   readonly state: Exclude<PaperState, 'intact'>;
   /** The first event that names it. */
   readonly event: Pick<StoredEvent, 'type' | 'recordedAt'> & { readonly sequence: number };
-  /** False if the key is not at hand that tells whether it was uploaded or is kept elsewhere. */
+  /** False if the paper's address can't be decrypted. It may then be kept elsewhere, and never have been uploaded. */
   readonly isCertain: boolean;
 }
 
@@ -31,20 +31,23 @@ export async function stateOfPaper(name: string, content: Bytes | readonly Buffe
 export async function findLostPapers(
   logDirectory: string,
   keys: Keys | undefined,
-  stateOf: (name: string) => PaperState | Promise<PaperState>,
+  getPaperState: (name: string) => PaperState | Promise<PaperState>,
 ): Promise<LostPaper[]> {
   const lost: LostPaper[] = [];
   const seen = new Set<string>();
   for (const { event, sequence } of eventsWithPapers(logDirectory))
-    for (const { uri, sha256 } of referencesIn(event.data)) {
+    for (const { uri, sha256 } of findReferences(event.data)) {
       const name = `evidence/${paperFileName(event.association, sha256)}`;
-      const address = seen.has(name) ? '' : openAddress(uri, event, keys);
-      if (address !== undefined && address !== paperScheme + sha256 && address !== listScheme + sha256) continue;
+      if (seen.has(name)) continue;
+      const address = openAddress(uri, event, keys);
+      const isUploaded = address === paperScheme + sha256 || address === listScheme + sha256;
+      const isAddressKnown = address !== undefined;
+      if (isAddressKnown && !isUploaded) continue;
       seen.add(name);
-      const state = await stateOf(name);
+      const state = await getPaperState(name);
       const { type, recordedAt } = event;
       if (state !== 'intact')
-        lost.push({ name, state, event: { type, recordedAt, sequence }, isCertain: address !== undefined });
+        lost.push({ name, state, event: { type, recordedAt, sequence }, isCertain: isAddressKnown });
     }
   return lost;
 }
@@ -60,18 +63,22 @@ function* eventsWithPapers(directory: string): Iterable<{ event: StoredEvent; se
   }
 }
 
-function referencesIn(value: JsonValue): { readonly uri: JsonValue; readonly sha256: string }[] {
+/** Finds the references to papers in an event's data, at any depth. */
+function findReferences(value: JsonValue): { readonly uri: JsonValue; readonly sha256: string }[] {
   if (typeof value !== 'object' || value === null) return [];
   const { uri, sha256 } = value as Readonly<Record<string, JsonValue>>;
-  return uri && typeof sha256 === 'string' ? [{ uri, sha256 }] : Object.values(value).flatMap(referencesIn);
+  return uri && typeof sha256 === 'string' ? [{ uri, sha256 }] : Object.values(value).flatMap(findReferences);
 }
 
-/** Empty if its owner was erased, and undefined if its key is not at hand. */
+/** Decrypts a paper's address. The result is empty if its owner was erased, and undefined if its key is missing. */
 function openAddress(uri: JsonValue, event: StoredEvent, keys: Keys | undefined): string | undefined {
   if (!isSealed(uri)) return typeof uri === 'string' ? uri : '';
   if (!keys) return undefined;
   let isKeyLost = false;
-  const address = createSealer(keys.store, keys.secrets, () => (isKeyLost = true)).open(uri, event);
+  const sealer = createSealer(keys.store, keys.secrets, () => {
+    isKeyLost = true;
+  });
+  const address = sealer.open(uri, event);
   if (isKeyLost) return undefined;
   return typeof address === 'string' ? address : '';
 }

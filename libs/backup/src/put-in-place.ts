@@ -4,24 +4,27 @@ import { dirname, join } from 'node:path';
 import { syncDirectory } from '@jointly/event-store';
 import { stampOf } from './places/place';
 
-/** What can't be made again. */
+/** Matches the parts of a data directory that can't be made again. */
 const originals = /^(log\/.*|keys|auth|evidence|bids|sign-in|log-copy)$/;
-/** What belongs to one log, and would be wrong beside another. */
+/** Matches the parts that belong to one log, and would be wrong beside another. */
 const derived = /^(read|first-data|backup-state|(processes|snapshots)\.db(-wal|-shm)?)$/;
 
-const namesIn = (folder: string): string[] => (existsSync(folder) ? readdirSync(folder) : []);
+const listNames = (folder: string): string[] => (existsSync(folder) ? readdirSync(folder) : []);
 
 /** The parts of an installation, the log first. Its lock stays where it is. */
-function partsIn(directory: string): string[] {
-  const log = namesIn(join(directory, 'log')).filter((name) => !name.startsWith('lock.db'));
-  const names = [...log.map((name) => `log/${name}`), ...namesIn(directory)];
+function listParts(directory: string): string[] {
+  const log = listNames(join(directory, 'log')).filter((name) => !name.startsWith('lock.db'));
+  const names = [...log.map((name) => `log/${name}`), ...listNames(directory)];
   return names.filter((name) => originals.test(name) || derived.test(name));
 }
 
-export const holdsData = (directory: string): boolean =>
-  partsIn(directory).some(
-    (name) => name.startsWith('log/') || (originals.test(name) && namesIn(join(directory, name)).length > 0),
-  );
+/** Whether the directory has a log, or a file in another part that can't be made again. */
+export function holdsData(directory: string): boolean {
+  return listParts(directory).some((name) => {
+    if (name.startsWith('log/')) return true;
+    return originals.test(name) && listNames(join(directory, name)).length > 0;
+  });
+}
 
 /**
  * Moves the installation in `from` to `dataDir`, or changes nothing. The old log leaves first and the new one comes last,
@@ -29,34 +32,36 @@ export const holdsData = (directory: string): boolean =>
  * @returns the folder that has what was there before
  */
 export function putInPlace(from: string, dataDir: string): string | undefined {
-  const isKept = holdsData(dataDir);
-  // Remains without data are removed with `from`.
-  const aside = mkdtempSync(join(isKept ? dataDir : from, `before-restore-${stampOf(new Date())}-`));
-  const arriving = partsIn(from).toReversed();
+  const keepsOldData = holdsData(dataDir);
+  // Leftovers that hold no data are moved into `from`, which is removed afterwards.
+  const aside = mkdtempSync(join(keepsOldData ? dataDir : from, `before-restore-${stampOf(new Date())}-`));
+  const arriving = listParts(from).toReversed();
   moveAll([
-    ...partsIn(dataDir).map((name) => [join(dataDir, name), join(aside, name)] as const),
-    ...arriving.map((name) => [join(from, name), join(dataDir, name)] as const),
+    ...listParts(dataDir).map((name) => ({ from: join(dataDir, name), to: join(aside, name) })),
+    ...arriving.map((name) => ({ from: join(from, name), to: join(dataDir, name) })),
   ]);
   for (const folder of [join(dataDir, 'log'), dataDir]) syncDirectory(folder);
-  for (const name of new Set(arriving.map((part) => part.replace(/\/.*/, '')))) giveToOwner(dataDir, name);
-  return isKept ? aside : undefined;
+  const topLevelNames = new Set(arriving.map((part) => part.replace(/\/.*/, '')));
+  for (const name of topLevelNames) giveToOwner(dataDir, name);
+  return keepsOldData ? aside : undefined;
 }
 
-function moveAll(moves: readonly (readonly [from: string, to: string])[]): void {
+/** Makes all moves. If one fails, the earlier ones are undone. */
+function moveAll(moves: readonly { readonly from: string; readonly to: string }[]): void {
   let done = 0;
   try {
-    for (const [from, to] of moves) {
+    for (const { from, to } of moves) {
       mkdirSync(dirname(to), { recursive: true, mode: 0o700 });
       renameSync(from, to);
       done++;
     }
   } catch (error) {
-    for (const [from, to] of moves.slice(0, done).toReversed()) renameSync(to, from);
+    for (const { from, to } of moves.slice(0, done).toReversed()) renameSync(to, from);
     throw error;
   }
 }
 
-/** What root has written in a directory becomes its owner's, who is the user of the server. */
+/** If this process runs as root, it gives a file or folder to the directory's owner, who is the user of the server. */
 export function giveToOwner(directory: string, name: string): void {
   const { uid, gid } = statSync(directory);
   const path = join(directory, name);

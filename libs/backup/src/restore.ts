@@ -42,7 +42,7 @@ export async function restoreBackup(backup: BackupToOpen, order: RestoreOrder): 
   const { dataDir } = order;
   const log = join(dataDir, 'log');
   const hadLog = existsSync(log);
-  const created = await writingTo(dataDir, async () => mkdirSync(dataDir, { recursive: true, mode: 0o700 }));
+  const createdDirectory = await writingTo(dataDir, async () => mkdirSync(dataDir, { recursive: true, mode: 0o700 }));
   // No server starts while the log is locked.
   const lock = await writingTo(dataDir, async () => holdLock(log));
   try {
@@ -50,26 +50,28 @@ export async function restoreBackup(backup: BackupToOpen, order: RestoreOrder): 
     const work = join(dataDir, 'restoring');
     return await inWorkFolder(work, () => restoreThrough(work, backup, order));
   } catch (error) {
+    // Removes the folders that were created above, unless the restored log is in them already.
     if (!hadLog && !existsSync(join(log, 'log.db'))) rmSync(log, { recursive: true });
-    if (created && !existsSync(log)) rmdirSync(dataDir);
+    if (createdDirectory && !existsSync(log)) rmdirSync(dataDir);
     throw error;
   } finally {
     lock.close();
   }
 }
 
+/** Builds the installation in the folder `work`, and then moves it into the data directory. */
 async function restoreThrough(work: string, backup: BackupToOpen, order: RestoreOrder): Promise<RestoredBackup> {
   const { dataDir, papersDir, masterKey } = order;
-  const isElsewhere = papersDir !== undefined && resolve(papersDir) !== resolve(dataDir);
-  const elsewhere = isElsewhere ? await openSharedFiles({ dataDir, papersDir }) : undefined;
-  const opened = await unpack(backup, work, elsewhere ? ownFolders : [...ownFolders, ...sharedKinds]);
+  const arePapersElsewhere = papersDir !== undefined && resolve(papersDir) !== resolve(dataDir);
+  const paperStore = arePapersElsewhere ? await openSharedFiles({ dataDir, papersDir }) : undefined;
+  const opened = await unpack(backup, work, paperStore ? ownFolders : [...ownFolders, ...sharedKinds]);
   await beginEpoch(work);
   // Without this record, the server's first backup could delete the only one that has a lost paper.
   changeRecord(work, { lastComplete: opened.lostPapers.length > 0 ? opened.manifest.lastComplete : backup.name });
   if (masterKey) adoptMasterKey(join(work, 'keys'), Buffer.from(masterKey, 'base64'));
   await order.prepare(work);
-  if (elsewhere && papersDir) {
-    await writingTo(papersDir, () => addSharedFiles(backup, elsewhere.filesOf));
+  if (paperStore && papersDir) {
+    await writingTo(papersDir, () => addSharedFiles(backup, paperStore.filesOf));
     if (!isBucket(papersDir) && existsSync(papersDir)) for (const kind of sharedKinds) giveToOwner(papersDir, kind);
   }
   return { ...opened, setAside: putInPlace(work, dataDir) };
@@ -86,8 +88,8 @@ async function beginEpoch(work: string): Promise<void> {
 /** The server will use the key in its settings, which may have been changed since the backup. */
 function adoptMasterKey(directory: string, masterKey: Buffer): void {
   const file = join(directory, 'master.key');
-  const ofBackup = Buffer.from(readFileSync(file, 'utf8').trim(), 'base64url');
-  if (!ofBackup.equals(masterKey)) rotateMasterKey(directory, { from: ofBackup, to: masterKey });
+  const fromBackup = Buffer.from(readFileSync(file, 'utf8').trim(), 'base64url');
+  if (!fromBackup.equals(masterKey)) rotateMasterKey(directory, { from: fromBackup, to: masterKey });
   rmSync(file);
 }
 
@@ -96,7 +98,7 @@ function adoptMasterKey(directory: string, masterKey: Buffer): void {
  * they are the same or newer. Only a damaged paper is replaced. After a failure, the added files are removed.
  */
 async function addSharedFiles({ place, name: file, secret }: BackupToOpen, filesOf: FilesOf): Promise<void> {
-  const added = new Map<string, () => Promise<void>>();
+  const removalsOfAdded = new Map<string, () => Promise<void>>();
   try {
     await readArchive(place.read(file), secret, async (path, content) => {
       const kind = sharedKinds.find((folder) => path.startsWith(`${folder}/`));
@@ -105,12 +107,14 @@ async function addSharedFiles({ place, name: file, secret }: BackupToOpen, files
       const name = path.slice(kind.length + 1);
       const bytes = await buffer(content);
       const present = await files.read(name);
-      if (!present) added.set(path, () => files.remove(name));
-      if (added.has(path) || (present && (await mends(path, present, bytes)))) await files.write(name, bytes);
+      if (!present) removalsOfAdded.set(path, () => files.remove(name));
+      // A bid can be in the backup twice. Its later entry replaces the one that was just added.
+      const mustWrite = removalsOfAdded.has(path) || (present && (await repairsPaper(path, present, bytes)));
+      if (mustWrite) await files.write(name, bytes);
     });
   } catch (error) {
     try {
-      for (const remove of added.values()) await remove();
+      for (const remove of removalsOfAdded.values()) await remove();
     } catch {
       // The store does not answer any more. The next restore finds these files in place.
     }
@@ -118,7 +122,7 @@ async function addSharedFiles({ place, name: file, secret }: BackupToOpen, files
   }
 }
 
-const mends = async (path: string, present: Buffer, ofBackup: Buffer): Promise<boolean> =>
+const repairsPaper = async (path: string, present: Buffer, fromBackup: Buffer): Promise<boolean> =>
   isPaper(path) &&
   (await stateOfPaper(path, [present])) === 'damaged' &&
-  (await stateOfPaper(path, [ofBackup])) === 'intact';
+  (await stateOfPaper(path, [fromBackup])) === 'intact';

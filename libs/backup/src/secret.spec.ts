@@ -25,13 +25,13 @@ describe('the secret of backups', () => {
     ['the public key', () => publicKey, /^That is the public key/],
     ['a part of it', () => secret.slice(0, -3), /^A part of the secret is missing/],
     ['a wrong character', () => secret.slice(0, -1) + (secret.endsWith('Q') ? 'P' : 'Q'), /wrong or missing character/],
-  ])('is told from %s, which is not repeated', async (_what, pasted, why) => {
+  ])('is refused if it is %s, and the error does not repeat the text', async (_what, pasted, why) => {
     const message = await readSecret(pasted()).catch((error: Error) => error.message);
     expect(message).toMatch(why);
     expect(message).not.toContain(secret.slice(20, 40));
   });
 
-  it('is refused as the public key, and not repeated', () => {
+  it('is refused in place of the public key, and the error does not repeat it', () => {
     expect(() => encrypterFor(secret)).toThrow(/^JOINTLY_BACKUP_PUBLIC_KEY is not a public key[^-]*$/);
   });
 });

@@ -13,9 +13,14 @@ const lookalikes: Readonly<Record<string, string>> = { O: '0', I: 'L', '1': 'L',
 /** Finds a secret in pasted text, whatever its case, spaces, line breaks, quotes and the words around it. */
 export function secretIn(text: string): string | undefined {
   const plain = text.toUpperCase().replaceAll(/[^A-Z\d]/g, '');
-  // Some programs select only the part after the last hyphen.
-  const [, body] = /AGESECRETKEY[1IL](.{58})/.exec(plain) ?? /^1?(.{58})$/.exec(plain) ?? [];
-  if (body === undefined || /^AGE(1|SECRET)/.test(body)) return undefined;
+  // The body of a secret is the 58 characters behind its prefix.
+  const withPrefix = /AGESECRETKEY[1IL](.{58})/.exec(plain);
+  // Some programs select only the part after the last hyphen, which is a 1 and the body.
+  const withoutPrefix = /^1?(.{58})$/.exec(plain);
+  const body = (withPrefix ?? withoutPrefix)?.[1];
+  if (body === undefined) return undefined;
+  const isPublicKeyOrCutSecret = /^AGE(1|SECRET)/.test(body);
+  if (isPublicKeyOrCutSecret) return undefined;
   return `AGE-SECRET-KEY-1${body.replaceAll(/[OI1B]/g, (character) => lookalikes[character] ?? character)}`;
 }
 

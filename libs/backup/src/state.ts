@@ -18,7 +18,7 @@ export interface BackupState {
 }
 
 export interface BackupRecord {
-  /** Stands for the place and the public key. With other ones, a backup is due at once. */
+  /** A hash of the place and the public key. If either is changed, a backup is due at once. */
   readonly target?: string;
   /** When the first backup was due. */
   readonly firstDueAt?: string;
@@ -70,9 +70,9 @@ export function backupState(
   const { lastGoodAt, firstDueAt, failure, missingPapers = 0 } = record;
   // A time in the future comes from a wrong clock, and says nothing of how old the backup is.
   const age = Math.abs(now.getTime() - Date.parse(lastGoodAt ?? firstDueAt ?? now.toISOString()));
-  const known = { lastGoodAt, missingPapers, isOverdue: Boolean(settings.backupTo) && age > overdueAfterMs };
-  if (!settings.backupTo) return { status: 'not set up', ...known };
-  if (failure) return { status: 'failed', cause: failure.cause, ...known };
-  if (known.isOverdue) return { status: 'overdue', ...known };
-  return { status: lastGoodAt ? 'fine' : 'waiting', ...known };
+  const details = { lastGoodAt, missingPapers, isOverdue: Boolean(settings.backupTo) && age > overdueAfterMs };
+  if (!settings.backupTo) return { status: 'not set up', ...details };
+  if (failure) return { status: 'failed', cause: failure.cause, ...details };
+  if (details.isOverdue) return { status: 'overdue', ...details };
+  return { status: lastGoodAt ? 'fine' : 'waiting', ...details };
 }

@@ -34,21 +34,27 @@ export async function unpack(backup: BackupToOpen, directory: string, folders: s
   const papers = new Map<string, PaperState>();
   let manifestText: string | undefined;
   await readArchive(backup.place.read(backup.name), backup.secret, async (name, content) => {
-    if (name === manifestName) return void (manifestText = await text(content));
-    const isKept = folders.some((folder) => name.startsWith(`${folder}/`));
-    if (isKept) await store(join(directory, name), content);
-    if (isPaper(name))
-      papers.set(name, await stateOfPaper(name, isKept ? createReadStream(join(directory, name)) : content));
-    else if (!isKept) await skip(content);
+    if (name === manifestName) {
+      manifestText = await text(content);
+      return;
+    }
+    const isWritten = folders.some((folder) => name.startsWith(`${folder}/`));
+    if (isWritten) await store(join(directory, name), content);
+    if (isPaper(name)) {
+      // The content can be read only once, so a paper that was written is read back from its file.
+      const paper = isWritten ? createReadStream(join(directory, name)) : content;
+      papers.set(name, await stateOfPaper(name, paper));
+    } else if (!isWritten) await skip(content);
   });
   const manifest = readManifest(manifestText, backup.version);
   const log = join(directory, 'log');
   verifyLog(log);
   const keys = openKeys(join(directory, 'keys'));
-  const stateOf = (name: string): PaperState => papers.get(name) ?? 'missing';
-  return { manifest, lostPapers: await findLostPapers(log, keys, stateOf).finally(() => keys.store.close()) };
+  const getPaperState = (name: string): PaperState => papers.get(name) ?? 'missing';
+  return { manifest, lostPapers: await findLostPapers(log, keys, getPaperState).finally(() => keys.store.close()) };
 }
 
+/** Reads a file to its end and drops it, so that the archive can go on to the next one. */
 export async function skip(content: Bytes): Promise<void> {
   for await (const chunk of content) void chunk;
 }

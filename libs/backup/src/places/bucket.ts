@@ -8,21 +8,23 @@ import type { Place, StoredFile } from './place';
 /** A file is sent and fetched in parts of this size. Stores take 10,000 parts, which are 160 GB. */
 const partBytes = 16 * 1_048_576;
 
-/** A part has this long, which is enough at 0.5 Mbit/s. */
+/** The time limit for one part, which is enough at 0.5 Mbit/s. */
 const patienceMs = 300_000;
 
 /** All parts but the last have the same size, as Cloudflare R2 demands. Each is valid until the next one is read. */
 async function* inParts(bytes: Bytes): AsyncIterable<Buffer> {
   const part = Buffer.alloc(partBytes);
   let used = 0;
-  for await (const chunk of bytes)
-    for (let taken = 0; taken < chunk.length;) {
+  for await (const chunk of bytes) {
+    let taken = 0;
+    while (taken < chunk.length) {
       const piece = chunk.subarray(taken, taken + partBytes - used);
       part.set(piece, used);
       taken += piece.length;
       used = (used + piece.length) % partBytes;
       if (used === 0) yield part;
     }
+  }
   if (used > 0) yield part.subarray(0, used);
 }
 
@@ -53,8 +55,8 @@ export class BackupBucket implements Place {
   }
 
   async write(name: string, bytes: Bytes): Promise<number> {
-    const begun = readXml((await this.ask('POST', `${name}?uploads=`)).bytes).InitiateMultipartUploadResult;
-    const upload = `${name}?${queryOf({ uploadId: begun?.UploadId ?? '' })}`;
+    const startedUpload = readXml((await this.ask('POST', `${name}?uploads=`)).bytes).InitiateMultipartUploadResult;
+    const upload = `${name}?${queryOf({ uploadId: startedUpload?.UploadId ?? '' })}`;
     try {
       const size = await this.sendParts(upload, bytes);
       // The store may answer 200 and fail all the same.
@@ -70,7 +72,7 @@ export class BackupBucket implements Place {
     await this.ask('DELETE', name, { expected: [404] });
   }
 
-  /** Not every key may list or end uploads. Backups work without that. */
+  /** Ends unfinished uploads. Refusals are ignored, since not every key may do this, and backups work without it. */
   async removeDrafts(isOwn: (name: string) => boolean): Promise<void> {
     const expected = [400, 403, 404, 405, 501];
     const { root, prefix } = await splitAddress(this.ask, this.client.address);
@@ -102,7 +104,7 @@ export class BackupBucket implements Place {
     return ok ? Number(headers.get('content-length')) : undefined;
   }
 
-  /** The client's own errors speak of papers. */
+  /** Sends a request. The client's errors are replaced, since they speak of papers and not of backups. */
   private readonly ask: Ask = (...request) =>
     this.client.ask(...request).catch(() => {
       throw this.failure(this.client.fault);

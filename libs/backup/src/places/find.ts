@@ -17,20 +17,25 @@ export interface FoundBackup {
 const isAddress = (place: string): boolean => /^\w+:\/\//.test(place);
 
 /** @throws BackupFailed, which does not repeat the address, since that has a secret */
-function bucketAddress(text: string): URL {
+function parseBucketAddress(text: string): URL {
   const encoded = withEncodedLogin(text, { hasPath: true });
   const address = URL.canParse(encoded) ? new URL(encoded) : undefined;
-  const isLocal = address?.protocol === 'http:' && ['localhost', '127.0.0.1'].includes(address.hostname);
-  if (address?.password && address.pathname.length > 1 && (address.protocol === 'https:' || isLocal)) return address;
+  if (address?.password && address.pathname.length > 1) {
+    const isLocal = address.protocol === 'http:' && ['localhost', '127.0.0.1'].includes(address.hostname);
+    if (address.protocol === 'https:' || isLocal) return address;
+  }
   throw new BackupFailed('Write a bucket as https://<key id>:<secret>@<host>/<bucket>.');
 }
 
-/** @param dataDir of the server whose backups are written there */
+/** Opens a bucket or a folder. @param dataDir the data directory of the server whose backups are written there */
 export const openPlace = (place: string, dataDir?: string): Place =>
-  isAddress(place) ? new BackupBucket(bucketAddress(place).href) : new BackupFolder(place, dataDir);
+  isAddress(place) ? new BackupBucket(parseBucketAddress(place).href) : new BackupFolder(place, dataDir);
 
 /**
- * @param text a file; a folder or a bucket, for its newest backup; or a name in `backupTo`, or `latest`
+ * Finds the backup that the operator means by `text`. That may be:
+ * - the file of a backup,
+ * - a folder or a bucket, which means its newest backup,
+ * - the name of a backup in `backupTo`, or `latest` for the newest one there.
  * @throws BackupFailed
  */
 export async function findBackup(text: string, backupTo: string | undefined): Promise<FoundBackup> {
@@ -38,15 +43,15 @@ export async function findBackup(text: string, backupTo: string | undefined): Pr
     throw new BackupFailed('Name the backup here. The command asks for the secret.');
   // `jointly backup list` prints addresses without the key.
   const isListed = backupTo !== undefined && isAddress(text) && text.startsWith(openPlace(backupTo).shown);
-  if (isAddress(text) && !isListed) return inBucket(bucketAddress(text));
+  if (isAddress(text) && !isListed) return findInBucket(parseBucketAddress(text));
   // The server's user can't read the working directory if that is root's home.
-  const [unreadable, file] = attempt(() => statSync(text, { throwIfNoEntry: false }));
-  if (file?.isDirectory()) return newestIn(openPlace(text));
+  const [statError, file] = attempt(() => statSync(text, { throwIfNoEntry: false }));
+  if (file?.isDirectory()) return findNewest(openPlace(text));
   if (file) return { place: openPlace(dirname(text)), name: basename(text) };
   const place = backupTo ? openPlace(backupTo) : undefined;
-  const found = place && (await namedIn(place, text));
-  if (found) return found;
-  if (unreadable instanceof Error && text !== 'latest') throw unreadable;
+  const namedBackup = place && (await findByName(place, text));
+  if (namedBackup) return namedBackup;
+  if (statError instanceof Error && text !== 'latest') throw statError;
   throw new BackupFailed(
     place
       ? `There is no ${text} here or in ${place.shown}. \`jointly backup list\` shows the backups.`
@@ -54,20 +59,20 @@ export async function findBackup(text: string, backupTo: string | undefined): Pr
   );
 }
 
-async function namedIn(place: Place, text: string): Promise<FoundBackup | undefined> {
-  if (text === 'latest') return newestIn(place);
+async function findByName(place: Place, text: string): Promise<FoundBackup | undefined> {
+  if (text === 'latest') return findNewest(place);
   const listed = (await place.list()).find(({ name }) => text === name || text === place.shown + name);
   return listed && { place, name: listed.name };
 }
 
-async function inBucket(address: URL): Promise<FoundBackup> {
+async function findInBucket(address: URL): Promise<FoundBackup> {
   const name = basename(address.pathname);
-  if (!name.endsWith('.age')) return newestIn(openPlace(address.href));
+  if (!name.endsWith('.age')) return findNewest(openPlace(address.href));
   address.pathname = dirname(address.pathname);
   return { place: openPlace(address.href), name };
 }
 
-async function newestIn(place: Place): Promise<FoundBackup> {
+async function findNewest(place: Place): Promise<FoundBackup> {
   const backups = await backupsIn(place);
   const newest = backups.at(-1);
   if (!newest)

@@ -26,10 +26,11 @@ export function requireRoom(folder: string, bytes: number): void {
   if (bavail * bsize < bytes + reservedBytes) throw diskFull(folder);
 }
 
+/** Backups in a folder. Each is written as a draft, and renamed when it is whole. */
 export class BackupFolder implements Place {
   readonly shown: string;
 
-  /** @param dataDir of the server that may share its disk */
+  /** @param dataDir the server's data directory, which may be on the same disk */
   constructor(
     path: string,
     private readonly dataDir?: string,
@@ -73,6 +74,7 @@ export class BackupFolder implements Place {
       if (name.endsWith(draftEnding) && isOwn(name.slice(0, -draftEnding.length))) await this.remove(name);
   }
 
+  /** Passes the bytes on, and fails before they would fill the disk that the server writes to. */
   private async *leavingRoom(bytes: Bytes): Bytes {
     const sharesDisk = this.dataDir !== undefined && statSync(this.dataDir).dev === statSync(this.shown).dev;
     for await (const chunk of bytes) {

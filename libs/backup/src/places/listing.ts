@@ -31,14 +31,16 @@ export const queryOf = (values: Readonly<Record<string, string>>): string =>
 export async function splitAddress(ask: Ask, { pathname }: URL): Promise<{ root: string; prefix: string }> {
   const [, first = '', ...rest] = pathname.split('/');
   const { status } = await ask('GET', `/${first}?list-type=2&max-keys=1`, { expected: [404] });
-  const inHost = status === 404 && (await ask('GET', '/?list-type=2&max-keys=1', { expected: [400, 403, 404] }));
-  return inHost && readXml(inHost.bytes).ListBucketResult
-    ? { root: '/', prefix: decodeURIComponent(pathname.slice(1)) }
-    : { root: `/${first}`, prefix: decodeURIComponent(rest.join('/')) };
+  if (status === 404) {
+    // The path's first part is no bucket. If the host itself lists objects, the whole path is a folder.
+    const { bytes } = await ask('GET', '/?list-type=2&max-keys=1', { expected: [400, 403, 404] });
+    if (readXml(bytes).ListBucketResult) return { root: '/', prefix: decodeURIComponent(pathname.slice(1)) };
+  }
+  return { root: `/${first}`, prefix: decodeURIComponent(rest.join('/')) };
 }
 
 /**
- * The objects whose names begin with `start`, named from the address on.
+ * Lists the objects whose names begin with `start`. Names are relative to the address.
  * @throws BackupFailed if an answer is not a whole list, since a backup would then lack files
  */
 export async function* objectsAt(ask: Ask, address: URL, start: string): AsyncIterable<StoredFile> {
@@ -47,8 +49,9 @@ export async function* objectsAt(ask: Ask, address: URL, start: string): AsyncIt
   do {
     const query = queryOf({ 'list-type': '2', prefix: prefix + start, ...(token && { 'continuation-token': token }) });
     const page = readXml((await ask('GET', `${root}?${query}`)).bytes).ListBucketResult;
-    token = page?.IsTruncated === 'true' ? (page.NextContinuationToken ?? '') : undefined;
-    if (page === undefined || token === '') throw new BackupFailed(`The store at ${address.host} ${noList}`);
+    const isTruncated = page?.IsTruncated === 'true';
+    token = isTruncated ? page.NextContinuationToken : undefined;
+    if (page === undefined || (isTruncated && !token)) throw new BackupFailed(`The store at ${address.host} ${noList}`);
     for (const { Key, Size } of page.Contents ?? [])
       if (!Key.endsWith('/')) yield { name: Key.slice(prefix.length), size: Number(Size) };
   } while (token);

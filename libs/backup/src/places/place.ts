@@ -25,7 +25,11 @@ interface StoredBackup extends StoredFile {
   readonly installation: string;
 }
 
-const naming = /^jointly-(\d{4}-\d\d-\d\dT\d\d)(\d\d)(\d\d)Z-(\w{8})\.tar\.gz\.age$/;
+/**
+ * Matches a name such as jointly-2026-03-01T020005Z-3fa9c2d1.tar.gz.age. The groups are the date with the hour, the
+ * minute, the second and the installation.
+ */
+const backupNamePattern = /^jointly-(\d{4}-\d\d-\d\dT\d\d)(\d\d)(\d\d)Z-(\w{8})\.tar\.gz\.age$/;
 
 const installationOf = (logId: string): string => logId.slice(0, 8);
 
@@ -35,13 +39,14 @@ export const stampOf = (time: Date): string => time.toISOString().replaceAll(/:|
 export const backupName = (time: Date, logId: string): string =>
   `jointly-${stampOf(time)}-${installationOf(logId)}.tar.gz.age`;
 
-export const isBackupOf = (logId: string, name: string): boolean => naming.exec(name)?.[4] === installationOf(logId);
+export const isBackupOf = (logId: string, name: string): boolean =>
+  backupNamePattern.exec(name)?.[4] === installationOf(logId);
 
 /** The files that are named like backups, the oldest first. */
 export async function backupsIn(place: Place): Promise<StoredBackup[]> {
   const files = sortBy(await place.list(), ['name']);
   return files.flatMap((file) => {
-    const [, hour, minute, second, installation] = naming.exec(file.name) ?? [];
+    const [, hour, minute, second, installation] = backupNamePattern.exec(file.name) ?? [];
     return installation ? [{ ...file, installation, createdAt: `${hour}:${minute}:${second}.000Z` }] : [];
   });
 }
