@@ -71,9 +71,9 @@ describe('A sealed file', () => {
       start(`for (let n = 0; n < 3; n++)
         await files.change('shared', (all) => ({ ...all, [process.pid + '.' + n]: 'x' }));`),
     );
-    const ended = Promise.all(others.map((other) => once(other, 'exit')));
+    const ended = Promise.all(others.map((child) => once(child, 'exit')));
     const { turns } = await besides(
-      () => files.change('shared', (all) => ({ ...all, price: '590' })),
+      () => files.change('shared', (content) => ({ ...content, price: '590' })),
       (turn) => turn === 20 && killed.kill('SIGKILL'),
     );
     expect(turns).toBeGreaterThanOrEqual(20);

@@ -1,9 +1,10 @@
 import type { KeyObject } from 'node:crypto';
+import { orThrow } from '@jointly/kernel';
 import { unwrap, wrap } from '../gcm';
 import type { SharedFiles } from './shared-folder';
 
 /** All files have this size in bytes, so that it does not show how much they contain. */
-const size = 7 * 1_048_576;
+const fileBytes = 7 * 1_048_576;
 
 /** Encrypted values that are kept beside the log until they are opened together, such as the bids of a tender. */
 export class SealedFiles<Value extends object> {
@@ -55,9 +56,12 @@ export class SealedFiles<Value extends object> {
    * @throws Error if the file is lost
    */
   async open(name: string): Promise<Value> {
-    let opened!: Value;
-    await this.change(name, (value) => (opened = value));
-    return opened;
+    let opened: Value | undefined;
+    await this.change(name, (value) => {
+      opened = value;
+      return value;
+    });
+    return orThrow(opened, `the content of the sealed file ${name}`);
   }
 
   remove(name: string): Promise<void> {
@@ -72,6 +76,6 @@ export class SealedFiles<Value extends object> {
 
   private seal(name: string, value: object): Buffer {
     const text = Buffer.from(JSON.stringify(value));
-    return wrap(this.key, Buffer.concat([text, Buffer.alloc(size - text.length, ' ')]), name);
+    return wrap(this.key, Buffer.concat([text, Buffer.alloc(fileBytes - text.length, ' ')]), name);
   }
 }

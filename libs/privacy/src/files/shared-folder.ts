@@ -56,7 +56,8 @@ export class SharedFolder implements SharedFiles {
   }
 
   private inTurn(work: () => Promise<void>): Promise<void> {
-    return (this.turns ??= new Turns(`${this.directory}.lock`)).take(work);
+    this.turns ??= new Turns(`${this.directory}.lock`);
+    return this.turns.take(work);
   }
 
   /** A file is either complete and on disk, or as it was. */

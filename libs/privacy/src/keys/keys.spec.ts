@@ -110,7 +110,7 @@ describe('changing the master key', () => {
     expect(() => marksOf(from)).toThrow(WrongMasterKey);
   });
 
-  it('that was interrupted leaves the old key in force, or is finished at the next start', () => {
+  it('leaves the old key in force after an interruption, or is finished at the next start', () => {
     const marks = marksOf();
     put('master.key.next', Buffer.alloc(32, 3).toString('base64url'));
     expect(marksOf()).toEqual(marks);

@@ -7,8 +7,8 @@ export const masterKeyBytes = 32;
 
 /** The master key is unusable: unreadable, of the wrong length, or readable by other users. */
 export class UnusableMasterKey extends NamedError {
-  constructor(path: string, why: string) {
-    super(`The master key ${path} can't be used: ${why}.`);
+  constructor(path: string, reason: string) {
+    super(`The master key ${path} can't be used: ${reason}.`);
   }
 }
 
@@ -19,8 +19,9 @@ export class UnusableMasterKey extends NamedError {
  */
 export function readMasterKey(path: string): Buffer {
   const mode = statSync(path).mode & 0o777;
+  const isOpenToOthers = (mode & 0o077) !== 0;
   // On Windows, access lists decide who may read a file, and every file has a mode that is open to all.
-  if (process.platform !== 'win32' && mode & 0o077)
+  if (process.platform !== 'win32' && isOpenToOthers)
     throw new UnusableMasterKey(path, `others may read it (mode ${mode.toString(8)}); run chmod 600 on it`);
   return parseMasterKey(path, readFileSync(path, 'utf8'));
 }

@@ -39,7 +39,7 @@ export class OtherKeys extends NamedError {
 }
 
 /** The most keys that are written at once. */
-const mostRecords = 500;
+const maxRecordsPerAppend = 500;
 
 /**
  * This server's copy of the keys, which is kept in step with the records beside the log. A key is beside the log before
@@ -60,14 +60,15 @@ export class SharedKeys implements Keys {
   constructor(
     readonly store: SqliteKeyStore,
     private readonly sharedRecords: KeyRecords,
-    { records: known, next }: KeyPage,
+    { records: existing, next }: KeyPage,
   ) {
     this.secrets = deriveSecrets(store.logSecret);
-    this.areFirst = known.length === 0;
+    this.areFirst = existing.length === 0;
     this.next = next;
-    store.take(known);
-    const shared = new Set(known.map(stateOf));
-    for (const record of store.records()) if (!shared.has(stateOf(record))) this.waiting.set(record.id, record);
+    store.take(existing);
+    const shared = new Set(existing.map(describeKeyState));
+    for (const record of store.records())
+      if (!shared.has(describeKeyState(record))) this.waiting.set(record.id, record);
     store.onChange = (record) => void this.waiting.set(record.id, record);
   }
 
@@ -101,7 +102,7 @@ export class SharedKeys implements Keys {
 
   private async share(): Promise<void> {
     while (this.waiting.size > 0) {
-      const batch = [...this.waiting.values()].slice(0, mostRecords);
+      const batch = [...this.waiting.values()].slice(0, maxRecordsPerAppend);
       if (await this.sharedRecords.append(this.next, batch)) {
         this.next += batch.length;
         // A key that was changed again during the append has a new record, which still has to be shared.
@@ -121,11 +122,13 @@ export class SharedKeys implements Keys {
 }
 
 /** The present state of a key as text: destroyed, or wrapped by this master key. */
-const stateOf = ({ id, by, wrapped }: KeyRecord): string => (wrapped === null ? `${id} destroyed` : `${id} ${by}`);
+const describeKeyState = ({ id, by, wrapped }: KeyRecord): string =>
+  wrapped === null ? `${id} destroyed` : `${id} ${by}`;
 
 async function readFrom(sharedRecords: KeyRecords, first: number): Promise<KeyPage> {
   const records: KeyRecord[] = [];
-  for (let next = first; ;) {
+  let next = first;
+  for (;;) {
     const page = await sharedRecords.read(next);
     if (page.records.length === 0) return { records, next };
     records.push(...page.records);
@@ -148,8 +151,8 @@ export interface SharedKeysOptions {
  */
 export async function openSharedKeys(sharedRecords: KeyRecords, options: SharedKeysOptions): Promise<SharedKeys> {
   const { directory, isNew } = options;
-  const known = await readFrom(sharedRecords, 0);
-  const { records } = known;
+  const existing = await readFrom(sharedRecords, 0);
+  const { records } = existing;
   const secret = records.findLast(isLogSecret);
   const hasLocalKeys = existsSync(databaseIn(directory));
   if (secret && !options.masterKey && !existsSync(masterKeyPath(directory))) throw new MasterKeyMissing();
@@ -157,27 +160,44 @@ export async function openSharedKeys(sharedRecords: KeyRecords, options: SharedK
   mkdirSync(directory, { recursive: true, mode: 0o700 });
   const masterKey = options.masterKey ?? masterKeyIn(directory);
   const masterKeyId = keyIdOf(wrappingKey(masterKey));
-  if (secret?.by === masterKeyId) return new SharedKeys(openCopy(directory, masterKey, secret), sharedRecords, known);
+
+  // Usually the keys beside the log are wrapped by this server's master key.
+  if (secret?.by === masterKeyId)
+    return new SharedKeys(openCopy(directory, masterKey, secret), sharedRecords, existing);
   if (hasLocalKeys) {
     const store = openStore(directory, masterKey);
     // The keys in this directory count if none are beside the log yet, or if the master key was changed here.
     const isNewMasterKey = !records.some((record) => isLogSecret(record) && record.by === masterKeyId);
-    if (!secret || (isNewMasterKey && records.some(({ id }) => store.has(id)))) {
-      const keys = new SharedKeys(store, sharedRecords, known);
-      // A key that was missing here when the master key was changed is still wrapped by the old master key.
-      if (records.every((record) => isLogSecret(record) || store.has(record.id))) return keys;
-      store.close();
-      throw new OtherKeys(databaseIn(directory));
-    }
+    const usesLocalKeys = !secret || (isNewMasterKey && records.some(({ id }) => store.has(id)));
+    if (usesLocalKeys) return adoptLocalKeys(store, sharedRecords, existing, directory);
     store.close();
   }
   if (secret) throw new WrongMasterKey('The log on EventStoreDB');
-  // If another server is first, its secret counts.
+
+  // The log is new, so it gets a secret. If another server is first, its secret counts.
   await sharedRecords.append(0, [logSecretRecord(randomBytes(32), wrappingKey(masterKey))]);
   return openSharedKeys(sharedRecords, options);
 }
 
-/** @param secret the record of the log's secret @throws OtherKeys */
+/** Uses the keys in this server's directory as those of the log. @throws OtherKeys if some of the log's are missing */
+function adoptLocalKeys(
+  store: SqliteKeyStore,
+  sharedRecords: KeyRecords,
+  page: KeyPage,
+  directory: string,
+): SharedKeys {
+  const keys = new SharedKeys(store, sharedRecords, page);
+  // A key that was missing here when the master key was changed is still wrapped by the old master key.
+  if (page.records.every((record) => isLogSecret(record) || store.has(record.id))) return keys;
+  store.close();
+  throw new OtherKeys(databaseIn(directory));
+}
+
+/**
+ * Opens or creates this server's copy of the keys, and checks that it belongs to the log.
+ * @param secret the record of the log's secret
+ * @throws OtherKeys
+ */
 function openCopy(directory: string, masterKey: Uint8Array, secret: KeyRecord): SqliteKeyStore {
   const logSecret = openLogSecret(secret, wrappingKey(masterKey));
   try {

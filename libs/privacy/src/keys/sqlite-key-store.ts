@@ -2,9 +2,10 @@ import { createSecretKey, randomBytes, type KeyObject } from 'node:crypto';
 import { chmodSync, existsSync } from 'node:fs';
 import { openDatabase, type Database, type Statement } from '@jointly/sqlite';
 import { LRUCache } from 'lru-cache';
-import { canonicalJson, getOrAdd, NamedError, upToEntries, type AssociationId, type KeyRecord } from '@jointly/kernel';
+import { getOrAdd, NamedError, orThrow, upToEntries, type AssociationId, type KeyRecord } from '@jointly/kernel';
 import { unwrap, wrap } from '../gcm';
 import { keyIdOf, newDataKey, SubjectErased, UnknownKey, type DataKey, type KeyStore } from './key-store';
+import { keyTables, rowBinding, type Row } from './key-table';
 import { isLogSecret, logSecretPurpose, logSecretRecord } from './log-secret';
 
 /** The key store was written with another master key, so that nothing in it can be opened. */
@@ -28,27 +29,8 @@ export interface KeyStoreOptions {
   readonly alone?: boolean;
 }
 
-// Destroying a key empties its row and keeps the row. So an erased field can be distinguished from one whose key was
-// lost.
-const schema = `
-  CREATE TABLE IF NOT EXISTS keys (
-    association TEXT NOT NULL,
-    subject TEXT NOT NULL,
-    id TEXT NOT NULL UNIQUE,
-    wrapped BLOB,
-    PRIMARY KEY (association, subject)
-  ) STRICT, WITHOUT ROWID;
-  CREATE TABLE IF NOT EXISTS log_secret (only INTEGER PRIMARY KEY CHECK (only = 1), wrapped BLOB NOT NULL) STRICT;`;
-
 /** The most keys that stay unwrapped in memory. */
 const cachedKeys = 10_000;
-
-interface Row {
-  readonly association: AssociationId;
-  readonly subject: string;
-  readonly id: string;
-  readonly wrapped: Buffer | null;
-}
 
 /**
  * A SQLite file of data keys. Each is bound to its row and wrapped with the wrapping key, which is derived from the
@@ -88,7 +70,7 @@ export class SqliteKeyStore implements KeyStore {
     this.db.pragma('synchronous = FULL');
     // Overwrites freed pages, so that a destroyed key can't be recovered from unused parts of the file.
     this.db.pragma('secure_delete = ON');
-    this.db.exec(schema);
+    this.db.exec(keyTables);
     this.logSecret = this.openLogSecret(path, logSecret);
     this.emptyWriteAheadLog(); // a process that was killed may have left a destroyed key there
     this.bySubject = this.db.prepare('SELECT * FROM keys WHERE association = ? AND subject = ?');
@@ -117,17 +99,10 @@ export class SqliteKeyStore implements KeyStore {
     const keys = records.filter(
       (record) => !isLogSecret(record) && (record.wrapped === null || record.by === masterKeyId),
     );
-    this.write(() =>
-      this.db
-        .transaction(() => {
-          for (const { association, subject, id, wrapped } of keys) {
-            const before = this.bySubject.get(association as AssociationId, subject);
-            if (before && (wrapped === null || before.id !== id)) this.openedKeys.delete(before.id);
-            this.replace.run(association, subject, id, wrapped === null ? null : Buffer.from(wrapped, 'base64'));
-          }
-        })
-        .immediate(),
-    );
+    const replaceAll = this.db.transaction(() => {
+      for (const key of keys) this.replaceKey(key);
+    });
+    this.write(() => replaceAll.immediate());
     if (keys.some(({ wrapped }) => wrapped === null)) this.emptyWriteAheadLog();
   }
 
@@ -164,14 +139,15 @@ export class SqliteKeyStore implements KeyStore {
   }
 
   destroy(association: AssociationId, subject: string): void {
-    const known = this.bySubject.get(association, subject);
-    if (known) this.openedKeys.delete(known.id);
+    const before = this.bySubject.get(association, subject);
+    if (before) this.openedKeys.delete(before.id);
     this.write(() => {
       // The new id is only stored if the subject never had a key.
       this.markDestroyed.run(association, subject, newDataKey().id);
       this.emptyWriteAheadLog();
     });
-    if (known?.wrapped !== null) this.onChange(this.recordOf(this.bySubject.get(association, subject)!));
+    const wasDestroyed = before?.wrapped === null;
+    if (!wasDestroyed) this.announce(association, subject);
   }
 
   fault(): string | undefined {
@@ -220,9 +196,16 @@ export class SqliteKeyStore implements KeyStore {
     this.insert.run(association, subject, id, wrapped);
   }
 
+  private replaceKey({ association, subject, id, wrapped }: KeyRecord): void {
+    const before = this.bySubject.get(association as AssociationId, subject);
+    if (before && (wrapped === null || before.id !== id)) this.openedKeys.delete(before.id);
+    this.replace.run(association, subject, id, wrapped === null ? null : Buffer.from(wrapped, 'base64'));
+  }
+
+  /** Passes the subject's stored key to `onChange`, and returns its row. */
   private announce(association: AssociationId, subject: string): Row {
     // Another process may have created the key first. That one is then the subject's key.
-    const row = this.bySubject.get(association, subject)!;
+    const row = orThrow(this.bySubject.get(association, subject), 'the row of a key that was just written');
     this.onChange(this.recordOf(row));
     return row;
   }
@@ -284,7 +267,8 @@ export class SqliteKeyStore implements KeyStore {
   private openLogSecret(path: string, ifNew: Uint8Array): Buffer {
     const wrapped = wrap(this.wrapping, Buffer.from(ifNew), logSecretPurpose);
     this.db.prepare('INSERT INTO log_secret VALUES (1, ?) ON CONFLICT DO NOTHING').run(wrapped);
-    const wrappedSecret = this.db.prepare<[], Buffer>('SELECT wrapped FROM log_secret').pluck().get()!;
+    const selectSecret = this.db.prepare<[], Buffer>('SELECT wrapped FROM log_secret').pluck();
+    const wrappedSecret = orThrow(selectSecret.get(), 'the log’s secret');
     try {
       return unwrap(this.wrapping, wrappedSecret, logSecretPurpose);
     } catch {
@@ -293,7 +277,3 @@ export class SqliteKeyStore implements KeyStore {
     }
   }
 }
-
-/** The data that binds a wrapped key to its row: it opens in no other row. */
-const rowBinding = ({ association, subject, id }: Omit<Row, 'wrapped'>): string =>
-  canonicalJson([association, subject, id]);

@@ -64,7 +64,10 @@ export const fieldKey = (field: Header, secret: KeyObject, place: SealPlace): Ke
       .digest(),
   );
 
-// Must never change, or stored fields can't be opened. Values that are left out could be changed unnoticed.
+/**
+ * The text that binds a ciphertext to its header and its event. It must never change, or stored fields can't be opened.
+ * A value that is left out of it could be changed unnoticed.
+ */
 const boundTo = ({ v, keyId, path, schemaVersion }: Header, { stream, eventId }: SealPlace): string =>
   canonicalJson({ v, keyId, path, schemaVersion, stream, eventId });
 

@@ -4,8 +4,8 @@ import { checkOf, NamedError, type EventDefinition, type JsonObject, type JsonVa
 
 /** Thrown when a schema marks a field as personal where it can't be sealed, or does not say whose data it is. */
 export class UnsealableSchema extends NamedError {
-  constructor(type: string, path: string, why: string) {
-    super(`${type}${path} can't be sealed: ${why}.`);
+  constructor(type: string, path: string, reason: string) {
+    super(`${type}${path} can't be sealed: ${reason}.`);
   }
 }
 
@@ -27,67 +27,85 @@ type Plan = (data: JsonObject, seal: Seal) => JsonObject;
  */
 export function sealPlan({ type, schema }: EventDefinition): Plan | undefined {
   const step = compile(type, schema, '', []);
-  return step && ((data, seal) => step(data, '', [], seal) as JsonObject);
+  if (!step) return undefined;
+  return (data, seal) => step(data, '', [], seal) as JsonObject;
 }
 
-function compile(type: string, schema: TSchema, path: string, outer: readonly TSchema[]): Step | undefined {
-  if (schema['sealed'] === 'personal') return sealField(type, schema, path, outer);
-  if (schema['type'] === 'object' && schema['properties']) return compileObject(type, schema, path, outer);
-  if (schema['type'] === 'array' && isSchema(schema['items'])) return compileArray(type, schema['items'], path, outer);
-  if (Array.isArray(schema['anyOf'])) return compileUnion(type, schema['anyOf'] as TSchema[], path, outer);
+/**
+ * Returns the step that seals values of this schema, or undefined if they hold nothing personal.
+ * @param type the event's type, for error messages
+ * @param outerSchemas the schemas of the surrounding objects, the outermost first
+ */
+function compile(type: string, schema: TSchema, path: string, outerSchemas: readonly TSchema[]): Step | undefined {
+  if (schema['sealed'] === 'personal') return compileField(type, schema, path, outerSchemas);
+  if (schema['type'] === 'object' && schema['properties']) return compileObject(type, schema, path, outerSchemas);
+  if (schema['type'] === 'array' && isSchema(schema['items']))
+    return compileArray(type, schema['items'], path, outerSchemas);
+  if (Array.isArray(schema['anyOf'])) return compileUnion(type, schema['anyOf'] as TSchema[], path, outerSchemas);
   if (holdsMark(schema))
     throw new UnsealableSchema(type, path, 'only objects, arrays and unions of them may hold a personal field');
   return undefined;
 }
 
-function sealField(type: string, schema: TSchema, path: string, outer: readonly TSchema[]): Step {
+function compileField(type: string, schema: TSchema, path: string, outerSchemas: readonly TSchema[]): Step {
+  // The schema names the field that holds the subject's id. The nearest object with such a field counts.
   const subject = String(schema['subject']);
-  const depth = outer.findLastIndex((object) => subject in (object['properties'] as object));
+  const depth = outerSchemas.findLastIndex((object) => subject in (object['properties'] as object));
   if (depth < 0) throw new UnsealableSchema(type, path, `no field "${subject}" beside or around it says whose it is`);
-  return (value, at, scopes, seal) => {
+  return (value, valuePath, scopes, seal) => {
     const subjectId = scopes[depth]?.[subject];
-    if (typeof subjectId !== 'string') throw new UnsealableSchema(type, at, `its "${subject}" is missing`);
-    return seal(value, subjectId, at);
+    if (typeof subjectId !== 'string') throw new UnsealableSchema(type, valuePath, `its "${subject}" is missing`);
+    return seal(value, subjectId, valuePath);
   };
 }
 
-function compileObject(type: string, schema: TSchema, path: string, outer: readonly TSchema[]): Step | undefined {
+function compileObject(
+  type: string,
+  schema: TSchema,
+  path: string,
+  outerSchemas: readonly TSchema[],
+): Step | undefined {
   const properties = Object.entries(schema['properties'] as Record<string, TSchema>);
   const steps = properties.flatMap(([name, property]) => {
-    const step = compile(type, property, `${path}/${name}`, [...outer, schema]);
+    const step = compile(type, property, `${path}/${name}`, [...outerSchemas, schema]);
     return step ? [{ name, step }] : [];
   });
   if (steps.length === 0) return undefined;
-  return (value, at, scopes, seal) => {
+  return (value, valuePath, scopes, seal) => {
     const object = value as JsonObject;
     const sealedObject: Record<string, JsonValue> = { ...object };
     for (const { name, step } of steps) {
       const inner = object[name];
-      if (inner !== undefined) sealedObject[name] = step(inner, `${at}/${name}`, [...scopes, object], seal);
+      if (inner !== undefined) sealedObject[name] = step(inner, `${valuePath}/${name}`, [...scopes, object], seal);
     }
     return sealedObject;
   };
 }
 
-function compileArray(type: string, items: TSchema, path: string, outer: readonly TSchema[]): Step | undefined {
-  const step = compile(type, items, `${path}/*`, outer);
-  return (
-    step &&
-    ((value, at, scopes, seal) =>
-      (value as readonly JsonValue[]).map((item, index) => step(item, `${at}/${index}`, scopes, seal)))
-  );
+function compileArray(type: string, items: TSchema, path: string, outerSchemas: readonly TSchema[]): Step | undefined {
+  const step = compile(type, items, `${path}/*`, outerSchemas);
+  if (!step) return undefined;
+  return (value, valuePath, scopes, seal) => {
+    const array = value as readonly JsonValue[];
+    return array.map((item, index) => step(item, `${valuePath}/${index}`, scopes, seal));
+  };
 }
 
 /** If the value fits several variants, one that seals comes first, so that personal data is never left unsealed. */
-function compileUnion(type: string, variants: TSchema[], path: string, outer: readonly TSchema[]): Step | undefined {
+function compileUnion(
+  type: string,
+  variants: TSchema[],
+  path: string,
+  outerSchemas: readonly TSchema[],
+): Step | undefined {
   const steps = variants.flatMap((variant) => {
-    const step = compile(type, variant, path, outer);
+    const step = compile(type, variant, path, outerSchemas);
     return step ? [{ step, variant }] : [];
   });
   if (steps.length === 0) return undefined;
-  return (value, at, scopes, seal) => {
+  return (value, valuePath, scopes, seal) => {
     const fitting = steps.find(({ variant }) => checkOf(variant).Check(value));
-    return fitting ? fitting.step(value, at, scopes, seal) : value;
+    return fitting ? fitting.step(value, valuePath, scopes, seal) : value;
   };
 }
 
@@ -98,7 +116,8 @@ const isSchema = (value: unknown): value is TSchema =>
  * Whether a schema marks a field as personal, at any depth. If `compile` missed a mark without an error, personal data
  * would be written unsealed.
  */
-const holdsMark = (schema: unknown): boolean =>
-  typeof schema === 'object' &&
-  schema !== null &&
-  (('sealed' in schema && schema.sealed === 'personal') || Object.values(schema).some((inner) => holdsMark(inner)));
+function holdsMark(schema: unknown): boolean {
+  if (typeof schema !== 'object' || schema === null) return false;
+  if ('sealed' in schema && schema.sealed === 'personal') return true;
+  return Object.values(schema).some((inner) => holdsMark(inner));
+}

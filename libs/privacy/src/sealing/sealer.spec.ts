@@ -100,7 +100,7 @@ describe('sealing an event', () => {
     });
   });
 
-  it('does not change what it was given, and adds no key for what is absent', () => {
+  it('does not change its input, and adds no key for what is absent', () => {
     const { sealer } = setup();
     const data = Object.freeze({ personId: 'person_1', name: 'Almaz', language: 'am' });
     expect(Object.keys(sealer.seal(personRegistered, data, place))).toEqual(['personId', 'name', 'language']);

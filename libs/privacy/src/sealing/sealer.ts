@@ -20,7 +20,7 @@ export const erased = Object.freeze({ erased: true });
 type Erased = typeof erased;
 
 /** The most texts of one subject that stay open. A member has a name or two, and some dozen payments a year. */
-const mostOpenTexts = 50;
+const maxCachedTexts = 50;
 
 export interface Opener {
   /** The key that opens only this field; undefined once the subject is erased. */
@@ -64,7 +64,7 @@ export function createSealer(
       });
     },
     hash: secrets.hash,
-    // Depends on the keys of the recorded data, so that nobody can find the input by guessing once one is destroyed.
+    // A fingerprint depends on the keys of the recorded data. Once one is destroyed, nobody can guess the input from it.
     fingerprint(input, recordedData) {
       const keys = uniq(recordedData.flatMap(keysIn)).sort().map(findKey);
       let digest = secrets.fingerprint(input);
@@ -74,11 +74,11 @@ export function createSealer(
       }
       return digest;
     },
-    ...openerWith(findKey),
+    ...createOpener(findKey),
   };
 }
 
-function openerWith(findKey: FindKey): Opener {
+function createOpener(findKey: FindKey): Opener {
   const keyTo = (field: SealedField, place: SealPlace): KeyObject | undefined => {
     const key = findKey(field.keyId);
     return key === 'destroyed' ? undefined : fieldKey(field, key.secret, place);
@@ -96,13 +96,16 @@ function openerWith(findKey: FindKey): Opener {
       if (key === 'destroyed') return erased;
       const texts = openedTexts.get(key) ?? new Map<string, string>();
       // The text depends on all of these.
-      const id = [...Object.values(field), place.stream, place.eventId].join(' ');
-      const opened = texts.get(id);
-      if (opened !== undefined) return opened;
+      const cacheKey = [...Object.values(field), place.stream, place.eventId].join(' ');
+      const cachedText = texts.get(cacheKey);
+      if (cachedText !== undefined) return cachedText;
       const text = openField(field, fieldKey(field, key.secret, place), place);
       if (typeof text !== 'string')
         throw new TypeError(`The sealed value ${field.path} of event ${place.eventId} is not a text.`);
-      if (texts.size < mostOpenTexts) openedTexts.set(key, texts.set(id, text));
+      if (texts.size < maxCachedTexts) {
+        texts.set(cacheKey, text);
+        openedTexts.set(key, texts);
+      }
       return text;
     },
   };

@@ -43,23 +43,23 @@ export interface GrantTokens<Grant> {
   decode(token: string): Grant | undefined;
 }
 
-interface Form<Grant> {
+/** How a grant is written as bytes before it is encrypted. */
+interface Codec<Grant> {
   write(grant: Grant): Buffer;
   read(bytes: Buffer): Grant;
 }
 
-const asJson: Form<FeedGrant | SessionGrant> = {
+const asJson: Codec<SessionGrant> = {
   write: (grant) => Buffer.from(canonicalJson({ ...grant })),
-  read: (bytes) => JSON.parse(bytes.toString()) as FeedGrant & SessionGrant,
+  read: (bytes) => JSON.parse(bytes.toString()) as SessionGrant,
 };
 
 /**
  * All servers of an installation share the key, so each can read what another issued. A token can only be read for the
  * `purpose` that it was issued for.
  */
-const grantTokens =
-  <Grant extends FeedGrant | SessionGrant>(purpose: string, { write, read }: Form<Grant> = asJson as Form<Grant>) =>
-  (key: KeyObject): GrantTokens<Grant> => ({
+function createGrantTokens<Grant>(key: KeyObject, purpose: string, { write, read }: Codec<Grant>): GrantTokens<Grant> {
+  return {
     encode: (grant) => wrap(key, write(grant), canonicalJson([purpose])).toString('base64url'),
     decode: (token) => {
       try {
@@ -68,27 +68,23 @@ const grantTokens =
         return undefined;
       }
     },
-  });
+  };
+}
 
 /** Some calendar programs take addresses of 255 characters at most, so the 32 digits of an id are written as 16 bytes. */
-const asShortText: Form<FeedGrant> = {
+const asShortText: Codec<FeedGrant> = {
   write: ({ association, person, of, under, expiresAt }) => {
     const until = Date.parse(expiresAt).toString(36);
-    const fields = [
-      association,
-      person,
-      of.kind,
-      of.id,
-      until,
-      ...(under ? [under.enterpriseId, under.mandateId] : []),
-    ];
+    const fields = [association, person, of.kind, of.id, until];
+    if (under) fields.push(under.enterpriseId, under.mandateId);
     // A zero byte marks the start of each packed id.
     const text = fields.join(' ').replace(/[0-9a-f]{32}/g, (id) => `\0${Buffer.from(id, 'hex').toString('latin1')}`);
     return Buffer.from(text, 'latin1');
   },
   read: (bytes) => {
     // Addresses that were issued earlier are JSON.
-    if (bytes.toString('latin1', 0, 1) === '{') return asJson.read(bytes) as FeedGrant;
+    if (bytes.toString('latin1', 0, 1) === '{') return JSON.parse(bytes.toString()) as FeedGrant;
+    // Each zero byte and the 16 bytes behind it become the digits of an id again.
     const text = bytes
       .toString('latin1')
       .replace(/\0([^]{16})/g, (_, id: string) => Buffer.from(id, 'latin1').toString('hex'));
@@ -111,6 +107,8 @@ const asShortText: Form<FeedGrant> = {
   },
 };
 
-export const feedTokens = grantTokens<FeedGrant>('calendar-feed', asShortText);
-export const sessionTokens = grantTokens<SessionGrant>('session');
-export const accessTokens = grantTokens<SessionGrant>('access-token');
+export const feedTokens = (key: KeyObject): GrantTokens<FeedGrant> =>
+  createGrantTokens(key, 'calendar-feed', asShortText);
+export const sessionTokens = (key: KeyObject): GrantTokens<SessionGrant> => createGrantTokens(key, 'session', asJson);
+export const accessTokens = (key: KeyObject): GrantTokens<SessionGrant> =>
+  createGrantTokens(key, 'access-token', asJson);

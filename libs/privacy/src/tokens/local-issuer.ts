@@ -2,7 +2,7 @@ import { createSecretKey } from 'node:crypto';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { exportJWK, generateKeyPair, importJWK, SignJWT, type CryptoKey, type JWK } from 'jose';
-import { NamedError, type AssociationId } from '@jointly/kernel';
+import { ifSet, NamedError, orThrow, type AssociationId } from '@jointly/kernel';
 import { makeOnce } from '../keys/durable-file';
 import { keyIdOf } from '../keys/key-store';
 import type { Keys } from '../keys/keys';
@@ -38,12 +38,12 @@ export interface LocalIssuer {
  * @throws UnusableTokenKey
  */
 export async function openLocalIssuer(directory: string, keys?: Keys): Promise<LocalIssuer> {
-  const place = join(directory, 'auth');
-  if (keys instanceof SharedKeys) await shareKeyPair(place, keys);
+  const authDirectory = join(directory, 'auth');
+  if (keys instanceof SharedKeys) await shareKeyPair(authDirectory, keys);
   // `x` is the public part of the key pair, and `d` the private one.
-  const { x, d } = await keyPairIn(place);
-  const jwk = { kty: 'OKP', crv: 'Ed25519', x: x! };
-  const privateKey = await importJWK({ ...jwk, d: d! }, 'EdDSA');
+  const { x, d } = await readOrCreateKeyPair(authDirectory);
+  const jwk = { kty: 'OKP', crv: 'Ed25519', x: orThrow(x, 'the public part of the token key') };
+  const privateKey = await importJWK({ ...jwk, ...ifSet({ d }) }, 'EdDSA');
   return {
     publicKey: (await importJWK(jwk, 'EdDSA')) as CryptoKey,
     mint: (subject, ttlSeconds, audience = 'jointly') =>
@@ -59,28 +59,27 @@ export async function openLocalIssuer(directory: string, keys?: Keys): Promise<L
   };
 }
 
-const fileIn = (directory: string): string => join(directory, 'token-key.json');
+const keyPairPath = (directory: string): string => join(directory, 'token-key.json');
 
-/** The first server's key counts. The others replace theirs. */
+/** Makes all servers on a log sign with one key pair. That of the first server counts, and the others replace theirs. */
 async function shareKeyPair(directory: string, keys: SharedKeys): Promise<void> {
-  const { d } = await keyPairIn(directory);
-  const secret = createSecretKey(Buffer.from(d!, 'base64url'));
+  const { d } = await readOrCreateKeyPair(directory);
+  const secret = createSecretKey(Buffer.from(orThrow(d, 'the private part of the token key'), 'base64url'));
   // The key is stored like that of a person. No association has an empty id.
-  const keyName = ['' as AssociationId, 'token-key'] as const;
-  keys.store.keyFor(...keyName, { id: keyIdOf(secret), secret });
+  const noAssociation = '' as AssociationId;
+  keys.store.keyFor(noAssociation, 'token-key', { id: keyIdOf(secret), secret });
   await keys.settled();
-  const shared = signingKey(keys.store.keyFor(...keyName).secret).export({ format: 'jwk' });
+  const shared = signingKey(keys.store.keyFor(noAssociation, 'token-key').secret).export({ format: 'jwk' });
   if (shared.d === d) return;
-  rmSync(fileIn(directory));
-  makeOnce(fileIn(directory), JSON.stringify(shared));
+  rmSync(keyPairPath(directory));
+  makeOnce(keyPairPath(directory), JSON.stringify(shared));
 }
 
-async function keyPairIn(directory: string): Promise<JWK> {
-  const path = fileIn(directory);
+async function readOrCreateKeyPair(directory: string): Promise<JWK> {
+  const path = keyPairPath(directory);
   mkdirSync(directory, { recursive: true, mode: 0o700 });
-  const newKeyPair = await exportJWK(
-    (await generateKeyPair('EdDSA', { crv: 'Ed25519', extractable: true })).privateKey,
-  );
+  const { privateKey } = await generateKeyPair('EdDSA', { crv: 'Ed25519', extractable: true });
+  const newKeyPair = await exportJWK(privateKey);
   // If a server and a command line start at the same time, both use the file that was created first.
   makeOnce(path, JSON.stringify(newKeyPair));
   // A file that this user may not read is not damaged. The error of the file system is shown, so that nobody deletes

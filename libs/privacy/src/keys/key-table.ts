@@ -1,0 +1,27 @@
+// The tables in which `SqliteKeyStore` keeps the wrapped keys.
+import { canonicalJson, type AssociationId } from '@jointly/kernel';
+
+// Destroying a key empties its row and keeps the row. So an erased field can be distinguished from one whose key was
+// lost.
+export const keyTables = `
+  CREATE TABLE IF NOT EXISTS keys (
+    association TEXT NOT NULL,
+    subject TEXT NOT NULL,
+    id TEXT NOT NULL UNIQUE,
+    wrapped BLOB,
+    PRIMARY KEY (association, subject)
+  ) STRICT, WITHOUT ROWID;
+  CREATE TABLE IF NOT EXISTS log_secret (only INTEGER PRIMARY KEY CHECK (only = 1), wrapped BLOB NOT NULL) STRICT;`;
+
+/** A row of the table `keys`. */
+export interface Row {
+  readonly association: AssociationId;
+  readonly subject: string;
+  readonly id: string;
+  /** The encrypted key, or null once it was destroyed. */
+  readonly wrapped: Buffer | null;
+}
+
+/** The data that binds a wrapped key to its row: it opens in no other row. */
+export const rowBinding = ({ association, subject, id }: Omit<Row, 'wrapped'>): string =>
+  canonicalJson([association, subject, id]);
