@@ -1,6 +1,6 @@
 // What a server answers to `jointly setup` and `jointly sign-in`. These requests are no part of the API.
 
-/** Their paths begin with this. No association's id has a hyphen. */
+/** The paths of these requests begin with this. It can't be an association's path, since their ids have no hyphen. */
 export const commandLinePath = '/command-line';
 
 export interface ListedOfficer {
@@ -19,7 +19,7 @@ export interface SignInLink {
   readonly officer?: string;
 }
 
-/** By the end of the path. */
+/** The answer to each request, by the last part of its path. */
 export interface CommandLineAnswers {
   readonly 'setup-link': { readonly path: string };
   readonly officers: readonly ListedOfficer[];

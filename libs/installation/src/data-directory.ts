@@ -5,13 +5,14 @@ import { NamedError } from '@jointly/kernel';
 /** The data directory in the settings is unusable. */
 export class UnusableDataDirectory extends NamedError {
   constructor(directory: string, cause: unknown) {
-    const why = cause instanceof Error ? cause.message : String(cause);
-    const mend = 'Let the user that the server runs as write all of it, or set JOINTLY_DATA_DIR to another directory.';
-    super(`Nothing can be kept in ${directory}: ${why}. ${mend}`, { cause });
+    const reason = cause instanceof Error ? cause.message : String(cause);
+    const advice =
+      'Let the user that the server runs as write all of it, or set JOINTLY_DATA_DIR to another directory.';
+    super(`Nothing can be kept in ${directory}: ${reason}. ${advice}`, { cause });
   }
 }
 
-/** The server's own files in it. Backups beside them may belong to other users. */
+/** The server's own files in the data directory. Backups beside them may belong to other users. */
 export const dataDirectoryParts = [
   ...['auth', 'bids', 'evidence', 'first-data', 'keys', 'log', 'log-copy'],
   ...['processes.db', 'read', 'sign-in', 'snapshots.db'],
@@ -35,7 +36,7 @@ export function makeDataDirectory(directory: string): void {
 export function requireUsableDirectory(directory: string): void {
   try {
     accessSync(directory, constants.W_OK | constants.X_OK);
-    for (const part of dataDirectoryParts) requireOurs(join(directory, part));
+    for (const part of dataDirectoryParts) requireWritable(join(directory, part));
   } catch (error) {
     throw new UnusableDataDirectory(directory, error);
   }
@@ -45,10 +46,10 @@ export function requireUsableDirectory(directory: string): void {
  * A command that was run by root leaves files that the server can't write. A disk that can't be written at all is
  * another fault, which may pass.
  */
-function requireOurs(path: string): void {
+function requireWritable(path: string): void {
   try {
     accessSync(path, constants.R_OK | constants.W_OK);
-    if (statSync(path).isDirectory()) for (const name of readdirSync(path)) requireOurs(join(path, name));
+    if (statSync(path).isDirectory()) for (const name of readdirSync(path)) requireWritable(join(path, name));
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EACCES') throw error;
   }

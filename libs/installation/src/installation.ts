@@ -46,10 +46,11 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
   const { filesOf, bucket } = await openSharedFiles(settings);
   if (settings.eventStoreUrl !== embeddedLog && !settings.papersDir) log.warn(papersNotShared);
   /** A copy of what a server computed from the log. With it, a new server need not read the whole log. */
-  const firstData = (logKeys: Keys): FirstData | undefined =>
+  const openFirstData = (logKeys: Keys): FirstData | undefined =>
     settings.eventStoreUrl === embeddedLog || !settings.papersDir
       ? undefined
       : new FirstData(filesOf('first-data'), logKeys.secrets.firstData, settings.dataDir);
+
   // The log may be on a server that other API servers use too. This one then reads from a copy of its own.
   const {
     store,
@@ -58,7 +59,7 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
     keys,
     clockAhead,
     markOfPapers,
-  } = await openLog(settings, log, firstData);
+  } = await openLog(settings, log, openFirstData);
   // This reads only what is in the directory now. The copy of a log on a server may still be incomplete.
   const localFeed = openSqliteFeed(logDirectory);
   await requireOwnKeys(localFeed, keys.store);
@@ -67,14 +68,19 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
   // A controlled clock continues at the time of the last event, so it needs the whole log.
   const clock = await openClock(settings, settings.clock === 'wall' ? localFeed : feed, clockAhead);
   await localFeed.close();
+
   const snapshotsPath = inDataDir('snapshots.db');
   const { executor, sealer, lostKeys, snapshots } = openExecutor({ store, keys, clock, snapshotsPath, log });
+
   const readDirectory = inDataDir('read');
   if (settings.eventStoreUrl === embeddedLog) await requireWholeLog(feed, readDirectory, readModels);
   const rows = new LogRows(logDirectory);
-  const count = rows.eventsBetween.bind(rows);
+  const countEvents = rows.eventsBetween.bind(rows);
   const endAtStart = await store.head();
-  const projections = await startProjectionsWorker({ logDirectory, readDirectory, snapshotsPath, endAtStart }, count);
+  const projections = await startProjectionsWorker(
+    { logDirectory, readDirectory, snapshotsPath, endAtStart },
+    countEvents,
+  );
   const reporting = reportPreparation(projections.status, log);
   // Queries wait for no particular revision of a stream, so the second argument is undefined.
   const load: Load = (stream, asOf) => executor.load(stream, undefined, asOf);
@@ -96,9 +102,10 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
     execute: (request) => executor.execute(request),
     signingKey: keys.secrets.checkpoint,
   });
-  const names = readModels.map(({ name }) => name);
+
+  const readModelNames = readModels.map(({ name }) => name);
   /** Resolves when the read models contain everything that is in the log by now. */
-  const shown = async () => projections.status.waitFor(names, await store.head(), maxMoveMs);
+  const waitForReadModels = async () => projections.status.waitFor(readModelNames, await store.head(), maxMoveMs);
   const running = await runProcesses({
     executor,
     clock,
@@ -106,31 +113,34 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
     keys,
     log,
     path: inDataDir('processes.db'),
-    shown,
+    shown: waitForReadModels,
     listening,
   });
   const sharing = shareFirstData({
-    data: firstData(keys),
+    data: openFirstData(keys),
     isComplete: () =>
       store.status().state === 'running' && projections.status.all().every(({ lagEvents }) => lagEvents === 0),
     log,
   });
+
   const localIssuer = await openLocalIssuer(settings.dataDir, keys);
   const verifier = tokenVerifier(settings, localIssuer, accessTokens(keys.secrets.session));
+
   const health = new EmbeddedHealth({
     store,
     clock,
     verifier,
     lostKeys,
-    count,
+    count: countEvents,
     keys: keys.store,
     projections: projections.status,
     processes: running.processes,
   });
   if (bucket) health.others.push(bucket);
   const place = { files: filesOf('bids'), isShared: Boolean(settings.papersDir) };
-  const elsewhere = markOfPapers && (await otherPlace({ ...place, mark: markOfPapers, log }));
-  if (elsewhere) health.others.push({ health: elsewhere });
+  const otherPlaceWarning = markOfPapers && (await otherPlace({ ...place, mark: markOfPapers, log }));
+  if (otherPlaceWarning) health.others.push({ health: otherPlaceWarning });
+
   return {
     executor,
     /** Executes a command, and answers when its automatic consequences are done too. */

@@ -14,7 +14,7 @@ export type Load = <State>(stream: StreamId, asOf?: Position) => Promise<StreamS
 /** Everything that a query reads, bound to the association that it is about. */
 export interface ReadModels extends Queries, SharedSources {
   readonly association: AssociationId;
-  /** Keeps answers that are made from those of a read model, apart from those of other associations. */
+  /** Caches answers that are computed from a read model. Each association has entries of its own. */
   readonly cache: Pick<AnswerCache, 'answer'>;
 }
 

@@ -28,6 +28,7 @@ interface ProcessParts {
   readonly feed: EventFeed;
   readonly keys: Keys;
   readonly log: Logger;
+  /** The file of the processes' database. */
   readonly path: string;
   /** Resolves when the read models contain everything that is in the log by now. */
   readonly shown: () => Promise<void>;
@@ -68,16 +69,14 @@ export async function runProcesses({ executor, clock, feed, keys, log, path, sho
   timers.start();
   /** Answers when the automatic consequences are done too. */
   const carryOut = async (request: CommandRequest) => consequences.of(await executor.execute(request), processes);
-  const movable: MovableClock | undefined =
-    clock instanceof ControlledClock
-      ? {
-          now: () => clock.now(),
-          advance: async (to) => {
-            await advance(clock, to, { timers, processes });
-            await shown();
-          },
-        }
-      : undefined;
+  const toMovable = (controlledClock: ControlledClock): MovableClock => ({
+    now: () => controlledClock.now(),
+    async advance(to) {
+      await advance(controlledClock, to, { timers, processes });
+      await shown();
+    },
+  });
+  const movable = clock instanceof ControlledClock ? toMovable(clock) : undefined;
   const stop = async (): Promise<void> => {
     await timers.stop();
     await processes.stop();

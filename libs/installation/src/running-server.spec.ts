@@ -41,7 +41,7 @@ describe('The server that runs on a data directory', () => {
     expect(await findRunningServer(`${dataDir}-copy`)).toBeUndefined();
   });
 
-  it('is not found by a damaged note, or without a directory', async () => {
+  it('is not found if its server.json is damaged, or the directory is missing', async () => {
     writeFileSync(join(dataDir, 'server.json'), '{"localUrl":');
     expect(await findRunningServer(dataDir)).toBeUndefined();
     expect(await findRunningServer(join(dataDir, 'missing'))).toBeUndefined();

@@ -17,17 +17,17 @@ interface Note extends ServerAddresses {
   readonly directory: string;
 }
 
-const fileIn = (dataDir: string): string => join(dataDir, 'server.json');
+const notePath = (dataDir: string): string => join(dataDir, 'server.json');
 
-const inodeOf = (dataDir: string): string => String(statSync(dataDir, { bigint: true }).ino);
+const readInode = (dataDir: string): string => String(statSync(dataDir, { bigint: true }).ino);
 
 /** Returns the function that removes the note again. @throws the errors of the file system */
 export function noteRunningServer(dataDir: string, addresses: ServerAddresses): () => void {
-  const note: Note = { ...addresses, directory: inodeOf(dataDir) };
-  writeFileSync(fileIn(dataDir), JSON.stringify(note), { mode: 0o600 });
+  const note: Note = { ...addresses, directory: readInode(dataDir) };
+  writeFileSync(notePath(dataDir), JSON.stringify(note), { mode: 0o600 });
   return () => {
     try {
-      rmSync(fileIn(dataDir));
+      rmSync(notePath(dataDir));
     } catch {
       // A note that stays does no harm, since its address is tried before it is believed.
     }
@@ -47,8 +47,8 @@ export async function findRunningServer(dataDir: string): Promise<ServerAddresse
 
 function readNote(dataDir: string): Note | undefined {
   try {
-    const note = JSON.parse(readFileSync(fileIn(dataDir), 'utf8')) as Note;
-    return note.directory === inodeOf(dataDir) && URL.canParse(note.localUrl) ? note : undefined;
+    const note = JSON.parse(readFileSync(notePath(dataDir), 'utf8')) as Note;
+    return note.directory === readInode(dataDir) && URL.canParse(note.localUrl) ? note : undefined;
   } catch {
     return undefined;
   }
@@ -56,7 +56,9 @@ function readNote(dataDir: string): Note | undefined {
 
 /** The system accepts a connection even while the server is too busy to answer a request. */
 function isListening({ hostname, port }: URL): Promise<boolean> {
-  const socket = connect({ host: hostname.replace(/^\[|\]$/g, ''), port: Number(port || 80), timeout: 2_000 });
+  // A URL has an IPv6 address in square brackets, which `connect` does not take.
+  const host = hostname.replace(/^\[|\]$/g, '');
+  const socket = connect({ host, port: Number(port || 80), timeout: 2_000 });
   return new Promise<boolean>((resolve) => {
     socket.once('connect', () => resolve(true));
     socket.once('timeout', () => resolve(false));

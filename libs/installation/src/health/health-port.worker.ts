@@ -4,8 +4,10 @@ import type { AddressInfo } from 'node:net';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { HealthPortData, Page } from './health-port';
 
+// This thread listens on the health port. It asks the main thread for each page, and answers even if that one is busy.
 const { host, port, patience, givenUpAfter } = workerData as HealthPortData;
-const main = parentPort!;
+if (!parentPort) throw new Error('The health port runs only in a worker thread.');
+const mainThread = parentPort;
 const paths = ['/health/live', '/health/ready', '/metrics'];
 
 /** The main thread's last answer for each path. It is repeated while that thread is too busy. */
@@ -14,7 +16,7 @@ const answers = new EventEmitter().setMaxListeners(0);
 /** Since when the main thread has not answered. */
 let silentSince: number | undefined;
 
-main.on('message', ({ path, page }: { path: string; page: Page }) => {
+mainThread.on('message', ({ path, page }: { path: string; page: Page }) => {
   lastAnswers.set(path, page);
   silentSince = undefined;
   answers.emit(path);
@@ -22,13 +24,14 @@ main.on('message', ({ path, page }: { path: string; page: Page }) => {
 
 const noAnswer: Page = { status: 503, type: 'application/json', body: '{"status":"the main thread does not answer"}' };
 
-async function pageOf(path: string): Promise<Page> {
+async function askMainThread(path: string): Promise<Page> {
   silentSince ??= Date.now();
   // Requests for the same path share one question to the main thread.
-  if (answers.listenerCount(path) === 0) main.postMessage(path);
+  if (answers.listenerCount(path) === 0) mainThread.postMessage(path);
   await once(answers, path, { signal: AbortSignal.timeout(patience) }).catch(() => undefined);
   const isLost = silentSince !== undefined && Date.now() - silentSince > givenUpAfter;
-  return (isLost ? undefined : lastAnswers.get(path)) ?? noAnswer;
+  if (isLost) return noAnswer;
+  return lastAnswers.get(path) ?? noAnswer;
 }
 
 function answer(response: ServerResponse, { status, type, body }: Page): void {
@@ -39,6 +42,6 @@ const server = createServer((request, response) => {
   const path = request.url?.split('?', 1)[0] ?? '';
   if (!paths.includes(path))
     return answer(response, { status: 404, type: 'text/plain', body: `Ask for ${paths.join(', ')}.` });
-  void pageOf(path).then((page) => answer(response, page));
+  void askMainThread(path).then((page) => answer(response, page));
 });
-server.listen(port, host, () => main.postMessage((server.address() as AddressInfo).port));
+server.listen(port, host, () => mainThread.postMessage((server.address() as AddressInfo).port));

@@ -35,30 +35,37 @@ export class EmbeddedHealth extends Health {
   async report(): Promise<HealthReport> {
     const { ready: logReady, ...log } = await this.probe.check();
     const clock = { lag: 0, ...this.watched.clock.status() };
-    const projections = this.watched.projections
-      .all()
-      .map(({ projection: name, state, lagEvents: lag, percent, error }) => ({
-        name,
-        state,
-        lag,
-        ...ifSet({ percent, error }),
-      }));
-    const processes: NamedHealth[] = this.watched.processes.status().map(({ position, ...status }) => ({
-      ...status,
-      lag: this.watched.count(position, this.probe.head),
-    }));
-    processes.push(...this.others.map(({ health }) => health));
+    const projections = this.reportProjections();
+    const processes = [...this.reportProcesses(), ...this.others.map(({ health }) => health)];
     // A read model that is made again later, after damage, has an error instead. The others answer meanwhile.
     const ready = logReady && clock.error === undefined && this.watched.projections.hasStarted;
     const heaps = { main: getHeapStatistics().used_heap_size, projections: this.watched.projections.heapBytes };
-    const identityProvider = heldUpBy(this.watched.verifier.providerFault());
-    return { ready, log, clock, keys: this.keys(), identityProvider, projections, processes, heaps };
+    const identityProvider = toPartHealth(this.watched.verifier.providerFault());
+    return { ready, log, clock, keys: this.reportKeys(), identityProvider, projections, processes, heaps };
   }
 
-  private keys(): HealthReport['keys'] {
+  private reportProjections(): NamedHealth[] {
+    return this.watched.projections.all().map(({ projection, state, lagEvents, percent, error }) => ({
+      name: projection,
+      state,
+      lag: lagEvents,
+      ...ifSet({ percent, error }),
+    }));
+  }
+
+  private reportProcesses(): NamedHealth[] {
+    return this.watched.processes.status().map(({ position, ...status }) => ({
+      ...status,
+      lag: this.watched.count(position, this.probe.head),
+    }));
+  }
+
+  private reportKeys(): HealthReport['keys'] {
     const fault = this.watched.keys.fault();
     if (fault !== undefined)
-      return heldUpBy(`Nothing can be written to keys/: ${fault}. New people can't be registered; see to its disk.`);
+      return toPartHealth(
+        `Nothing can be written to keys/: ${fault}. New people can't be registered; see to its disk.`,
+      );
     const { size } = this.watched.lostKeys;
     if (size === 0) return healthy;
     const error = `${size} keys that the log names are missing in keys/. What they encrypted is shown as null. Put back the newest copy of keys/.`;
@@ -66,5 +73,5 @@ export class EmbeddedHealth extends Health {
   }
 }
 
-const heldUpBy = (error: string | undefined): PartHealth =>
+const toPartHealth = (error: string | undefined): PartHealth =>
   error === undefined ? healthy : { state: 'retrying', lag: 0, error };

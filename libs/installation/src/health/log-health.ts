@@ -19,24 +19,33 @@ export class LogProbe {
   ) {}
 
   async check(): Promise<PartHealth & { readonly ready: boolean }> {
-    const silence = await this.whyNoAnswer();
+    const probeError = await this.askForHead();
     const { state, failedAttempts, error, ...status } = this.log.status();
-    const lag = lagOf({ state, ...status });
-    if (silence !== undefined && state !== 'stopped')
-      return { ready: false, state: 'retrying', lag, error: [silence, error].filter(Boolean).join(' ') };
+    const lag = calculateLagSeconds({ state, ...status });
+    if (probeError !== undefined && state !== 'stopped')
+      return { ready: false, state: 'retrying', lag, error: [probeError, error].filter(Boolean).join(' ') };
     const ready = state !== 'stopped' && failedAttempts < roundsTolerated;
     return { ready, state, lag, ...ifSet({ error }) };
   }
 
-  /** Only one question is pending at a time, however often health is checked while the log does not answer. */
-  private async whyNoAnswer(): Promise<string | undefined> {
+  /**
+   * Asks the log for its end, and keeps it in `head`. Only one question is pending at a time, however often health is
+   * checked while the log does not answer.
+   * @returns why there is no answer, or undefined if there is one
+   */
+  private async askForHead(): Promise<string | undefined> {
     this.asking ??= this.log
       .head()
       .then(
-        (head) => void (this.head = head),
+        (head) => {
+          this.head = head;
+          return undefined;
+        },
         ({ message }: Error) => message,
       )
-      .finally(() => (this.asking = undefined));
+      .finally(() => {
+        this.asking = undefined;
+      });
     let timer: NodeJS.Timeout | undefined;
     const timeout = new Promise<string>((resolve) => {
       timer = setTimeout(resolve, this.patience, `The event log has given no answer for ${this.patience / 1_000} s.`);
@@ -45,5 +54,5 @@ export class LogProbe {
   }
 }
 
-const lagOf = ({ state, progressAt }: Pick<LogStatus, 'state' | 'progressAt'>): number =>
+const calculateLagSeconds = ({ state, progressAt }: Pick<LogStatus, 'state' | 'progressAt'>): number =>
   state === 'running' ? 0 : Math.max(0, Math.round((Date.now() - progressAt) / 1_000));

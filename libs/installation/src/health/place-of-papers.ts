@@ -1,5 +1,6 @@
 // Finds out whether a server keeps papers where the other servers on its log do.
 import { randomUUID } from 'node:crypto';
+import { orThrow } from '@jointly/kernel';
 import type { SharedFiles } from '@jointly/privacy';
 import type { Logger } from 'pino';
 import { healthy, type NamedHealth } from './health-report';
@@ -25,7 +26,7 @@ export async function otherPlace({
   ...place
 }: Place & { readonly log: Logger }): Promise<NamedHealth | undefined> {
   try {
-    const missing = await missingMark(place);
+    const missing = await ensureAndLookForMark(place);
     if (missing === undefined) return undefined;
     log.warn({ missing: `bids/${missing}` }, error);
     return { name: 'papers-place', ...healthy, error };
@@ -39,13 +40,13 @@ export async function otherPlace({
  * The first server writes a file with a random name to its place, and the others look for it.
  * @returns the name of the file if it is missing
  */
-async function missingMark({ files, isShared, mark }: Place): Promise<string | undefined> {
+async function ensureAndLookForMark({ files, isShared, mark }: Place): Promise<string | undefined> {
   let name = await mark();
   if (name === undefined) {
     if (!isShared) return undefined;
     const proposedName = `place-${randomUUID()}`;
     await files.write(proposedName, Buffer.from('Servers recognise the place of their papers by this file.\n'));
-    name = (await mark(proposedName))!;
+    name = orThrow(await mark(proposedName), 'the name of the file that marks the place of papers');
   }
   return (await files.has(name)) ? undefined : name;
 }

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { constants, gunzip, gzip } from 'node:zlib';
 import { copyDatabase, openSqliteFeed, removeDatabase, type EventFeed } from '@jointly/event-store';
+import { orThrow } from '@jointly/kernel';
 import { unwrap, wrap, type Keys, type SharedFiles } from '@jointly/privacy';
 import { projectionPath } from '@jointly/projections';
 import { readModels } from '@jointly/read-models';
@@ -28,7 +29,7 @@ const partBytes = 16 * 1_048_576;
 const smallestLog = 32 * 1_048_576;
 /** How much the log must have grown since the last copy. So the work for all copies grows only as the log does. */
 const growth = 1.1;
-/** The time in which only one server begins to write a copy. */
+/** Once a server has begun to write a copy, no server begins another for this long. */
 const turnMs = 3_600_000;
 
 /** What was shared. It is written after all parts, so that it never names a missing one. */
@@ -63,7 +64,8 @@ export class FirstData {
 
   /** Fills a data directory that has no copy of the log yet. @returns whether there was something that fits the log */
   async take(log: Pick<EventFeed, 'identity' | 'eventAt'>): Promise<boolean> {
-    const contents = existsSync(join(this.directory, logCopy)) ? undefined : await this.contents();
+    if (existsSync(join(this.directory, logCopy))) return false;
+    const contents = await this.readContents();
     if (!contents) return false;
     const [logId, restoreEpoch, position, eventId] = contents.last;
     if (logId !== log.identity.logId || restoreEpoch !== log.identity.restoreEpoch) return false;
@@ -78,12 +80,13 @@ export class FirstData {
 
   /** Shares this server's data if the log has grown enough and no other server is doing it. @returns whether it did */
   async share(signal: AbortSignal): Promise<boolean> {
-    const before = await this.contents();
+    const before = await this.readContents();
     const logBytes = statSync(join(this.directory, logCopy)).size;
     const [logId, restoreEpoch] = await this.lastEvent();
-    const isOfThisLog = before?.last[0] === logId && before.last[1] === restoreEpoch;
-    const needed = isOfThisLog ? Math.max(this.minLogBytes, before.logBytes * growth) : this.minLogBytes;
-    if (logBytes < needed || !(await this.isMyTurn())) return false;
+    const [sharedLogId, sharedEpoch] = before?.last ?? [];
+    const isOfThisLog = before !== undefined && sharedLogId === logId && sharedEpoch === restoreEpoch;
+    const neededBytes = isOfThisLog ? Math.max(this.minLogBytes, before.logBytes * growth) : this.minLogBytes;
+    if (logBytes < neededBytes || !(await this.claimTurn())) return false;
     const place = { folder: before?.folder === 'a' ? 'b' : 'a', id: randomUUID() } as const;
     const parts: Record<string, number> = {};
     await this.withDraft(async () => {
@@ -95,7 +98,7 @@ export class FirstData {
   }
 
   /** Undefined if nothing was shared, or only for another log, which has another key. */
-  private async contents(): Promise<Contents | undefined> {
+  private async readContents(): Promise<Contents | undefined> {
     const sealedContents = await this.files.read('contents');
     try {
       return sealedContents && (JSON.parse(unwrap(this.key, sealedContents, 'contents').toString()) as Contents);
@@ -104,11 +107,13 @@ export class FirstData {
     }
   }
 
-  private async isMyTurn(): Promise<boolean> {
-    let isFree!: boolean;
-    await this.files.change('turn', (before) => {
-      isFree = Date.now() - Number(before ?? 0) > turnMs;
-      return isFree ? Buffer.from(`${Date.now()}`) : before!;
+  /** Writes the present time to the file `turn`, unless it holds a recent one. @returns whether it wrote the time */
+  private async claimTurn(): Promise<boolean> {
+    let isFree = false;
+    await this.files.change('turn', (lastClaim) => {
+      isFree = !lastClaim || Date.now() - Number(lastClaim.toString()) > turnMs;
+      if (lastClaim && !isFree) return lastClaim;
+      return Buffer.from(`${Date.now()}`);
     });
     return isFree;
   }
@@ -124,6 +129,7 @@ export class FirstData {
     }
   }
 
+  /** Uploads a copy of a database in compressed and encrypted parts. @returns the number of parts */
   private async upload(name: string, { folder, id }: Place, signal: AbortSignal): Promise<number> {
     await copyDatabase(join(this.directory, name), this.draftOf(name), () => signal.throwIfAborted());
     let part = 0;
@@ -141,7 +147,8 @@ export class FirstData {
 
   /** @throws Error if a part is missing, damaged, or of another copy */
   private async download(name: string, { folder, id, parts }: Contents): Promise<void> {
-    for (let part = 0; part < parts[name]!; part++) {
+    const partCount = orThrow(parts[name], `the number of parts of ${name}`);
+    for (let part = 0; part < partCount; part++) {
       const sealedPart = await this.files.read(`${folder}/${name}/${part}`);
       if (!sealedPart) throw new Error(`Part ${part} of ${name} is missing.`);
       const bytes = await promisify(gunzip)(unwrap(this.key, sealedPart, `${id}/${name}/${part}`));

@@ -20,8 +20,12 @@ export async function openClock(
 }
 
 /** Compares real time with the last event's time and with the day that the operator confirmed. @throws ClockInDoubt */
-export const trustClock = (last: Instant | undefined, confirmed?: string, ahead?: () => number): TrustedClock =>
-  new TrustedClock(last ? [last, ...(confirmed ? [confirmed as Instant] : [])] : [], ahead);
+export function trustClock(last: Instant | undefined, confirmed?: string, ahead?: () => number): TrustedClock {
+  // An empty log has no time to compare with.
+  if (!last) return new TrustedClock([], ahead);
+  const knownTimes = confirmed ? [last, confirmed as Instant] : [last];
+  return new TrustedClock(knownTimes, ahead);
+}
 
 async function lastRecordedAt(feed: EventFeed): Promise<Instant | undefined> {
   const head = await feed.head();

@@ -35,20 +35,25 @@ export interface OpenLog {
  * NotACopy, CopyStopped, and the errors of openKeys and openSharedKeys
  */
 export async function openLog(
-  { eventStoreUrl: url, dataDir, clock, masterKey: given }: InstallationSettings,
+  { eventStoreUrl: url, dataDir, clock, masterKey: masterKeyText }: InstallationSettings,
   log: Logger,
   firstData: (keys: Keys) => FirstData | undefined,
 ): Promise<OpenLog> {
   const options = { clock, onStatus: statusLogger(log) };
-  const keyPlace = { directory: join(dataDir, 'keys'), masterKey: given ? Buffer.from(given, 'base64') : undefined };
+  const keyPlace = {
+    directory: join(dataDir, 'keys'),
+    masterKey: masterKeyText ? Buffer.from(masterKeyText, 'base64') : undefined,
+  };
   if (url === embeddedLog) {
     const keys = openKeys(keyPlace.directory, keyPlace.masterKey);
     const directory = join(dataDir, 'log');
     const store = await openSqliteEventStore({ directory, mustExist: !keys.unused, ...options });
     return { store, feed: openSqliteFeed(directory), directory, keys };
   }
+
+  // The log is on EventStoreDB, and this server keeps a copy of it.
   const directory = join(dataDir, 'log-copy');
-  const onMended = (what: string): void => log.warn({ what }, 'the copy of the event log was repaired');
+  const onMended = (repair: string): void => log.warn({ what: repair }, 'the copy of the event log was repaired');
   const onDenied = (advice: string): void => log.error({ advice }, 'the database denies this server access');
   const beforeCopy: Parameters<typeof openSharedLog>[0]['beforeCopy'] = async (remoteLog, keys) => {
     try {

@@ -2,8 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
 import type { FirstData } from './first-data';
 
-/** In minutes. */
-const checkInterval = 30;
+const minutesBetweenChecks = 30;
 
 interface Sharing {
   /** Undefined if no other server uses this log, or if the servers share no directory. */
@@ -11,7 +10,7 @@ interface Sharing {
   /** Whether this server has caught up with the log. Others don't get data that is only half made. */
   readonly isComplete: () => boolean;
   readonly log: Logger;
-  /** In milliseconds. */
+  /** The length of a minute in milliseconds. Tests shorten it. */
   readonly minute?: number;
 }
 
@@ -29,7 +28,7 @@ export function shareFirstData({ data, isComplete, log, minute = 60_000 }: Shari
         if (!signal.aborted)
           log.warn({ err }, 'this server can’t share its data with new ones; they read the whole log');
       });
-      await pause(checkInterval);
+      await pause(minutesBetweenChecks);
     }
   };
   const running = shareOften();

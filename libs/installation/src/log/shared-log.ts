@@ -24,6 +24,7 @@ interface KeyPlace {
 
 /** Opens a log on EventStoreDB with the keys beside it. @throws the errors of openEventStoreDb and openSharedKeys */
 export async function openSharedLog(options: Options, place: KeyPlace) {
+  // `openEventStoreDb` calls `openKeys` first, which sets this.
   let keys!: SharedKeys;
   const log = await openEventStoreDb({
     ...options,
@@ -38,19 +39,15 @@ export async function openSharedLog(options: Options, place: KeyPlace) {
   // If there are no keys beside the log yet, all servers will get those of this one. So they must belong to the log.
   if (keys.areFirst) await requireOwnKeys(log, keys.store);
   const store = withKeys(log, keys);
-  // `ownFirst` lets each server carry out what follows from its own events. It needs the age of events, which a clock
-  // that is set by hand does not tell.
   const clockAhead = (): number => log.clockAhead;
   const markOfPapers = (proposed?: string) => log.markOfPapers(proposed);
-  return {
-    keys,
-    clockAhead,
-    markOfPapers,
-    ...(options.clock === 'wall' ? ownFirst(store, log) : { store, feed: log }),
-  };
+  // `ownFirst` lets each server carry out what follows from its own events. It needs the age of events, which a clock
+  // that is set by hand does not tell.
+  const storeAndFeed = options.clock === 'wall' ? ownFirst(store, log) : { store, feed: log };
+  return { keys, clockAhead, markOfPapers, ...storeAndFeed };
 }
 
-const keysOf = (events: readonly StoredEvent[]): string[] => events.flatMap(({ data }) => keysIn(data));
+const listKeyIds = (events: readonly StoredEvent[]): string[] => events.flatMap(({ data }) => keysIn(data));
 
 /** Events are written after their keys, and read only once their keys are known here. */
 const withKeys = (log: EventStoreDbLog, keys: SharedKeys): EventStore => ({
@@ -62,7 +59,7 @@ const withKeys = (log: EventStoreDbLog, keys: SharedKeys): EventStore => ({
   // The copy gets an event only after its keys, so none have to be fetched.
   copyAt: (position) => log.copyAt(position),
   async append(append) {
-    const needed = keysOf(append.events);
+    const needed = listKeyIds(append.events);
     await keys.settled(needed);
     // Another server made a key for the same person at the same time, so the command is decided again with that one.
     if (!needed.every((id) => keys.store.has(id)))
@@ -71,7 +68,7 @@ const withKeys = (log: EventStoreDbLog, keys: SharedKeys): EventStore => ({
   },
   async *readStream(...place) {
     for await (const page of log.readStream(...place)) {
-      await keys.fetch(keysOf(page));
+      await keys.fetch(listKeyIds(page));
       yield page;
     }
   },

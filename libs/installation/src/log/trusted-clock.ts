@@ -3,8 +3,8 @@ import { days, instant, type Clock, type Instant } from '@jointly/kernel';
 
 /** The machine's clock shows an impossible time. No decision is made with it, and no deadline passes. */
 export class ClockInDoubt extends TransientFault {
-  constructor(why: string) {
-    super(`${why} Until then nothing is recorded and no deadline passes.`);
+  constructor(reason: string) {
+    super(`${reason} Until then nothing is recorded and no deadline passes.`);
   }
 }
 
@@ -15,9 +15,11 @@ const toleratedBetweenServers = 1_000;
 /** The longest plausible time without an event, such as between two harvests. */
 const longestSilence = days(180);
 
-/** Milliseconds since 1970, and since the machine was started. Nobody can set the second one. */
+/** The two clocks of a machine. */
 interface Machine {
+  /** The milliseconds since 1970. */
   readonly wall: () => number;
+  /** The milliseconds since the process began. Nobody can set this clock. */
   readonly steady: () => number;
 }
 
@@ -32,30 +34,30 @@ export class TrustedClock implements Clock {
   private last: { readonly wall: number; readonly steady: number };
 
   /**
-   * @param known the time of the log's last event, and a time that the operator has confirmed
+   * @param knownTimes the time of the log's last event, and a time that the operator has confirmed
    * @param ahead the milliseconds by which the machine's clock is at least ahead of that of the EventStoreDB server;
    * negative if it is behind
    * @throws ClockInDoubt
    */
   constructor(
-    known: readonly Instant[],
+    knownTimes: readonly Instant[],
     private readonly ahead: () => number = () => 0,
     private readonly machine = thisMachine,
   ) {
     this.last = this.read();
     const now = this.last.wall;
     const fits = (time: number): boolean => now > time - toleratedJump && now < time + longestSilence;
-    if (known.length === 0 || known.map(Date.parse).some(fits)) return;
+    if (knownTimes.length === 0 || knownTimes.map(Date.parse).some(fits)) return;
     throw new ClockInDoubt(
-      `The machine's clock says ${instant(now)}, and the log’s last event is dated ${known[0]}. ` +
+      `The machine's clock says ${instant(now)}, and the log’s last event is dated ${knownTimes[0]}. ` +
         'Correct the clock. If it is right, set JOINTLY_CLOCK_CONFIRMED to today’s date and start again.',
     );
   }
 
   /** @throws ClockInDoubt */
   now(): Instant {
-    const why = this.reasonForDoubt();
-    if (why !== undefined) throw new ClockInDoubt(why);
+    const reason = this.reasonForDoubt();
+    if (reason !== undefined) throw new ClockInDoubt(reason);
     this.last = this.read();
     return instant(this.last.wall);
   }

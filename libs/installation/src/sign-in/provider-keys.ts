@@ -32,7 +32,7 @@ export class ProviderKeys {
     try {
       return await this.keys(header, token);
     } catch (error) {
-      if (faultsOfTheToken.some((known) => error instanceof known)) throw error;
+      if (faultsOfTheToken.some((errorClass) => error instanceof errorClass)) throw error;
       throw new ProviderUnreachable('The identity provider can not be reached. Try again in a minute.');
     }
   };

@@ -130,7 +130,7 @@ describe('a token of the association’s own identity provider', () => {
     await expect(verifier.verify(await sign({ sub: 'hawi' }))).rejects.toMatchObject({ name: 'ProviderUnreachable' });
   });
 
-  it('need not arrive for the health check to notice that the provider is down or back', async () => {
+  it('has its provider’s outage and return reported by the health check, even if no token arrives', async () => {
     const { port } = provider.address() as AddressInfo;
     const verifier = tokenVerifier(settings, await local());
     const whenAway = async (away: boolean): Promise<void> => {

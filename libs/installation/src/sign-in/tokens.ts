@@ -33,10 +33,10 @@ export const accessTokenPrefix = 'jointly_access.';
 /** A token that is not valid, or not any more. The message tells the person what to do. */
 export class BadToken extends NamedError {}
 
-/** Tokens that list many groups have several kilobytes: their characters are counted, too. */
+/** The cache limits the number of tokens and their total length, since one that lists many groups has kilobytes. */
 const cacheOptions = {
   max: 10_000,
-  maxSize: 64 << 20,
+  maxSize: 64 * 1_048_576,
   sizeCalculation: (_: TokenHolder, token: string) => token.length,
 };
 
@@ -64,17 +64,13 @@ export class TokenVerifier {
   async verify(token: string): Promise<TokenHolder> {
     const known = this.known(token);
     if (known) return known;
-    if (token.startsWith(accessTokenPrefix)) return this.holderOfAccessToken(token);
-    const {
-      iss,
-      sub,
-      exp,
-      iat,
-      iat_ms: issuedAtMs,
-    } = await this.payloadOf(token).catch((error: unknown) => {
-      throw explainedError(error);
+    if (token.startsWith(accessTokenPrefix)) return this.verifyAccessToken(token);
+    const payload = await this.verifyJwt(token).catch((error: unknown) => {
+      throw explainError(error);
     });
+    const { iss, sub, exp, iat, iat_ms: issuedAtMs } = payload;
     if (!iss || !sub || !exp) throw new BadToken('The bearer token lacks iss, sub or exp. Get one that has them.');
+    // The standard claim `iat` has whole seconds. The installation's own tokens also have milliseconds.
     const issuedAt = typeof issuedAtMs === 'number' ? issuedAtMs : iat && iat * 1_000;
     const holder = { issuer: iss, subject: sub, ...ifSet({ issuedAt }) };
     const ttl = exp * 1_000 - Date.now();
@@ -82,7 +78,7 @@ export class TokenVerifier {
     return holder;
   }
 
-  private holderOfAccessToken(token: string): TokenHolder {
+  private verifyAccessToken(token: string): TokenHolder {
     const session = this.accessTokens?.decode(token.slice(accessTokenPrefix.length));
     if (!session) throw new BadToken('The bearer token is not valid here. Get a new one.');
     const ttl = Date.parse(session.expiresAt) - Date.now();
@@ -92,17 +88,17 @@ export class TokenVerifier {
     return holder;
   }
 
-  private async payloadOf(token: string): Promise<JWTPayload> {
+  private async verifyJwt(token: string): Promise<JWTPayload> {
     try {
       return (await jwtVerify(token, this.key, this.options)).payload;
     } catch (error) {
       if (!(error instanceof errors.JWKSMultipleMatchingKeys)) throw error;
-      return this.signedByOneOf(error, token);
+      return this.verifyWithAnyKey(error, token);
     }
   }
 
   /** A provider may publish several keys without `kid`: each of them may be the one that signed. */
-  private async signedByOneOf(keys: errors.JWKSMultipleMatchingKeys, token: string): Promise<JWTPayload> {
+  private async verifyWithAnyKey(keys: errors.JWKSMultipleMatchingKeys, token: string): Promise<JWTPayload> {
     for await (const key of keys) {
       const verified = await jwtVerify(token, key, this.options).catch((error: unknown) => {
         if (!(error instanceof errors.JWSSignatureVerificationFailed)) throw error;
@@ -114,7 +110,7 @@ export class TokenVerifier {
 }
 
 /** The clocks of an identity provider and of this server may differ by so much. */
-const secondsApart = 60;
+const clockToleranceSeconds = 60;
 
 /** A verifier for the identity provider that the settings name, or else for the installation's own tokens. */
 export function tokenVerifier(
@@ -128,7 +124,7 @@ export function tokenVerifier(
     return new TokenVerifier(() => Promise.resolve(local.publicKey), options, undefined, accessTokens);
   }
   const algorithms = ['EdDSA', 'ES256', 'ES384', 'RS256', 'PS256'];
-  const options = { issuer: authIssuer, audience, algorithms, clockTolerance: secondsApart };
+  const options = { issuer: authIssuer, audience, algorithms, clockTolerance: clockToleranceSeconds };
   const keys = new ProviderKeys(new URL(authJwksUrl));
   return new TokenVerifier(keys.find, options, () => keys.fault(), accessTokens);
 }
@@ -140,7 +136,7 @@ export const commandLineAudience = 'urn:jointly:command-line';
 export const commandLineVerifier = (local: LocalIssuer): TokenVerifier =>
   tokenVerifier({ authAudience: commandLineAudience }, local);
 
-function explainedError(error: unknown): unknown {
+function explainError(error: unknown): unknown {
   if (error instanceof errors.JWTExpired) return new BadToken('The bearer token has expired. Get a new one.');
   if (error instanceof errors.JWTClaimValidationFailed)
     return new BadToken(`The bearer token is not for this installation (${error.claim}). Get one that is.`);
@@ -151,7 +147,7 @@ function explainedError(error: unknown): unknown {
     errors.JOSEAlgNotAllowed,
     errors.JOSENotSupported,
   ];
-  if (tokenErrors.some((known) => error instanceof known))
+  if (tokenErrors.some((errorClass) => error instanceof errorClass))
     return new BadToken('The bearer token is not valid here. Get a new one.');
   if (error instanceof errors.JWKSNoMatchingKey)
     return new BadToken('The bearer token is signed with a key that its issuer does not publish.');
