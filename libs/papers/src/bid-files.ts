@@ -14,8 +14,10 @@ export interface SealedBid extends SentBid {
 }
 
 /** The name of each invited supplier's file, by its id; none once the bids are opened. */
-export const bidFiles = (association: AssociationId, tender: Tender | undefined): Map<string, string> =>
-  new Map(areBidsSealed(tender) ? tender.supplierIds.map((id) => [id, `${association}.${tender.tenderId}.${id}`]) : []);
+export function bidFiles(association: AssociationId, tender: Tender | undefined): Map<string, string> {
+  if (!areBidsSealed(tender)) return new Map();
+  return new Map(tender.supplierIds.map((id) => [id, `${association}.${tender.tenderId}.${id}`]));
+}
 
 /** A file of a sealed bid is not there. */
 class BidsMissing extends NamedError {}

@@ -11,27 +11,27 @@ export async function checkStore(client: BucketClient): Promise<void> {
   const name = `check-${randomUUID()}`;
   try {
     await client.ask('PUT', name, { body: Buffer.from('Jointly can write here.') });
-    await checkConditions(client, name).finally(() => client.ask('DELETE', name, { expected: [404] }));
+    await probeConditionalWrites(client, name).finally(() => client.ask('DELETE', name, { expected: [404] }));
     await checkMissing(client, name);
   } catch (fault) {
     throw fault instanceof BucketUnreachable ? client.refusal(`it ${fault.state}`) : fault;
   }
 }
 
-async function checkConditions(client: BucketClient, name: string): Promise<void> {
+async function probeConditionalWrites(client: BucketClient, name: string): Promise<void> {
   const ignored = (header: string) =>
     client.refusal(`it ignores ${header}, so that servers could overwrite each other`);
-  if (await isWritten(client, name, { 'if-none-match': '*' })) throw ignored('If-None-Match');
+  if (await tryWrite(client, name, { 'if-none-match': '*' })) throw ignored('If-None-Match');
   const first = await client.ask('GET', name);
   await chooseEtags(client, name, first);
-  if (await isWritten(client, name, client.ifStill(first))) throw ignored('If-Match');
+  if (await tryWrite(client, name, client.ifStill(first))) throw ignored('If-Match');
 }
 
 /** Changes the object with the first form of its ETag that the store accepts. */
 async function chooseEtags(client: BucketClient, name: string, current: Answer): Promise<void> {
   for (const form of ['as sent', 'without quotes'] as const) {
     client.etags = form;
-    if (await isWritten(client, name, client.ifStill(current))) return;
+    if (await tryWrite(client, name, client.ifStill(current))) return;
   }
   throw client.refusal('it refuses If-Match with the right ETag, so that no file could be changed');
 }
@@ -40,7 +40,7 @@ async function chooseEtags(client: BucketClient, name: string, current: Answer):
  * Tries a write with these headers, and reads the object to see whether it worked. The status can't tell: a write that
  * is sent again after a lost answer is refused although it worked.
  */
-async function isWritten(client: BucketClient, name: string, headers: Record<string, string>): Promise<boolean> {
+async function tryWrite(client: BucketClient, name: string, headers: Record<string, string>): Promise<boolean> {
   const body = Buffer.from(randomUUID());
   await client.ask('PUT', name, { body, headers, expected: conflicts });
   return (await client.ask('GET', name)).bytes.equals(body);

@@ -16,8 +16,8 @@ export class BucketUnreachable extends TransientFault {
 
 /** This server can't use the store. */
 export class BucketRefused extends NamedError {
-  constructor(host: string, why: string) {
-    super(`The store of papers at ${host} can't be used: ${why}. Check JOINTLY_PAPERS_DIR.`);
+  constructor(host: string, reason: string) {
+    super(`The store of papers at ${host} can't be used: ${reason}. Check JOINTLY_PAPERS_DIR.`);
   }
 }
 
@@ -41,13 +41,20 @@ export const dropped = 0;
 /** The statuses of a write whose condition does not hold. */
 export const conflicts = [409, 412];
 
-const mostTries = 5;
+const maxTries = 5;
 
 /** 501 says that the store lacks a feature, so asking again won't help. */
 const isTransientStatus = (status: number): boolean => status === dropped || (status >= 500 && status !== 501);
 
 /** Waits longer after each try, up to a second. The time is random, so that servers don't meet again. */
 export const pauseAfter = (tries: number): Promise<void> => sleep(Math.random() * Math.min(25 * 2 ** tries, 1_000));
+
+/** Describes an answer by its status, and by the error code in its XML if it has one, such as AccessDenied. */
+function describeFailure(method: string, { status, bytes }: Answer): string {
+  const description = `it answered ${method} with ${status}`;
+  const errorCode = /<Code>(\w+)/.exec(bytes.toString())?.[1];
+  return errorCode ? `${description} ${errorCode}` : description;
+}
 
 /** Sends signed requests to the one address that it is given, with no other credentials than those in it. */
 export class BucketClient {
@@ -85,8 +92,8 @@ export class BucketClient {
     return { 'if-match': this.etags === 'as sent' ? etag : etag.replaceAll('"', '') };
   }
 
-  refusal(why: string): BucketRefused {
-    return new BucketRefused(this.address.host, why);
+  refusal(reason: string): BucketRefused {
+    return new BucketRefused(this.address.host, reason);
   }
 
   /**
@@ -99,41 +106,49 @@ export class BucketClient {
     const timeout = new Promise<never>((_resolve, reject) => {
       timer = setTimeout(() => reject(new Error('It is too late.')), this.patience);
     });
-    const answer = await Promise.race([this.insist(method, name, options), timeout])
+    const answer = await Promise.race([this.sendWithRetries(method, name, options), timeout])
       .catch((error: unknown) => {
         this.fault = 'the store does not answer';
         throw new BucketUnreachable(error);
       })
       // A timer that still runs would keep the answer in memory.
       .finally(() => clearTimeout(timer));
-    const { ok, status, headers, bytes } = answer;
+    const { ok, status, headers } = answer;
     this.fault = undefined;
     if (ok && method === 'PUT') this.keepsVersions = (headers.get('x-amz-version-id') ?? 'null') !== 'null';
     if (ok || options.expected?.includes(status)) return answer;
-    const why = [`it answered ${method} with ${status}`, ...(/(?<=<Code>)\w+/.exec(bytes.toString()) ?? [])].join(' ');
-    this.fault = why;
-    if (status === 429) throw new BucketUnreachable(why, 'gets too many requests');
+    const reason = describeFailure(method, answer);
+    this.fault = reason;
+    if (status === 429) throw new BucketUnreachable(reason, 'gets too many requests');
     // Only conditional writes have headers of their own.
     if (status === 501 && options.headers)
-      throw this.refusal(`it lacks conditional writes, If-Match and If-None-Match (${why})`);
-    throw isTransientStatus(status) ? new BucketUnreachable(why) : this.refusal(why);
+      throw this.refusal(`it lacks conditional writes, If-Match and If-None-Match (${reason})`);
+    throw isTransientStatus(status) ? new BucketUnreachable(reason) : this.refusal(reason);
   }
 
-  private async insist(method: string, name: string, { body, headers = {}, expected = [] }: Options): Promise<Answer> {
+  private async sendWithRetries(
+    method: string,
+    name: string,
+    { body, headers = {}, expected = [] }: Options,
+  ): Promise<Answer> {
     const signal = AbortSignal.timeout(this.patience);
     const init = { method, headers, signal, body: (body ?? null) as Uint8Array<ArrayBuffer> | null };
-    const end = performance.now() + this.patience / 2;
+    const stopWaitingAt = performance.now() + this.patience / 2;
     for (let tries = 1; ; tries++) {
-      const isLast = tries >= mostTries;
+      const isLast = tries >= maxTries;
       const answer = await this.send(name, init).catch((error: unknown): Answer => {
         if (isLast || signal.aborted) throw error;
         return { ok: false, status: dropped, headers: new Headers(), bytes: Buffer.alloc(0) };
       });
       // Cloudflare R2 takes one write a second to an object, and answers others with 429.
-      const pause = 1_000 * ((Number(answer.headers.get('retry-after')) || 1) + Math.random() / 2);
-      if (answer.status === 429 && performance.now() + pause < end) await sleep(pause);
-      else if (isLast || !isTransientStatus(answer.status) || expected.includes(answer.status)) return answer;
-      else await pauseAfter(tries);
+      const retryAfterSeconds = Number(answer.headers.get('retry-after')) || 1;
+      const pauseMs = 1_000 * (retryAfterSeconds + Math.random() / 2);
+      if (answer.status === 429 && performance.now() + pauseMs < stopWaitingAt) {
+        await sleep(pauseMs);
+        continue;
+      }
+      if (isLast || !isTransientStatus(answer.status) || expected.includes(answer.status)) return answer;
+      await pauseAfter(tries);
     }
   }
 

@@ -7,14 +7,15 @@ import { BucketClient, BucketUnreachable, conflicts, dropped, pauseAfter, type A
  * An object's metadata has the random ids of its last 100 changes, the newest first. A server whose answer was lost
  * looks for its id there. The content could not tell it, since another server may have written the same bytes.
  */
-const lastChanges = 'x-amz-meta-changes';
+const changeIdsHeader = 'x-amz-meta-changes';
 const keptIds = 100;
 
+/** Returns ids of eight characters each, joined without a separator. */
 const randomIds = (count: number): string => randomBytes(6 * count).toString('base64url');
 
 /** A new object gets a full list, so that the list does not show how often a sealed bid was changed. */
 function prependChangeId(id: string, { headers }: Answer): string {
-  const earlier = headers.get(lastChanges) ?? randomIds(keptIds);
+  const earlier = headers.get(changeIdsHeader) ?? randomIds(keptIds);
   return id + earlier.slice(0, -id.length);
 }
 
@@ -23,7 +24,7 @@ type Change = (before: Buffer | undefined) => Buffer;
 /** Files that all servers share, such as uploaded papers and sealed bids, in a bucket of an S3-compatible store. */
 export class Bucket implements SharedFiles {
   private constructor(
-    /** All folders share it. */
+    /** All folders of a bucket share one client. */
     private readonly client: BucketClient,
     private readonly prefix = '',
   ) {}
@@ -73,8 +74,8 @@ export class Bucket implements SharedFiles {
   }
 
   async change(name: string, change: Change): Promise<void> {
-    const found = await this.get(name);
-    await this.replace(name, found, change).catch((fault: unknown) => {
+    const current = await this.get(name);
+    await this.replace(name, current, change).catch((fault: unknown) => {
       if (!(fault instanceof BucketUnreachable)) throw fault;
       throw new BucketUnreachable(fault.cause, fault.state, 'It is not known whether the change was stored.');
     });
@@ -89,31 +90,34 @@ export class Bucket implements SharedFiles {
   }
 
   /** Tries until no other server has changed the file between reading and writing, or until the time is up. */
-  private async replace(name: string, found: Answer, change: Change): Promise<void> {
+  private async replace(name: string, current: Answer, change: Change): Promise<void> {
     const id = randomIds(1);
-    const end = performance.now() + this.client.patience;
-    let bytes = change(found.ok ? found.bytes : undefined);
-    for (let tries = 1; !(await this.put(name, found, bytes, id)); tries++) {
+    const giveUpAt = performance.now() + this.client.patience;
+    let bytes = change(current.ok ? current.bytes : undefined);
+    for (let tries = 1; ; tries++) {
+      const isStored = await this.put(name, current, bytes, id);
+      if (isStored) return;
       await pauseAfter(tries);
-      const before = found;
-      found = await this.get(name);
+      const before = current;
+      current = await this.get(name);
       // The write worked, and only its answer was lost.
-      if (found.headers.get(lastChanges)?.includes(id)) return;
-      if (performance.now() > end) {
+      if (current.headers.get(changeIdsHeader)?.includes(id)) return;
+      if (performance.now() > giveUpAt) {
         this.client.fault = `a file could not be changed in ${tries} tries`;
         throw new BucketUnreachable(this.client.fault);
       }
-      if (found.headers.get('etag') !== before.headers.get('etag')) bytes = change(found.ok ? found.bytes : undefined);
+      const wasChangedMeanwhile = current.headers.get('etag') !== before.headers.get('etag');
+      if (wasChangedMeanwhile) bytes = change(current.ok ? current.bytes : undefined);
     }
   }
 
   /** Returns true if the file is known to have the bytes now. After false, only reading it again tells. */
-  private async put(name: string, found: Answer, body: Buffer, id: string): Promise<boolean> {
+  private async put(name: string, current: Answer, body: Buffer, id: string): Promise<boolean> {
     // A bucket with versioning would keep the same bytes once more.
-    if (found.ok && found.bytes.equals(body)) return true;
-    const headers = { ...this.client.ifStill(found), [lastChanges]: prependChangeId(id, found) };
+    if (current.ok && current.bytes.equals(body)) return true;
+    const headers = { ...this.client.ifStill(current), [changeIdsHeader]: prependChangeId(id, current) };
     // MinIO drops connections when writes conflict. So the file is read before a dropped write is sent again.
-    const expected = [...conflicts, dropped, ...(found.ok ? [404] : [])];
+    const expected = [...conflicts, dropped, ...(current.ok ? [404] : [])];
     return (await this.client.ask('PUT', this.prefix + name, { body, headers, expected })).ok;
   }
 }

@@ -12,7 +12,7 @@ export class UnsupportedPaper extends NamedError {}
 
 /** References to papers that are stored here begin with this. */
 export const paperScheme = 'evidence:';
-/** For lists that many members signed. Each of them shows the telephone numbers of all. */
+/** References to lists that many members signed begin with this. Such a list shows the telephone numbers of all. */
 export const listScheme = 'evidence-list:';
 
 /**
@@ -23,7 +23,7 @@ export const asSignedList = ({ uri, sha256 }: Evidence): Evidence =>
   uri === `${paperScheme}${sha256}` ? { uri: `${listScheme}${sha256}`, sha256 } : { uri, sha256 };
 
 /** The type is recognised by the first bytes of the file, whatever the sender says. */
-const kinds: Readonly<Record<string, RegExp>> = {
+const signatures: Readonly<Record<string, RegExp>> = {
   'application/pdf': /^%PDF-/,
   'image/jpeg': /^\xff\xd8\xff/,
   'image/png': /^\x89PNG/,
@@ -31,10 +31,13 @@ const kinds: Readonly<Record<string, RegExp>> = {
   'image/heic': /^[^]{4}ftyp(heic|mif1)/,
 };
 
-export const paperTypes = Object.keys(kinds);
+export const paperTypes = Object.keys(signatures);
 
-export const paperTypeOf = (bytes: Buffer): string | undefined =>
-  paperTypes.find((kind) => kinds[kind]!.test(bytes.toString('latin1', 0, 16)));
+export function paperTypeOf(bytes: Buffer): string | undefined {
+  const start = bytes.toString('latin1', 0, 16);
+  for (const [type, signature] of Object.entries(signatures)) if (signature.test(start)) return type;
+  return undefined;
+}
 
 /** The reference to a paper. @throws UnsupportedPaper */
 export function evidenceOf(bytes: Buffer): Evidence {
@@ -56,8 +59,10 @@ export const listTypeOf = (bytes: Buffer): string => (isUtf8(bytes) ? 'text/plai
 /** The ending under which a stored workbook is downloaded; undefined for other papers. */
 export function workbookEndingOf(bytes: Buffer): string | undefined {
   const start = bytes.toString('latin1', 0, 100);
-  if (start.startsWith('PK\x03\x04')) return bytes.includes('xl/workbook.xml') ? 'xlsx' : 'ods';
-  return start.startsWith('\xd0\xcf\x11\xe0') ? 'xls' : undefined;
+  const isZip = start.startsWith('PK\x03\x04');
+  if (isZip) return bytes.includes('xl/workbook.xml') ? 'xlsx' : 'ods';
+  const isOldOfficeFile = start.startsWith('\xd0\xcf\x11\xe0');
+  return isOldOfficeFile ? 'xls' : undefined;
 }
 
 /** The name of an empty file, which says that a person has uploaded or downloaded a paper. */
