@@ -14,6 +14,6 @@ interface Place {
 export function countryOf({ timeZone, locale }: Place): CountryCode | undefined {
   const region = locale ? new Intl.Locale(locale).region : undefined;
   return [region, getCountryForTimezone(timeZone)?.id].find(
-    (one): one is CountryCode => one !== undefined && isSupportedCountry(one),
+    (code): code is CountryCode => code !== undefined && isSupportedCountry(code),
   );
 }

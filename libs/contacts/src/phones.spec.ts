@@ -18,7 +18,7 @@ describe('phonesIn: a typed telephone number', () => {
     ['ET', '0911000203,0922000204', '+251911000203', '+251922000204'],
     ['ET', '0911 000 203-0922 000 204', '+251911000203', '+251922000204'],
     ['ET', ' '],
-  ] as const)('of %s, %j, is converted to international format', (country, text, ...phones) => {
+  ] as const)('is converted to international format (%s, %j)', (country, text, ...phones) => {
     expect(phonesIn(text, country)).toEqual({ phones });
   });
 
@@ -34,7 +34,7 @@ describe('phonesIn: a typed telephone number', () => {
     ['ET', '0911 000 203 000', 'PHONE_TOO_LONG'],
     ['ET', '2.51911E+11', 'PHONE_LOST_DIGITS'],
     ['ET', '2,51911E+11', 'PHONE_LOST_DIGITS'],
-  ] as const)('of %s is invalid as %j: %s', (country, text, fault) => {
+  ] as const)('is reported as invalid (%s, %j): %s', (country, text, fault) => {
     expect(phonesIn(text, country)).toEqual({ phones: [], fault });
   });
 

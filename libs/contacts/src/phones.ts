@@ -36,29 +36,39 @@ export function phonesIn(text: string, country?: CountryCode): PhonesRead {
   // numbers only if nothing else does.
   const separatedText = text.replace(/[,;|\r\n]+/g, ' / ').replace(formerMexicanMobile, '$1');
   // A spreadsheet drops a leading zero. In some countries, it is part of the number.
-  const withZero = /^[1-9]\d{6,10}$/.test(text.trim()) ? [`0${text.trim()}`] : [];
+  const mayLackZero = /^[1-9]\d{6,10}$/.test(text.trim());
+  const withZero = mayLackZero ? [`0${text.trim()}`] : [];
   for (const reading of [separatedText, separatedText.replaceAll('-', ' / '), ...withZero]) {
     const { phones, rest } = findPhones(reading, country);
     if (phones.length > 0 && !unreadNumber.test(rest)) return { phones };
   }
   const { phones, rest } = findPhones(separatedText, country);
-  return { phones, fault: faultOf(rest, country) };
+  return { phones, fault: diagnoseFault(rest, country) };
 }
 
 /** The package also finds a valid number within an invalid one, such as 2345601 in "0151 2345601". It is somebody else's. */
-const isPartOfLonger = (before: string, number: string, behind: string): boolean =>
-  (/\d\d[\s./()-]*$/.test(before) && !/^\(?[+0]/.test(number)) || /^[ .-]\d/.test(behind);
-
-function findPhones(text: string, country: CountryCode | undefined) {
-  const found = findPhoneNumbersInText(text, country).filter(({ startsAt, endsAt }, index, all) => {
-    const before = text.slice(all[index - 1]?.endsAt, startsAt);
-    return !isPartOfLonger(before, text.slice(startsAt, endsAt), text.slice(endsAt, all[index + 1]?.startsAt));
-  });
-  const rest = found.reduceRight((left, { startsAt, endsAt }) => left.slice(0, startsAt) + left.slice(endsAt), text);
-  return { phones: uniq(found.map(({ number }) => number.number)), rest };
+function isPartOfLonger(before: string, number: string, behind: string): boolean {
+  const followsDigits = /\d\d[\s./()-]*$/.test(before);
+  const beginsWithPlusOrZero = /^\(?[+0]/.test(number);
+  const isFollowedByDigits = /^[ .-]\d/.test(behind);
+  return (followsDigits && !beginsWithPlusOrZero) || isFollowedByDigits;
 }
 
-function faultOf(text: string, country: CountryCode | undefined): PhoneFault {
+/** Returns the valid numbers in a text, and the `rest` of the text without them. */
+function findPhones(text: string, country: CountryCode | undefined) {
+  const candidates = findPhoneNumbersInText(text, country);
+  const matches = candidates.filter(({ startsAt, endsAt }, index) => {
+    const before = text.slice(candidates[index - 1]?.endsAt, startsAt);
+    const behind = text.slice(endsAt, candidates[index + 1]?.startsAt);
+    return !isPartOfLonger(before, text.slice(startsAt, endsAt), behind);
+  });
+  let rest = text;
+  // The last number is cut out first, so that the positions of the others stay valid.
+  for (const { startsAt, endsAt } of matches.toReversed()) rest = rest.slice(0, startsAt) + rest.slice(endsAt);
+  return { phones: uniq(matches.map(({ number }) => number.number)), rest };
+}
+
+function diagnoseFault(text: string, country: CountryCode | undefined): PhoneFault {
   if (lostDigits.test(text)) return 'PHONE_LOST_DIGITS';
   if (!/\p{Nd}/u.test(text)) return 'NO_PHONE';
   const length = validatePhoneNumberLength(text, country);

@@ -23,8 +23,9 @@ export interface Receipt {
   readonly doubt?: string;
 }
 
-/** A channel can be used. */
+/** The result of a successful check of a channel. */
 export interface Readiness {
+  /** What the check found, as a sentence for the operator. */
   readonly found: string;
   /** Why messages may not reach everybody, and what to do. */
   readonly warning?: string;
@@ -43,13 +44,16 @@ export interface Channel {
 /** The time in milliseconds after which a server that does not answer counts as failed. */
 export const patience = 15_000;
 
-/** What another server said, as one short line without these secrets. */
+const maxQuoteLength = 300;
+
+/** Turns another server's words into one short line without a full stop. Secrets are hidden, also in base64. */
 export function quoted(words: string, secrets: readonly string[]): string {
-  const forms = secrets.filter(Boolean).flatMap((secret) => [secret, Buffer.from(secret).toString('base64')]);
-  const hidden = forms.reduce((text, secret) => text.replaceAll(secret, '…'), words);
-  return hidden
+  let redacted = words;
+  for (const secret of secrets.filter(Boolean))
+    redacted = redacted.replaceAll(secret, '…').replaceAll(Buffer.from(secret).toString('base64'), '…');
+  return redacted
     .replace(/[\s\p{Cc}]+/gu, ' ')
     .trim()
-    .slice(0, 300)
+    .slice(0, maxQuoteLength)
     .replace(/\.$/, '');
 }

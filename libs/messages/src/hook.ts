@@ -6,8 +6,12 @@ import { attempt } from 'es-toolkit';
 import { Webhook } from 'standardwebhooks';
 import { AddressRefused, patience, type Channel, type Letter, type Readiness, type Receipt } from './channel';
 
-export const isHookSecret = (secret: string): boolean =>
-  /^whsec_[A-Za-z0-9+/]{32,}=*$/.test(secret) && attempt(() => new Webhook(secret))[0] === null;
+/** A secret is "whsec_" and at least 32 characters of base64. */
+export function isHookSecret(secret: string): boolean {
+  if (!/^whsec_[A-Za-z0-9+/]{32,}=*$/.test(secret)) return false;
+  const [error] = attempt(() => new Webhook(secret));
+  return error === null;
+}
 
 export function hookAt(address: string, secret: string): Channel {
   const webhook = new Webhook(secret);
@@ -26,11 +30,11 @@ export function hookAt(address: string, secret: string): Channel {
     };
     const signal = AbortSignal.timeout(patience);
     const { ok, status } = await fetch(url, { method: 'POST', headers, body, redirect: 'error', signal });
-    const Failure = status === 422 ? AddressRefused : Error;
-    if (!ok) throw new Failure(`The message hook answered with ${status}.`);
-    return {};
+    if (ok) return {};
+    const message = `The message hook answered with ${status}.`;
+    throw status === 422 ? new AddressRefused(message) : new Error(message);
   };
-  return Object.assign(send, { check: () => knockAt(url) });
+  return Object.assign(send, { check: () => checkConnection(url) });
 }
 
 /** `fetch` refuses an address with a login, and its error would show the password. */
@@ -42,21 +46,23 @@ function splitLogin(address: string) {
 }
 
 /** Only opens a connection, since a gateway knows no request but a message. */
-async function knockAt({ protocol, hostname, host, port }: URL): Promise<Readiness> {
+async function checkConnection({ protocol, hostname, host, port }: URL): Promise<Readiness> {
   const isSecure = protocol === 'https:';
+  // A URL has an IPv6 address in square brackets, which `connect` does not take.
   const name = hostname.replace(/^\[|\]$/g, '');
-  const place = { host: name, port: Number(port) || (isSecure ? 443 : 80) };
-  const socket = isSecure
-    ? connectSecurely({ ...place, ...(/[a-z]$/.test(name) && { servername: name }) })
-    : connect(place);
+  const defaultPort = isSecure ? 443 : 80;
+  const target = { host: name, port: Number(port) || defaultPort };
+  // TLS takes no IP address as the name of a server. A domain name ends in a letter.
+  const serverName = /[a-z]$/.test(name) ? { servername: name } : {};
+  const socket = isSecure ? connectSecurely({ ...target, ...serverName }) : connect(target);
   try {
     await once(socket, isSecure ? 'secureConnect' : 'connect', { signal: AbortSignal.timeout(patience) });
     return { found: `The gateway at ${host} accepts connections. Only a test message tries its secret.` };
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    const why = code === 'ABORT_ERR' ? 'no answer' : code;
+    const reason = code === 'ABORT_ERR' ? 'no answer' : code;
     throw new Error(
-      `The gateway at ${host} can't be reached (${why}). Start it, or correct JOINTLY_MESSAGE_HOOK_URL.`,
+      `The gateway at ${host} can't be reached (${reason}). Start it, or correct JOINTLY_MESSAGE_HOOK_URL.`,
       { cause: error },
     );
   } finally {

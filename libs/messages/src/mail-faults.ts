@@ -15,10 +15,14 @@ export type SmtpError = Error & { readonly code?: string; readonly command?: str
 /** The error to throw in place of nodemailer's. It has no cause, since a server may repeat the password. */
 export function explainMailFault(error: SmtpError, server: MailServer): Error {
   const { host, port, user, password } = server;
-  const said = quoted(error.message, password ? [`\0${user}\0${password}`, password] : []);
-  if (isUnknownRecipient(error)) return new AddressRefused(said);
-  const [what, advice] = diagnose(error, server);
-  return Object.assign(new Error(`The mail server ${host}:${port} ${what} (${said}). ${advice}`), { code: error.code });
+  // AUTH PLAIN sends the user and the password together, each behind a zero byte.
+  const secrets = password ? [`\0${user}\0${password}`, password] : [];
+  const serverMessage = quoted(error.message, secrets);
+  if (isUnknownRecipient(error)) return new AddressRefused(serverMessage);
+  const [problem, advice] = diagnose(error, server);
+  return Object.assign(new Error(`The mail server ${host}:${port} ${problem} (${serverMessage}). ${advice}`), {
+    code: error.code,
+  });
 }
 
 /**
@@ -28,10 +32,10 @@ export function explainMailFault(error: SmtpError, server: MailServer): Error {
 const isUnknownRecipient = ({ command, response = '' }: SmtpError): boolean =>
   command === 'RCPT TO' && /^5\d\d[ -]#?5\.1\.(?![78]\b)\d+/.test(response);
 
-type Diagnosis = readonly [what: string, advice: string];
+type Diagnosis = readonly [problem: string, advice: string];
 
-const login = 'JOINTLY_SMTP_USER and JOINTLY_SMTP_PASSWORD';
-const submission = 'use smtp:// with port 587 in JOINTLY_SMTP_URL';
+const loginSettings = 'JOINTLY_SMTP_USER and JOINTLY_SMTP_PASSWORD';
+const useSubmissionPort = 'use smtp:// with port 587 in JOINTLY_SMTP_URL';
 
 function diagnose(error: SmtpError, server: MailServer): Diagnosis {
   const { code, command, response = '' } = error;
@@ -39,8 +43,11 @@ function diagnose(error: SmtpError, server: MailServer): Diagnosis {
     return ['can’t be used at the moment', 'If this lasts, look at your provider’s limits.'];
   if (code === 'EAUTH') return ['refuses the user or the password', adviceOnSignIn(response)];
   if (command === 'STARTTLS')
-    return ['offers no TLS, so the password was not sent', `Ask your provider for a port with TLS, or ${submission}.`];
-  if (response.startsWith('530')) return ['asks for a sign-in', `Set ${login}.`];
+    return [
+      'offers no TLS, so the password was not sent',
+      `Ask your provider for a port with TLS, or ${useSubmissionPort}.`,
+    ];
+  if (response.startsWith('530')) return ['asks for a sign-in', `Set ${loginSettings}.`];
   if (code === 'EENVELOPE' || code === 'EMESSAGE')
     return ['refuses the mail', 'Check that this user may send as JOINTLY_MAIL_FROM, and your provider’s limits.'];
   return diagnoseConnection(error, server);
@@ -48,8 +55,8 @@ function diagnose(error: SmtpError, server: MailServer): Diagnosis {
 
 const adviceOnSignIn = (response: string): string =>
   /5\.7\.139|basic authentication/i.test(response)
-    ? `Check ${login}. If they are right, Microsoft takes no passwords for this mailbox: see docs/operations/messages.md.`
-    : `Correct ${login}, or the login in JOINTLY_SMTP_URL. Gmail and many others need an app password or an SMTP key.`;
+    ? `Check ${loginSettings}. If they are right, Microsoft takes no passwords for this mailbox: see docs/operations/messages.md.`
+    : `Correct ${loginSettings}, or the login in JOINTLY_SMTP_URL. Gmail and many others need an app password or an SMTP key.`;
 
 function diagnoseConnection({ code, message }: SmtpError, { port, startsWithTls }: MailServer): Diagnosis {
   if (code === 'EDNS') return ['is not known', 'Check the name of the host in JOINTLY_SMTP_URL.'];
@@ -58,8 +65,8 @@ function diagnoseConnection({ code, message }: SmtpError, { port, startsWithTls 
   if (/certificate/i.test(message))
     return ['has a certificate that is not trusted', 'Use the host name that your provider gives in JOINTLY_SMTP_URL.'];
   if (port === 465 && !startsWithTls)
-    return ['does not answer', `Port 465 needs smtps://. Write that, or ${submission}.`];
+    return ['does not answer', `Port 465 needs smtps://. Write that, or ${useSubmissionPort}.`];
   if (port === 25 || port === 465)
-    return ['can’t be reached', `Rented servers often block ports 25 and 465: ${submission}.`];
+    return ['can’t be reached', `Rented servers often block ports 25 and 465: ${useSubmissionPort}.`];
   return ['can’t be reached', 'Check the host and the port in JOINTLY_SMTP_URL, and that no firewall blocks the port.'];
 }

@@ -27,7 +27,7 @@ function readServer(address: string, { smtpUser, smtpPassword }: MailSettings): 
   return { url: url.href, host: url.hostname, port, startsWithTls, user, password };
 }
 
-const transportTo = ({ url, user, password }: ReturnType<typeof readServer>) =>
+const openTransport = ({ url, user, password }: ReturnType<typeof readServer>) =>
   createTransport({
     url,
     pool: true,
@@ -45,7 +45,7 @@ const transportTo = ({ url, user, password }: ReturnType<typeof readServer>) =>
 export function isMailServer(address: string): boolean {
   const [, isUsable] = attempt(() => {
     const server = readServer(address, {});
-    transportTo(server).close();
+    openTransport(server).close();
     return server.host !== '';
   });
   return /^smtps?:\/\//.test(address) && isUsable === true;
@@ -53,36 +53,41 @@ export function isMailServer(address: string): boolean {
 
 export function mailBy(address: string, settings: MailSettings): Channel {
   const server = readServer(address, settings);
-  const mail = transportTo(server);
+  const mail = openTransport(server);
   const fail = (error: SmtpError): never => {
     throw explainMailFault(error, server);
   };
   // The check has a connection of its own, so mails wait for it.
-  let checked: Promise<unknown> = Promise.resolve();
+  let runningCheck: Promise<unknown> = Promise.resolve();
   const send = async (to: string, id: string, letter: Letter): Promise<Receipt> => {
     // An earlier version recorded addresses such as "hawi,bekele@example.org", whose mail would go to somebody else.
     if (!isEmailAddress(to)) throw new AddressRefused('This is not one e-mail address.');
-    await checked;
-    await mail.sendMail({ to, ...mailOf(letter, id, settings.mailFrom ?? '') }).catch(fail);
+    await runningCheck;
+    await mail.sendMail({ to, ...composeMail(letter, id, settings.mailFrom ?? '') }).catch(fail);
     return {};
   };
   const check = async (): Promise<Readiness> => {
     const signingIn = mail.verify();
-    checked = signingIn.catch(() => undefined);
+    runningCheck = signingIn.catch(() => undefined);
     await signingIn.catch(fail);
-    const what = server.user ? 'accepts the sign-in' : 'answers. No user is set';
-    return { found: `${server.host}:${server.port} ${what}.` };
+    const finding = server.user ? 'accepts the sign-in' : 'answers. No user is set';
+    return { found: `${server.host}:${server.port} ${finding}.` };
   };
   return Object.assign(send, { check });
 }
 
-const mailOf = ({ subject, text, parts: { stop: stopLink } }: Letter, id: string, from: string) => ({
-  from,
-  subject,
-  text,
-  messageId: `<${id}@${from.replace(/^.*@|>$/g, '')}>`,
-  headers: { 'Auto-Submitted': 'auto-generated', ...(stopLink && oneClick(stopLink)) },
-});
+function composeMail({ subject, text, parts }: Letter, id: string, from: string) {
+  const { stop: stopLink } = parts;
+  // The sender may be written as "Name <office@example.org>", whose domain is example.org.
+  const senderDomain = from.replace(/^.*@|>$/g, '');
+  return {
+    from,
+    subject,
+    text,
+    messageId: `<${id}@${senderDomain}>`,
+    headers: { 'Auto-Submitted': 'auto-generated', ...(stopLink && oneClick(stopLink)) },
+  };
+}
 
 /** With these headers, mail programs offer a button that stops the mails (RFC 8058). */
 const oneClick = (link: string) => ({

@@ -1,6 +1,8 @@
 // The length of a text message in paid segments, and the characters that keep it short (3GPP TS 23.038).
+import { orThrow } from '@jointly/kernel';
 import { sum } from 'es-toolkit';
 
+/** The characters of GSM-7, the alphabet with which a segment holds the most text. */
 const basic = new Set(
   '@£$¥èéùìòÇ\nØø\rÅåΔ_ΦΓΛΩΠΨΣΘΞÆæßÉ !"#¤%&\'()*+,-./0123456789:;<=>?¡ABCDEFGHIJKLMNOPQRSTUVWXYZÄÖÑÜ§¿abcdefghijklmnopqrstuvwxyzäöñüà',
 );
@@ -8,9 +10,11 @@ const basic = new Set(
 /** Each of these takes the room of two characters. */
 const extended = new Set('^{}\\[~]|€');
 
-const isGsm = (text: string): boolean => Array.from(text).every((one) => basic.has(one) || extended.has(one));
+const isGsm = (text: string): boolean =>
+  Array.from(text).every((character) => basic.has(character) || extended.has(character));
 
-const plainSigns: readonly (readonly [RegExp, string])[] = [
+/** Signs that GSM-7 lacks, each with its replacement. The first are the invisible marks of the writing direction. */
+const plainSigns: readonly (readonly [signs: RegExp, replacement: string])[] = [
   [/[\u200e\u200f\u2066-\u2069]/gu, ''],
   [/\p{Zs}/gu, ' '],
   [/[‘’`´]/gu, "'"],
@@ -30,25 +34,36 @@ const withoutAccent = (letter: string): string =>
  * characters to 70. A text that has one anyway, as in Amharic, stays as it is.
  */
 export function inGsm(text: string): string {
-  const plain = plainSigns.reduce((done, [signs, plainSign]) => done.replace(signs, plainSign), text.normalize());
+  let plain = text.normalize();
+  for (const [signs, replacement] of plainSigns) plain = plain.replace(signs, replacement);
   const converted = Array.from(plain, withoutAccent).join('');
   return isGsm(converted) ? converted : text;
 }
 
+/** How many characters a segment holds if it is the whole message, and if it is one of several. */
+const gsmLimits = { single: 160, perPart: 153 };
+const unicodeLimits = { single: 70, perPart: 67 };
+
 /** The number of segments that an operator charges for. */
 export function segmentsOf(text: string): number {
-  const [singleLimit, limitPerPart] = isGsm(text) ? [160, 153] : [70, 67];
-  const sizes = Array.from(text, (one) => (singleLimit === 160 && extended.has(one) ? 2 : one.length));
-  if (sum(sizes) <= singleLimit) return 1;
+  const usesGsm = isGsm(text);
+  const limits = usesGsm ? gsmLimits : unicodeLimits;
+  const sizes = Array.from(text, (character) => (usesGsm && extended.has(character) ? 2 : character.length));
+  if (sum(sizes) <= limits.single) return 1;
   // A character that takes the room of two is never split between segments.
   let segments = 1;
   let used = 0;
-  for (const size of sizes)
-    [segments, used] = used + size > limitPerPart ? [segments + 1, size] : [segments, used + size];
+  for (const size of sizes) {
+    if (used + size > limits.perPart) {
+      segments++;
+      used = 0;
+    }
+    used += size;
+  }
   return segments;
 }
 
-const mostSegments = 2;
+const maxSegments = 2;
 
 /**
  * The first of the wordings that fits into two segments. If none does, the last one is cut.
@@ -56,9 +71,9 @@ const mostSegments = 2;
  */
 export function textMessage(wordings: readonly string[], end = ''): string {
   const withEnd = (words: string): string => inGsm(words + end);
-  const fits = (text: string): boolean => segmentsOf(text) <= mostSegments;
-  // Two segments hold 306 characters at most.
-  const letters = Array.from(wordings.at(-1)!).slice(0, 306);
+  const fits = (text: string): boolean => segmentsOf(text) <= maxSegments;
+  const lastWording = orThrow(wordings.at(-1), 'a wording of the text message');
+  const letters = Array.from(lastWording).slice(0, maxSegments * gsmLimits.perPart);
   const cut = (): string => {
     while (letters.length > 1 && !fits(withEnd(`${letters.join('')}...`))) letters.pop();
     return withEnd(`${letters.join('')}...`);

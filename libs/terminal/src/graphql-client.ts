@@ -50,12 +50,13 @@ export class GraphQLClient {
 
   /** @throws Failure when the server can't be reached or answers with an error */
   async query<Data>(document: string, variables: Variables = {}): Promise<Data> {
+    // These two make up the message for the case that all attempts fail.
     let state = 'is too busy to answer';
     let advice = 'Try again later.';
     for (const wait of pauses) {
       const { data, errors } = await this.post(document, variables);
       if (!errors) return data as Data;
-      const [{ message, extensions } = { message: 'No reason was given.' }] = errors;
+      const { message, extensions } = errors[0] ?? { message: 'No reason was given.' };
       const code = extensions?.code ?? 'UNKNOWN';
       if (code === 'UNAUTHENTICATED') throw new Failure(`${this.url} does not take the token. ${message} (${code})`);
       if (code !== 'OVERLOADED' && code !== 'PROJECTION_BEHIND') throw new Failure(`${message} (${code})`);
@@ -73,7 +74,7 @@ export class GraphQLClient {
    * @throws Refused, Failure
    */
   async mutate<Selected>(mutation: string, input: Variables, selection = ''): Promise<Selected & Payload> {
-    const type = `${mutation[0]!.toUpperCase()}${mutation.slice(1)}Input`;
+    const type = `${mutation.charAt(0).toUpperCase()}${mutation.slice(1)}Input`;
     const document = `mutation ($input: ${type}!) {
       ${mutation}(input: $input) { ${selection} consistencyToken userErrors { code message path } }
     }`;
@@ -95,7 +96,7 @@ export class GraphQLClient {
       },
       body: JSON.stringify({ query, variables }),
     }).catch((error: Error) => {
-      throw new Failure(`${this.url} can't be reached (${reasonOf(error)}). Is the server running there?`);
+      throw new Failure(`${this.url} can't be reached (${describeNetworkError(error)}). Is the server running there?`);
     });
     return response.json().catch(() => {
       // A proxy before the server may answer with a page of its own.
@@ -106,4 +107,5 @@ export class GraphQLClient {
   }
 }
 
-const reasonOf = ({ message, cause }: Error): string => (cause as { code?: string } | undefined)?.code ?? message;
+const describeNetworkError = ({ message, cause }: Error): string =>
+  (cause as { code?: string } | undefined)?.code ?? message;

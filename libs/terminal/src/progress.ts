@@ -5,8 +5,8 @@ import { SingleBar, Presets } from 'cli-progress';
  * watches the terminal.
  */
 export interface Progress {
-  /** Shows an empty bar. `what` is the text beside it, which says what is being done. */
-  begin(what: string, steps: number): void;
+  /** Shows an empty bar. `title` is the text beside it, which says what is being done. */
+  begin(title: string, steps: number): void;
   step(): void;
   /** Says how many steps are done. */
   at(done: number): void;
@@ -14,10 +14,10 @@ export interface Progress {
 }
 
 export function terminalProgress(): Progress {
-  const format = '{bar} {percentage}%  {what}';
+  const format = '{bar} {percentage}%  {title}';
   const bar = new SingleBar({ format, stream: process.stderr, hideCursor: true, clearOnComplete: true }, Presets.rect);
   return {
-    begin: (what, steps) => bar.start(steps, 0, { what }),
+    begin: (title, steps) => bar.start(steps, 0, { title }),
     step: () => bar.increment(),
     at: (done) => bar.update(done),
     end: () => bar.stop(),

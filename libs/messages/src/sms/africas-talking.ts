@@ -11,11 +11,11 @@ interface Sent {
 
 const provider = 'Africa’s Talking';
 
-/** Processed, Sent and Queued. */
-const accepted = new Set([100, 101, 102]);
+/** These status codes mean Processed, Sent and Queued. */
+const acceptedCodes = new Set([100, 101, 102]);
 
-/** InvalidPhoneNumber, UnsupportedNumberType and UserInBlacklist. */
-const refusedNumbers = new Set([403, 404, 406]);
+/** These status codes mean InvalidPhoneNumber, UnsupportedNumberType and UserInBlacklist. */
+const refusedNumberCodes = new Set([403, 404, 406]);
 
 const wrongSender = 'Set JOINTLY_SMS_FROM to a sender id that it has approved, or leave it out.';
 const topUp = 'Top up the account.';
@@ -44,10 +44,10 @@ export class AfricasTalking implements Provider {
     if (recipients?.length === 0) throw this.api.fault(`refused the message (${this.api.quote(summary)})`, wrongSender);
     const code = Number(recipients?.[0]?.statusCode);
     if (!code) throw this.api.unknown('gave an answer that can’t be read');
-    if (accepted.has(code)) return {};
-    const what = `refused the message with ${code} (${this.api.quote(recipients?.[0]?.status)})`;
-    if (refusedNumbers.has(code)) throw new AddressRefused(`${provider} ${what}.`);
-    throw this.api.fault(what, adviceByCode[code] ?? 'If this lasts, ask its support.');
+    if (acceptedCodes.has(code)) return {};
+    const problem = `refused the message with ${code} (${this.api.quote(recipients?.[0]?.status)})`;
+    if (refusedNumberCodes.has(code)) throw new AddressRefused(`${provider} ${problem}.`);
+    throw this.api.fault(problem, adviceByCode[code] ?? 'If this lasts, ask its support.');
   }
 
   async check(): Promise<Readiness> {
@@ -58,7 +58,9 @@ export class AfricasTalking implements Provider {
     const { balance = 'unknown' } = body.UserData;
     const found = `${provider} accepts the sign-in. The balance is ${quoted(String(balance), [])}.`;
     if (name === 'sandbox') return { found, warning: 'The sandbox reaches no real telephone. Use a live app.' };
-    return { found, ...(Number(/-?[\d.]+$/.exec(balance)?.[0]) <= 0 && { warning: topUp }) };
+    // The amount is at the end of the balance, as in "KES 12.50".
+    const amount = Number(/-?[\d.]+$/.exec(balance)?.[0]);
+    return amount <= 0 ? { found, warning: topUp } : { found };
   }
 
   private unexpected(status: number): Error {

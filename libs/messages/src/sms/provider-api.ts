@@ -28,9 +28,9 @@ export interface Answer<Body> {
 /** The provider may have carried the request out. */
 export class OutcomeUnknown extends Error {}
 
-const mostTries = 3;
-const longestPause = 5_000;
-const mostBytes = 65_536;
+const maxTries = 3;
+const maxPauseMs = 5_000;
+const maxAnswerLength = 65_536;
 
 export class ProviderApi {
   constructor(
@@ -40,7 +40,8 @@ export class ProviderApi {
   ) {}
 
   /**
-   * Posts a form, or reads if there is none. A request that was one too many was not carried out, and is repeated.
+   * Posts a form, or sends a GET if there is none. A request that hit the provider's rate limit (429) was not carried
+   * out, and is repeated.
    * @throws OutcomeUnknown, or another error if the request is to be repeated later
    */
   async ask<Body>(path: string, form?: Record<string, string>): Promise<Answer<Body>> {
@@ -51,9 +52,9 @@ export class ProviderApi {
       // The message may have gone out. But without another try, an outage would lose every warning.
       if (status >= 500) throw this.fault(`is out of service (${status})`, 'Wait until it is back.');
       if (status !== 429) return answer;
+      // Unless the provider names a time, the pause is 0.5 to 1 s after the first try, and doubles with each try.
       const pause = retryAfterMs || 250 * 2 ** tries * (1 + Math.random());
-      if (tries === mostTries || pause > longestPause)
-        throw this.fault('gets too many requests (429)', 'Wait a minute.');
+      if (tries === maxTries || pause > maxPauseMs) throw this.fault('gets too many requests (429)', 'Wait a minute.');
       await sleep(pause);
     }
   }
@@ -61,15 +62,18 @@ export class ProviderApi {
   /** The provider's words, fit for a log: without the secret, and without a person's number. */
   quote(words: unknown): string {
     const { name, secret } = this.account;
-    return quoted(String(words), [`${name}:${secret}`, secret, ...secret.split(':')]).replace(/\+?\d[\dX]{6,}/g, '…');
+    const secrets = [`${name}:${secret}`, secret, ...secret.split(':')];
+    // A provider may have replaced some digits of a number by X.
+    const phoneNumbers = /\+?\d[\dX]{6,}/g;
+    return quoted(String(words), secrets).replace(phoneNumbers, '…');
   }
 
-  fault(what: string, advice: string): Error {
-    return new Error(`${this.provider} ${what}. ${advice}`);
+  fault(problem: string, advice: string): Error {
+    return new Error(`${this.provider} ${problem}. ${advice}`);
   }
 
-  unknown(what: string): OutcomeUnknown {
-    return new OutcomeUnknown(`${this.provider} ${what}. Look at its status page and its list of sent messages.`);
+  unknown(problem: string): OutcomeUnknown {
+    return new OutcomeUnknown(`${this.provider} ${problem}. Look at its status page and its list of sent messages.`);
   }
 
   /** Each request has a new connection. So it is known whether the provider can have got it. Redirects are not followed. */
@@ -82,12 +86,19 @@ export class ProviderApi {
     return new Promise((resolve, reject) => {
       let isConnected = false;
       const fail = ({ code }: NodeJS.ErrnoException): void => {
-        const why = code === 'ABORT_ERR' ? 'timed out' : (code ?? 'unreadable');
+        const reason = code === 'ABORT_ERR' ? 'timed out' : (code ?? 'unreadable');
         const advice = 'Check this machine’s network, and JOINTLY_SMS_URL if it is set.';
-        reject(isConnected ? this.unknown(`gave no answer (${why})`) : this.fault(`can’t be reached (${why})`, advice));
+        reject(
+          isConnected ? this.unknown(`gave no answer (${reason})`) : this.fault(`can’t be reached (${reason})`, advice),
+        );
       };
-      (isSecure ? secureRequest : plainRequest)(url, options)
-        .on('socket', (socket) => socket.once(isSecure ? 'secureConnect' : 'connect', () => (isConnected = true)))
+      const sendRequest = isSecure ? secureRequest : plainRequest;
+      const connectEvent = isSecure ? 'secureConnect' : 'connect';
+      const noteConnection = (): void => {
+        isConnected = true;
+      };
+      sendRequest(url, options)
+        .on('socket', (socket) => socket.once(connectEvent, noteConnection))
         .on('response', (response) => void readAnswer<Body>(response).then(resolve, fail))
         .on('error', fail)
         .end(form && new URLSearchParams(form).toString());
@@ -99,7 +110,7 @@ async function readAnswer<Body>(response: IncomingMessage): Promise<Answer<Body>
   let text = '';
   for await (const chunk of response.setEncoding('utf8')) {
     text += chunk as string;
-    if (text.length > mostBytes) break;
+    if (text.length > maxAnswerLength) break;
   }
   const [, body] = attempt(() => JSON.parse(text) as Partial<Body> | null);
   const retryAfterMs = 1_000 * (Number(response.headers['retry-after']) || 0);

@@ -46,7 +46,7 @@ const recipient = (statusCode: number): Reply => [
   { SMSMessageData: { Recipients: [{ statusCode, status: 'So' }] } },
 ];
 
-test('The usual addresses are those of the providers', () => {
+test('The provider’s own API address is used by default', () => {
   expect([
     apiOf('twilio', {}),
     apiOf('africastalking', {}),
@@ -133,7 +133,7 @@ describe.each<[SmsProvider, Reply]>([
     }
   });
 
-  test('a message is tried again if no connection came about', async () => {
+  test('a message is tried again if the connection could not be opened', async () => {
     const closed = createServer();
     await once(closed.listen(0, '127.0.0.1'), 'listening');
     const smsUrl = `http://127.0.0.1:${(closed.address() as AddressInfo).port}`;

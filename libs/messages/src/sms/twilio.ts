@@ -13,7 +13,7 @@ interface Message {
 }
 
 /** The number is invalid, a short code, a landline or no mobile, or its owner has answered STOP. */
-const refusedNumbers = new Set([21211, 21265, 21610, 21614, 21635]);
+const refusedNumberCodes = new Set([21211, 21265, 21610, 21614, 21635]);
 
 const wrongSender = 'Set JOINTLY_SMS_FROM to a number or a messaging service of this account.';
 
@@ -43,7 +43,8 @@ export class Twilio implements Provider {
 
   async send(to: string, text: string): Promise<Receipt> {
     const { from = '' } = this.account;
-    const sender = /^MG[\da-f]{32}$/i.test(from) ? { MessagingServiceSid: from } : { From: from };
+    const isMessagingService = /^MG[\da-f]{32}$/i.test(from);
+    const sender = isMessagingService ? { MessagingServiceSid: from } : { From: from };
     const answer = await this.api.ask<Message>(`${this.path}/Messages.json`, { To: to, ...sender, Body: text });
     if (answer.status >= 300 || answer.body?.status === 'failed') throw this.refusal(answer);
     if (!answer.body?.sid) throw this.api.unknown('gave an answer that can’t be read');
@@ -66,8 +67,8 @@ export class Twilio implements Provider {
     const code = Number(body?.code ?? body?.error_code);
     if (!code)
       return this.api.fault(`answered with ${status}`, 'Check JOINTLY_SMS_ACCOUNT, and JOINTLY_SMS_URL if it is set.');
-    const what = `answered with error ${code} (${this.api.quote(body?.message ?? body?.error_message)})`;
-    if (refusedNumbers.has(code)) return new AddressRefused(`Twilio ${what}.`);
-    return this.api.fault(what, adviceByCode[code] ?? `See https://www.twilio.com/docs/api/errors/${code}.`);
+    const problem = `answered with error ${code} (${this.api.quote(body?.message ?? body?.error_message)})`;
+    if (refusedNumberCodes.has(code)) return new AddressRefused(`Twilio ${problem}.`);
+    return this.api.fault(problem, adviceByCode[code] ?? `See https://www.twilio.com/docs/api/errors/${code}.`);
   }
 }
