@@ -3,6 +3,7 @@ import { chmodSync, statSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { compile } from './compile.mjs';
 
+/** Each of these sources is bundled with all that it imports. */
 const entries = [
   'apps/api/src/main.ts',
   'libs/event-store/src/sqlite/writer.worker.ts',
@@ -25,10 +26,14 @@ chmodSync('dist/apps/cli/src/main.js', 0o755);
 // Builds for tests and for development only make sure that the verifier exists. Its own test builds it again.
 const verifier = 'dist/apps/verifier/jointly-verifier.html';
 const builtAt = statSync(verifier, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-if (builtAt === 0 || (!values['no-bundle'] && builtAt < statSync('dist/sources.json').mtimeMs))
-  await (await import('./verifier.mjs')).buildVerifier(verifier);
+const isFullBuild = !values['no-bundle'];
+const isVerifierOutdated = () => builtAt < statSync('dist/sources.json').mtimeMs;
+if (builtAt === 0 || (isFullBuild && isVerifierOutdated())) {
+  const { buildVerifier } = await import('./verifier.mjs');
+  await buildVerifier(verifier);
+}
 
-if (!values['no-bundle']) {
+if (isFullBuild) {
   const { bundle } = await import('./bundle.mjs');
   await Promise.all(entries.map(bundle));
 }

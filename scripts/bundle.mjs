@@ -40,9 +40,11 @@ async function compileDecorators(source) {
 
 /** Errors and GraphQL types are named after their classes. Other files don't keep their names, which saves memory. */
 async function compileClasses(source, loader) {
-  const withoutDecorators = /^\s*@[A-Z(]/m.test(source) ? await compileDecorators(source) : source;
+  const hasDecorators = /^\s*@[A-Z(]/m.test(source);
+  const withoutDecorators = hasDecorators ? await compileDecorators(source) : source;
   const { code } = await transform(withoutDecorators, { ...language, loader, keepNames: true });
-  // esbuild would also name each arrow function whenever one is made, which is slow. Those have no prototype.
+  // esbuild would also name each arrow function whenever one is made, which is slow. Those have no prototype, so its
+  // helper is patched to skip whatever has none. In the replacement, `$&` stands for the text that was found.
   const namingClasses = code.replace('var __name = (target, value) => ', '$&!target.prototype ? target : ');
   if (namingClasses === code && code.includes('__name(')) throw new Error('esbuild has changed its helper __name.');
   return namingClasses;
@@ -59,7 +61,8 @@ const ownSources = (folder) => ({
       const ownFolder = `require('node:path').join(__dirname, ${JSON.stringify(relative(folder, dirname(path)))})`;
       const source = readFileSync(path, 'utf8').replaceAll('__dirname', ownFolder);
       const loader = extname(path).slice(1);
-      return { contents: /\bclass [A-Z]/.test(source) ? await compileClasses(source, loader) : source, loader };
+      const hasClasses = /\bclass [A-Z]/.test(source);
+      return { contents: hasClasses ? await compileClasses(source, loader) : source, loader };
     }),
 });
 
@@ -99,7 +102,10 @@ const withoutNeedlessLoads = {
   },
 };
 
-/** esbuild leaves other characters in patterns and comments. With a single one, the file takes twice the memory. */
+/**
+ * Escapes all characters beyond ASCII. esbuild leaves them in patterns and comments, and a single one makes the file
+ * take twice the memory.
+ */
 const inAscii = (code) =>
   code.replaceAll(/[\u0080-\uffff]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
@@ -130,8 +136,9 @@ async function joinSources(entry) {
 
 /** Replaces the compiled file of a source by one that loads its bundle, unless it does so already. */
 export async function bundle(entry) {
-  const loaded = /\.loadBundle\(.*\/([\w.]+)'/.exec(readFileSync(outputOf(entry), 'utf8'))?.[1];
-  if (loaded && existsSync(join(bundleFolder, loaded))) return;
+  // The pattern finds the bundle's file name in the loader that is written below.
+  const currentBundle = /\.loadBundle\(.*\/([\w.]+)'/.exec(readFileSync(outputOf(entry), 'utf8'))?.[1];
+  if (currentBundle && existsSync(join(bundleFolder, currentBundle))) return;
   const code = await joinSources(entry);
   const name = `${parse(entry).name}.${createHash('sha256').update(code).digest('hex').slice(0, 12)}.js`;
   mkdirSync(bundleFolder, { recursive: true });

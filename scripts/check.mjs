@@ -2,20 +2,18 @@
 // `npm run static` checks the whole.
 import { execFileSync, spawnSync } from 'node:child_process';
 
-const listed = (...args) => execFileSync('git', args, { encoding: 'utf8' }).split('\n').filter(Boolean);
+const listGitFiles = (...args) => execFileSync('git', args, { encoding: 'utf8' }).split('\n').filter(Boolean);
 const changed = [
-  ...listed('diff', '--name-only', '--diff-filter=d', '--relative', 'HEAD'),
-  ...listed('ls-files', '--others', '--exclude-standard'),
+  ...listGitFiles('diff', '--name-only', '--diff-filter=d', '--relative', 'HEAD'),
+  ...listGitFiles('ls-files', '--others', '--exclude-standard'),
 ];
 const code = changed.filter((file) => /\.(ts|tsx|mjs|cjs)$/.test(file));
 
 const tsc = ['typescript-native/bin/tsc', '--noEmit', '--checkers', '1'];
-const checks = [
-  tsc,
-  [...tsc, '-p', 'apps/console/browser'],
-  ...(changed.length > 0 ? [['oxfmt/bin/oxfmt', '--check', '--no-error-on-unmatched-pattern', ...changed]] : []),
-  ...(code.length > 0 ? [['oxlint/bin/oxlint', '--type-aware', '--no-error-on-unmatched-pattern', ...code]] : []),
-];
+const checks = [tsc, [...tsc, '-p', 'apps/console/browser']];
+if (changed.length > 0) checks.push(['oxfmt/bin/oxfmt', '--check', '--no-error-on-unmatched-pattern', ...changed]);
+if (code.length > 0) checks.push(['oxlint/bin/oxlint', '--type-aware', '--no-error-on-unmatched-pattern', ...code]);
+
 for (const [tool, ...args] of checks) {
   const { status } = spawnSync(process.execPath, [`node_modules/${tool}`, ...args], { stdio: 'inherit' });
   if (status !== 0) process.exitCode = 1;

@@ -11,23 +11,23 @@ const isSource = (path) => /\.(tsx?|json)$/.test(path) && !/(\.spec\.ts|\.d\.ts|
 
 export const outputOf = (source) => join('dist', source.replace(/\.tsx?$/, '.js'));
 
-function versionOf(path) {
+function readVersion(path) {
   // An editor may be replacing the file right now.
   const { mtimeMs, size } = statSync(path, { throwIfNoEntry: false }) ?? {};
   return `${mtimeMs} ${size}`;
 }
 
-const sourcesIn = (folder) =>
+const listSources = (folder) =>
   readdirSync(folder, { recursive: true })
     .filter(isSource)
     .map((path) => join(folder, path).replaceAll(sep, '/'));
 
 export const sourceVersions = (folders) =>
-  Object.fromEntries(folders.flatMap(sourcesIn).map((source) => [source, versionOf(source)]));
+  Object.fromEntries(folders.flatMap(listSources).map((source) => [source, readVersion(source)]));
 
-/** Other settings or packages make all of dist/ out of date. */
-function lastBuild() {
-  const settings = ['.swcrc', 'package-lock.json', 'scripts/compile.mjs', 'scripts/bundle.mjs'].map(versionOf).join();
+/** Returns the record of the last build. If settings or packages have changed since, it deletes dist/. */
+function resumeOrDiscardBuild() {
+  const settings = ['.swcrc', 'package-lock.json', 'scripts/compile.mjs', 'scripts/bundle.mjs'].map(readVersion).join();
   const last = existsSync(record) ? JSON.parse(readFileSync(record, 'utf8')) : {};
   if (last.settings === settings) return last;
   rmSync('dist', { recursive: true, force: true });
@@ -55,7 +55,7 @@ function removeOutput(source) {
  * @param entries the sources whose output is later replaced by a bundle: any change makes that bundle out of date
  */
 export async function compile(folders, entries) {
-  const { settings, versions } = lastBuild();
+  const { settings, versions } = resumeOrDiscardBuild();
   const present = sourceVersions(folders);
   const removed = Object.keys(versions).filter((source) => !present[source] && !existsSync(source));
   const changed = Object.keys(present).filter((source) => present[source] !== versions[source]);

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
 import { sourceVersions } from './compile.mjs';
 
-/** @returns a function that stops the server */
+/** Builds and starts the server. @returns a function that stops it, or undefined if the build failed */
 function start() {
   const { status } = spawnSync(process.execPath, ['scripts/build.mjs', '--no-bundle'], { stdio: 'inherit' });
   if (status !== 0) return console.error('The build failed. Waiting for a change.');
@@ -20,10 +20,14 @@ function start() {
 }
 
 // Comparing the files works alike on every system and with every editor, which `fs.watch` does not.
-for (let running, stop; ; await pause(400)) {
+let runningVersions;
+let stop;
+for (;;) {
   const versions = JSON.stringify(sourceVersions(['apps', 'libs']));
-  if (versions === running) continue;
-  running = versions;
-  await stop?.();
-  stop = start();
+  if (versions !== runningVersions) {
+    runningVersions = versions;
+    await stop?.();
+    stop = start();
+  }
+  await pause(400);
 }

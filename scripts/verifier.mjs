@@ -10,7 +10,7 @@ const alias = {
   '@jointly/privacy': './libs/privacy/src/sealing/envelope.ts',
 };
 
-async function joined(entry, options) {
+async function bundleForBrowser(entry, options) {
   const [{ jsc }] = JSON.parse(readFileSync('.swcrc', 'utf8'));
   const { outputFiles } = await build({
     entryPoints: [entry],
@@ -29,11 +29,11 @@ async function joined(entry, options) {
 
 /** Needs the compiled sources in dist/. */
 export async function buildVerifier(file) {
-  const worker = await joined('apps/verifier/src/worker.ts', {
+  const worker = await bundleForBrowser('apps/verifier/src/worker.ts', {
     alias,
     inject: ['apps/verifier/src/without-node/buffer.ts'],
   });
-  const page = await joined('apps/verifier/browser/page.ts');
+  const page = await bundleForBrowser('apps/verifier/browser/page.ts');
   const { verifierHtml } = createRequire(import.meta.url)(resolve('dist/apps/verifier/src/html.js'));
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, verifierHtml({ page, worker }, JSON.parse(readFileSync('package.json', 'utf8')).version));
