@@ -53,6 +53,9 @@ const noStateBetweenTests = {
   },
 };
 
+/** Matches names that don't say what a parameter holds. */
+const vagueName = '/^(one|all|other|each|thing)$/';
+
 export default {
   meta: { name: 'jointly' },
   rules: {
@@ -73,11 +76,20 @@ export default {
       'MemberExpression[object.name=/^(it|test|describe)$/][property.name=/^(only|skip|todo|failing)$/]',
       'CallExpression[callee.name=/^(fit|xit|xtest|fdescribe|xdescribe)$/]',
     ]),
+    'no-vague-parameter': refuse('Name the parameter for what it holds.', [
+      `:function > Identifier.params[name=${vagueName}]`,
+      `:function > AssignmentPattern.params > Identifier.left[name=${vagueName}]`,
+      `:function > RestElement.params > Identifier.argument[name=${vagueName}]`,
+    ]),
     'no-visit-as-prop': refuse('A component gets the visit, its texts and its formatter from useVisit().', [
       'JSXAttribute[name.name=/^(visit|t|format)$/]',
       ':matches(FunctionDeclaration, VariableDeclarator)[id.name=/^[A-Z]/] ObjectPattern > Property[key.name="visit"]',
     ]),
     'no-state-between-tests': noStateBetweenTests,
+    'one-variable': refuse('Declare one variable at a time.', [
+      'VariableDeclaration[declarations.length>1]',
+      "VariableDeclarator[id.type='ArrayPattern'] > ArrayExpression.init:not(:has(> SpreadElement))",
+    ]),
     'prefer-if-set': preferIfSet,
     'reasoned-disable': reasonedDisable,
   },

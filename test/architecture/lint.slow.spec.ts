@@ -58,18 +58,37 @@ const forbidden: readonly (readonly [risk: string, rule: string, file: string, s
       ] as const,
   ),
   ...Object.entries({
-    sum: 'all.reduce((sum, one) => sum + one.row, 0)',
-    subtraction: 'all.toSorted((one, other) => one.row - other.row)',
-    comparison: 'all.toSorted((one, other) => (one.row < other.row ? -1 : 1))',
-    set: '[...new Set(all)]',
+    sum: 'lines.reduce((sum, line) => sum + line.row, 0)',
+    subtraction: 'lines.toSorted((left, right) => left.row - right.row)',
+    comparison: 'lines.toSorted((left, right) => (left.row < right.row ? -1 : 1))',
+    set: '[...new Set(lines)]',
   }).map(
     ([name, code]) =>
       [
         code,
         'jointly(no-hand-written-idiom)',
         `apps/api/src/${name}.ts`,
-        `export const x = (all: { row: number }[]): unknown => ${code};`,
+        `export const x = (lines: { row: number }[]): unknown => ${code};`,
       ] as const,
+  ),
+  [
+    'a non-null assertion',
+    'typescript(no-non-null-assertion)',
+    'libs/domain/src/asserted.ts',
+    'export const first = (rows: number[]): number => rows.at(0)!;',
+  ],
+  ...['one', 'all = 1', '...other'].map(
+    (parameter, index) =>
+      [
+        `the parameter ${parameter}`,
+        'jointly(no-vague-parameter)',
+        `test/vague${index}.ts`,
+        `export function run(${parameter}): void {}`,
+      ] as const,
+  ),
+  ...['const [a, b] = [1, 2]', 'const a = 1, b = 2'].map(
+    (declaration, index) =>
+      [declaration, 'jointly(one-variable)', `test/declared${index}.ts`, `export ${declaration};`] as const,
   ),
   [
     'an optional field that is spread by hand',
@@ -154,6 +173,8 @@ const allowed: Readonly<Record<string, string>> = {
   'apps/api/injected.ts': `import { Injectable } from '@nestjs/common';\nimport { QueryBus } from '@nestjs/cqrs';\n@Injectable()\nexport class A { constructor(readonly bus: QueryBus) {} }\n`,
   'test/reset.spec.ts':
     "let id = 0;\nbeforeEach(() => void (id = 0));\nit('opens', () => void (id = 1));\nit('is new', () => expect(id).toBe(0));\n",
+  'test/asserted.spec.ts': "it('has a row', () => expect([1].at(0)! + 1).toBe(2));\n",
+  'libs/kernel/src/head.ts': "export const [head, ...tail] = [...'abc'];\n",
   'apps/cli/print.ts': "console.log('x');\n",
   'apps/api/mute-with-reason.ts':
     '// oxlint-disable-next-line no-console -- the one line before the logger exists\nconsole.log(1);\n',
